@@ -74,6 +74,7 @@ const readPages = async (): Promise<Page[]> => {
     'README.md',
     `${LIBRARY}/README.md`,
     'manual.md',
+    ...(await readdir('modules/manual')).map((name) => `modules/manual/${name}`),
     ...chapters.map((name) => `modules/${name}`),
   ];
   return Promise.all(paths.map(async (path) => ({ path, text: await readFile(path, 'utf8') })));

@@ -1,16 +1,12 @@
 /** Diagrams in the pages: what can be told of them without a browser. `npm run docs` draws them. */
-import { readdir } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { textOf } from '#test/support/text.ts';
+import { PAGES } from './pages.ts';
 
-const ROOT = new URL('../../', import.meta.url);
 const TYPE =
   /^(?:sequenceDiagram|flowchart (?:TB|TD|BT|LR|RL)|stateDiagram-v2|classDiagram|gantt)$/;
 
-const chapters = (await readdir(new URL('modules/', ROOT))).filter((name) => name.endsWith('.md'));
-const pages = ['README.md', 'manual.md', ...chapters.map((name) => `modules/${name}`)];
-
-describe.each(pages)('the diagrams of %s', (page) => {
+describe.each(PAGES)('the diagrams of %s', (page) => {
   const text = textOf(page);
   const blocks = [...text.matchAll(/^```mermaid\n(.*?)^```$/gms)].map(([, block = '']) => block);
   const lines = blocks.map((block) => block.trimEnd().split('\n'));

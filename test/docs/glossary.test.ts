@@ -3,8 +3,8 @@ import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
+import { PAGES } from './pages.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -50,18 +50,12 @@ describe('the glossary', () => {
   });
 });
 
-const pages = [
-  'README.md',
-  'manual.md',
-  ...chapters.map((name) => `modules/${name}`),
-  ...LABS.map(({ name }) => `labs/${name}/README.md`),
-];
-
-describe('links to a heading of another page', () => {
-  it.each(pages)('%s', (page) => {
-    const links = [...textOf(page).matchAll(/\]\((?!https?:)([^)#]+\.md)#([^)]+)\)/g)];
+describe('links to a heading', () => {
+  it.each(PAGES)('%s', (page) => {
+    const links = [...textOf(page).matchAll(/\]\((?!https?:)([^)#]+\.md)?#([^)]+)\)/g)];
     const wrong = links.filter(
-      ([, path = '', anchor = '']) => !anchorsIn(join(dirname(page), path)).includes(anchor),
+      ([, path, anchor = '']) =>
+        !anchorsIn(path ? join(dirname(page), path) : page).includes(anchor),
     );
     expect(wrong.map(([link]) => link)).toEqual([]);
   });

@@ -1,40 +1,17 @@
-/**
- * The tables of the manual, made from the code they speak of. `test/docs/manual.test.ts` holds the
- * manual against them; `UPDATE_MANUAL=1 npx vitest run test/docs` writes them into it.
- */
-import { HOME_STATUSES } from '#contracts/acknowledged.ts';
-import { student } from '#labs/class/student-command.ts';
-import { TEACHERS } from '#labs/class/teachers.ts';
-import { vocabulary } from '#labs/commands/request.ts';
+/** The page on settings and limits agrees with the code. */
 import { END_MS_MAX } from '#reference/operations/daemon/daemon.ts';
-import { subcommands } from '#reference/commands/node.ts';
-import { plumbing } from '#reference/operations/plumbing/commands.ts';
-import { EXIT } from '#reference/terminal/exit.ts';
-import type { Vocabulary } from '#reference/terminal/words.ts';
 import { settingsSchema } from '#reference/config.ts';
+import { HEADS_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
+import { CONTENT_BYTES_MAX, DEPTH_MAX } from '#contracts/content.ts';
 import {
-  ABSTENTIONS,
-  HEADS_MAX,
-  PROPOSE_STATUSES,
-  REPLACEMENT_STEPS,
-  STEWARDS_MAX,
-  VOTE_STATUSES,
-} from '#contracts/certificates.ts';
-import { VERIFY_STATUSES } from '#reference/operations/council/certificate-file.ts';
-import { CONTENT_BYTES_MAX, CONTENT_STATUSES, DEPTH_MAX } from '#contracts/content.ts';
-import {
-  CONTRACT_STATUSES,
   DOCUMENT_BYTES_MAX,
   FUEL_MAX,
   NODES_MAX,
-  RUN_STATUSES,
   VALUE_WEIGHT_MAX,
 } from '#contracts/contract-language.ts';
 import { CANDIDATES_MAX } from '#contracts/discovery.ts';
-import { GOSSIP_EVENTS } from '#contracts/effects.ts';
-import { FAULT_CODES } from '#contracts/faults.ts';
-import { FRAME_BYTES_MAX, FRAME_STATUSES } from '#contracts/frames.ts';
-import { AMOUNT_MAX, DISPUTE_STATES, LEDGER_STATUSES, PENDING_MAX } from '#contracts/ledger.ts';
+import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import { AMOUNT_MAX, PENDING_MAX } from '#contracts/ledger.ts';
 import {
   BATCH_MAX,
   CLOCK_COMPONENTS_MAX,
@@ -42,27 +19,14 @@ import {
   PREFIXES_MAX,
   TOPICS_MAX,
 } from '#contracts/messages.ts';
-import { KEEPER_EVENTS, RELEASE_STATUSES, SESSION_EVENTS, TOPIC_EVENTS } from '#contracts/node.ts';
-import {
-  LINES_MAX,
-  MEMO_BYTES_MAX,
-  PARENTS_MAX,
-  RECORD_BYTES_MAX,
-  RECORD_STATUSES,
-} from '#contracts/records.ts';
+import { LINES_MAX, MEMO_BYTES_MAX, PARENTS_MAX, RECORD_BYTES_MAX } from '#contracts/records.ts';
 import {
   QUARANTINE_BYTES_MAX,
   QUARANTINE_ITEMS_MAX,
-  QUARANTINE_REASONS,
   QUARANTINE_SHARES,
   QUARANTINE_TTL_MS,
-  statusesOf,
 } from '#contracts/quarantine.ts';
-import {
-  SNAPSHOT_BYTES_MAX,
-  SNAPSHOT_MEMBERS_MAX,
-  SNAPSHOT_STATUSES,
-} from '#contracts/snapshot.ts';
+import { SNAPSHOT_BYTES_MAX, SNAPSHOT_MEMBERS_MAX } from '#contracts/snapshot.ts';
 import {
   INVITATIONS_BY_ONE_MAX,
   INVITATIONS_MAX,
@@ -70,7 +34,6 @@ import {
   READERS_MAX,
   RETENTION_RECORDS_MAX,
   SHARED_NAME_MAX,
-  TOPIC_OPEN_STATUSES,
 } from '#contracts/topics.ts';
 import { RECORDS_MAX } from '#reference/discovery/record-cache.ts';
 import { RATIO_MAX } from '#reference/frames/packing.ts';
@@ -90,7 +53,6 @@ import {
 } from '#reference/node/peers/foreigners.ts';
 import { strangersMaxOf } from '#reference/node/peers/peering.ts';
 import { BATCH_REQUESTS_MAX } from '#reference/operations/serving/json-rpc.ts';
-import { methods } from '#reference/operations/methods.ts';
 import {
   EVENT_BYTES_KEPT_MAX,
   EVENTS_KEPT_MAX,
@@ -106,30 +68,14 @@ import {
   EVENTS_WAITING_MAX,
 } from '#reference/operations/serving/watcher.ts';
 import { QUIC_SETTINGS } from '#reference/transport/quic/settings.ts';
-import {
-  BUDGETS,
-  CONDUCTS_MAX,
-  STATEMENTS_PER_AUTHOR_MAX,
-  STRANGERS_MAX,
-} from '#contracts/trust.ts';
+import { CONDUCTS_MAX, STATEMENTS_PER_AUTHOR_MAX, STRANGERS_MAX } from '#contracts/trust.ts';
 import {
   SUBSCRIPTION_WORDS_MAX,
   SUBSCRIPTION_WORD_SPACING_MS,
 } from '#reference/node/peers/rates.ts';
-import { telemetryTables } from './telemetry-tables.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/settings.ts';
 import { WANTS_MAX } from '#reference/gossip/wants.ts';
-
-type Row = readonly string[];
-
-const escape = (cell: string): string => cell.replaceAll('|', '\\|');
-
-const table = (headings: Row, rows: readonly Row[]): string =>
-  [headings, headings.map(() => '---'), ...rows]
-    .map((row) => `| ${row.map(escape).join(' | ')} |`)
-    .join('\n');
-
-const code = (text: string): string => `\`${text}\``;
+import { code, hasTables, table } from './page.ts';
 
 const settings = (): string =>
   table(
@@ -145,40 +91,6 @@ const settings = (): string =>
     }),
   );
 
-const commands = (): string =>
-  table(
-    ['subcommand', 'what it does', 'its words'],
-    Object.entries(subcommands).map(([name, { usage, summary, words }]) => [
-      code(`${name} ${usage}`.trim()),
-      summary,
-      Object.keys(words).map(code).join(' '),
-    ]),
-  );
-
-const plumbings = (): string =>
-  table(
-    ['plumbing', 'JSON in, JSON out'],
-    Object.entries(plumbing.commands).map(([name, { summary }]) => [code(name), summary]),
-  );
-
-const wordsOf = (words: Vocabulary): string =>
-  table(
-    ['word', 'what it does'],
-    Object.entries(words).map(([word, { value, summary, byDefault }]) => [
-      code(value === undefined ? word : `${word} ${value}`),
-      byDefault === undefined ? summary : `${summary} (${byDefault})`,
-    ]),
-  );
-
-const teachers = await Promise.all(
-  Object.entries(TEACHERS).map(async ([name, load]) => [name, await load()] as const),
-);
-const gradeCommands = (): string =>
-  table(
-    ['`npm run grade ...`', 'what it does'],
-    teachers.map(([name, { usage, summary }]) => [code(`${name} ${usage}`), summary]),
-  );
-
 const limits = (): string =>
   table(
     ['what', 'at most', 'beyond it'],
@@ -186,7 +98,7 @@ const limits = (): string =>
       [
         'the founding document as a file',
         `${CONTENT_BYTES_MAX} bytes`,
-        'refused; [the others join later](#the-members)',
+        'refused; [the others join later](cooperative.md#the-members)',
       ],
       ['stewards at one time', `${STEWARDS_MAX}`, 'the decision is malformed'],
       ['chains that one checkpoint moves', `${HEADS_MAX}`, 'the rest goes with the next'],
@@ -341,94 +253,7 @@ const limits = (): string =>
     ],
   );
 
-const budgets = (): string =>
-  table(
-    [
-      'class',
-      'bytes in one pull',
-      'pulls at a time',
-      'back-off in ms',
-      'subscriptions',
-      'messages a second',
-      'at once',
-    ],
-    Object.entries(BUDGETS).map(([name, budget]) => [
-      name,
-      String(budget.pullBytesMax),
-      String(budget.pullsMax),
-      `${budget.backOffMsMin} to ${budget.backOffMsMax}`,
-      String(budget.subscriptionsMax),
-      String(budget.messagesPerSecondMax),
-      String(budget.messagesBurstMax),
-    ]),
-  );
-
-const list = (statuses: readonly string[]): string =>
-  statuses.map((status, index) => `${index + 1}. ${code(status)}`).join('\n');
-
-const methodTable = (): string =>
-  table(
-    ['method', 'what it answers'],
-    Object.entries(methods).map(([name, { summary }]) => [code(name), summary]),
-  );
-
-const exits = (): string =>
-  table(
-    ['exit code', 'meaning'],
-    [
-      [String(EXIT.ok), 'done, or every law held'],
-      [String(EXIT.failed), 'failed or refused; the status says why'],
-      [String(EXIT.inconclusive), 'unknown or blocked'],
-      [String(EXIT.unfinished), 'still a stub'],
-      [String(EXIT.environment), 'the environment cannot run it'],
-      [String(EXIT.defect), 'a defect of the kit itself'],
-      [String(EXIT.stalled), 'no law was broken, but nodes never agreed'],
-      [String(EXIT.usage), 'wrong usage'],
-      [String(EXIT.interrupted), 'interrupted: Ctrl-C'],
-    ],
-  );
-
-const reasons = (): string =>
-  table(
-    ['reason', 'for the statuses'],
-    QUARANTINE_REASONS.map((reason) => [code(reason), statusesOf(reason).map(code).join(' ')]),
-  );
-
-/** Every table by the name that marks its place in the manual. */
-export const manualTables: { readonly [name: string]: () => string } = {
-  commands,
-  plumbing: plumbings,
-  'lab words': () => wordsOf(vocabulary),
-  'grade words': () => wordsOf(student.words),
-  'grade commands': gradeCommands,
+hasTables('settings-and-limits', {
   settings,
   limits,
-  budgets,
-  exits,
-  methods: methodTable,
-  'content statuses': () => list(CONTENT_STATUSES),
-  'frame statuses': () => list(FRAME_STATUSES),
-  'record statuses': () => list(RECORD_STATUSES),
-  'ledger statuses': () => list(LEDGER_STATUSES),
-  'dispute states': () => list(DISPUTE_STATES),
-  'quarantine reasons': reasons,
-  'release statuses': () => list(RELEASE_STATUSES),
-  'propose statuses': () => list(PROPOSE_STATUSES),
-  'vote statuses': () => list(VOTE_STATUSES),
-  abstentions: () => list(ABSTENTIONS),
-  'replacement steps': () => list(REPLACEMENT_STEPS),
-  'certificate file statuses': () => list(VERIFY_STATUSES),
-  ...Object.fromEntries(
-    Object.entries(telemetryTables).map(([name, make]) => [name, () => table(...make())]),
-  ),
-  'gossip events': () => list(GOSSIP_EVENTS),
-  'topic events': () => list(TOPIC_EVENTS),
-  'session events': () => list(SESSION_EVENTS),
-  'keeper events': () => list(KEEPER_EVENTS),
-  'topic statuses': () => list(TOPIC_OPEN_STATUSES),
-  'home statuses': () => list(HOME_STATUSES),
-  'snapshot statuses': () => list(SNAPSHOT_STATUSES),
-  'contract statuses': () => list(CONTRACT_STATUSES),
-  'run statuses': () => list(RUN_STATUSES),
-  'fault codes': () => list(FAULT_CODES),
-};
+});

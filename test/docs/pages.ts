@@ -1,0 +1,21 @@
+/** The pages of the kit, by their paths from its root. */
+import { readdirSync } from 'node:fs';
+import { LABS } from '#labs/catalog.ts';
+
+const pagesIn = (folder: string): readonly string[] =>
+  readdirSync(new URL(`../../${folder}`, import.meta.url))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `${folder}/${name}`);
+
+/** The look-up pages of the manual. */
+export const MANUAL_PAGES = pagesIn('modules/manual');
+
+export const PAGES = [
+  'README.md',
+  'manual.md',
+  'labs/README.md',
+  'reference/library/README.md',
+  ...pagesIn('modules'),
+  ...MANUAL_PAGES,
+  ...LABS.map(({ name }) => `labs/${name}/README.md`),
+];
