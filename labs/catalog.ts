@@ -5,6 +5,7 @@
 import type { Adapter, Checkpoint } from './checkpoint.ts';
 import type { Story, SwarmStory } from './graft/story.ts';
 
+/** A lab, as the commands know it. */
 export interface Lab {
   /** `07`. */
   readonly number: string;
@@ -44,6 +45,7 @@ export interface Phase {
   readonly gate?: () => Promise<Checkpoint>;
 }
 
+/** The phases of the course, in order. Each ends with a gate. */
 export const PHASES: readonly Phase[] = [
   {
     number: 1,
@@ -67,6 +69,7 @@ export const PHASES: readonly Phase[] = [
   },
 ];
 
+/** Every lab, in order. */
 export const LABS: readonly Lab[] = [
   {
     number: '01',

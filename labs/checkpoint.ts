@@ -202,6 +202,7 @@ export interface OwnInputs {
   ): { readonly inputs: readonly unknown[] } | { readonly line: number; readonly reason: string };
 }
 
+/** All checks of a lab or a gate. */
 export interface Checkpoint {
   readonly checks: readonly Check[];
   /** It is graded where the learner's folder has such a file. */

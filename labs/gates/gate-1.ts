@@ -2,6 +2,7 @@
 import type { Checkpoint } from '../checkpoint.ts';
 import { scenario } from './scenario.ts';
 
+/** The scenario of gate 1, as one check. */
 export const checkpoint: Checkpoint = {
   reference: {},
   notCovered: '',

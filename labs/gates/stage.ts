@@ -15,6 +15,7 @@ import { createDan } from './dan.ts';
 
 /** The nodes of a gate, by their places in the cluster. */
 export const NAMES = ['ann', 'ben', 'yours'] as const;
+/** A node of a gate. */
 export type Name = (typeof NAMES)[number];
 
 /** An amount of one hour, in minor units. */
@@ -23,6 +24,7 @@ const STEP_MS = 50;
 /** A topic beside the ledger. */
 export const GARDEN: Topic = 'garden:plans';
 
+/** The operations that an act of a gate can use. */
 export interface Stage {
   start(name: Name): Promise<void>;
   /** The node ends as by a power cut; what its disk has confirmed stays. */
@@ -95,6 +97,7 @@ const saveWith = async (
   };
 };
 
+/** Makes the stage for a simulated cluster. `layersOf` gives the layers of each node. */
 export const createStage = (
   cluster: Cluster,
   layersOf: (index: number) => NodeLayers,

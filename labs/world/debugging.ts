@@ -49,6 +49,7 @@ const nodesOf = (event: Event): readonly string[] => {
   return event.on === 'say' && event.fate !== 'is lost' ? [event.node, event.to] : [event.node];
 };
 
+/** Makes a check in which the learner finds the node with a fault, and names the fault. */
 export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): Check => {
   const run = ({ node, fault }: Case): Run =>
     playTrio(steps, (name) => (name === node ? faults[fault]!.layers : {}));

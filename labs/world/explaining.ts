@@ -68,6 +68,7 @@ const playedIn = (run: Run, lacks: Name): Played => {
   };
 };
 
+/** Makes a check in which the learner writes a schedule that shows each fault. */
 export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => {
   const names = Object.keys(faults);
   const others = (fault: string): readonly string[] => names.filter((each) => each !== fault);

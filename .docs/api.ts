@@ -1,0 +1,49 @@
+/** The API pages: which files get one, how they are named, and what introduces them. */
+import { readFileSync } from 'node:fs';
+import { readFile, readdir } from 'node:fs/promises';
+import { Comment, ReflectionKind, type DeclarationReflection } from 'typedoc';
+import { linksOf, type Page } from './contents.ts';
+
+const CONTRACTS = 'reference/contracts';
+const LIBRARY = 'reference/library';
+export const PACKAGE = 'murmuration-kit';
+/** Entry points besides the library, the contracts and the factories of the layers. */
+const OTHERS = ['node/node.ts', 'layers.ts', 'config.ts', 'host/host.ts', 'sim/cluster.ts'];
+
+/** What the reference opens to others: the factories of `layers.ts`, and what the pages point at. */
+export const entryPoints = async (pages: readonly Page[]): Promise<string[]> => {
+  const layers = await readFile('reference/layers.ts', 'utf8');
+  const factories = [...layers.matchAll(/from '\.\/(.+)'/g)].map(([, path = '']) => path);
+  const linked = pages.flatMap(linksOf).filter((path) => path.endsWith('.ts'));
+  const others = [...factories, ...OTHERS].map((path) => `reference/${path}`);
+  const library = (await readdir(LIBRARY)).filter((name) => name.endsWith('.ts'));
+  const paths = [
+    ...new Set([...library.map((name) => `${LIBRARY}/${name}`), ...others, ...linked]),
+  ];
+  return [CONTRACTS, ...paths.filter((path) => !path.startsWith(CONTRACTS))];
+};
+
+/**
+ * The first comment of a file, as Markdown, if it speaks of the whole file. Typedoc takes it for one of
+ * the first import. What it draws by indenting stays as drawn.
+ */
+const headerOf = (source: string): string | undefined =>
+  /^\/\*\*(.*?)\*\/\s*(?:import|export (?:type )?\{|\/\*\*)/s
+    .exec(source)?.[1]
+    ?.replace(/^ *\* ?/gm, '')
+    .replace(/(?<=\n\n)(?! +(?:-|\d+\.) )(?: {2}.*(?:\n|$))+/g, '```text\n$&```\n');
+
+/** Exports without a comment. What a module passes on is documented where it stands. */
+export const undocumentedIn = (module: DeclarationReflection): string[] =>
+  (module.children ?? [])
+    .filter((item) => !item.kindOf(ReflectionKind.Reference))
+    .filter((item) => !item.hasComment() && !item.signatures?.some((each) => each.hasComment()))
+    .map(({ name }) => name);
+
+/** Gives a module the first comment of its file, and the name by which readers know it. */
+export const introduce = (module: DeclarationReflection): void => {
+  const header = headerOf(readFileSync(`${module.name}.ts`, 'utf8'));
+  if (header !== undefined) module.comment = new Comment([{ kind: 'text', text: header }]);
+  // Others import a file of the library by the name of the package.
+  module.name = module.name.replace(`${LIBRARY}/`, `${PACKAGE}/`).replace(/^reference\//, '');
+};
