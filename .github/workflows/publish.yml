@@ -1,4 +1,4 @@
-# Publishes the version that a tag names. The chapter "Publish a version" of manual.md says what to prepare.
+# Publishes the version that a tag names. "Publish a version" in modules/manual/development.md says what to prepare.
 name: Publish to npm
 
 on:

@@ -28,7 +28,7 @@ export interface Report {
 
 /** What every benchmark is told. */
 export interface BenchOptions {
-  /** The size of the issue, where the everyday one is smaller. */
+  /** A larger size than the everyday one. */
   readonly full: boolean;
   /** How long `soak` soaks. */
   readonly minutes: number;

@@ -141,7 +141,7 @@ const soakActors = async (actors: readonly Actor[], minutes: number): Promise<Fi
 };
 
 export const soak: Bench = {
-  summary: `two nodes under ${ENTRIES_PER_SECOND} entries a second; "minutes 10" for the issue's ten`,
+  summary: `two nodes under ${ENTRIES_PER_SECOND} entries a second; "minutes 10" for ten minutes`,
   async run({ minutes }: BenchOptions) {
     const figures = await withFolder(async (folder) => {
       const actors = await openPayers(folder, minutes);

@@ -1,14 +1,9 @@
-/** The glossary: each term once, with the chapter that introduces it. Links from page to page lead to headings. */
-import { readdirSync } from 'node:fs';
+/** The glossary: each term once, with the page that explains it. Links from page to page lead to headings. */
 import { dirname, join } from 'node:path/posix';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { textOf } from '#test/support/text.ts';
 import { PAGES } from './pages.ts';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-
-const chapters = readdirSync(`${ROOT}modules`).filter((name) => name.endsWith('.md'));
 const GLOSSARY = 'modules/glossary.md';
 const terms = textOf(GLOSSARY)
   .split(/^## /m)
@@ -35,13 +30,14 @@ describe('the glossary', () => {
     expect(headings).toEqual([...new Set(headings)].sort());
   });
 
-  it('explains each term in one to three sentences, and then names a chapter that has the term', () => {
+  it('explains each term in one to three sentences, and then names a page that has the term', () => {
     const wrong = terms.filter(({ heading, text }) => {
-      const [, words = '', chapter = ''] =
-        /^(.+[.)]) \[Chapter \d\d\]\((\d\d-[\w-]+\.md)(?:#[\w-]+)?\)$/.exec(text) ?? [];
-      if (!chapters.includes(chapter) || words.split(/[.] /).length > 3) return true;
+      const [, words = '', link = ''] =
+        /^(.+[.)]) \[[\w ]+\]\(([\w./-]+\.md)(?:#[\w-]+)?\)$/.exec(text) ?? [];
+      const page = join('modules', link);
+      if (!PAGES.includes(page) || words.split(/[.] /).length > 3) return true;
       const [term = ''] = heading.toLowerCase().split(' (');
-      const said = textOf(`modules/${chapter}`)
+      const said = textOf(page)
         .toLowerCase()
         .replace(/[\s_*]+/g, ' ');
       return !new RegExp(`\\b${term}`).test(said);

@@ -35,6 +35,7 @@ const WITHOUT = [
   'labs/class/report/',
   'labs/matrix/',
   'labs/mine/',
+  'modules/manual/development.md',
   'modules/teaching.md',
   'test/bench/',
   'test/commands/package.test.ts',

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 
 /** Whole sections, by their headings. */
-const SECTIONS = ['Work on it', 'Grading a class', 'npm run bench', 'Publish a version'];
+const SECTIONS = ['Grading a class'];
 
 const LINK = /\]\(([^):#]+)(?:#[^)]*)?\)/g;
 

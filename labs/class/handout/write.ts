@@ -1,7 +1,7 @@
 /** Writes the kit as students get it into a new folder. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
+import { format, getFileInfo, resolveConfig } from 'prettier';
 import { listed } from '../../commands/desk/layout.ts';
 import { CLASS_FILE, type ClassFile } from '../class-file.ts';
 import { writtenClassFile } from './class-of.ts';
@@ -51,7 +51,8 @@ export const writeKit = async (
       const whole = path === 'README.md' ? firstPage(root, page, classFile) : page;
       // Tables without one of their rows have other widths.
       const style = { ...(await resolveConfig(from)), filepath: from };
-      write(path, whole === text ? text : await format(whole, style));
+      const { ignored } = await getFileInfo(from, { ignorePath: join(root, '.prettierignore') });
+      write(path, ignored || whole === text ? whole : await format(whole, style));
     } else {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       copyFileSync(from, join(folder, path));

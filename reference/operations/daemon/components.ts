@@ -58,7 +58,7 @@ export interface DaemonOptions {
 }
 
 /** For what the node can do without: five deaths in ten minutes, then it goes on without it. */
-const RESTARTS: RestartPolicy = {
+export const RESTARTS: RestartPolicy = {
   restMsMin: 250,
   restMsMax: 30_000,
   restartsMax: 5,

@@ -1,7 +1,7 @@
 /** The page on development agrees with the code. */
 import { expect, it } from 'vitest';
 import { textOf } from '#test/support/text.ts';
-import { rowsUnder } from './page.ts';
+import { code, rowsUnder, sectionOf, tablesIn } from './page.ts';
 
 interface Dependencies {
   readonly [name: string]: string;
@@ -43,4 +43,10 @@ it('names the licence of every package that these bring along', () => {
   const installed = Object.values(lock).filter(({ dev, license }) => !dev && license);
   expect(installed.length).toBeGreaterThan(named.length);
   expect(installed.filter(({ license }) => !named.includes(license))).toEqual([]);
+});
+
+it('lists the benchmarks that there are', () => {
+  const names = textOf('test/bench/main.ts').match(/(?<=^ {2})\w+(?=: async)/gm) ?? [];
+  const [listed = []] = tablesIn(sectionOf('development', 'Benchmarks'));
+  expect(listed.map(([name]) => name)).toEqual(names.map(code));
 });

@@ -1,0 +1,102 @@
+/** The README and the first page of the manual lead to every page, and agree with the code. */
+import { readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { BASELINE_DEFAULT, CAP_DEFAULT, PROVIDED_PER_LIMIT_UNIT } from '#contracts/genesis.ts';
+import { readSettings } from '#reference/config.ts';
+import { homeAt } from '#reference/operations/home/home.ts';
+import { cleanUp, inProcess, resultOf, start, temporary } from '#test/support/command.ts';
+import { MANUAL_PAGES } from '../pages.ts';
+import { codesIn, hasTables, pageOf, rowsUnder, sectionOf, table, tablesIn } from './page.ts';
+
+afterAll(cleanUp);
+
+const TERMS = [
+  'certificate',
+  'DID',
+  'entry',
+  'fork',
+  'founding document',
+  'link (between nodes)',
+  'peer',
+  'provisional',
+  'quarantine',
+  'record',
+  'settled',
+  'status',
+  'steward',
+  'topic',
+  'verdict',
+];
+
+/** What the glossary says, without the link at its end. */
+const meaningOf = (term: string): string =>
+  sectionOf('modules/glossary.md', term)
+    .replace(/\s+/g, ' ')
+    .replace(/\[[^[]*$/, '')
+    .trim();
+
+hasTables('manual.md', {
+  terms: () =>
+    table(
+      ['term', 'meaning'],
+      TERMS.map((term) => [term, meaningOf(term)]),
+    ),
+});
+
+it('the first page of the manual has at most 10 000 bytes', () => {
+  expect(Buffer.byteLength(pageOf('manual.md'))).toBeLessThanOrEqual(10_000);
+});
+
+it.each(['README.md', 'manual.md'])('%s links to every page of the manual by its title', (page) => {
+  const links = MANUAL_PAGES.map((path) => `[${/^# (.+)/.exec(pageOf(path))?.[1]}](${path})`);
+  expect(links.filter((link) => !pageOf(page).includes(link))).toEqual([]);
+});
+
+it.each(MANUAL_PAGES)('%s has no row twice in a table', (page) => {
+  const twice = tablesIn(pageOf(page)).flatMap((rows) =>
+    rows.map(String).filter((row, index, all) => all.indexOf(row) < index),
+  );
+  expect(twice).toEqual([]);
+});
+
+it('the README has the default number of links', () => {
+  expect(sectionOf('README.md', 'Limits')).toContain(`${readSettings().peering.linksMax} links`);
+});
+
+it('the example of debit and credit gives these balances and this limit', async () => {
+  const [alice, bob] = [temporary(), temporary()];
+  const { did } = resultOf<{ did: string }>(await inProcess('init', 'data', alice, 'json'));
+  await inProcess('init', 'network', 'coop', 'name', 'bob', 'members', `alice=${did}`, 'data', bob);
+  const text = sectionOf('manual.md', 'Debit and credit');
+  const [, words = ''] = /`npm run node (pay .*?)`/.exec(text) ?? [];
+  await inProcess(...words.split(' '), 'data', bob);
+
+  const { out } = await inProcess('balances', 'data', bob);
+  const rows = rowsUnder('manual.md', 'Debit and credit');
+  expect(rows).toHaveLength(2);
+  for (const [name = '', , , balance = ''] of rows) {
+    expect(out).toMatch(new RegExp(`^${name} +\\${balance.split(':')[0]}\\.00 `, 'im'));
+  }
+  expect(text).toContain(`may now owe ${/^alice +\S+ +(\S+)/m.exec(out)?.[1]} hours`);
+  expect(text).toContain(`provided / ${PROVIDED_PER_LIMIT_UNIT})`);
+  expect(text).toContain(`is ${BASELINE_DEFAULT / 100} and \`cap\` is ${CAP_DEFAULT / 100}.`);
+});
+
+it('the data directory of a running node has these files and modes', async () => {
+  const data = join(temporary(), 'alice');
+  await inProcess('init', 'network', 'coop', 'name', 'alice', 'data', data);
+  const words = 'node start alone host 127.0.0.1 transport webtransport data'.split(' ');
+  await start([...words, data]).said(/Ctrl-C/);
+  for (const topic of ['board:a', 'board:b']) await inProcess('open', topic, 'data', data);
+
+  const there = readdirSync(data).map((name) => {
+    const stats = statSync(join(data, name));
+    return `${name}${stats.isDirectory() ? '/' : ''} 0${(stats.mode & 0o777).toString(8)}`;
+  });
+  const listed = rowsUnder('manual.md', 'The data directory').flatMap(([names = '', , mode]) =>
+    codesIn(names).map((name) => `${name} ${mode}`),
+  );
+  const whileRestoring = `${basename(homeAt(data).restoringPath)} 0600`;
+  expect(listed.sort()).toEqual([...there, whileRestoring].sort());
+});

@@ -1,0 +1,47 @@
+/** The page on running a node agrees with the code. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
+import { RESTARTS } from '#reference/operations/daemon/components.ts';
+import { CERTIFICATE_MS_MAX } from '#reference/transport/webtransport/certificate.ts';
+import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/settings.ts';
+import { ROOT } from '#test/support/command.ts';
+import { textOf } from '#test/support/text.ts';
+import { namesUnder, pageOf } from './page.ts';
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+
+const page = pageOf('running').replace(/\s+/g, ' ');
+
+it.each([
+  `The wait is ${RESTARTS.restMsMin} ms, and doubles up to ${RESTARTS.restMsMax / 1_000} s`,
+  `${RESTARTS.restartsMax + 1} times in ${RESTARTS.windowMs / MINUTE_MS} minutes`,
+  `valid for ${CERTIFICATE_MS_MAX / DAY_MS} days`,
+  `renews it ${WEBTRANSPORT_SETTINGS.renewBeforeMs / DAY_MS} days before`,
+  `clocks by more than ${CLOCKS_DIFFER_MS_MAX / MINUTE_MS} minutes`,
+])('says "%s"', (words) => {
+  expect(page).toContain(words);
+});
+
+it('names the components in their order', () => {
+  const source = textOf('reference/operations/daemon/components.ts');
+  const [, all = ''] = /all: \[(.*?)\]/s.exec(source) ?? [];
+  const names = all.match(/\w+/g)?.join(', ');
+  expect(page).toContain(`in reverse: ${names}.`);
+});
+
+it('quotes what the node prints about nodes that do not link', () => {
+  const source = textOf('reference/operations/network/link-advice.ts');
+  const quoted = namesUnder('running', 'Nodes that do not link');
+  expect(quoted).toHaveLength(5);
+  const isPrinted = (words: string): boolean => source.includes(words.replace('WebTransport', ''));
+  expect(quoted.filter((words) => !isPrinted(words))).toEqual([]);
+});
+
+it('starts a service with files that are there', () => {
+  const files = page.match(/(?<=\/)reference\/\S+\.(?:mjs|ts)(?= )/g) ?? [];
+  expect(files).toHaveLength(3);
+  expect(files.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
+});
