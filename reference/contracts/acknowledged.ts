@@ -1,43 +1,51 @@
 /**
- * What a home notes beside its store: what it has acknowledged, and where it stood then. So a store that
- * has lost records is noticed, and so is a home that was copied or put back from a backup.
+ * The note that a node keeps next to its store, in its data directory. Names in the code call that directory the
+ * _home_.
+ *
+ * The note records what the node has acknowledged, and where the directory was at that time. With it, the node detects
+ * a store that has lost records, and a directory that was copied or restored from a backup.
  */
 import type { Json } from './identifiers.ts';
 
 /**
- * Why a node signs nothing with its key for now, in order of precedence: another machine signs with it too;
- * the last own record is gone; the home is a copy or was put back, and no peer has said yet what it misses.
+ * Why a node does not sign with its key, in order of precedence.
+ *
+ * - `key_elsewhere`: another machine signs with the same key.
+ * - `records_missing`: the last record that this node signed is missing from the store.
+ * - `home_copied`: the data directory was copied or restored, and no peer has reported which records it lacks.
  */
 export const HOME_STATUSES = ['key_elsewhere', 'records_missing', 'home_copied'] as const;
-/** One of HOME_STATUSES. */
+/** One of `HOME_STATUSES`. */
 export type HomeStatus = (typeof HOME_STATUSES)[number];
 
-/** A home as operators see it. */
+/** The state of a data directory, for operators. */
 export interface HomeView {
-  /** Records that were acknowledged and are not here, and what can be done; undefined where there are none. */
+  /** How many acknowledged records are missing, and what the operator can do. Undefined if none is missing. */
   readonly loss: { readonly records: number; readonly reason: string } | undefined;
-  /** Why nothing is signed; undefined where nothing speaks against it. */
+  /** Why the node does not sign. Undefined if it signs. */
   readonly objection: { readonly status: HomeStatus; readonly reason: string } | undefined;
 }
 
-/** The notes of one home. One owner at a time has them: whoever has the store. */
+/** Reads and writes the note of one data directory. Only the process that has opened the store may use it. */
 export interface HomeNotes {
-  /** What was noted last; undefined where nothing was, or where it cannot be read. */
+  /** The last note. Undefined if there is no note, or if it cannot be read. */
   readonly found: Json | undefined;
   /**
-   * Whether the home stands where it stood when that was noted: false for a copy, for a restored backup, and
-   * where the note cannot be read; true where nothing was ever noted.
+   * Whether the data directory is still the one in which the note was written.
+   *
+   * - False for a copy, for a restored backup, and if the note cannot be read.
+   * - True if no note was ever written.
    */
   readonly isInPlace: boolean;
   /**
-   * Takes the place of what was noted before. `done` follows when it would survive a power cut, in the order
-   * of the calls; with an error when that cannot be promised, and then nothing later is noted either.
+   * Replaces the note. Calls `done` when the new note is durable, in the order of the calls. If the note cannot be made
+   * durable, `done` gets an error, and no later note is written.
    */
   write(note: Json, done: (error?: Error) => void): void;
-  /** The home belongs here from the next note on, wherever it stood before. */
+  /** From the next note on, the data directory counts as the original, even if it was copied or restored. */
   settle(): void;
-  /** From the next note on, the home is taken for one that was put back. */
+  /** From the next note on, the data directory counts as restored from a backup. */
   unsettle(): void;
-  /** Waits for notes under way. */
+  /** Waits for the writes in progress. */
   close(): Promise<void>;
 }

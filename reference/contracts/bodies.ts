@@ -1,24 +1,26 @@
 /**
  * Bodies: the content of a record, for each kind of record.
  *
- * The envelope is the same for all of them: see `SignedRecord` in `records.ts`.
+ * All kinds share the fields around the body: see `SignedRecord` in `records.ts`.
+ *
+ * Amounts are in _minor units_, the smallest unit of a currency. With two decimals, 10 hours are 1000 minor units.
  */
 import type { Grant } from './genesis.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
 
-/** Account lines of one journal entry. */
+/** Maximum number of account lines in one entry. */
 export const LINES_MAX = 256;
-/** Bytes of UTF-8 in a memo. */
+/** Maximum size of a memo, in bytes of UTF-8. */
 export const MEMO_BYTES_MAX = 4_096;
-/** Bytes of UTF-8 in a note. */
+/** Maximum size of a note, in bytes of UTF-8. */
 export const NOTE_BYTES_MAX = 16_384;
 
-/** One account line of a journal entry: exactly one of `debit` and `credit`, a decimal string of an integer. */
+/** One account line of an entry. It has either `debit` or `credit`: an integer in minor units, as a decimal string. */
 export interface EntryLine {
   readonly account: Did;
-  /** The account provided: its balance rises, it is owed. */
+  /** The account provided a service, so its balance rises by this amount. */
   readonly debit?: string;
-  /** The account received: its balance falls, it owes. */
+  /** The account received a service, so its balance falls by this amount. */
   readonly credit?: string;
 }
 
@@ -42,16 +44,16 @@ export const netsOf = (
 export interface EntryBody {
   readonly accounts: readonly EntryLine[];
   readonly memo?: string;
-  /** The agreement that this payment follows: the SHA-256 of its canonical JSON, in 64 lower-case hex digits. */
+  /** The contract that this payment follows: the SHA-256 of its canonical JSON, in 64 lower-case hex digits. */
   readonly contract?: string;
-  /** The entry that this one refunds, in whole or in part. The ledger judges it like any entry. */
+  /** The entry that this entry refunds, in whole or in part. The ledger judges a refund like any other entry. */
   readonly refunds?: RecordId;
 }
 
 /** The body of a record of kind `icn/dispute/1`: a party of an entry objects to it. */
 export interface DisputeBody {
   readonly entry: RecordId;
-  /** At most MEMO_BYTES_MAX. */
+  /** At most `MEMO_BYTES_MAX` bytes. */
   readonly reason: string;
 }
 
@@ -64,28 +66,33 @@ export interface TrustBody {
   readonly expiresAt: number;
 }
 
-/** The body of a record of kind `icn/note/1`: something said in an open topic. */
+/** The body of a record of kind `icn/note/1`: a text that was published in an open topic. */
 export interface NoteBody {
   readonly text: string;
 }
 
 /**
- * A state of the ledger: all chains up to the heads, and the roots of their entries and balances. A node that has the
- * heads also has their ancestors. So it can compute both roots itself, and a steward votes only if they are equal.
+ * A state of the ledger: all chains up to the heads, and the Merkle roots of their entries and balances.
+ *
+ * A node that holds the heads also holds their ancestors. So it can compute both roots itself. A steward votes for a
+ * checkpoint only if the computed roots equal the proposed ones.
  */
 export interface Checkpoint {
   readonly kind: 'checkpoint';
   /**
-   * The last entry of each chain that has grown since the checkpoint before, sorted. The other chains end where they
-   * did, so a checkpoint covers everything that an earlier one covered. If a head lies behind a fork, the stewards have
-   * chosen its branch.
+   * The last entry of each chain that has grown since the previous checkpoint, sorted. The other chains keep their
+   * ends, so a checkpoint covers everything that an earlier one covered. If a head comes after a fork, the checkpoint
+   * chooses the branch of that head.
    */
   readonly heads: readonly RecordId[];
-  /** Records of all chains up to their tips. */
+  /** The number of records that the checkpoint covers, in all chains. */
   readonly count: number;
-  /** Merkle root of their ids, sorted, 64 hex digits. */
+  /** The Merkle root of the sorted ids of the covered records, in 64 hex digits. */
   readonly entriesRoot: string;
-  /** Merkle root of the balances they come to, earlier rulings included, by topic and account; 64 hex digits. */
+  /**
+   * The Merkle root of the balances, sorted by topic and account, in 64 hex digits. The balances result from the
+   * covered records and from earlier rulings.
+   */
   readonly balancesRoot: string;
 }
 
@@ -96,7 +103,8 @@ export interface GrantDecision {
 }
 
 /**
- * The end of a dispute. Only a ruling may lower the balance of an account that did not sign. Its lines are balanced.
+ * A decision that ends a dispute. Its debits and credits are equal. Only a ruling may lower the balance of an account
+ * that did not sign.
  */
 export interface Ruling {
   readonly kind: 'ruling';
@@ -106,7 +114,7 @@ export interface Ruling {
   readonly reason: string;
 }
 
-/** The stewards and their quorum, from the next number on. */
+/** New stewards and their quorum. They decide from the next certificate on. */
 export interface StewardsDecision {
   readonly kind: 'stewards';
   readonly stewards: readonly Did[];
@@ -114,16 +122,17 @@ export interface StewardsDecision {
 }
 
 /**
- * What a certificate decides. A node can compute a checkpoint, so it votes for one by itself. People decide the rest.
+ * The content of a certificate. A node can verify a checkpoint, so it votes for one automatically. People decide the
+ * other kinds.
  */
 export type Decision = Checkpoint | GrantDecision | Ruling | StewardsDecision;
 
-/** The body of a record of kind `icn/proposal/1`. Its id names the certificate that it may become. */
+/** The body of a record of kind `icn/proposal/1`. If it is certified, the id of the record names the certificate. */
 export interface ProposalBody {
   readonly epoch: number;
-  /** The last certificate's plus one; the first is 1. */
+  /** The number of the last certificate plus 1. The first certificate has the number 1. */
   readonly number: number;
-  /** The last certificate; null for the first. */
+  /** The id of the last certificate. Null in a proposal for the number 1. */
   readonly certificate: RecordId | null;
   readonly decision: Decision;
 }
@@ -135,7 +144,7 @@ export interface VoteBody {
   readonly proposal: RecordId;
 }
 
-/** Every kind of record. The name is part of the hash, so one kind cannot pass for another. */
+/** The body of each kind of record. The kind is part of the hash, so nobody can change the kind of a record. */
 export interface RecordBodies {
   readonly 'icn/entry/1': EntryBody;
   readonly 'icn/dispute/1': DisputeBody;

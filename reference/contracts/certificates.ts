@@ -1,11 +1,15 @@
 /**
- * Certificates: what the stewards of a cooperative decided together, one numbered chain from genesis.
+ * Certificates: the decisions of the stewards of a cooperative. They form one numbered chain that starts at the
+ * genesis.
  *
- * A steward proposes in a signed record, stewards vote in signed records, and both spread in one
- * durable topic by the gossip that carries everything else. A certificate is no message of its own: it
- * is a proposal with enough votes of the stewards then in office, each voting once for a number, so
- * whoever holds the records sees it, and whoever is handed them can check it. Two certificates of one
- * number would need a steward who does not lie to vote twice.
+ * Proposals and votes are signed records. Gossip spreads them like all other records, in one topic that keeps every
+ * record.
+ *
+ * A certificate is not a separate message. It is a proposal together with enough votes of the stewards who were in
+ * office. So every node that holds these records has the certificate, and can check it.
+ *
+ * An honest steward votes once for each number. Unless too many stewards lie, any two quorums share an honest steward.
+ * So no number has two certificates.
  */
 import type { HomeStatus } from './acknowledged.ts';
 import type { Checkpoint, Decision, GrantDecision } from './bodies.ts';
@@ -24,112 +28,119 @@ export type {
   VoteBody,
 } from './bodies.ts';
 
-/** Where stewards propose and vote. Everybody reads it; only who is or was a steward is heard. */
+/** The topic of proposals and votes. Every node may read it. Only present and former stewards may publish in it. */
 export const COUNCIL_TOPIC: Topic = 'stewards:certificates';
 
-/** Who decides: genesis names the first, number 0; each certificate of kind `stewards` the next. */
+/**
+ * The stewards who decide. The genesis names those of epoch 0. Each certificate of kind `stewards` starts the next
+ * epoch.
+ */
 export interface Office {
-  /** Counts the changes of stewards. */
+  /** How often the stewards have changed. */
   readonly epoch: number;
   readonly stewards: readonly Did[];
-  /** Votes that decide. */
+  /** The number of votes that a certificate needs. */
   readonly quorum: number;
 }
 
-/** Heads of one checkpoint; so many and the votes' envelope fit RECORD_BYTES_MAX. */
+/** Maximum number of heads in one checkpoint. With this many heads, the record still fits into `RECORD_BYTES_MAX`. */
 export const HEADS_MAX = 768;
-/** Grants of one decision. */
+/** Maximum number of grants in one decision. */
 export const COUNCIL_GRANTS_MAX = 128;
-/** Stewards at one time. */
+/** Maximum number of stewards at one time. */
 export const STEWARDS_MAX = 64;
 
 /** A proposal and the votes that made it a certificate. */
 export interface Certificate {
   readonly proposal: SignedRecord<'icn/proposal/1'>;
-  /** Sorted by author, then id; `quorum` different authors or more. */
+  /** Votes of at least `quorum` different stewards, sorted by author, then by id. */
   readonly votes: readonly SignedRecord<'icn/vote/1'>[];
 }
 
-/** What a certificate means to the ledger. */
+/** The parts of a certificate that the ledger needs. */
 export interface Certified {
   readonly id: RecordId;
   readonly number: number;
   readonly decision: Decision;
 }
 
-/** A file that somebody else can check with `network.json` alone: the chain from the first certificate on. */
+/** A file with all certificates, from the first one on. To check it, a reader needs only `network.json`. */
 export interface CertificateFile {
   readonly kind: 'icn/certificates/1';
   readonly network: string;
   readonly certificates: readonly Certificate[];
 }
 
-/** Why a record of the council counts for nothing, in order of precedence. */
+/** The result of `Council.add`, in order of precedence. */
 export const COUNCIL_STATUSES = [
   'duplicate',
-  /** Neither a proposal nor a vote. */
+  /** The record is neither a proposal nor a vote. */
   'not_of_the_council',
-  /** It said something else for this number before; it counts all the same. */
+  /** The author has already signed a different proposal, or vote, for this number. The record still counts. */
   'equivocation',
   'noted',
 ] as const;
-/** One of COUNCIL_STATUSES. */
+/** One of `COUNCIL_STATUSES`. */
 export type CouncilStatus = (typeof COUNCIL_STATUSES)[number];
 
-/** How a proposal stands. `passed_over`: another one has its number, or it does not follow what was certified. */
+/**
+ * The state of a proposal. A proposal is `passed_over` if another proposal was certified with its number, or if it does
+ * not follow the last certificate.
+ */
 export const PROPOSAL_STATES = ['open', 'certified', 'passed_over'] as const;
-/** One of PROPOSAL_STATES. */
+/** One of `PROPOSAL_STATES`. */
 export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
-/** A proposal and how it stands. */
+/** A proposal with its state and its voters. */
 export interface ProposalView {
   readonly record: SignedRecord<'icn/proposal/1'>;
   readonly state: ProposalState;
-  /** Stewards of its epoch who voted for it, sorted. */
+  /** The stewards of the proposal's epoch who voted for it, sorted. */
   readonly voters: readonly Did[];
 }
 
 /**
- * The chain of certificates: a function of the set of records that the council was given, as long as no
- * more stewards lie than a quorum allows for. It only ever grows.
+ * The chain of certificates. It only grows. Unless more stewards lie than the quorum tolerates, the chain depends only
+ * on the set of added records.
  */
 export interface Council {
-  /** Takes a record whose id and signature were checked. Any order, any number of times. */
+  /** Adds a record whose id and signature were checked. Records may come in any order, and more than once. */
   add(record: SignedRecord): CouncilStatus;
-  /** Those above a number, 0 unless told. */
+  /** The certificates whose number is above `after`. By default, all certificates. */
   certificates(after?: number): readonly Certificate[];
-  /** Why nothing can be certified here at all: nobody is a steward, or the quorum is unsafe. */
+  /** Why this network cannot certify anything: it has no stewards, or its quorum is unsafe. Otherwise undefined. */
   readonly obstacle: string | undefined;
-  /** Who decides the next number, and what it follows. */
+  /** The stewards who decide the next certificate. */
   readonly office: Office;
+  /** The number of the next certificate, and the id of the certificate that it must follow. */
   readonly next: { readonly number: number; readonly certificate: RecordId | null };
   /**
-   * Two proposals of one number have their votes: more stewards lie than a quorum allows for. What was
-   * certified first here stays, as everything certified does, and nothing is certified any more.
+   * Defined if two proposals with one number both have a quorum. Then more stewards lie than the quorum tolerates. The
+   * certificate that this node had first stays valid, like all earlier ones. No further proposal is certified.
    */
   readonly broken: { readonly number: number; readonly proposals: readonly RecordId[] } | undefined;
-  /** Whether somebody is or was a steward. Never becomes false again. */
+  /** Whether a DID is or was a steward. Once true, the answer never changes. */
   isSteward(did: Did): boolean;
-  /** The vote of a steward for a number; the first by id where there are several. */
+  /** The id of the proposal that a steward voted for. If the steward voted for several, the smallest id. */
   voteOf(steward: Did, epoch: number, number: number): RecordId | undefined;
-  /** Proposals of one number, sorted by id. */
+  /** The proposals with this number, sorted by id. */
   proposals(epoch: number, number: number): readonly ProposalView[];
   proposal(id: RecordId): ProposalView | undefined;
-  /** Sorted by epoch, number and steward. */
+  /** The proofs that stewards signed twice, sorted by epoch, number and steward. */
   evidence(): readonly CouncilEvidence[];
 }
 
-/** What a council begins with: the office that genesis names, and the arithmetic of quorums. */
+/** The options of `CreateCouncil`: the stewards of the genesis, and the formula for a quorum. */
 export interface CouncilOptions {
   readonly first: Office;
-  /** Votes that a number of stewards needs at least, so that two certificates share an honest one. */
+  /** The smallest safe quorum for this many stewards: any two quorums share an honest steward. */
   readonly votesMin: (stewards: number) => number;
 }
 
-/** Makes a council that has heard of nothing yet. */
+/** Makes a council without any records. */
 export type CreateCouncil = (options: CouncilOptions) => Council;
 
-/** Two votes, or two proposals, of one steward for one number: signed by itself, so anybody can check it. */
+/** Two votes or two proposals of one steward for one number. The steward signed both, so anybody can check them. */
 export interface CouncilEvidence {
   readonly steward: Did;
   readonly epoch: number;
@@ -137,19 +148,22 @@ export interface CouncilEvidence {
   readonly records: readonly [SignedRecord, SignedRecord];
 }
 
-/** A key goes on as another: name, balance and credit of a member go there. */
+/** The key `account` replaces the key `replaces`. The member's name, balance and credit move to the new key. */
 export interface Replaced {
   readonly replaces: Did;
   readonly account: Did;
 }
 
-/** A replaced key, with the newest certificate that says so. */
+/** A replaced key, with the newest certificate about the replacement. */
 export interface Replacement extends Replaced {
   readonly id: RecordId;
   readonly number: number;
 }
 
-/** Credit that a notice promises. Grants follow for all whom the notice is about and who have none in this currency. */
+/**
+ * Credit that a notice promises. A grant follows for each account that the notice is about, unless the account already
+ * has credit in this currency.
+ */
 export interface PromisedCredit {
   readonly currency: string;
   /** Minor units, as in a grant. */
@@ -157,55 +171,58 @@ export interface PromisedCredit {
   readonly cap: number;
 }
 
-/** The name of an account, and what it looks like (`lookOf`): a look belongs to one account. */
+/**
+ * The name of an account. Names that people would confuse have the same `look` (see `lookOf` in `names/names.ts`). Each
+ * look belongs to one account.
+ */
 export interface GivenName {
   readonly account: Did;
   readonly name: string;
   readonly look: string;
 }
 
-/** Names of one notice. */
+/** Maximum number of names in one notice. */
 export const NAMES_MAX = 20;
 
-/** Accounts get names, and credit if they have none. */
+/** Accounts get names. With `credit`, each of these accounts that has no credit also gets a grant. */
 export interface Named {
   readonly names: readonly GivenName[];
   readonly credit?: PromisedCredit;
 }
 
-/** A new currency, or another way to write one. With credit, every member gets some. */
+/** A new currency, or a new way to write an existing one. With `credit`, every member gets a grant in it. */
 export interface CurrencyAdded {
   readonly currency: Currency;
   readonly credit?: PromisedCredit;
 }
 
-/** What a notice can say. */
+/** The content of a notice. */
 export type Fact = Replaced | Named | CurrencyAdded;
 
-/** A fact as people state it. Its looks follow from the names. */
+/** A fact as a person enters it: without the looks, which the node computes from the names. */
 export type Statement =
   | Replaced
   | CurrencyAdded
   | (Omit<Named, 'names'> & { readonly names: readonly Omit<GivenName, 'look'>[] });
 
-/** A fact that the stewards decided: a ruling that moves nothing and carries the fact in its reason. */
+/** A notice: a fact that the stewards decided. It is encoded in the `reason` of a ruling that changes no balance. */
 export interface Notice {
   readonly body: { readonly [name: string]: Json };
   /** Undefined for a notice of a kind that this version does not know. */
   readonly fact: Fact | undefined;
-  /** Why it counts for nothing, such as a name that looks like that of another member. */
+  /** Why the notice has no effect, such as a name that looks like the name of another member. Otherwise undefined. */
   readonly fault: string | undefined;
 }
 
-/** What `network.json` cannot say, because its names have only letters from A to Z. */
+/** Spellings that `network.json` cannot contain, because it allows only the letters A to Z in names. */
 export interface Spellings {
-  /** Names of founding members: Jörg, who is Jorg there, or 李, who has no name there. */
+  /** Names of founding members, such as Jörg (`Jorg` in `network.json`) or 李 (no name in `network.json`). */
   readonly names: readonly Omit<GivenName, 'look'>[];
   /** How people write founding currencies: `{ name: 'eur', decimals: 2, shown: '€' }`. */
   readonly currencies: readonly Currency[];
 }
 
-/** What has to be certified next after a key was replaced. */
+/** The step that the stewards must certify next, after they have replaced a key. */
 export const REPLACEMENT_STEPS = [
   /** A checkpoint settles the entries of the old key. */
   'settles_entries',
@@ -213,33 +230,36 @@ export const REPLACEMENT_STEPS = [
   'grants_credit',
   'done',
 ] as const;
-/** One of REPLACEMENT_STEPS. */
+/** One of `REPLACEMENT_STEPS`. */
 export type ReplacementStep = (typeof REPLACEMENT_STEPS)[number];
 
-/** A replaced key, and how far its account has moved. */
+/** A replaced key, and the next step in moving its account to the new key. */
 export interface ReplacementView extends Replacement {
   readonly step: ReplacementStep;
 }
 
 /** Why a proposal was not signed, in order of precedence. */
 export const PROPOSE_STATUSES = [
-  /** No stewards, or a quorum that is not safe: nothing can be certified in this network. */
+  /** This network cannot certify anything: it has no stewards, or its quorum is unsafe. */
   'council_impossible',
   'not_a_steward',
-  /** Two certificates have one number, or one is wrong by this node's own fold: a person has to look. */
+  /** Two certificates have one number, or a certificate contradicts this node's ledger. A person must investigate. */
   'council_stopped',
-  /** The last certificates are not all accepted here: their entries are still on their way. */
+  /** This node has not accepted the newest certificates, because it lacks some of their entries. */
   'council_behind',
-  /** Nobody is linked who could say what this steward said before: a restored backup would vote twice. */
+  /**
+   * Since the start, no peer has reported which records of this steward it holds, or some of those records are still
+   * missing. Without this check, a node that was restored from a backup could vote twice.
+   */
   'council_unheard',
   'already_proposed',
-  /** This steward's vote for the number is given to another proposal. */
+  /** This steward has already voted for another proposal with this number. */
   'already_voted',
   'decision_invalid',
-  /** Everything held is settled. */
+  /** All entries that this node holds are already settled. */
   'nothing_new',
 ] as const;
-/** One of PROPOSE_STATUSES. */
+/** One of `PROPOSE_STATUSES`. */
 export type ProposeStatus = (typeof PROPOSE_STATUSES)[number];
 
 /** Why a vote was not signed, in order of precedence. */
@@ -250,90 +270,99 @@ export const VOTE_STATUSES = [
   'council_behind',
   'council_unheard',
   'proposal_unknown',
-  /** Its number is decided, or not yet due. */
+  /** The number of the proposal is already decided, or is not the next number. */
   'proposal_not_open',
   'already_voted',
-  /** Its heads are still on their way. */
+  /** This node lacks some heads of the checkpoint. */
   'cut_not_held',
-  /** This node's own fold says something else. */
+  /** The checkpoint differs from the one that this node computes for the same heads. */
   'checkpoint_wrong',
   'decision_invalid',
 ] as const;
-/** One of VOTE_STATUSES. */
+/** One of `VOTE_STATUSES`. */
 export type VoteStatus = (typeof VOTE_STATUSES)[number];
 
-/** What keeps this node from voting for an open proposal by itself. */
+/** Why this node does not vote for an open proposal automatically. */
 export const ABSTENTIONS = [
   'waits_for_turn',
   'cut_not_held',
   'checkpoint_wrong',
-  /** It is about an added currency that this node does not follow: others vote. */
+  /** The proposal is about an added currency that this node does not follow. Other stewards vote on it. */
   'not_followed',
-  /** It results from a notice that other stewards voted for: their nodes vote. */
+  /** The proposal results from a notice that other stewards voted for. Their nodes vote on it. */
   'others_vote',
-  /** It names a child of a fork: a person decides which one stands. */
+  /** The checkpoint chooses a branch of a fork. A person must decide that. */
   'decides_a_fork',
-  /** A grant, a ruling, a change of stewards: a person decides. */
+  /** The proposal is a grant, a ruling or a change of stewards. A person must decide it. */
   'needs_a_person',
-  /** Its author proposed something else for the number, too. */
+  /** The author also signed a different proposal with this number. */
   'equivocation',
   /** Automatic votes are turned off. */
   'votes_by_hand',
 ] as const;
-/** One of ABSTENTIONS. */
+/** One of `ABSTENTIONS`. */
 export type Abstention = (typeof ABSTENTIONS)[number];
 
-/** An open proposal as a steward's node sees it. */
+/** An open proposal, and why this node does not vote for it automatically. */
 export interface OpenProposal extends ProposalView {
-  /** Undefined where this node is no steward, or has voted. */
+  /** Undefined if this node is not a steward, has voted, or is about to vote for the proposal. */
   readonly abstention: { readonly why: Abstention; readonly reason: string } | undefined;
 }
 
-/** How the council stands on this node. */
+/** The state of the council on this node. */
 export interface CouncilView {
   readonly office: Office;
   readonly obstacle: string | undefined;
-  /** Certified, and accepted by this node's own fold. */
+  /** The number of certificates that have their votes. */
   readonly certified: number;
+  /** The number of certificates that this node has checked against its own ledger and accepted. */
   readonly accepted: number;
-  /** Why the certificate after the last accepted one is not. */
+  /** Why this node has not accepted the certificate after the last accepted one. Undefined if it has accepted all. */
   readonly hindrance:
     | {
         readonly number: number;
         readonly id: RecordId;
-        /** Heads still to come; empty where it is refused. */
+        /** The heads that this node lacks. Empty if this node refuses the certificate. */
         readonly missing: readonly RecordId[];
         readonly reason: string;
       }
     | undefined;
   readonly next: Council['next'];
-  /** Who votes first for the proposal of whom: the others' votes wait a turn each. */
+  /** The steward whose proposal gets automatic votes first. Each further steward's proposal waits one turn longer. */
   readonly onTurn: Did | undefined;
   readonly open: readonly OpenProposal[];
-  /** Proposals of this steward for the last numbers, for which the others chose another one. */
+  /** This steward's recent proposals whose number went to another proposal. */
   readonly passedOver: readonly ProposalView[];
-  /** This node's vote for the next number. */
+  /** The id of the proposal with the next number that this node voted for. */
   readonly voted: RecordId | undefined;
-  /** No proposal of the next number can have its votes any more, as far as votes are held: see the manual. */
+  /**
+   * Whether the votes that this node holds are split so that no proposal with the next number can get a quorum. See
+   * `modules/manual/stewards.md`.
+   */
   readonly undecidable: boolean;
   readonly broken: Council['broken'];
   readonly evidence: readonly CouncilEvidence[];
   readonly isSteward: boolean;
 }
 
-/** What a steward may say. Rejects as `pay` does. */
+/** The council functions of a node. Functions that sign a record reject as `Node.pay` does. */
 export interface NodeCouncil {
   view(): CouncilView;
-  /** The chain, for a file; only what is certified. */
+  /** All certificates in order, for a `CertificateFile`. Open proposals are not included. */
   certificates(): readonly Certificate[];
-  /** What this node would name: every chain up to its end, or to where it forks; with `decided` beyond that. */
+  /**
+   * The checkpoint that this node would propose. It covers each chain up to its end, or up to its fork. To cover a
+   * branch after a fork, name an entry of that branch in `decided`.
+   */
   checkpoint(decided: readonly RecordId[]): Outcome<Checkpoint, ProposeStatus>;
   propose(decision: Decision): Promise<Outcome<RecordId, ProposeStatus | HomeStatus>>;
   vote(proposal: RecordId): Promise<Outcome<RecordId, VoteStatus | HomeStatus>>;
   /**
-   * Proposes a notice, and votes for it. The nodes of the stewards who voted for it propose the next steps. If one
-   * steward decides alone, all steps are done when this resolves. If there are too many names for one notice, it has the
-   * first ones. Gives the proposal and the fact in it.
+   * Proposes a notice and votes for it. Resolves with the id of the proposal and the fact in it.
+   *
+   * - The nodes of the stewards who voted for the notice propose the further steps.
+   * - If one steward decides alone, all steps are done when the promise resolves.
+   * - If the names do not fit into one notice, the notice has only the first names.
    */
   announce(
     statement: Statement,
@@ -341,19 +370,23 @@ export interface NodeCouncil {
     Outcome<{ readonly id: RecordId; readonly fact: Fact }, ProposeStatus | VoteStatus | HomeStatus>
   >;
   /**
-   * Says how founding names and currencies are written. A steward who decides alone has that done when this resolves.
-   * Else the store remembers it, and this node proposes it when it runs. Then names for members without a name in
-   * `network.json` are left out, because people vote on them.
+   * Sets the spelling of founding names and currencies.
+   *
+   * - If this steward decides alone, the spellings are certified when the promise resolves.
+   * - Otherwise the node stores the spellings, and proposes them while it runs. It leaves out members who have no name
+   *   in `network.json`, because people must vote on those names.
    */
   spell(spellings: Spellings): Promise<Outcome<void, ProposeStatus | VoteStatus | HomeStatus>>;
-  /** Grants that notices promise and that are not certified, the next one of each notice. */
+  /** The grants that notices promise and that are not certified: the next decision for each notice. */
   promised(): readonly GrantDecision[];
-  /** Whether an account ever got credit in a currency, also under a key that it replaces. Promised credit is for others. */
+  /**
+   * Whether an account, or a key that it replaces, ever got credit in a currency. If so, it gets no promised credit.
+   */
   wasLent(account: Did, currency: string): boolean;
   /** Every replaced key, in the order of the certificates. */
   replacements(): readonly ReplacementView[];
   /** An account and the keys that it replaces, the newest first. */
   keysOf(account: Did): readonly Did[];
-  /** The notice that a decision is; undefined for every other decision. */
+  /** The notice in a decision. Undefined if the decision is not a notice. */
   noticeIn(decision: Decision): Notice | undefined;
 }

@@ -1,45 +1,51 @@
 /**
- * The contract language: agreements about transfers, as a JSON document that everybody reads alike.
+ * The contract language: agreements about transfers, written as a JSON document that every node interprets in the same
+ * way. `modules/manual/contracts.md` describes the language.
  *
- * A contract has rules, and a rule moves units of one currency between accounts and changes the contract's
- * state. Running one is a function: the document, the state, the call and its time go in; a state and the
- * lines of one journal entry come out, or a refusal and nothing. The interpreter has no clock, no chance and no
- * loop without a list to walk along; every step costs fuel, every value has a bound, lists are walked in
- * order and maps by key. So every node comes to the same result, or to the same refusal.
+ * A contract has rules. A rule moves amounts of one currency between accounts, and changes the state of the contract.
  *
- * A transfer names who **provided** a service and who **received** it: the provider is debited (its balance
- * rises, it is owed), the receiver is credited (its balance falls, it owes). All transfers of a run are one
- * entry; only accounts that the call has a capability for may fall by it, and exactly one falls: the payer, who
- * signs.
+ * A run is a pure function of the document, the state, the call and the time of the call. It returns either a new state
+ * and the lines of one entry, or a refusal. Every node gets the same result, for these reasons:
+ *
+ * - The interpreter has no clock and no random numbers.
+ * - A loop can only iterate over a list.
+ * - Every step costs fuel, and every value has a size limit.
+ * - Lists are traversed in order, and maps in the order of their keys.
+ *
+ * A transfer names the account that **provided** a service and the account that **received** it. The provider is
+ * debited, so its balance rises. The receiver is credited, so its balance falls.
+ *
+ * All transfers of a run form one entry. Exactly one balance falls by that entry: the balance of the payer, who signs
+ * it. The call must have a capability for the payer's account.
  */
 import type { Content } from './content.ts';
 import type { Did, Json } from './identifiers.ts';
 import type { Outcome } from './outcome.ts';
 import type { EntryLine } from './records.ts';
 
-/** Why a document is no contract: the first problem from top to bottom. */
+/** Why a document is not a valid contract. The first problem from the top of the document decides the status. */
 export const CONTRACT_STATUSES = [
-  /** Canonical text above DOCUMENT_BYTES_MAX, or no canonical form. */
+  /** The document has no canonical text, or that text is larger than `DOCUMENT_BYTES_MAX`. */
   'document_invalid',
-  /** Not the keys, the types or the counts that stand here. */
+  /** The document has wrong keys, wrong types, or more items than a limit in this file allows. */
   'malformed',
-  /** No NAME_PATTERN. */
+  /** A name does not match `NAME_PATTERN`. */
   'name_invalid',
-  /** Said twice. */
+  /** A name is declared twice. */
   'name_taken',
-  /** A variable or a state that nothing above it has named. */
+  /** A variable or a state is used, but is not declared before that place. */
   'name_unknown',
-  /** An expression or a statement that the language does not have. */
+  /** The language has no such expression or statement. */
   'node_unknown',
-  /** More than NODES_MAX. */
+  /** The document has more than `NODES_MAX` expressions and statements. */
   'too_many_nodes',
-  /** A literal that is no value, or one above the bounds of values. */
+  /** A literal is not a valid value, or exceeds the limits for values. */
   'value_invalid',
 ] as const;
-/** One of CONTRACT_STATUSES. */
+/** One of `CONTRACT_STATUSES`. */
 export type ContractStatus = (typeof CONTRACT_STATUSES)[number];
 
-/** Why a run came to nothing: the first that occurs. Neither the state nor the ledger has changed then. */
+/** Why a run was refused. The first problem decides the status. A refused run changes neither state nor ledger. */
 export const RUN_STATUSES = [
   'rule_unknown',
   'caller_not_participant',
@@ -54,111 +60,134 @@ export const RUN_STATUSES = [
   'participant_unknown',
   'amount_not_positive',
   'transfer_to_self',
-  /** An account would fall that the call has no capability for, or by more than it allows. */
+  /** A balance would fall without a capability for its account, or by more than the capability allows. */
   'not_permitted',
-  /** More than one account would fall. */
+  /** The balances of several accounts would fall. */
   'payers_differ',
   'too_many_lines',
 ] as const;
-/** One of RUN_STATUSES. */
+/** One of `RUN_STATUSES`. */
 export type RunStatus = (typeof RUN_STATUSES)[number];
 
-/** Names of contracts, rules, parameters, states and variables. */
+/** The pattern for names of contracts, rules, parameters, states and variables. */
 export const NAME_PATTERN = /^[a-z][A-Za-z0-9]{0,31}$/;
-/** Canonical text of a document, in bytes. */
+/** Maximum size of the canonical text of a document, in bytes. */
 export const DOCUMENT_BYTES_MAX = 65_536;
-/** Expressions and statements of one document. */
+/** Maximum number of expressions and statements in one document. */
 export const NODES_MAX = 4_096;
-/** Accounts that a document names as participants. */
+/** Maximum number of participants in one document. */
 export const PARTICIPANTS_MAX = 100;
-/** States of one contract. */
+/** Maximum number of state variables in one contract. */
 export const STATES_MAX = 64;
-/** Rules of one contract. */
+/** Maximum number of rules in one contract. */
 export const RULES_MAX = 64;
-/** Parameters of one rule. */
+/** Maximum number of parameters of one rule. */
 export const PARAMETERS_MAX = 16;
-/** Steps of one run: each expression, statement and turn of a loop, and each part that a whole is copied from. */
+/**
+ * Maximum fuel for one run. Each expression, statement and loop iteration costs 1. An operation that copies or compares
+ * values costs additional fuel, in proportion to their size.
+ */
 export const FUEL_MAX = 10_000;
-/** A value and all within it; every 32 characters of a string count as one more. */
+/**
+ * Maximum weight of a value.
+ *
+ * - An integer or a boolean weighs 1, and a DID weighs 3.
+ * - A string weighs `1 + ceil(length / 32)`.
+ * - A list or a map weighs 1 plus the weights of its values and keys.
+ */
 export const VALUE_WEIGHT_MAX = 1_024;
-/** Lists and maps within each other. */
+/** Maximum nesting depth of lists and maps. */
 export const VALUE_DEPTH_MAX = 8;
 
-/** Types that a value may have; a list and a map hold values of any. */
+/** The types of values. A list or a map may contain values of any type. */
 export const VALUE_TYPES = ['integer', 'string', 'boolean', 'did', 'list', 'map'] as const;
-/** One of VALUE_TYPES. */
+/** One of `VALUE_TYPES`. */
 export type ValueType = (typeof VALUE_TYPES)[number];
 
-/** `amount`: an integer above 0, in minor units; people type it as they type amounts. */
+/**
+ * The types of parameters. An `amount` is an integer above 0, in minor units. People type it like the amount of a
+ * payment.
+ */
 export const PARAMETER_TYPES = [...VALUE_TYPES, 'amount'] as const;
-/** One of PARAMETER_TYPES. */
+/** One of `PARAMETER_TYPES`. */
 export type ParameterType = (typeof PARAMETER_TYPES)[number];
 
-/** One parameter of a rule: what an argument is called, and what it must be. */
+/** The name and the type of one parameter of a rule. */
 export interface Parameter {
   readonly name: string;
   readonly type: ParameterType;
 }
 
 /**
- * A value as JSON: one key, which is its type. `{"integer":"-5"}`, in the signed 64-bit range;
- * `{"string":"x"}`, `{"boolean":true}`, `{"did":"did:key:..."}`, `{"list":[value, ...]}`,
- * `{"map":{"key":value}}`.
+ * A value as JSON: an object whose only key is the type of the value.
+ *
+ * - `{"integer":"-5"}`, in the signed 64-bit range
+ * - `{"string":"x"}`
+ * - `{"boolean":true}`
+ * - `{"did":"did:key:..."}`
+ * - `{"list":[value, ...]}`
+ * - `{"map":{"key":value}}`
  */
 export type JsonValue = { readonly [Type in ValueType]?: Json };
 
-/** The state of a contract, by name. */
+/** The state of a contract: the value of each state variable, by its name. */
 export type ContractState = { readonly [name: string]: JsonValue };
 
-/** How far an account may fall by one run, in minor units. */
+/** The permission to lower the balance of an account in one run, by at most `fallsMax` minor units. */
 export interface Capability {
   readonly account: Did;
   readonly fallsMax: bigint;
 }
 
-/** Who calls which rule, with what, when, and what it may cost. */
+/** One call of a rule: its arguments, its caller, its time and its limits. */
 export interface Call {
   readonly rule: string;
-  /** Values by the names of the rule's parameters, all of them and nothing else. */
+  /** One value for each parameter of the rule, by name. Other names are not allowed. */
   readonly arguments: { readonly [name: string]: Json };
   readonly caller: Did;
-  /** Milliseconds since 1970: the rule's only clock. */
+  /** Milliseconds since 1970. The rule has no other source of time. */
   readonly time: number;
   readonly capabilities: readonly Capability[];
-  /** FUEL_MAX unless told. */
+  /** The fuel for this run. `FUEL_MAX` is the default and the maximum. */
   readonly fuelMax?: number;
 }
 
-/** What a run comes to. */
+/** The result of a successful run. */
 export interface Effects {
   readonly state: ContractState;
-  /** Balanced, sorted by account, one line an account, exactly one of them a credit. Empty: nothing moves. */
+  /**
+   * The lines of the entry: one for each account, sorted by account. Exactly one line is a credit, and it equals the
+   * sum of the debits. Empty if no balance changes.
+   */
   readonly accounts: readonly EntryLine[];
   readonly fuelUsed: number;
 }
 
-/** A document that was read: checked once, run as often as wanted. */
+/** A document that passed the checks. It can be run any number of times. */
 export interface Contract {
-  /** Hash of the document's canonical text: what an entry names. */
+  /** The hash of the document's canonical text. An entry names its contract by this id. */
   readonly id: string;
   readonly name: string;
-  /** Who may call and be named in a transfer; undefined: everybody. */
+  /** The accounts that may call a rule or appear in a transfer. Undefined means all accounts. */
   readonly participants: readonly Did[] | undefined;
   readonly currency: string;
   readonly rules: readonly { readonly name: string; readonly parameters: readonly Parameter[] }[];
-  /** The state that the document begins with. */
+  /** The state before the first run. */
   readonly initial: ContractState;
-  /** Never changes what it is given. Throws for a state that no run of this contract gave: a bug of the caller. */
+  /**
+   * Runs one rule. Does not change its arguments. Throws if `state` is not a state of this contract, because that is a
+   * bug of the caller.
+   */
   run(state: ContractState, call: Call): Outcome<Effects, RunStatus>;
 }
 
-/** The language: documents in, contracts out. */
+/** Makes contracts from documents. */
 export interface ContractLanguage {
-  /** Checks a document once and whole, so that a run meets no surprise in it. */
+  /** Checks the whole document once, so that a run never finds a malformed part. */
   read(document: Json): Outcome<Contract, ContractStatus>;
 }
 
-/** What the language stands on: canonical text, and how to tell a DID. */
+/** The dependencies of the language: canonical text, and a check for DIDs. */
 export interface ContractLanguageOptions {
   readonly content: Content;
   readonly isDid: (text: string) => boolean;

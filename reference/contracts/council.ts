@@ -1,9 +1,11 @@
 /**
- * The council as a layer: the stewards decide together. Their proposals and votes come in as records, and certificates
- * enter the ledger.
+ * The council layer: the stewards decide together. The layer receives their proposals and votes as records, and passes
+ * certificates to the ledger.
  *
- * The layer has no lab. Labs 05 and 12 teach its parts. It has no clock and no key: the node of a steward waits and
- * signs in `node/steward/`.
+ * A _notice_ is a ruling that changes no balance and carries a fact, such as the name of a new member.
+ *
+ * The layer has no lab, but labs 05 and 12 teach its parts. It has no clock and no key: the timers and the signing of a
+ * steward are in `node/steward/`.
  */
 import type {
   Certified,
@@ -28,27 +30,27 @@ import type { Outcome, Refused } from './outcome.ts';
 import type { SignedRecord } from './records.ts';
 import type { Swarm } from './swarm.ts';
 
-/** What happened in the council. */
+/** An event of the council. */
 export type CouncilEvent =
-  /** A certificate was accepted by this node's own fold. */
+  /** This node checked a certificate against its own ledger and accepted it. */
   | { readonly event: 'certified'; readonly certified: Certified }
   /** A steward signed two proposals or two votes for one number. */
   | { readonly event: 'equivocated'; readonly evidence: CouncilEvidence };
 
-/** What one record led to, for the step that delivered it. */
+/** The changes that one delivered record caused. */
 export interface CouncilStep {
   /** How many certificates this node has accepted. */
   readonly accepted: number;
-  /** Certificates that got their last vote in this step. Entries may wait for them. */
+  /** The certificates that reached their quorum in this step. Entries may be waiting for them. */
   readonly certified: readonly RecordId[];
   readonly changes: readonly LedgerChange[];
   readonly events: readonly CouncilEvent[];
 }
 
-/** The result when a node computes a checkpoint again. */
+/** The result of recomputing a checkpoint on this node. */
 export type Finding =
   | { readonly finding: 'right' }
-  /** Some heads are missing, so the node cannot check the checkpoint yet. */
+  /** The node cannot check the checkpoint, because it lacks some heads. */
   | { readonly finding: 'waits'; readonly missing: readonly RecordId[] }
   | { readonly finding: 'wrong'; readonly reason: string };
 
@@ -58,18 +60,21 @@ export interface AddedDecision {
   readonly decision: Checkpoint | Ruling;
 }
 
-/** Currencies that the stewards added. Each one has a ledger of its own, if this node follows it. */
+/** The currencies that the stewards added. This node has a separate ledger for each of them that it follows. */
 export interface AddedCurrencies {
   /** The decision that a notice carries; undefined for any other decision. */
   carriedBy(decision: Decision): AddedDecision | undefined;
   isFollowed(topic: Topic): boolean;
-  /** The decisions about a currency that its ledger has; undefined while one of them waits, or if there is no ledger. */
+  /**
+   * The decisions that the ledger of a currency has accepted. Undefined while a decision waits for entries, or if this
+   * node has no ledger for the currency.
+   */
   decided(topic: Topic): readonly Certified[] | undefined;
-  /** Folds the chains that a checkpoint names, and compares. */
+  /** Recomputes a checkpoint from the chains that it names, and compares the result with it. */
   examine(topic: Topic, checkpoint: Checkpoint): Finding;
-  /** As `decides` of the council. */
+  /** Like `CouncilLayer.decides`, for a checkpoint of an added currency. */
   decides(topic: Topic, checkpoint: Checkpoint): readonly RecordId[];
-  /** The checkpoint that this node would propose: the chosen heads, and others as far as a notice has room. */
+  /** The checkpoint that this node would propose: the `chosen` heads, and as many other heads as fit into a notice. */
   checkpoint(topic: Topic, chosen: readonly RecordId[]): ReturnType<NodeCouncil['checkpoint']>;
 }
 
@@ -77,11 +82,11 @@ export interface AddedCurrencies {
 export type CouncilObjection =
   'council_impossible' | 'not_a_steward' | 'council_stopped' | 'council_behind';
 
-/** Facts that the stewards decided in notices, and what the council has to decide next because of them. */
+/** The facts that the stewards decided in notices, and the further decisions that these facts require. */
 export interface Succession {
   /**
-   * The founding document with the names and currencies that count now. The same object until a certificate is
-   * accepted. It also has the added currencies that this node does not follow.
+   * The genesis with the current names and currencies, including added currencies that this node does not follow.
+   * Returns the same object until the next certificate is accepted.
    */
   genesis(): Genesis;
   views(): readonly ReplacementView[];
@@ -90,87 +95,95 @@ export interface Succession {
   promised: NodeCouncil['promised'];
   wasLent: NodeCouncil['wasLent'];
   /**
-   * The decision that carries a fact, if the fact would count and is new. If there are too many names for one notice, it
-   * has the first ones.
+   * Makes the ruling that carries a fact. Refuses a fact that is not new or would have no effect. If the names do not
+   * fit into one notice, the notice has only the first names.
    */
   notice(statement: Statement): Outcome<Ruling, 'decision_invalid'>;
   /** The next decision that results from a notice, if this steward voted for the notice. */
   due(): Decision | undefined;
   /**
-   * Whether a node votes for a proposal without asking. It does if the proposal results from a notice that this steward
-   * voted for. It also does if the proposal only writes founding names or currencies as people write them, or is a
-   * checkpoint of an added currency that `examine` finds right.
+   * Whether this node may vote for a proposal automatically. That is true in three cases:
+   *
+   * - The proposal results from a notice that this steward voted for.
+   * - The proposal only sets the spelling of founding names or currencies.
+   * - The proposal is a checkpoint of an added currency, and `examine` finds it right.
    */
   isExpected(proposal: ProposalView): boolean;
-  /** The stewards who voted for the notice that a decision results from: their nodes expect it. */
+  /** The stewards who voted for the notice that a decision results from. Their nodes vote for it automatically. */
   expectedBy(decision: Decision): readonly Did[];
-  /** Whether a fact only writes founding names or currencies as people write them, and is the first to do so. */
+  /** Whether a fact only sets the spelling of founding names or currencies, and no earlier fact has set it. */
   isRespelling(fact: Fact): boolean;
-  /** Whether a ruling needs no dispute: it is a notice, or results from one. */
+  /** Whether a ruling is valid without a dispute. That is true for a notice, and for a ruling that results from one. */
   needsNoDispute(decision: Decision): boolean;
 }
 
-/** The layer whole, as the node drives it. */
+/** The interface through which the node uses the council layer. */
 export interface CouncilLayer {
   readonly self: Did;
   /** Proposals, votes, and the certificates that they make. */
   readonly chain: Council;
   readonly succession: Succession;
 
-  /** At start, before any record is read back: how many certificates this node accepted in earlier runs. */
+  /** Sets how many certificates this node accepted in earlier runs. Call it at start, before any record is added. */
   resume(count: number): void;
-  /** A record of the council was delivered. */
+  /** Adds a proposal or a vote that gossip has delivered. */
   add(record: SignedRecord): CouncilStep;
-  /** A record of the ledger was delivered. */
+  /** Reports that a record was added to the ledger. A certificate may be waiting for it. */
   entryAdded(id: RecordId): CouncilStep;
   /** Calls the listener after every change to which the node of a steward may have to react. */
   onChange(listener: () => void): void;
 
-  /** Whether a certificate has its votes here. */
+  /** Whether this node holds a quorum of votes for the proposal with this id. */
   isCertified(id: RecordId): boolean;
   /** Whether a proposed checkpoint or ruling names this record. */
   isNamed(id: RecordId): boolean;
-  /** Certificates that this node's own fold agrees with, in order. */
+  /** The certificates that this node has checked against its own ledger and accepted, in order. */
   readonly accepted: readonly Certified[];
   /** Why the next certificate is not accepted. */
   readonly hindrance: CouncilView['hindrance'];
 
   /** Why this node may neither propose nor vote now; undefined if it may. */
   objection(): Refused<CouncilObjection> | undefined;
-  /** Open proposals of the next number, by id. */
+  /** The open proposals with the next number, sorted by id. */
   open(): readonly ProposalView[];
-  /** Steward 0 proposes first for the next number, steward 1 a turn later, and so on. */
+  /**
+   * How many turns a steward waits for the next number: 0 for the steward who proposes first, 1 for the next, and so
+   * on.
+   */
   turnOf(steward: Did): number;
   /** Why a decision can never be certified; undefined if it can. */
   faultOf(decision: Decision): string | undefined;
   /**
-   * Folds the chains that a checkpoint names, and compares the result. Also for a checkpoint that a notice carries, if
-   * this node follows the currency. Undefined for any other decision.
+   * Recomputes a checkpoint from the chains that it names, and compares the result with it. Also checks a checkpoint
+   * inside a notice, if this node follows the currency. Returns undefined for any other decision.
    */
   examine(decision: Decision): Finding | undefined;
   /** The checkpoint that this node would propose. */
   checkpoint: NodeCouncil['checkpoint'];
-  /** The branches that a checkpoint would choose: children of forks that are not decided yet. */
+  /** The branches that a checkpoint would choose in undecided forks, each by the id of its first record. */
   decides(decision: Decision): readonly RecordId[];
 
-  /** The state for people. `judge` gives the reason why this node does not vote for a proposal by itself. */
+  /** The state of the council, for people. `judge` returns why this node does not vote for a proposal automatically. */
   view(judge: (proposal: ProposalView) => OpenProposal['abstention']): CouncilView;
 }
 
-/** What the council needs. */
+/** The dependencies of the council layer. */
 export interface CouncilLayerOptions {
   readonly self: Did;
   readonly genesis: Genesis;
   readonly content: Content;
   readonly ledger: Ledger;
   readonly swarm: Swarm;
-  /** Whether a text spells a key. */
+  /** Whether a text is a valid DID. */
   readonly isDid: (text: string) => boolean;
-  /** Entries that name an account, oldest first. */
+  /** The entries that name an account, oldest first. */
   readonly history: (topic: Topic, account: Did) => readonly HistoryRow[];
-  /** Currencies that the stewards added. Without it, notices about their entries are only certified. */
+  /**
+   * The currencies that the stewards added. Without this option, notices about their entries are certified but not
+   * applied.
+   */
   readonly added?: AddedCurrencies;
 }
 
-/** Makes the council of a cooperative. It knows only the genesis. */
+/** Makes the council layer of a cooperative. It starts with the genesis and no records. */
 export type CreateCouncilLayer = (options: CouncilLayerOptions) => CouncilLayer;

@@ -1,4 +1,4 @@
-/** The currencies of a network, as a node has them. The stewards may add some after the founding. */
+/** The currencies of a network, as one node sees them. The stewards may add currencies after the founding. */
 import type { Checkpoint, Decision, ProposeStatus, Ruling } from './certificates.ts';
 import type { Currency } from './genesis.ts';
 import type { RecordId } from './identifiers.ts';
@@ -6,45 +6,55 @@ import type { Outcome } from './outcome.ts';
 
 /** A currency of the network, and whether this node follows it. */
 export interface CurrencyView extends Currency {
-  /** Only a currency that the stewards added costs nothing where nobody follows it. */
+  /**
+   * Whether the genesis lists the currency. A node stores and relays a founding currency even if it does not follow it.
+   * An added currency costs nothing on a node that does not follow it.
+   */
   readonly isFounding: boolean;
-  /** Number of the certificate that added it. */
+  /** The number of the certificate that added the currency. */
   readonly since?: number;
   readonly isFollowed: boolean;
-  /** Why the next decision about an added currency is not accepted here. */
+  /** Why this node has not accepted the next decision about an added currency. */
   readonly hindrance?: string;
 }
 
 /**
- * What stewards decide about entries, in the form that `council.propose` takes. In a founding currency that is the
- * decision itself. In an added currency it is a notice that carries the decision, and only the ledger of that currency
- * changes.
+ * Makes decisions about entries, in the form that `council.propose` takes.
+ *
+ * - For a founding currency, the result is the decision itself.
+ * - For an added currency, the result is a notice that carries the decision. It changes only the ledger of that
+ *   currency.
  */
 export interface EntryDecisions {
   /**
-   * Settles entries of the founding currencies, or of one added currency: the chosen ones, and others that are not
-   * settled. A chosen entry may lie behind a fork, which is decided by that. Without a currency, it is the one of the
-   * chosen entries.
+   * Makes a checkpoint for the founding currencies, or for one added currency. It covers the `chosen` entries, and
+   * other entries that are not settled.
+   *
+   * If a chosen entry comes after a fork, the checkpoint chooses its branch. By default, `currency` is the currency of
+   * the chosen entries.
    */
   checkpoint(chosen: readonly RecordId[], currency?: string): Outcome<Decision, ProposeStatus>;
-  /** Rules on a dispute. */
+  /** Makes the decision for a ruling on a dispute. */
   ruling(ruling: Ruling): Outcome<Decision, 'decision_invalid'>;
   /** The decision that a notice carries; undefined for any other decision. */
   carriedBy(decision: Decision): Checkpoint | Ruling | undefined;
-  /** Whether this certificate decides about an added currency and is not accepted in its ledger, as entries are missing. */
+  /** Whether a certificate about an added currency waits for missing entries before its ledger accepts it. */
   isWaiting(certificate: RecordId): boolean;
 }
 
-/** Why a node does not follow a currency, or goes on to follow it. */
+/** Why `follow` was refused. `currency_last`: the node must follow at least one currency. */
 export type FollowStatus = 'currency_unknown' | 'currency_last';
 
-/** What a node offers about currencies. */
+/** The currency functions of a node. */
 export interface NodeCurrencies {
-  /** Every currency of the network: the founding ones, then those that the stewards added, in their order. */
+  /** All currencies of the network: first the founding currencies, then the others in the order of their addition. */
   currencies(): readonly CurrencyView[];
   /**
-   * Follows a currency from now on, or leaves it. Resolves when that is durable. The entries of a currency that is left
-   * stay in the store. A founding currency that is left is only hidden. One currency stays.
+   * Starts or stops following a currency. Resolves when the change is durable.
+   *
+   * - If the node stops following a currency, the entries stay in the store.
+   * - A founding currency that the node does not follow is only hidden.
+   * - The node must follow at least one currency.
    */
   follow(currency: string, isFollowed: boolean): Promise<Outcome<void, FollowStatus>>;
   readonly decisions: EntryDecisions;

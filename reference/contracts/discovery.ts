@@ -1,50 +1,53 @@
 /**
- * Layer 11, discovery: sightings on the local network go in, peers found and lost come out.
+ * Layer 11, discovery: turns announcements on the local network into the events `found` and `lost`.
  *
- * What an mDNS answer says is a claim: the DID in it is believed only after the handshake proved it.
- * So discovery proposes whom to dial, and forgets them when their DNS records run out.
+ * An mDNS answer is only a claim. The node believes the DID in it after the handshake has proved that DID. So discovery
+ * only proposes peers to dial. It forgets a peer when the DNS records of that peer expire.
  */
 import type { Did } from './identifiers.ts';
 
-/** One instance of `_icn._tcp.local`, as far as its DNS records told. */
+/** One instance of the service `_icn._tcp.local`, as its DNS records describe it. */
 export interface Sighting {
   readonly did: Did;
-  /** Protocol version from TXT. */
+  /** The protocol version, from the TXT record. */
   readonly version: string;
   /** `host:port`. */
   readonly address: string;
-  /** Seconds the record may be believed; 0 is goodbye (RFC 6762 section 10.1). */
+  /** For how many seconds the announcement is valid. 0 means goodbye (RFC 6762, section 10.1). */
   readonly ttlSeconds: number;
 }
 
 /**
- * A peer may be dialled at a new address, or is not to be dialled any more. If `lost` has an address, only that one is
- * over, and the peer has another.
+ * A change in the addresses that the node may dial.
+ *
+ * - `found`: the peer has a new address.
+ * - `lost` with an address: this address is no longer valid, but the peer has another one.
+ * - `lost` without an address: the peer has no valid address left.
  */
 export type DiscoveryEvent =
   | { readonly event: 'found'; readonly did: Did; readonly address: string }
   | { readonly event: 'lost'; readonly did: Did; readonly address?: string };
 
-/** Peers remembered at one time; beyond it new ones are ignored until old ones expire. */
+/** Maximum number of remembered peers. At this limit, new peers are ignored until old ones expire. */
 export const CANDIDATES_MAX = 256;
 
 /**
- * Remembers who announced itself, and where. What a TXT record says is a claim: the Hello proves who is there.
- * Times are monotonic milliseconds.
+ * Layer 11: remembers which peers were announced at which addresses. A TXT record is only a claim, and the Hello proves
+ * the identity of the peer. Times are monotonic milliseconds.
  */
 export interface Discovery {
-  /** Takes a sighting. Own announcements are ignored; a changed address is found again. */
+  /** Adds a sighting. Ignores this node's own announcements. A changed address causes a new `found` event. */
   sighted(now: number, sighting: Sighting): readonly DiscoveryEvent[];
-  /** Forgets what has expired. */
+  /** Removes the announcements that have expired. */
   tick(now: number): readonly DiscoveryEvent[];
-  /** Sorted by DID. A peer with two addresses is there twice. */
+  /** The peers to dial, sorted by DID. A peer with two addresses is listed twice. */
   candidates(): readonly { readonly did: Did; readonly address: string }[];
 }
 
-/** Who we are: our own announcements come back to us. */
+/** The options of layer 11. It needs this node's DID, because a node also receives its own announcements. */
 export interface DiscoveryOptions {
   readonly self: Did;
 }
 
-/** Makes layer 11, which has seen nobody yet. */
+/** Makes layer 11, without any known peers. */
 export type CreateDiscovery = (options: DiscoveryOptions) => Discovery;

@@ -1,41 +1,46 @@
 /**
- * What a core decides. A core does no I/O: it answers every input with a list of effects, and the
- * host performs them in order. The host sends nothing before the stores of the same step are durable.
+ * Effects: the actions that a layer asks the node to perform.
+ *
+ * The gossip layer does no I/O. It answers every input with a list of effects, and the node performs them in order. The
+ * node sends no message before the writes of the same step are durable.
  */
 import type { Did, Json, RecordId } from './identifiers.ts';
 import type { TopicMessage } from './messages.ts';
 import type { SignedRecord } from './records.ts';
 
-/** One thing for the host to do. There is no other way out of a core. */
+/** One action for the node to perform. Effects are the only way in which gossip acts on the outside world. */
 export type Effect =
-  /** Keep this record for good. */
+  /** Store this record durably. */
   | { readonly effect: 'store'; readonly record: SignedRecord }
-  /** Give up a stored record: a surplus child of a fork, or what has left the window of a topic. */
+  /**
+   * Delete a stored record. Either the topic's retention no longer covers it, or it is a surplus child of a fork:
+   * gossip keeps only a few children of one record.
+   */
   | { readonly effect: 'forget'; readonly id: RecordId }
-  /** All ancestors are there: hand the record to the topic's subscribers on this node. */
+  /** Pass the record to the topic's subscribers on this node. All its ancestors are held. */
   | {
       readonly effect: 'deliver';
       readonly record: SignedRecord;
-      /** Who brought the last record that it waited for. */
+      /** The peer that sent the last record that this record waited for. */
       readonly peer?: Did;
     }
-  /** A message of any length: what exceeds a frame is cut into several. */
+  /** Send a message of any length. The node splits a message that does not fit into one frame. */
   | { readonly effect: 'send'; readonly peer: Did; readonly message: TopicMessage }
-  /** One message to several peers; encoded once. */
+  /** Send one message to several peers. The node encodes it only once. */
   | { readonly effect: 'broadcast'; readonly peers: readonly Did[]; readonly message: TopicMessage }
-  /** Call `elapsed(timer)` after a while. A timer of the same name replaces the one before. */
+  /** Call `elapsed(timer)` after `delayMs`. A timer replaces an earlier timer with the same name. */
   | { readonly effect: 'schedule'; readonly timer: string; readonly delayMs: number }
-  /** Something worth counting: a refusal, a give-up. `event` is from a closed list. */
+  /** Count an event, such as a refusal or a time-out. `event` is one of `GOSSIP_EVENTS`. */
   | {
       readonly effect: 'log';
       readonly event: GossipEvent;
       readonly peer?: Did;
       readonly detail?: string;
-      /** What was refused or put aside, as it came: for quarantine. */
+      /** The refused or deferred value as it was received, for the quarantine. */
       readonly claim?: Json;
     };
 
-/** Everything gossip counts, by the name it is counted under. */
+/** The names of the events that gossip counts. `modules/manual/refusals.md` explains each event. */
 export const GOSSIP_EVENTS = [
   'record_malformed',
   'record_topic_unknown',
@@ -58,5 +63,5 @@ export const GOSSIP_EVENTS = [
   'filter_refused',
   'pull_timed_out',
 ] as const;
-/** One of GOSSIP_EVENTS. */
+/** One of `GOSSIP_EVENTS`. */
 export type GossipEvent = (typeof GOSSIP_EVENTS)[number];

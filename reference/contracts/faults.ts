@@ -1,6 +1,6 @@
-/** Faults from outside: a disk, a socket, a file or a person did what no protocol can answer. */
+/** Faults: errors with an outside cause, such as a disk, a socket, a file or a person, that no protocol can handle. */
 
-/** Codes are stable: scripts may rely on them. */
+/** The codes of faults. They are stable, so scripts may rely on them. */
 export const FAULT_CODES = [
   'usage',
   'settings_invalid',
@@ -27,10 +27,10 @@ export const FAULT_CODES = [
   'deadline_exceeded',
   'environment',
 ] as const;
-/** One of FAULT_CODES. */
+/** One of `FAULT_CODES`. */
 export type FaultCode = (typeof FAULT_CODES)[number];
 
-/** An error that a person can act upon: the message says what was expected, what came, what to do. */
+/** An error that a person can act on. Its message states what was expected, what was found, and what to do. */
 export class Fault extends Error {
   readonly code: FaultCode;
 

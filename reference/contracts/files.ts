@@ -1,51 +1,51 @@
 /**
- * Files, as far as something needs them that must survive a power cut. The system's own and the simulated
- * ones fill this contract: what is written against it can be crashed at every step.
+ * The file operations for data that must survive a power cut. The real file system and the simulated one both implement
+ * this interface. So a test can crash code that uses it at every step.
  *
- * An operation that fails rejects with an error whose `code` is the system's: ENOENT, EEXIST, ENOSPC, EIO.
+ * A failed operation rejects with an error that has the system's `code`, such as `ENOENT`, `EEXIST`, `ENOSPC` or `EIO`.
  */
 export interface Files {
   /**
-   * All bytes of a file. Rejects what is no regular file, a symbolic link included, and what is longer
-   * than `bytesMax`, before anything of it is read.
+   * Reads a whole file. Rejects before it reads anything if the file is longer than `bytesMax`, or is not a regular
+   * file. A symbolic link is not a regular file.
    */
   read(path: string, bytesMax: number): Promise<Uint8Array>;
   /** The names in a folder. */
   list(folder: string): Promise<readonly string[]>;
-  /** A new file with these permission bits; EEXIST where the name is taken. */
+  /** Creates a file with these permission bits. Rejects with `EEXIST` if the name exists. */
   create(path: string, mode: number): Promise<NewFile>;
-  /** A file that is there, to be written in place. */
+  /** Opens an existing file, to overwrite it in place. */
   reopen(path: string): Promise<OldFile>;
-  /** What tells a file from its copies. */
+  /** Returns the values that distinguish a file from its copies. */
   stamp(path: string): Promise<FileStamp>;
-  /** In one step; takes the place of a file that has the name. */
+  /** Renames a file atomically. If a file has the name `to`, it is replaced. */
   rename(from: string, to: string): Promise<void>;
-  /** A second name for a file; EEXIST where it is taken. */
+  /** Gives a file a second name (a hard link). Rejects with `EEXIST` if that name exists. */
   link(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
-  /** Resolves when the names in a folder are as durable as they will ever be. */
+  /** Resolves when the names in a folder are as durable as the file system can make them. */
   syncFolder(folder: string): Promise<void>;
 }
 
-/** A file while it is written. */
+/** A new file that is open for writing. */
 export interface NewFile {
-  /** Gives how many bytes were taken: a full disk may take some of them. */
+  /** Resolves with the number of bytes written. If the disk is full, that can be fewer than all. */
   write(bytes: Uint8Array, position: number): Promise<number>;
-  /** Resolves when what was written would survive a power cut. After a failure nobody knows what is there. */
+  /** Resolves when the written bytes are durable. If it rejects, the content of the file is unknown. */
   sync(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A file that is overwritten in place. Its length stays, so that a write moves nothing else on the disk. */
+/** A file that is overwritten in place. Its length does not change, so a write moves no other data on the disk. */
 export interface OldFile {
-  /** Resolves when all these bytes would survive a power cut; a crash before may leave some of them. */
+  /** Resolves when all these bytes are durable. After an earlier crash, only some of them may be written. */
   writeDurably(bytes: Uint8Array, position: number): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A rename, of the file or of a folder above it, changes neither. */
+/** Distinguishes a file from its copies. Renaming the file or a folder above it changes neither field. */
 export interface FileStamp {
   readonly inode: string;
-  /** When its content, its owner or its mode was changed last: no program can choose it. */
+  /** The time of the last change to the file's content, owner or mode. No program can set this time. */
   readonly changed: string;
 }

@@ -1,14 +1,17 @@
 /**
- * Layer 2, frames and messages: a byte stream has no edges, so we draw them.
+ * Layer 2, frames and messages: marks where each message begins and ends in a byte stream.
  *
- * A frame is a 4-byte big-endian length and a body of canonical JSON. A stream arrives in any
- * pieces; the decoder gives the same messages for every way of cutting it.
+ * A frame is a 4-byte big-endian length, followed by a body of canonical JSON. A stream can arrive in pieces of any
+ * size. The decoder returns the same messages, however the stream is split.
  */
 import type { Content } from './content.ts';
 import type { Message } from './messages.ts';
 import type { Outcome } from './outcome.ts';
 
-/** Refusals in order of precedence. The first three end the stream: its edges can no longer be known. */
+/**
+ * Why a frame is refused, in order of precedence. The first three statuses end the stream, because the start of the
+ * next frame is unknown.
+ */
 export const FRAME_STATUSES = [
   'frame_empty',
   'frame_too_large',
@@ -16,47 +19,50 @@ export const FRAME_STATUSES = [
   'version_unsupported',
   'message_malformed',
 ] as const;
-/** One of FRAME_STATUSES. */
+/** One of `FRAME_STATUSES`. */
 export type FrameStatus = (typeof FRAME_STATUSES)[number];
 
-/** Bytes of one frame's body. */
+/** Maximum size of the body of one frame, in bytes. */
 export const FRAME_BYTES_MAX = 1_048_576;
-/** The version every message body carries as `version`. */
+/** The value of the field `version` in every message body. */
 export const WIRE_VERSION = 1;
 
-/** The reading half of one stream. It remembers at most one frame. */
+/** Decodes one stream. It buffers at most one frame. */
 export interface FrameDecoder {
   /**
-   * Takes the next bytes of the stream and gives the messages they complete, in order. A body that
-   * is no message is refused in its place and the stream goes on; `frame_empty` and
-   * `frame_too_large` end it, and nothing is given after them. A length above the limit is refused
-   * before a byte of it is kept.
+   * Takes the next bytes of the stream, and returns the messages that they complete, in order.
+   *
+   * - If a body is not a valid message, the result has a refusal in its place, and the stream continues.
+   * - `frame_empty` and `frame_too_large` end the stream. The decoder returns nothing after them.
+   * - If a length is above the limit, the frame is refused before any byte of its body is buffered.
    */
   push(bytes: Uint8Array): readonly Outcome<Message, FrameStatus>[];
 
-  /** The stream ended. `frame_truncated` if it ended inside a frame, whose bytes are discarded. */
+  /** Ends the stream. If it ends inside a frame, discards the bytes of that frame and returns `frame_truncated`. */
   end(): Outcome<void, FrameStatus>;
 
-  /** Bytes kept for the frame that is not complete yet; never above the limit and 4. */
+  /** The number of buffered bytes of the incomplete frame. At most `frameBytesMax + 4`. */
   readonly pendingBytes: number;
 }
 
-/** Layer 2: messages to frames and back. */
+/** Layer 2: encodes messages as frames, and decodes frames. */
 export interface Frames {
-  /** One whole frame. Throws where the message has no canonical form or is above the limit: a bug of the caller. */
+  /** Encodes one frame. Throws if the message has no canonical form or is too large: that is a bug of the caller. */
   encode(message: Message): Uint8Array;
   decoder(): FrameDecoder;
   /**
-   * The same frame, shorter, for a peer whose decoder understands that; itself where there is nothing to
-   * gain. A layer without it says nothing of inflating in its Hello, and is sent frames as they are.
+   * Compresses a frame, for a peer whose decoder can inflate it. Returns the frame unchanged if compression saves
+   * nothing.
+   *
+   * If a layer has no `pack`, the node omits `inflates` from its Hello, and peers send it uncompressed frames.
    */
   pack?(frame: Uint8Array): Uint8Array;
 }
 
-/** What layer 2 stands on. */
+/** The dependencies and options of layer 2. */
 export interface FramesOptions {
   readonly content: Content;
-  /** Bytes of one frame's body; FRAME_BYTES_MAX unless told. */
+  /** Maximum size of the body of one frame, in bytes. Default: `FRAME_BYTES_MAX`. */
   readonly frameBytesMax?: number;
 }
 

@@ -1,12 +1,13 @@
 /**
- * Layer 7, gossip: every record of a topic reaches every node that wants it, once, causes before effects.
+ * Layer 7, gossip: delivers every record of a topic to every subscribed node, once and in causal order.
  *
- * Push: a new record is announced to a few peers, who announce it to a few more the first time they
- * see it. Pull: now and then each node says what it holds, and whoever is behind asks. Push is fast
- * and loses; pull is slow and never does.
+ * - **Push:** a node announces a new record to a few peers. Each peer that receives the record for the first time
+ *   announces it to a few more. Push is fast, but it can lose records.
+ * - **Pull:** each node periodically sends a digest of the records that it holds. A peer that lacks records asks for
+ *   them. Pull is slow, but it finds every lost record.
  *
- * The core is a state machine for one topic: an input and the time go in, effects come out. What is the
- * same for every topic is done around it: who may subscribe and read, and how many bytes fit a frame.
+ * The layer is a state machine for one topic. It takes an input and the time, and returns effects. The node does the
+ * work that is the same for all topics: it checks who may subscribe and read, and it splits messages into frames.
  */
 import type { Effect } from './effects.ts';
 import type { Did, Json, RecordId, Topic } from './identifiers.ts';
@@ -17,122 +18,139 @@ import type { Reconciliation } from './reconciliation.ts';
 import type { Retention } from './topics.ts';
 import type { Trust } from './trust.ts';
 
-/** The number that ends a comment is the default. */
+/** The settings of gossip. Times are in milliseconds. */
 export interface GossipSettings {
-  /** Base time between two digests of a topic; jitter is added. 10 000. */
+  /** The time between two digests of a topic, before jitter is added. Default: 10 000. */
   readonly digestIntervalMs: number;
-  /** Each interval is shifted by up to this, either way, so that nodes do not beat together. 2 000. */
+  /** Maximum random change of each interval, up or down, so that nodes do not send at once. Default: 2 000. */
   readonly digestJitterMs: number;
-  /** While nothing changes the interval doubles up to this. 80 000. */
+  /** While nothing changes, the interval doubles up to this value. Default: 80 000. */
   readonly digestIntervalMsMax: number;
-  /** At most one digest per peer and topic in this time, two in a burst. 5 000. */
+  /** A peer gets at most one digest of a topic in this time, with a burst of two. Default: 5 000. */
   readonly digestSpacingMs: number;
-  /** Until a pull is given up. 5 000. */
+  /** The time-out of a pull. Default: 5 000. */
   readonly pullTimeoutMs: number;
-  /** Until a record asked for by id is asked of the next peer. 1 000. */
+  /** If a request by id has no answer after this time, the next peer is asked. Default: 1 000. */
   readonly requestRetryMs: number;
-  /** Records up to this travel inside an Announce; larger ones by id. 8 192 canonical bytes. */
+  /**
+   * An Announce contains records of up to this many canonical bytes, and only the ids of larger ones. Default: 8 192.
+   */
   readonly pushBytesMax: number;
-  /** Bytes asked for in one pull. 1 048 576. */
+  /** The number of bytes that one pull asks for. Default: 1 048 576. */
   readonly pullBytesMax: number;
-  /** Records that wait for ancestors, per topic; one author may fill a quarter. 4 096. */
+  /** Maximum number of records that wait for ancestors, per topic. One author may use a quarter. Default: 4 096. */
   readonly waitingMax: number;
 }
 
-/** In a topic that forgets: the last record that has left an author's chain, and the floor of the chain. */
+/**
+ * In a topic with a retention: the last removed record of an author's chain, and the `floor` of that chain (see
+ * `Draft.floor`).
+ */
 export interface ChainMark extends Tip {
   readonly floor: number;
 }
 
-/** Driven by the node: it hands in what happened and performs the effects in order. */
+/** Layer 7 for one topic. The node calls a method for each input, and performs the returned effects in order. */
 export interface Gossip {
-  /** What is held: delivered, with everything it rests on. */
+  /** The records that this node holds. Each was delivered, as were all its ancestors. */
   readonly knowledge: Knowledge;
-  /** Records waiting for ancestors, and the ancestors they wait for. */
+  /** The number of records that wait for ancestors, and the ids of the missing ancestors. */
   waiting(): {
     readonly records: number;
     readonly missing: readonly RecordId[];
-    /** Records of `self` among them, if there are any: genuine, so the own chain is longer than what is held of it. */
+    /**
+     * How many of the waiting records are by `self`, if any are. Their signatures are valid, so this node holds only a
+     * part of its own chain.
+     */
     readonly own?: number;
   };
 
   /**
-   * At start, from the store, causes first, before any other input. Throws if the record names what is
-   * not there or does not fit its chain: the store is damaged. In a topic that forgets, what it names may
-   * have left; there `depth` is that of the record before the stop.
+   * Adds a record from the store. Call it at start, in causal order, before any other input.
+   *
+   * Throws if the record names a missing record or does not fit its chain, because then the store is damaged.
+   *
+   * In a topic with a retention, the record may name removed records. There, `depth` is the depth that the record had
+   * before the node stopped.
    */
   restore(record: SignedRecord, depth?: number): void;
 
-  /** At start, in a topic that forgets, before the records: what `marks` gave before the stop. */
+  /** In a topic with a retention: restores a mark that `marks` returned before the stop. Call it before `restore`. */
   restoreMark?(mark: ChainMark): void;
 
   /**
-   * In a topic that forgets: the marks that changed since the last call, undefined for those that are given up.
-   * Stored in the same commit as what changed them, so that after a restart nobody sends again what has left.
+   * In a topic with a retention: the marks that changed since the last call. A deleted mark is undefined. The node
+   * stores the marks in the same commit as the change, so that peers do not resend removed records after a restart.
    */
   marks?(): ReadonlyMap<Did, ChainMark | undefined>;
 
-  /** First effects after the restore: timers. */
+  /** Starts the timers. Call it after all records are restored. */
   start(now: number): readonly Effect[];
 
-  /** A new record of our own, signed: store, deliver, push. */
+  /** Stores, delivers and pushes a new record that this node has signed. */
   publish(now: number, record: SignedRecord): readonly Effect[];
 
-  /** Records from a file rather than a peer: admitted like any, then announced. */
+  /** Adds records from a file. They are checked like records from a peer, and then announced. */
   import(now: number, records: readonly Json[]): readonly Effect[];
 
-  /** A peer wants to hear of this topic, and may: say what is held. */
+  /** Handles a peer that has subscribed to this topic and may read it. Sends that peer a digest. */
   joined(now: number, peer: Did): readonly Effect[];
 
-  /** A peer is gone, whether it had joined or not: forget what was said with it. */
+  /** Forgets the state of a peer that has gone, whether or not it had joined. */
   left(now: number, peer: Did): readonly Effect[];
 
   /**
-   * A peer says something, joined or not. Who asks for something may read the topic, and the bytes that
-   * it asks for are cut down to what its class may cost, before it comes here.
+   * Handles a message from a peer, whether or not the peer has joined.
+   *
+   * If the message asks for records, the node has already checked that the peer may read the topic. It has also reduced
+   * the requested bytes to the budget of the peer's class.
    */
   receive(now: number, peer: Did, message: TopicMessage): readonly Effect[];
 
-  /** A timer of an earlier `schedule` effect ran out. */
+  /** Handles the expiry of a timer that a `schedule` effect has set. */
   elapsed(now: number, timer: string): readonly Effect[];
 
-  /** A certificate has its votes: what waited for it enters. Gossip that makes nothing wait has no need of it. */
+  /**
+   * Handles a certificate that has reached its quorum: admits the records that waited for it. An implementation in
+   * which no record waits for a certificate can omit this method.
+   */
   certified?(now: number, certificate: RecordId): readonly Effect[];
 }
 
-/** What a topic that forgets needs to know when something is too old. */
+/** The retention of a topic, and the clock that decides when a record is too old. */
 export interface TopicWindow {
   readonly retention: Retention;
-  /** Milliseconds since 1970: records are dated. */
+  /** The current time in milliseconds since 1970, to compare with the timestamps of records. */
   readonly now: () => number;
 }
 
-/** What the gossip of one topic stands on. */
+/** The dependencies and options of layer 7 for one topic. */
 export interface GossipOptions {
   readonly self: Did;
   readonly topic: Topic;
   readonly records: Records;
   readonly trust: Trust;
   readonly reconciliation: Reconciliation;
-  /** A stored record, uncommitted ones included. */
+  /** Reads a stored record, even if its write is not committed. */
   readonly read: (id: RecordId) => SignedRecord | undefined;
-  /** Uniform in [0, 1): seeded in the simulator. */
+  /** A uniform random number in `[0, 1)`. In the simulator, it comes from the seed. */
   readonly random: () => number;
   readonly settings: GossipSettings;
   /**
-   * Whether something outside of the topic names a record. It is kept then as if another author's record
-   * rested on it, however many children its `previous` has. Nothing is named unless told.
+   * Whether something outside the topic names a record. Gossip keeps a named record as if a record of another author
+   * linked to it, however many children its `previous` has. By default, no record is named.
    */
   readonly isNamed?: (id: RecordId) => boolean;
   /**
-   * Whether a certificate that a record names is certified here. Until it is the record waits, as for an
-   * ancestor, and within the same bounds; but no peer is asked for it, because it comes in a topic of its
-   * own. Everything is certified unless told.
+   * Whether this node holds a quorum of votes for a certificate. By default, true for every certificate.
+   *
+   * If a record names a certificate without a quorum, the record waits as it would for an ancestor, within the same
+   * limits. Gossip does not request the certificate, because certificates arrive in their own topic.
    */
   readonly isCertified?: (certificate: RecordId) => boolean;
-  /** In a topic that forgets: how much it remembers, and what time it is. Undefined: nothing is given up. */
+  /** The retention of the topic, and a clock. If undefined, the topic keeps every record. */
   readonly window?: TopicWindow;
 }
 
-/** Makes layer 7 for one topic; nothing is held, and nothing runs until `start`. */
+/** Makes layer 7 for one topic, without any records. No timer runs before `start`. */
 export type CreateGossip = (options: GossipOptions) => Gossip;

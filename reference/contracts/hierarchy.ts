@@ -1,31 +1,36 @@
 /**
- * Layer 13, hierarchy: groups and ambassadors. It does not cut rounds, it about doubles them; what it
- * cuts is traffic across groups, to one contact in a hundred for each ambassador of a group of a hundred.
+ * Layer 13, hierarchy: divides a swarm into groups, which ambassadors connect.
+ *
+ * A hierarchy does not save rounds: it needs about twice as many. It reduces the traffic between groups. With groups of
+ * 100 agents, about 1 contact in 100 crosses between groups for each ambassador that a group has.
  */
 import type { AgentNumber } from './swarm.ts';
 
-/** Agents of a group, of levels, and of ambassadors, unless told otherwise. */
+/** The default number of agents in a group. */
 export const GROUP_SIZE_DEFAULT = 100;
-/** Levels of one hierarchy, the agents themselves included. */
+/** Maximum number of levels, including level 0, which has all agents. */
 export const LEVELS_MAX = 3;
-/** With one, 10 % silent agents leave a fifth of the swarm uninformed; with five, nobody. */
+/**
+ * The default number of ambassadors of a group. If 10 % of the agents are silent, one ambassador leaves about a fifth
+ * of the swarm uninformed, and five leave nobody uninformed.
+ */
 export const AMBASSADORS_DEFAULT = 5;
 
 /**
- * One level: who takes part, in groups that lie one after another. Every member makes its contacts
- * inside its group, in each level that it takes part in.
+ * The members of one level, listed group by group. In each level that it belongs to, an agent contacts only members of
+ * its own group.
  */
 export interface Level {
-  /** Agents in the order of their groups; undefined: all of them, in their own order. */
+  /** The agents, in the order of their groups. Undefined means all agents, in the order of their numbers. */
   readonly members: Uint32Array | undefined;
-  /** Where each group begins in that order, and at last where the final one ends. */
+  /** The index in `members` at which each group begins. The last element is the end of the last group. */
   readonly groupStarts: Uint32Array;
 }
 
-/** Who contacts whom. One level with one group of everybody is the flat swarm. */
+/** Defines which agents can contact each other. A flat swarm has one level with one group of all agents. */
 export interface Overlay {
   readonly agents: number;
-  /** Level 0 holds every agent. */
+  /** Level 0 contains every agent. */
   readonly levels: readonly Level[];
 }
 
@@ -33,24 +38,29 @@ export interface Overlay {
 export interface HierarchyOptions {
   readonly agents: number;
   readonly groupSize: number;
-  /** Of each group, for the level above. */
+  /** The number of ambassadors that each group has in the level above. */
   readonly ambassadors: number;
   readonly seed: number;
 }
 
-/** What an overlay costs, whoever is silent. */
+/** The traffic of an overlay. It does not depend on which agents are silent. */
 export interface Traffic {
-  /** Contacts that an agent makes in a round, on average. */
+  /** The average number of contacts that an agent makes in a round. */
   readonly contactsPerAgent: number;
-  /** The most that any agent makes: who is in every level. */
+  /**
+   * The highest number of contacts that one agent makes in a round. An agent that is in every level makes that many.
+   */
   readonly contactsMax: number;
-  /** Of all contacts, those expected between two groups of level 0. */
+  /** The expected share of all contacts that connect two different groups of level 0. */
   readonly crossGroupShare: number;
 }
 
-/** Layer 13: overlays and what they cost. The same options give the same overlay. */
+/** Layer 13: builds overlays and computes their traffic. The same options give the same overlay. */
 export interface Hierarchy {
-  /** Groups of `groupSize` neighbours by number; ambassadors by the smallest hashes of (seed, level, agent). */
+  /**
+   * Builds an overlay. A group has `groupSize` agents with consecutive numbers. Its ambassadors are the members with
+   * the smallest hashes of `(seed, level, agent)`.
+   */
   overlay(options: HierarchyOptions): Overlay;
   ambassadors(overlay: Overlay, level: number, group: number): readonly AgentNumber[];
   traffic(overlay: Overlay, fanOut: number): Traffic;

@@ -1,51 +1,55 @@
 /**
- * All that a node may ask of the world: time, chance, a store, a transport, a log, a book of counts. The real host and
- * the simulated one fill this contract; the node cannot tell them apart.
+ * The host: everything that a node needs from its environment. That is time, random numbers, a store, a transport, a
+ * log and telemetry.
+ *
+ * The real host and the simulated host implement the same interface, so the node cannot tell them apart.
  */
 import type { Did } from './identifiers.ts';
 import type { Telemetry } from './telemetry.ts';
 import type { Transport } from './transport.ts';
 
-/** Stops a timer; harmless after it ran. */
+/** Stops a timer. Does nothing if the timer has already fired. */
 export type Cancel = () => void;
 
 /** One change of a store. */
 export interface Write {
   readonly key: string;
-  /** undefined deletes. */
+  /** Undefined deletes the key. */
   readonly value: string | undefined;
 }
 
 /** A key-value store with atomic commits. Keys and values are Unicode; keys sort by their UTF-8 bytes. */
 export interface DurableStore {
-  /** Sees committed values only. */
+  /** Reads a value. Returns only committed values. */
   get(key: string): string | undefined;
   /**
-   * Committed entries whose key begins with `prefix`, in key order, as they were when the loop began.
-   * For the start and for backups: LevelDB has no synchronous iterator.
+   * The committed pairs whose key begins with `prefix`, in key order, as they were when the loop began. Use it at start
+   * and for backups. It is asynchronous because LevelDB has no synchronous iterator.
    */
   load(prefix: string): AsyncIterable<readonly [key: string, value: string]>;
   /**
-   * All or nothing, in order of the calls. `done` follows when the writes would survive a power cut;
-   * with an error when that cannot be promised, and then nothing later is committed either.
+   * Commits the writes atomically, in the order of the calls. Calls `done` when the writes are durable. If they cannot
+   * be made durable, `done` gets an error, and no later write is committed.
    */
   commit(writes: readonly Write[], done: (error?: Error) => void): void;
-  /** Waits for commits under way. Safe to call twice. */
+  /** Waits for the commits in progress. Safe to call twice. */
   close(): Promise<void>;
 }
 
-/** How much a line of the log matters. */
+/** The severity of a line in the log. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
-/** The world of one node. */
+/** The environment of one node. */
 export interface Host {
-  /** Milliseconds since 1970, by the wall clock: for timestamps. It may jump. */
+  /** The wall clock, in milliseconds since 1970. Use it for timestamps. It may jump. */
   now(): number;
-  /** A clock that shows an earlier time is wrong. By default the time at which this version of the kit was made. */
+  /**
+   * If `now` is earlier than this time, the clock is wrong. Default: the time when this version of the kit was made.
+   */
   readonly nowMsMin?: number;
-  /** Milliseconds from an arbitrary start; never goes back: for intervals. */
+  /** Milliseconds from an arbitrary start. The value never decreases. Use it for intervals. */
   monotonic(): number;
-  /** Uniform in [0, 1). */
+  /** A uniform random number in `[0, 1)`. */
   random(): number;
   randomBytes(length: number): Uint8Array;
   after(delayMs: number, run: () => void): Cancel;
@@ -55,7 +59,7 @@ export interface Host {
   log(level: LogLevel, event: string, fields?: { readonly [name: string]: unknown }): void;
 }
 
-/** Somebody to dial: an address, and who is expected there if that is known. */
+/** An address to dial, and the DID that is expected there, if it is known. */
 export interface Candidate {
   readonly address: string;
   readonly did: Did | undefined;

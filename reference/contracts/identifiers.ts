@@ -1,27 +1,30 @@
-/** The names of things: people, records, topics, networks. Branded, so that one is never taken for another. */
+/**
+ * The identifiers of accounts, records, topics and networks. DIDs and ids have branded types, so the compiler reports a
+ * mix-up.
+ */
 
 declare const brand: unique symbol;
 type Branded<Name extends string> = string & { readonly [brand]: Name };
 
 /**
- * Who: `did:key:z6Mk...`, the one spelling of an Ed25519 public key (W3C did:key, multicodec 0xed01,
- * base58btc). An account, an author and a peer are all named by a DID.
+ * The name of an account, an author or a peer: `did:key:z6Mk...`. It is the only valid spelling of an Ed25519 public
+ * key (W3C did:key, multicodec 0xed01, base58btc).
  */
 export type Did = Branded<'Did'>;
 
 /**
- * The shape of a Did: 34 bytes that begin with 0xed01 have 47 base58 digits, the first three `6Mk`. Whether
- * it spells a key exactly is asked where somebody proves to be it.
+ * The shape of a `Did`. 34 bytes that begin with 0xed01 have 47 base58 digits, and the first three are `6Mk`. A match
+ * does not prove that the text encodes a key. That is checked together with a signature of the DID.
  */
 export const DID_PATTERN = /^did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{44}$/;
 
-/** Which record: the SHA-256 of its canonical bytes without `id` and `signature`, 64 lower-case hex digits. */
+/** The id of a record: the SHA-256 of its canonical bytes without `id` and `signature`, in 64 lower-case hex digits. */
 export type RecordId = Branded<'RecordId'>;
 
-/** Which cooperative: the SHA-256 of its genesis in canonical form, 64 lower-case hex digits. */
+/** The id of a network: the SHA-256 of the canonical text of its genesis, in 64 lower-case hex digits. */
 export type NetworkId = Branded<'NetworkId'>;
 
-/** Which stream of records: `ledger:hours`. */
+/** The name of a set of records that nodes share, such as `ledger:hours`. */
 export type Topic = string;
 
 /** The code of a currency: 1 to 32 letters from A to Z, digits, `_` or `-`. */
@@ -36,12 +39,12 @@ export const ledgerTopic = (currency: string): Topic => `ledger:${currency}`;
 /** The currency that a ledger topic carries. */
 export const currencyIn = (topic: Topic): string => topic.slice('ledger:'.length);
 
-/** Where members say how far they trust each other. */
+/** The topic of attestations, in which members state how far they trust each other. */
 export const TRUST_TOPIC: Topic = 'trust:attestations';
 
 /** 64 lower-case hexadecimal digits: the shape of a RecordId and of a NetworkId. */
 export const HASH_PATTERN = /^[0-9a-f]{64}$/;
 
-/** What survives JSON and back. */
+/** A value that JSON can represent. */
 export type Json =
   null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };

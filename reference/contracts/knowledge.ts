@@ -1,12 +1,13 @@
 /**
- * What a node holds of one topic, as gossip and reconciliation see it. Computed from records that
- * are there, never merged from what a peer claims.
+ * The records that a node holds of one topic, as gossip and reconciliation see them.
+ *
+ * Knowledge is computed only from records that the node has. A claim of a peer never changes it.
  */
 import type { VectorClock } from './clock.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { SignedRecord } from './records.ts';
 
-/** The end of one author's chain; a forked author has several. */
+/** The last record of an author's chain. An author with a fork has several tips. */
 export interface Tip {
   readonly author: Did;
   readonly sequence: number;
@@ -14,59 +15,66 @@ export interface Tip {
 }
 
 /**
- * Ids by what they begin with. `prefix` is a few lower-case hex digits; '' is all ids. Equal sets have
- * equal fingerprints, and two that differ are told apart from the top down.
+ * An index of ids by prefix. A `prefix` has a few lower-case hex digits, and `''` selects all ids. Equal sets have
+ * equal fingerprints. To find where two sets differ, compare the fingerprints of longer and longer prefixes.
  */
 export interface IdIndex {
   count(prefix: string): number;
-  /** 64 hex digits, the same for equal sets; '' for none. */
+  /** The fingerprint of the ids with this prefix, in 64 hex digits. `''` if there is no such id. */
   fingerprint(prefix: string): string;
-  /** Sorted. */
+  /** The ids with this prefix, sorted. */
   ids(prefix: string): readonly RecordId[];
-  /** Once for each id that comes, and once for each that goes. */
+  /** Call `add` exactly once for each new id, and `remove` exactly once for each removed id. */
   add(id: RecordId): void;
   remove(id: RecordId): void;
 }
 
-/** What is held of one topic, for reading. Every record in it has all its ancestors in it. */
+/** A read-only view of the held records of one topic. It contains all ancestors of each of its records. */
 export interface Knowledge {
   readonly topic: Topic;
-  /** Records held with all their ancestors. */
+  /** The number of held records. */
   readonly count: number;
-  /** Per author the contiguous high-water mark: n says that 1..n are all held. */
+  /** For each author, the highest n for which the records 1 to n are all held. */
   clock(): VectorClock;
   has(id: RecordId): boolean;
-  /** Sorted by author, then sequence, then id. */
+  /** The tips of all chains, sorted by author, then by sequence, then by id. */
   tips(): readonly Tip[];
-  /** The records nobody cites yet, sorted. */
+  /** The ids of the records that no other record names, sorted. */
   heads(): readonly RecordId[];
-  /** Ids of one author's records in a run of sequences, both branches of a fork included. */
+  /** The ids of an author's records with the sequences `from` to `to`, on all branches of a fork. */
   run(author: Did, from: number, to: number): readonly RecordId[];
-  /** Length of the longest way from a first record: a record's links always have a smaller depth. */
+  /** The length of the longest path from a first record to this record. Its links always have a smaller depth. */
   depth(id: RecordId): number;
-  /** What a held record names: its `previous` and its parents. */
+  /** The ids that a held record names: its `previous` and its parents. */
   links?(id: RecordId): readonly RecordId[];
-  /** The clock of a record: everything in its past and itself. */
+  /** The clock of a record. It counts the record itself and all records in its past. */
   clockOf(id: RecordId): VectorClock | undefined;
-  /** Authors who signed two children of one record, sorted. */
+  /** The authors who signed two children of one record, sorted. */
   forked(): readonly Did[];
-  /** Every record in causal order: by depth, then id. The order of exports. */
+  /** The ids of all records in causal order: by depth, then by id. Exports use this order. */
   ordered(): readonly RecordId[];
-  /** Kept with every change, if reconciliation wants one. Where there is none, ids are indexed when asked for. */
+  /**
+   * An index that the log updates with every change, if reconciliation provides one. Without it, reconciliation builds
+   * an index each time it needs one.
+   */
   readonly index?: Pick<IdIndex, 'count' | 'fingerprint' | 'ids'>;
 }
 
-/** The knowledge itself: a log that a record enters when everything it names is there. */
+/** The log behind `Knowledge`. It accepts a record only if it holds every record that the record names. */
 export interface TopicLog extends Knowledge {
-  /** What a record names and the log does not hold, each once. */
+  /** The ids that a record names and that the log does not hold, without duplicates. */
   missing(record: SignedRecord): readonly RecordId[];
   /**
-   * Takes the next record of a chain. False, and nothing changed, if it is held already, if something it
-   * names is missing, if its sequence is not one more than that of its `previous` by the same author (or
-   * 1 without one), or if it names a record of its own author as a parent.
+   * Adds the next record of a chain. Returns false and changes nothing in these cases:
+   *
+   * - The log already holds the record.
+   * - The log lacks a record that the record names.
+   * - Its `previous` has another author, or `sequence` is not the sequence of `previous` plus 1.
+   * - It has no `previous`, and `sequence` is not 1.
+   * - One of its parents is a record of its own author.
    */
   add(record: SignedRecord): boolean;
 }
 
-/** Makes the log of a topic, empty. */
+/** Makes an empty log for a topic. */
 export type CreateTopicLog = (topic: Topic) => TopicLog;

@@ -1,8 +1,8 @@
 /**
- * The layers of a node, each by the function that makes it, in the order in which the course teaches them.
+ * The factories of the layers of a node, in the order in which the course teaches them.
  *
- * No layer imports another. Each function gets the layers that it needs as arguments (`node/stack.ts`). So one entry of
- * this record can be replaced, and the node runs with your layer: `npm run lab 07 graft` does that.
+ * No layer imports another. Each factory gets the layers that it needs as arguments (see `node/stack.ts`). So you can
+ * replace one factory, and the node runs with your layer. `npm run lab 07 graft` does that.
  */
 import type { CreateContent } from './content.ts';
 import type { CreateCouncilLayer } from './council.ts';
@@ -39,7 +39,7 @@ export interface Layers {
 /** The name of a layer, as `npm run lab` and grafts use it. */
 export type LayerName = keyof Layers;
 
-/** The layers that a node runs on: those of the course except hierarchy, and the council, which has no lab. */
+/** The layers of a node: the council, which has no lab, and all layers of the course except hierarchy. */
 export type NodeLayers = Pick<
   Layers,
   | 'content'

@@ -1,19 +1,28 @@
 /**
- * Layer 5, the ledger: a fold over signed records.
+ * Layer 5, the ledger: judges signed records and computes balances from them.
  *
- * Debit: the account provided a service, its balance rises, it is owed. Credit: it received one, its
- * balance falls, it owes. The receiver signs, so nobody can be made to owe; each author numbers its
- * own records, so no vote is needed (Guerraoui et al., PODC 2019). One function F folds a set of
- * records that contains its ancestors into standing, balances, tips and conflicts:
+ * A **debit** raises the balance of an account that provided a service. A **credit** lowers the balance of an account
+ * that received a service.
  *
- *   verdict of e      = check(e, F(everything e had seen))   final, alike on every node
- *   state of a node   = F(everything it holds)               a function of the set, never of arrival
+ * The receiver signs the entry, so nobody can create a debt for another account. Each author numbers its own records,
+ * so a payment needs no vote (Guerraoui et al., PODC 2019).
  *
- * The past of e holds all records that e can reach by `previous` and `parents`. It also holds certificates: the newest
- * one that e or a record of its past names, and all before that one.
+ * One function, the fold `F`, takes a set of records that includes all their ancestors. It computes standings,
+ * balances, tips and conflicts. The ledger uses `F` in two ways:
  *
- * A verdict uses only the grants in these certificates. A grant adds credit and never takes any away. Settled entries
- * decide forks, and rulings change balances. Both belong to the second F only, so no verdict ever changes.
+ * ```text
+ * verdict of record e = check(e, F(past of e))
+ * state of a node     = F(all records that the node holds)
+ * ```
+ *
+ * A verdict is final, and is the same on every node. The state depends only on the set of records, never on the order
+ * of their arrival.
+ *
+ * The past of `e` contains all records that `e` reaches through `previous` and `parents`. It also contains the newest
+ * certificate that `e` or one of these records names, and all earlier certificates.
+ *
+ * From these certificates, a verdict uses only the grants. A grant adds credit and never removes any. Checkpoints
+ * decide forks, and rulings change balances, but both affect only the state of a node. So no verdict ever changes.
  */
 import type { Certified } from './certificates.ts';
 import type { Genesis } from './genesis.ts';
@@ -21,55 +30,59 @@ import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { Outcome } from './outcome.ts';
 import type { SignedRecord } from './records.ts';
 
-/** In order of precedence; a record gets the first that applies. */
+/** The statuses of a verdict, in order of precedence. A record gets the first status that applies. */
 export const LEDGER_STATUSES = [
-  /** Already added. */
+  /** The record was already added. */
   'duplicate',
-  /** Fewer than two lines. */
+  /** The entry has fewer than two lines. */
   'empty',
-  /** An amount of zero or below. */
+  /** An amount is zero or negative. */
   'amount_not_positive',
-  /** An amount beyond the signed 64-bit range. */
+  /** An amount is outside the signed 64-bit range. */
   'overflow',
-  /** Debits and credits differ. */
+  /** The sum of the debits differs from the sum of the credits. */
   'unbalanced',
-  /** The balance of somebody other than the author would fall. */
+  /** The balance of an account other than the author's would fall. */
   'unauthorised',
-  /** An ancestor is missing, or the certificate that the record names. It counts nowhere until that has come. */
+  /** An ancestor or the named certificate is missing. The record does not count until that arrives. */
   'pending',
-  /** `previous` is not the author's record of the sequence before, or its own link is wrong. */
+  /** `previous` is not the author's record with the number `sequence - 1`, or is itself `unlinked`. */
   'sequence_conflict',
-  /** Dated before its own `previous`. */
+  /** The timestamp is earlier than the timestamp of `previous`. */
   'timestamp_conflict',
   /** The author would owe more than its limit. */
   'over_limit',
   'accepted',
 ] as const;
-/** One of LEDGER_STATUSES. */
+/** One of `LEDGER_STATUSES`. */
 export type LedgerStatus = (typeof LEDGER_STATUSES)[number];
 
-/** Largest amount of one line: the signed 64-bit range. */
+/** Maximum amount of one line: the largest signed 64-bit integer. */
 export const AMOUNT_MAX = 9_223_372_036_854_775_807n;
-/** Records that wait for ancestors, per ledger; the oldest is given up first. */
+/** Maximum number of records that wait for ancestors, per ledger. At this limit, the oldest is dropped. */
 export const PENDING_MAX = 10_000;
 
 /** The decision of the ledger about one record. It is final, except for `pending`. */
 export interface Verdict {
   readonly status: LedgerStatus;
-  /** For people: the numbers behind the status. */
+  /** An explanation for people, with the relevant numbers. */
   readonly reason: string;
 }
 
 /**
- * The place of a record in F of everything that the node holds.
+ * Whether a fork excludes a record, given all records that the node holds.
  *
- * - `stands`: the record counts if it was accepted.
- * - `fork`: it does not count. Its author signed two records after one, and this one is not on the branch that stands.
- * - `unlinked`: it never belonged to a chain.
+ * - `stands`: no fork excludes the record. It counts if its verdict is `accepted`.
+ * - `fork`: the record does not count. Its author signed two records after the same record, and this record is not on
+ *   the part of the chain that stands.
+ * - `unlinked`: the record never belonged to a chain.
  */
 export type Standing = 'stands' | 'fork' | 'unlinked';
 
-/** Two or more signed children of one `previous` (null: two first records): the proof of equivocation. */
+/**
+ * The proof of a fork: two or more records of one author with the same `previous`. For first records, `previous` is
+ * null.
+ */
 export interface Conflict {
   readonly topic: Topic;
   readonly author: Did;
@@ -79,26 +92,28 @@ export interface Conflict {
 }
 
 /**
- * The state of a dispute in F of everything that the node holds.
+ * The state of a dispute, given all records that the node holds.
  *
- * - `open`
- * - `settled`: refunded. The other parties have given back what was due.
- * - `moot`: the entry does not stand any more, so there is nothing to give back.
- * - `ruled`: the council has decided it. This state comes before all others.
+ * - `open`: none of the other states applies.
+ * - `settled`: the other parties have refunded the amount that was due.
+ * - `moot`: a fork excludes the disputed entry, so there is nothing to refund.
+ * - `ruled`: the council has decided the dispute. This state has precedence over all others.
  */
 export const DISPUTE_STATES = ['open', 'settled', 'moot', 'ruled'] as const;
-/** One of DISPUTE_STATES. */
+/** One of `DISPUTE_STATES`. */
 export type DisputeState = (typeof DISPUTE_STATES)[number];
 
 /**
- * A record of kind `icn/dispute/1` that was accepted and stands. It changes no balance.
+ * A record of kind `icn/dispute/1` that was accepted and that no fork excludes. It changes no balance.
  *
- * A dispute is accepted if the entry that it names was accepted and stands in its past, and if its author is a party of
- * that entry: the author, or an account that the entry names. Else it is `unauthorised`.
+ * The ledger accepts a dispute if both conditions are true. Otherwise the verdict is `unauthorised`.
  *
- * Other parties refund by entries that name the disputed one in `refunds`. The dispute is refunded when those that
- * count have given the filer as much as the disputed entry took: `returned >= due`. The order of arrival does not
- * matter, so all nodes with the same records agree.
+ * - In the past of the dispute, the disputed entry is accepted and no fork excludes it.
+ * - The filer is a party of that entry: its author, or an account that it names.
+ *
+ * A refund is an entry of another party that names the disputed entry in `refunds`. Only refunds that count are added
+ * up. The dispute is refunded when `returned >= due`. The order of arrival does not matter, so all nodes with the same
+ * records agree.
  */
 export interface Dispute {
   readonly id: RecordId;
@@ -106,19 +121,19 @@ export interface Dispute {
   readonly entry: RecordId;
   readonly filer: Did;
   readonly state: DisputeState;
-  /** Minor units that the entry took from the filer; 1 where it took nothing. */
+  /** The amount that the entry took from the filer, in minor units. 1 if it took nothing. */
   readonly due: bigint;
-  /** Minor units that the refunds below gave the filer. */
+  /** The amount that the entries in `refunds` gave to the filer, in minor units. */
   readonly returned: bigint;
-  /** Sorted. */
+  /** The ids of the refunds, sorted. */
   readonly refunds: readonly RecordId[];
 }
 
-/** What one `add` changed. */
+/** The changes that one call of `add`, `learn` or `certify` caused. */
 export interface LedgerChange {
-  /** The added record first; then every record that had waited for it, in the order decided. */
+  /** First the added record, then the records that waited for it, in the order in which they were judged. */
   readonly verdicts: readonly { readonly id: RecordId; readonly verdict: Verdict }[];
-  /** Records that were there before and whose standing this changed, sorted. */
+  /** The earlier records whose standing changed, sorted. */
   readonly displaced: readonly RecordId[];
   /** Balances that changed, with their new values in minor units. */
   readonly balances: readonly {
@@ -140,113 +155,120 @@ export interface Cut {
   }[];
 }
 
-/** One record that names an account, and its effect on the balance. */
+/** A record that names an account, and its effect on the balance of that account. */
 export interface HistoryRow {
   readonly record: SignedRecord;
   readonly verdict: Verdict;
   readonly standing: Standing;
-  /** A certified checkpoint covers the record, so it stands in every later state. Before that it is provisional. */
+  /** Whether a certified checkpoint covers the record. If so, no fork can exclude it. If not, it is provisional. */
   readonly settled: boolean;
-  /** Change of the balance, in minor units; 0 if the record does not count. */
+  /** The change of the balance, in minor units. 0 if the record does not count. */
   readonly change: bigint;
 }
 
 /** Why the ledger refuses the heads of a checkpoint, in order of precedence. */
 export const CUT_STATUSES = [
   'head_unknown',
-  /** The record does not stand, or does not come after the settled entries of its chain. */
+  /** A fork excludes the record, or the record does not come after the settled entries of its chain. */
   'head_not_ahead',
   'head_twice',
 ] as const;
-/** One of CUT_STATUSES. */
+/** One of `CUT_STATUSES`. */
 export type CutStatus = (typeof CUT_STATUSES)[number];
 
-/** The credit of an account for its next record, if everything that the node holds is in the past of that record. */
+/** The balance and limit for the next record of an account, if all held records are in the past of that record. */
 export interface Credit {
   readonly balance: bigint;
-  /** It may not fall below minus this. */
+  /** How much the account may owe, in minor units: a payment must leave `balance >= -limit`. */
   readonly limit: bigint;
 }
 
-/**
- * Layer 5: takes records, and answers with verdicts, balances and forks. Each answer follows from the set of records.
- */
+/** Layer 5: takes records, and returns verdicts, balances and forks. Each result depends only on the set of records. */
 export interface Ledger {
   /**
-   * Adds a record. The records layer has checked its id and signature. If ancestors are missing, the record is
-   * `pending` until they come. To add a record twice changes nothing.
+   * Adds a record whose id and signature the records layer has checked. If ancestors are missing, the record is
+   * `pending` until they arrive. Adding a record twice changes nothing.
    */
   add(record: SignedRecord): LedgerChange;
 
-  /** The verdict that `add` would give, without adding; for authors, before they sign. */
+  /** Returns the verdict that `add` would give, and changes nothing. An author calls it before publishing a record. */
   judge(record: SignedRecord): Verdict;
 
-  /** Removes a surplus child of a fork (see gossip). No other record names it, so no verdict changes. */
+  /** Removes a surplus child of a fork (see the effect `forget`). No other record names it, so no verdict changes. */
   forget(id: RecordId): void;
 
   /**
-   * A certificate of any kind has its votes. Records may name it from now on, and those that waited for it are judged.
-   * Call this once for each certificate, in the order of the numbers, and before `certify`: an entry that a checkpoint
-   * covers may need a later grant.
+   * Registers a certificate of any kind that has reached its quorum. From now on, records may name it. Records that
+   * waited for it are judged.
+   *
+   * Call this once for each certificate, in the order of the numbers. Call it before `certify`, because an entry that a
+   * checkpoint covers may need a later grant.
    */
   learn(certificate: Certified): LedgerChange;
   /**
-   * The certificate that the next record of an author has to name, so that all its grants count. Undefined if the
-   * author has no grant by certificate, or if the linked records have the newest one in their past.
+   * The certificate that an author's next record must name, so that all the author's grants count. Undefined if no
+   * certificate grants credit to the author, or if the newest such certificate is already in the past of `links`.
    */
   certificateFor(topic: Topic, author: Did, links: readonly RecordId[]): RecordId | undefined;
 
   /**
-   * The council has decided, and this node's own fold agrees. Call this once for each certificate. The entries that a
-   * checkpoint covers are settled now, or when they come. A settled entry always stands, whatever its author signs next
-   * to it.
+   * Applies a certificate that this node has checked against its own ledger. Call this once for each certificate.
+   *
+   * The entries that a checkpoint covers are settled now, or when they arrive. No fork can exclude a settled entry,
+   * whatever else its author signs.
    */
   certify(certificate: Certified): LedgerChange;
   /** Whether an accepted checkpoint covers this record. */
   isSettled(id: RecordId): boolean;
-  /** What a checkpoint with these heads would cover, in all topics together. */
+  /** The entries and balances that a checkpoint with these heads would cover, in all topics together. */
   cut(heads: readonly RecordId[]): Outcome<Cut, CutStatus>;
 
-  /** The decision about this record alone. An accepted record of a forked chain may still not count: see `standing`. */
+  /** The verdict about this record. A fork can still exclude an accepted record: see `standing`. */
   verdict(id: RecordId): Verdict | undefined;
-  /** Whether a fork of its author excludes this record. It counts if it `stands` and its verdict is `accepted`. */
+  /** Whether a fork excludes this record. A record counts if its standing is `stands` and its verdict is `accepted`. */
   standing(id: RecordId): Standing | undefined;
 
-  /** In minor units; 0 for an account that no record names. */
+  /** The balance of an account, in minor units. 0 if no record names the account. */
   balance(topic: Topic, account: Did): bigint;
-  /** Every account that a counting record has ever named, sorted by DID. */
+  /** The balance of every account that a counting record has ever named, sorted by DID. */
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
   credit(topic: Topic, account: Did): Credit;
 
   /**
-   * The ends of every chain, or of the chains of these authors. The end of a chain is a linked record without a linked
-   * child by the same author. Sorted; a forked chain has several.
+   * The tips of all chains, or of the chains of `authors`, sorted. A tip is a linked record without a linked child by
+   * the same author. A forked chain has several tips.
    */
   tips(topic: Topic, authors?: ReadonlySet<Did>): ReadonlyMap<Did, readonly RecordId[]>;
-  /** Every fork, or those of these authors, sorted by author, then by `previous`. */
+  /** All forks, or the forks of `authors`, sorted by author, then by `previous`. */
   conflicts(topic: Topic, authors?: ReadonlySet<Did>): readonly Conflict[];
 
-  /** Every dispute that stands, oldest first: by timestamp, then id. */
+  /** All accepted disputes that no fork excludes, sorted by timestamp, then by id. */
   disputes(topic: Topic): readonly Dispute[];
 
-  /** Records that name the account and have a verdict, oldest first: by timestamp, then id. */
+  /** The records that name the account and have a verdict, sorted by timestamp, then by id. */
   history(topic: Topic, account: Did): readonly RecordId[];
 }
 
 /**
- * Decides which records of one author in one topic stand, once the author has signed two after one. It gets the ids of
- * all that have a place in the chain, in the order in which they came, and gives the ids of those that stand. Nodes agree
- * only if all have the same rule, and if its answer follows from the set of records, not from their order.
+ * Decides which records stand in a forked chain of one author in one topic.
+ *
+ * The function gets the ids of all linked records of the chain, in the order of their arrival. It returns the ids of
+ * the records that stand.
+ *
+ * Nodes agree only if they all use the same rule, and if the result does not depend on the order of the ids.
  */
 export type StandingRule = (ids: readonly RecordId[]) => ReadonlySet<RecordId>;
 
-/** A ledger needs the genesis of its network. The rule about forks can be another one. */
+/** The options of layer 5: the genesis of the network, and optionally another rule for forks. */
 export interface LedgerOptions {
-  /** Grants the first credit. */
+  /** The genesis, which has the first grants. */
   readonly genesis: Genesis;
   /**
-   * By default, a forked chain stands up to its first fork, and there the record with the smallest id. Standing, balances
-   * and disputes follow this rule. Verdicts and `credit` do not: they use the default in the past of a record.
+   * The rule for forks. By default, the records before the first fork stand, and so does the child with the smallest id
+   * at that fork.
+   *
+   * Standings, balances and disputes follow this rule. Verdicts and `credit` always apply the default rule to the past
+   * of a record.
    */
   readonly standing?: StandingRule;
 }

@@ -1,34 +1,38 @@
 /**
- * The core of a mailbox: a queue that decides, and does nothing else. Time is an argument, decisions are values,
- * and what a message says is not its business. The shell around it runs the handler and the timers.
+ * The core of a mailbox: a queue that only makes decisions.
+ *
+ * The core gets the time as an argument, and returns its decisions as values. It never reads the content of a message.
+ * The shell around the core runs the handler and the timers.
  */
 import type { MessageEnding, PostStatus } from './mailbox.ts';
 
-/** A decision. Decisions are carried out in their order. */
+/** A decision of the core. The shell performs the decisions in order. */
 export type Effect<Message> =
-  /** The handler begins this message. */
+  /** Start the handler with this message. */
   | { readonly begin: Message }
-  /** The caller of this message gets this answer. */
+  /** Give this answer to the caller who posted the message. */
   | { readonly end: Message; readonly as: MessageEnding };
 
-/** The queue in front of one handler. `now` is a time in milliseconds; it never goes back. */
+/** The queue in front of one handler. `now` is a time in milliseconds, and it never decreases. */
 export interface MailboxCore<Message> {
-  /** A caller posts a message. Each message has a number of its own. */
+  /** A caller posts a message. No two messages are equal: in the lab, each message is a new number. */
   post(now: number, message: Message): PostStatus;
-  /** The handler has let go of its message: it returned, or it threw. */
+  /** Reports that the handler has finished its message: it returned (`handled`) or it threw (`failed`). */
   done(now: number, as: 'handled' | 'failed'): void;
-  /** No more messages are accepted. `finish`: those that wait are still handled. `give up`: none is begun. */
+  /** Accepts no more messages. With `finish`, waiting messages are still handled. With `give up`, none is started. */
   close(how: 'finish' | 'give up'): void;
   /**
-   * What is to be done now. It is called after each of the others, and when the patience of a caller ends.
-   * After several posts in a row it is called once.
+   * Returns the decisions that are due now. The shell calls it after each of the other methods, and when the patience
+   * of a caller ends. After several posts in a row, the shell calls it only once.
    */
   next(now: number): readonly Effect<Message>[];
 }
 
 /**
- * Makes an empty queue. At most `placesMax` messages wait; the one under way is not among them. A caller waits
- * `patienceMs` for the answer to an accepted message; `Infinity` means without a limit.
+ * Makes an empty queue.
+ *
+ * - At most `placesMax` messages wait. The message that the handler is working on does not count.
+ * - A caller waits `patienceMs` for the answer to an accepted message. `Infinity` means no time limit.
  */
 export type CreateMailboxCore = <Message>(
   placesMax: number,

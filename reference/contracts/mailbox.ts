@@ -1,66 +1,72 @@
 /**
- * Layer 3, mailbox: bounded, sequential, one message at a time; being full is an answer, not an accident.
+ * Layer 3, mailbox: a bounded queue whose messages are handled one at a time. A full mailbox is a normal result of
+ * `post`, not an error.
  *
- * Whoever posts is told at once whether the message was taken. Every message that was taken has exactly
- * one ending, whatever its handler does: so nobody waits for an answer that never comes.
+ * The caller of `post` learns at once whether the message was accepted. Every accepted message gets exactly one ending,
+ * whatever the handler does. So no caller waits for an answer that never comes.
  */
 import type { Cancel } from './host.ts';
 
-/** What became of a post, in order of precedence. Only an accepted message is ever heard of again. */
+/** The result of `post`, in order of precedence. Only an accepted message is handled or gets an ending. */
 export const POST_STATUSES = ['stopped', 'full', 'accepted'] as const;
-/** One of POST_STATUSES. */
+/** One of `POST_STATUSES`. */
 export type PostStatus = (typeof POST_STATUSES)[number];
 
 /**
- * How an accepted message ended, in order of precedence: `aborted` and `deadline_exceeded` say that nobody
- * waits for it any more (it was never begun, or it may be half done), `failed` that its handler threw.
+ * How an accepted message ended, in order of precedence.
+ *
+ * - `aborted`, `deadline_exceeded`: the caller no longer waits for the message. The handler has not started it, or may
+ *   have done a part of the work.
+ * - `failed`: the handler threw.
+ * - `handled`: the handler returned.
  */
 export const MESSAGE_ENDINGS = ['aborted', 'deadline_exceeded', 'failed', 'handled'] as const;
-/** One of MESSAGE_ENDINGS. */
+/** One of `MESSAGE_ENDINGS`. */
 export type MessageEnding = (typeof MESSAGE_ENDINGS)[number];
 
-/** Messages that wait, unless told otherwise. */
+/** The default for the maximum number of waiting messages. */
 export const MAILBOX_LENGTH_MAX = 32;
 
 /** Layer 3: a queue in front of one handler. */
 export interface Mailbox<Message> {
-  /** Queues a message, or says at once why not. The handler never runs on the caller's stack. */
+  /** Queues a message, or returns at once why it is refused. The handler never runs on the caller's stack. */
   post(message: Message): PostStatus;
-  /** Takes no more, handles what is queued, then resolves. Safe to call twice. */
+  /** Accepts no more messages, handles the queued ones, and then resolves. Safe to call twice. */
   stop(): Promise<void>;
   /**
-   * Takes no more and gives up what is queued and what is under way; resolves when the handler under way
-   * has let go. Safe to call twice, and after `stop`.
+   * Accepts no more messages, and aborts the queued messages and the current one. Resolves when the running handler has
+   * returned or thrown. Safe to call twice, and after `stop`.
    */
   abort(): Promise<void>;
-  /** Messages that wait; the one under way is not among them. */
+  /** The number of waiting messages, without the message that the handler is working on. */
   readonly length: number;
 }
 
-/** What a handler may know of the message under way. */
+/** The context that a handler gets with a message. */
 export interface Handling {
-  /** Aborted when nobody waits for the message any more; the reason is its ending. Made when it is first asked for. */
+  /** Aborted when the caller no longer waits for the message. Its `reason` is the ending. Created on first access. */
   readonly signal: AbortSignal;
 }
 
-/** The handler, and its bounds. */
+/** The handler of a mailbox, and its limits. */
 export interface MailboxOptions<Message> {
-  /** Messages that wait; MAILBOX_LENGTH_MAX unless told. */
+  /** Maximum number of waiting messages. Default: `MAILBOX_LENGTH_MAX`. */
   readonly lengthMax?: number;
-  /** How long a message may take from its post to its ending. Without a limit by default. */
+  /** How long a message may take from its post to its ending. By default, there is no limit. */
   readonly deadline?: {
     readonly ms: number;
     readonly after: (delayMs: number, run: () => void) => Cancel;
-    /** The clock that `after` runs on, in milliseconds; by default the one of the process. */
+    /** The clock that `after` uses, in milliseconds. Default: the clock of the process. */
     readonly now?: () => number;
   };
   /**
-   * Called for one message at a time, in the order of the posts, and never for the next before this one
-   * has let go: a deadline aborts the signal, it cannot stop a handler that does not listen. What waits
-   * behind such a handler ends at its own deadline, unbegun.
+   * Handles one message at a time, in the order of the posts. The next call starts only after this call has finished.
+   *
+   * A deadline aborts the signal, but cannot stop a handler that ignores the signal. Messages that wait behind such a
+   * handler end at their own deadlines, without being started.
    */
   readonly handle: (message: Message, handling: Handling) => void | Promise<void>;
-  /** Exactly once for each accepted message. `error` is what a failed handler threw. */
+  /** Called exactly once for each accepted message. If the handler failed, `error` is the value that it threw. */
   readonly ended: (message: Message, ending: MessageEnding, error?: unknown) => void;
 }
 

@@ -1,48 +1,48 @@
 /**
- * The merge report: what became of a batch of entries, for people.
+ * The merge report: shows people what happened to each entry of a batch.
  *
- * A batch holds the entries of one step. If the same entries come in other batches, the reports differ, and the ledger
- * is the same: its state depends only on the set of entries.
+ * A batch has the entries of one step. If the same entries arrive in different batches, the reports differ. The ledger
+ * is still the same, because its state depends only on the set of entries.
  */
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { QuarantineItem } from './quarantine-item.ts';
 
-/** Why a claim was neither taken nor kept for the operator. */
+/** Why a claim was discarded: it is neither in the ledger nor in quarantine. */
 export const DISCARD_STATUSES = [
-  /** Held already, or a second copy in the same batch. */
+  /** The node already holds the record, or the batch has it twice. */
   'duplicate',
-  /** Not even the shape of a record. */
+  /** The claim does not have the shape of a record. */
   'malformed',
-  /** Of another cooperative. */
+  /** The record belongs to another network. */
   'network_mismatch',
-  /** Of another topic than it was offered to. */
+  /** The record belongs to a different topic than the one in which it was sent. */
   'topic_unknown',
-  /** It waited for ancestors and had to leave: it may come again. */
+  /** The record waited for ancestors and was dropped. It may be sent again. */
   'given_up',
 ] as const;
-/** One of DISCARD_STATUSES. */
+/** One of `DISCARD_STATUSES`. */
 export type DiscardStatus = (typeof DISCARD_STATUSES)[number];
 
 /** A claim that was not kept, and why. */
 export interface Discard {
-  /** The id that it claims; null where it claims none. */
+  /** The id that the claim contains. Null if it contains none. */
   readonly id: RecordId | null;
   readonly status: DiscardStatus;
 }
 
-/** Why one of two children of a record stands, or neither. */
+/** How a fork between two records is resolved. A record _stands_ if no fork excludes it (see `Standing`). */
 export const RESOLUTIONS = [
-  /** A certified checkpoint covers one of them. That one stands, and its author can go on. */
+  /** A certified checkpoint covers one of the records. That record stands, and its author can continue. */
   'settled',
-  /** The one with the smaller id stands. No later record of its author does, until the council decides the fork. */
+  /** The record with the smaller id stands. Later records of the author do not, until the council decides the fork. */
   'smaller_id',
-  /** Neither stands, because their author had an earlier fork. */
+  /** Neither record stands, because their author has an earlier fork. */
   'below_fork',
 ] as const;
-/** One of RESOLUTIONS. */
+/** One of `RESOLUTIONS`. */
 export type Resolution = (typeof RESOLUTIONS)[number];
 
-/** Two signed children of one `previous` (null: two first records): together the proof of a fork. */
+/** The proof of a fork: two records of one author with the same `previous`. For first records, `previous` is null. */
 export interface ConflictPair {
   readonly topic: Topic;
   readonly author: Did;
@@ -52,7 +52,7 @@ export interface ConflictPair {
   readonly resolution: Resolution;
 }
 
-/** The ends of one author's chain: one, or several where it is forked. */
+/** The tips of one author's chain. Only a forked chain has several. */
 export interface AuthorTips {
   readonly topic: Topic;
   readonly author: Did;
@@ -61,15 +61,15 @@ export interface AuthorTips {
 
 /** The report as it is stored and sent. */
 export interface MergeFacts {
-  /** Of the authors whose entries the batch brought. */
+  /** The tips of the authors who have entries in the batch. */
   readonly tips: readonly AuthorTips[];
-  /** Accepted, and standing at the end of the batch. */
+  /** The entries that were accepted, and that no fork excludes at the end of the batch. */
   readonly accepted: readonly RecordId[];
   readonly discarded: readonly Discard[];
   readonly quarantined: readonly QuarantineItem[];
-  /** They wait for ancestors. */
+  /** The entries that wait for ancestors. */
   readonly pending: readonly RecordId[];
-  /** Forks of which the batch brought a child. */
+  /** The forks that have a child in the batch. */
   readonly conflicts: readonly ConflictPair[];
   /** Earlier entries whose standing the batch changed, sorted. */
   readonly displaced: readonly RecordId[];
@@ -78,12 +78,12 @@ export interface MergeFacts {
 }
 
 /**
- * Every entry of the batch is in exactly one of `accepted`, `discarded`, `quarantined` and `pending`. So is every entry
- * that waited since an earlier batch and was decided by this one.
+ * The report on a batch. Every entry of the batch is in exactly one of `accepted`, `discarded`, `quarantined` and
+ * `pending`. So is every pending entry of an earlier batch that this batch decided.
  */
 export interface MergeDecision extends MergeFacts {
-  /** Something for an operator to look at: quarantined, in conflict or displaced. */
+  /** Whether an operator should look at the report: it has quarantined entries, conflicts or displaced entries. */
   hasIssues(): boolean;
-  /** The lengths of those four lists together. */
+  /** The sum of the lengths of `accepted`, `discarded`, `quarantined` and `pending`. */
   totalProcessed(): number;
 }

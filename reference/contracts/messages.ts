@@ -1,81 +1,85 @@
 /**
- * What nodes say to each other. Every message is one frame; every field is listed here and nothing
- * else is accepted. Records travel as claims (`Json`): each is opened on its own, so that one bad
- * record does not spoil the other 255 of its batch.
+ * The messages between nodes. `modules/manual/protocol.md` describes the protocol.
+ *
+ * Every message is one frame. This file lists every field, and a node refuses a message with any other field.
+ *
+ * Messages carry records as unchecked claims (`Json`). The receiver checks each claim separately, so one bad record
+ * does not affect the other records of the message.
  */
 import type { Did, Json, RecordId, Topic } from './identifiers.ts';
 import type { HelloFacts } from './records.ts';
 
-/** What both Hellos must say, alike. */
+/** The name of the protocol. Both Hellos of a link must contain it. */
 export const PROTOCOL = 'icn/gossip/1';
-/** Records in one Announce, Response or PullResponse; ids in one Request. */
+/** Maximum number of records in one Announce, Response or PullResponse, and of ids in one Request. */
 export const BATCH_MAX = 256;
-/** Authors in one clock on the wire. */
+/** Maximum number of authors in a clock in a message. */
 export const CLOCK_COMPONENTS_MAX = 1_024;
-/** Topics in one Subscribe, Unsubscribe or SubscribeAck. */
+/** Maximum number of topics in one Subscribe, Unsubscribe or SubscribeAck. */
 export const TOPICS_MAX = 256;
 
-/** First on every link, from both sides. */
+/** The first message that each side sends on a link. */
 export interface Hello extends HelloFacts {
   readonly type: 'hello';
-  /** Its decoder inflates: long frames may be packed. Not signed: a wish, and no fact. */
+  /** The sender can inflate frames, so the peer may compress long ones. This field is a request, and is not signed. */
   readonly inflates?: true;
 }
 
-/** Second on every link, from both sides: the signature over both Hellos and the link. */
+/** The second message that each side sends on a link: a signature over both Hellos and the binding of the link. */
 export interface HelloProof {
   readonly type: 'hello-proof';
-  /** The nonce of the Hello that this answers. */
+  /** The nonce of the Hello that this message answers. */
   readonly nonce: string;
   readonly signature: string;
 }
 
-/** Are you there? */
+/** Checks that the peer is alive. The peer answers with a Pong. */
 export interface Ping {
   readonly type: 'ping';
   /**
-   * New for every Ping: 16 bytes, base64url. In a Hello and in a Ping they have the layout of a UUID of version 7: the
-   * milliseconds since 1970 by the clock of the sender, then random bits. Nodes of earlier versions send random bytes
-   * alone. A receiver takes any 16 bytes.
+   * 16 bytes in base64url, new for every Ping.
+   *
+   * In a Hello and in a Ping, the bytes have the layout of a UUID of version 7: the sender's time in milliseconds since
+   * 1970, then random bits. Nodes of earlier versions send only random bytes. A receiver accepts any 16 bytes.
    */
   readonly nonce: string;
 }
 
-/** I am, with the nonce of the Ping. */
+/** The answer to a Ping, with the nonce of that Ping. */
 export interface Pong {
   readonly type: 'pong';
   readonly nonce: string;
 }
 
-/** I want to hear of these topics. */
+/** The sender subscribes to these topics. */
 export interface Subscribe {
   readonly type: 'subscribe';
   readonly topics: readonly Topic[];
 }
 
-/** I do not want to hear of these any more. */
+/** The sender ends its subscriptions to these topics. */
 export interface Unsubscribe {
   readonly type: 'unsubscribe';
   readonly topics: readonly Topic[];
 }
 
-/** What became of a subscription, in order of precedence. */
+/** The result of a subscription, in order of precedence. */
 export const SUBSCRIPTION_STATUSES = [
   'topic_unknown',
   'not_permitted',
   'full',
   'subscribed',
 ] as const;
-/** One of SUBSCRIPTION_STATUSES. */
+/** One of `SUBSCRIPTION_STATUSES`. */
 export type SubscriptionStatus = (typeof SUBSCRIPTION_STATUSES)[number];
 
-/** The answer to a Subscribe, topic by topic. */
+/** The answer to a Subscribe, with a status for each topic. */
 export interface SubscribeAck {
   readonly type: 'subscribe-ack';
   readonly topics: readonly { readonly topic: Topic; readonly status: SubscriptionStatus }[];
 }
 
-/** The push: new records, whole when small, by id when large. */
+/** Pushes new records. Small records are sent whole, and large records only by id. */
 export interface Announce {
   readonly type: 'announce';
   readonly topic: Topic;
@@ -83,14 +87,14 @@ export interface Announce {
   readonly ids: readonly RecordId[];
 }
 
-/** Records by id: an announced one, or a missing ancestor. */
+/** Asks for records by id, such as an announced record or a missing ancestor. */
 export interface Request {
   readonly type: 'request';
   readonly topic: Topic;
   readonly ids: readonly RecordId[];
 }
 
-/** The answer to a Request; `missing` are ids that the answerer does not hold. */
+/** The answer to a Request. `missing` lists the requested ids that the sender does not hold. */
 export interface Response {
   readonly type: 'response';
   readonly topic: Topic;
@@ -98,34 +102,38 @@ export interface Response {
   readonly missing: readonly RecordId[];
 }
 
-/** Bits of the largest filter: 8 KiB. */
+/** Maximum size of a filter, in bits (8 KiB). */
 export const FILTER_BITS_MAX = 65_536;
-/** Hash functions of one filter. */
+/** Maximum number of hash functions of one filter. */
 export const FILTER_HASHES_MAX = 16;
-/** Prefixes of ids in one comparison, or one list of differences. */
+/** Maximum number of id prefixes in one comparison, or in one list of differences. */
 export const PREFIXES_MAX = 4_096;
 
 /**
- * A Bloom filter over ids: "these I hold, and by mistake a few more". The mistakes hang on the salt,
- * which its sender draws anew each time, so none is made for ever.
+ * A Bloom filter of the ids that the sender holds. It also matches a few other ids (false positives). The false
+ * positives depend on the salt. The sender draws a new salt each time, so no id stays hidden.
  */
 export interface Filter {
   /** 8 random bytes, base64url. */
   readonly salt: string;
-  /** A power of two from 64 to FILTER_BITS_MAX. */
+  /** The size of the filter in bits: a power of two from 64 to `FILTER_BITS_MAX`. */
   readonly bits: number;
-  /** 1 to FILTER_HASHES_MAX. */
+  /** The number of hash functions, from 1 to `FILTER_HASHES_MAX`. */
   readonly hashes: number;
-  /** Ids in it, as its sender says. */
+  /** The number of ids in the filter, as the sender claims. */
   readonly count: number;
-  /** base64url; bit i is in byte i >> 3, from the lowest up. */
+  /** The bits, in base64url. Bit `i` is bit `i % 8` of byte `i >> 3`, counted from the least significant bit. */
   readonly data: string;
 }
 
 /**
- * What its sender holds of some ranges of ids. A range is a prefix: hex digits with which ids begin.
- * A branch has sixteen hashes of four bytes, one for each next digit (0: nothing there); a leaf has
- * three bytes of each id. All are salted, so what is alike by mistake differs the next time. Base64url.
+ * Describes the ids that the sender holds in some ranges. A range is the set of ids that begin with a prefix of hex
+ * digits.
+ *
+ * - A branch has 16 hashes of 4 bytes, one for each next digit. The hash 0 means that there is no such id.
+ * - A leaf has 3 bytes for each id.
+ *
+ * All values are in base64url. They are salted, so values that collide by chance differ the next time.
  */
 export interface RangeClaims {
   readonly salt: string;
@@ -133,16 +141,19 @@ export interface RangeClaims {
   readonly leaves: { readonly [prefix: string]: string };
 }
 
-/** A claim of what its sender holds: a reason to ask, never a reason to skip. */
+/**
+ * A summary of the records that the sender claims to hold. A receiver may ask for records because of a digest. It must
+ * never skip a record because of one.
+ */
 export interface Digest {
   readonly type: 'digest';
   readonly topic: Topic;
-  /** Per author the contiguous high-water mark: n says that 1..n are all held. */
+  /** For each author, the highest n for which the sender holds all records from 1 to n. */
   readonly clock: { readonly [author: Did]: number };
   readonly count: number;
-  /** SHA-256 of the sorted list of (author, sequence, tip id); 64 hex digits. */
+  /** The SHA-256 of the sorted list of `(author, sequence, tip id)`, in 64 hex digits. */
   readonly fingerprint: string;
-  /** Where clocks do not say what differs: for the receiver to see what its sender lacks. */
+  /** Shows the receiver which records the sender lacks, if the clocks do not show the difference. */
   readonly filter?: Filter;
   readonly nonce: string;
 }
@@ -155,9 +166,13 @@ export interface SequenceRange {
 }
 
 /**
- * The pull: send me at most so many bytes of what I lack. What that is, is said in one of three ways: these
- * runs; all that is not in my filter; all that my leaves do not name, or with branches, in which ranges
- * we differ. Who understands only the first way answers the others with nothing.
+ * Asks for at most `maxBytes` of the records that the sender lacks. The request selects them in one of three ways:
+ *
+ * - `ranges`: the records in these runs.
+ * - `filter`: all records that are not in the filter.
+ * - `claims`: all records that the leaves do not name. For branches, the answer lists the ranges that differ.
+ *
+ * A node that implements only `ranges` answers the other two ways without any records.
  */
 export interface PullRequest {
   readonly type: 'pull-request';
@@ -167,44 +182,44 @@ export interface PullRequest {
   readonly claims?: RangeClaims;
   readonly maxBytes: number;
   readonly nonce: string;
-  /** Where the last answer stopped: nothing up to there is sent again. */
+  /** The cursor of the last answer. Records up to this position are not sent again. */
   readonly cursor?: string;
 }
 
-/** The answer, in causal order; over as many frames as needed, the last one with `done`. */
+/** The answer to a PullRequest, with records in causal order. It may take several frames. The last one has `done`. */
 export interface PullResponse {
   readonly type: 'pull-response';
   readonly topic: Topic;
   readonly records: readonly Json[];
   /** No more frames of this answer follow. */
   readonly done: boolean;
-  /** The budget ended before the records did: ask again. */
+  /** More records exist than fit into the budget. The receiver should ask again. */
   readonly truncated: boolean;
-  /** The place of the last record in the order of the answer. */
+  /** The position of the last record in the order of the answer. */
   readonly cursor?: string;
-  /** Asked for and held, and not to be read at this moment. */
+  /** The requested records that the sender holds but cannot read at this moment. */
   readonly skipped?: readonly RecordId[];
-  /** Prefixes under which both hold something else: the answer to branches. */
+  /** The answer to branches: the prefixes under which the two nodes hold different ids. */
   readonly differing?: readonly string[];
-  /** Nothing now: the asker has had its share. Ask again after so many milliseconds. */
+  /** The receiver has used up its budget, and gets no records now. It should ask again after this many milliseconds. */
   readonly waitMs?: number;
   readonly nonce: string;
 }
 
-/** Bytes of a record in a message. */
+/** The size of a record in a message, in bytes. */
 export const sizeOf = (record: Json): number => Buffer.byteLength(JSON.stringify(record));
 
-/** Spoken on a link before gossip may begin, and while it lives. */
+/** The messages that open a link and keep it alive. */
 export type SessionMessage = Hello | HelloProof | Ping | Pong;
 
-/** Who wants to hear of what. */
+/** The messages about subscriptions. */
 export type SubscriptionMessage = Subscribe | Unsubscribe | SubscribeAck;
 
-/** About the records of one topic: what gossip says and hears. */
+/** The messages about the records of one topic. The gossip layer sends and receives them. */
 export type TopicMessage = Announce | Request | Response | Digest | PullRequest | PullResponse;
 
-/** Spoken between two sessions that know each other. */
+/** The messages about topics. They are allowed only after the handshake. */
 export type GossipMessage = SubscriptionMessage | TopicMessage;
 
-/** Everything that one frame may hold. */
+/** Any message that a frame may contain. */
 export type Message = SessionMessage | GossipMessage;

@@ -1,6 +1,6 @@
 /**
- * A node, as those see it who start it, ask it and watch it: the command line, the control server, the
- * simulator. What it is made of is nobody's business here.
+ * The interface of a node, for the programs that start, query and watch it: the command line, the control server and
+ * the simulator. It hides the layers of the node.
  */
 import type { HomeStatus, HomeView } from './acknowledged.ts';
 import type { NodeCouncil } from './certificates.ts';
@@ -30,7 +30,7 @@ export interface Network {
   readonly id: NetworkId;
 }
 
-/** Everything a session counts. */
+/** The events that a session counts. */
 export const SESSION_EVENTS = [
   'frame_refused',
   'message_before_hello',
@@ -41,10 +41,10 @@ export const SESSION_EVENTS = [
   'session_too_often',
   'send_dropped',
 ] as const;
-/** One of SESSION_EVENTS. */
+/** One of `SESSION_EVENTS`. */
 export type SessionEvent = (typeof SESSION_EVENTS)[number];
 
-/** Everything counted of messages about a topic that gossip does not hear. */
+/** The counted events for messages about a topic that the node refuses or defers before they reach gossip. */
 export const TOPIC_EVENTS = [
   'peer_ignored',
   'rate_exceeded',
@@ -53,15 +53,15 @@ export const TOPIC_EVENTS = [
   'pull_deferred',
   'request_deferred',
 ] as const;
-/** One of TOPIC_EVENTS. */
+/** One of `TOPIC_EVENTS`. */
 export type TopicEvent = (typeof TOPIC_EVENTS)[number];
 
-/** Everything counted of what is kept between two runs. */
+/** The counted events about saving snapshots. */
 export const KEEPER_EVENTS = ['snapshot_failed'] as const;
-/** One of KEEPER_EVENTS. */
+/** One of `KEEPER_EVENTS`. */
 export type KeeperEvent = (typeof KEEPER_EVENTS)[number];
 
-/** Everything a node counts. */
+/** Any event that a node counts. `modules/manual/refusals.md` explains each event. */
 export type NodeCount = GossipEvent | TopicEvent | SessionEvent | KeeperEvent;
 
 /** A peer as operators see it. */
@@ -72,7 +72,7 @@ export interface PeerView {
   readonly roundTripMs: number | undefined;
 }
 
-/** How far this node trusts somebody, how that comes about, and how it was treated by them. */
+/** This node's trust in a peer, the statements behind the score, and the conduct of the peer. */
 export interface TrustView {
   readonly did: Did;
   readonly score: number;
@@ -81,9 +81,9 @@ export interface TrustView {
   readonly conduct: Conduct;
 }
 
-/** Days until an attestation expires. */
+/** Maximum lifetime of an attestation, in days. */
 export const ATTESTATION_DAYS_MAX = 3_650;
-/** Days until an attestation expires, unless told otherwise. */
+/** The default lifetime of an attestation, in days. */
 export const ATTESTATION_DAYS_DEFAULT = 365;
 
 /** Why an attestation was not signed, in order of precedence. */
@@ -94,20 +94,23 @@ export const ATTEST_STATUSES = [
   'topic_unknown',
   'not_permitted',
 ] as const;
-/** One of ATTEST_STATUSES. */
+/** One of `ATTEST_STATUSES`. */
 export type AttestStatus = (typeof ATTEST_STATUSES)[number];
 
-/** A payment as the one who received the service states it: `pay ALICE 10 hours`. */
+/** A payment. The account that received the service makes it, as in `pay ALICE 10 hours`. */
 export interface Payment {
   readonly currency: string;
-  /** Who provided the service: its balance will rise. */
+  /** The account that provided the service. Its balance rises. */
   readonly to: Did;
-  /** Minor units. */
+  /** The amount, in minor units. */
   readonly amount: bigint;
   readonly memo?: string;
-  /** The entry that this one gives back. */
+  /** The entry that this payment refunds. */
   readonly refunds?: RecordId;
-  /** Why it is not signed after all. Asked when all own records are known, just before the signature. */
+  /**
+   * A last check: if it returns a refusal, the payment is not signed. The node calls it directly before signing, when
+   * it holds all its own records.
+   */
   readonly objection?: () => Refused<'paid_already'> | undefined;
 }
 
@@ -123,24 +126,30 @@ export type DisputeStatus = Exclude<LedgerStatus, 'accepted'>;
 /** Why an item stays in quarantine. */
 export const RELEASE_STATUSES = [
   'quarantine_unknown',
-  /** Somebody else is releasing it. */
+  /** Another call is releasing the item. */
   'quarantine_busy',
-  /** Judged again, and refused again. */
+  /** The node judged the item again, and refused it again. */
   'still_refused',
 ] as const;
-/** One of RELEASE_STATUSES. */
+/** One of `RELEASE_STATUSES`. */
 export type ReleaseStatus = (typeof RELEASE_STATUSES)[number];
 
-/** What an operator can do with what was refused or displaced (see quarantine.ts). Nothing done here changes a balance. */
+/**
+ * The operator's functions for refused and displaced records (see `quarantine.ts`). Dropping or purging an item changes
+ * no balance.
+ */
 export interface NodeQuarantine {
-  /** Newest first. */
+  /** All items, newest first. */
   list(): readonly QuarantineRecord[];
   get(key: string): QuarantineRecord | undefined;
-  /** Judges an item again; it leaves if it counts by now. Of two at one time one is answered `quarantine_busy`. */
+  /**
+   * Judges an item again, and removes it from quarantine if its record counts now. If two calls release the same item
+   * at once, one of them gets `quarantine_busy`.
+   */
   release(key: string): Promise<Outcome<RecordId, ReleaseStatus>>;
-  /** Takes an item out unread; false if it is not here. Resolves when that is durable. */
+  /** Removes an item without judging it. Resolves when that is durable, or with false if there is no such item. */
   drop(key: string): Promise<boolean>;
-  /** Takes out what has expired; gives how many. */
+  /** Removes the expired items, and resolves with their number. */
   purge(): Promise<number>;
 }
 
@@ -158,15 +167,15 @@ export interface DisputeView {
   readonly record: SignedRecord;
 }
 
-/** The records of a topic as people read them. It follows from what is held, so nodes that hold the same agree. */
+/** The records of a topic in reading order. Nodes that hold the same records compute the same chronicle. */
 export interface Chronicle {
-  /** Every held record: those that a record cites come before it, others by date. */
+  /** The ids of all held records. Each record comes after the records that it names. Otherwise the order is by date. */
   readonly ids: readonly RecordId[];
-  /** Records whose date is wrong, as those of other authors show, with an estimate of when they were signed. */
+  /** The estimated signing time of each record whose timestamp is wrong, judging by the records of other authors. */
   readonly estimates: ReadonlyMap<RecordId, number>;
 }
 
-/** Something that happened, for people and programs that watch. Only after it is durable. */
+/** An event for people and programs that watch the node. The node reports a change only after it is durable. */
 export type NodeEvent =
   | { readonly event: 'connected' | 'disconnected'; readonly peer: Did }
   | {
@@ -174,31 +183,31 @@ export type NodeEvent =
       readonly record: SignedRecord;
       readonly verdict: Verdict;
     }
-  /** A record of a topic that is no ledger. */
+  /** A record was delivered in a topic that is not a ledger. */
   | { readonly event: 'heard'; readonly record: SignedRecord }
-  /** Somebody opened a topic for this node among others; nobody here has accepted yet. */
+  /** Another node opened a private topic and named this node as a reader. The operator may accept the invitation. */
   | { readonly event: 'invited'; readonly invitation: Invitation }
-  /** What a step made of the entries that it was given, if any of them was news. */
+  /** The report on the entries of a step, if at least one entry was new. */
   | { readonly event: 'merged'; readonly decision: MergeDecision }
   | CouncilEvent
-  /** Why this node signs nothing from now on; without a status it signs again. */
+  /** The node has stopped signing, for the reason in `status`. If `status` is undefined, the node signs again. */
   | {
       readonly event: 'signing';
       readonly status: HomeStatus | undefined;
       readonly reason: string;
     }
   | { readonly event: 'searching'; readonly search: Search }
-  /** Reported once for each node and network. */
+  /** This node met another node that cannot be a peer. Reported once for each node and network. */
   | { readonly event: 'foreign'; readonly foreigner: Foreigner }
-  /** For some seconds, no dial of an address that a person gave has led to a link. Reported once for each address. */
+  /** Dials of an address that a person gave have failed for some seconds. Reported once for each address. */
   | { readonly event: 'unanswered'; readonly address: string; readonly reason: string }
-  /** The clock of this computer is wrong, as peers say; or it is right again. */
+  /** The clock of this computer differs from the clocks of peers, or agrees with them again. */
   | { readonly event: 'clock'; readonly clock: ClockView }
   | { readonly event: 'failed'; readonly reason: string };
 
-/** A topic as operators see it: its rule, and what is held of it. */
+/** A topic as operators see it: its policy, and counts of its records. */
 export interface TopicView extends TopicPolicy {
-  /** Of a private topic: who says who may read it. Several openers may stand under one name. */
+  /** For a private topic: the node that decides who may read it. Topics of different openers may have the same name. */
   readonly opener?: Did;
   /** Linked readers whose program is too old for private topics. */
   readonly outdated?: readonly Did[];
@@ -208,51 +217,55 @@ export interface TopicView extends TopicPolicy {
   readonly waiting: number;
   readonly missing: number;
   readonly forked: readonly Did[];
-  /** The same on two nodes exactly if they hold the same records. */
+  /** Equal on two nodes if and only if they hold the same records. */
   readonly fingerprint: string;
 }
 
-/** A running node, asked from within its process. The control server offers nearly the same to others. */
+/** A node, for callers in the same process. The control server offers nearly the same functions to other processes. */
 export interface Node extends NodeCurrencies {
   readonly did: Did;
   /**
-   * The founding document as it counts now. The stewards may have replaced a key, named members and added currencies.
-   * It has the currencies that this node follows.
+   * The network with its current genesis. It includes the keys that the stewards replaced, the members that they named
+   * and the currencies that they added. It lists only the currencies that this node follows.
    */
   readonly network: Network;
-  /** Binds the address, dials whom it knows, begins to gossip. Rejects with a Fault. */
+  /** Listens on the address `listen`, dials the `known` peers, and starts gossip. Rejects with a `Fault`. */
   start(listen: string, known: readonly Candidate[]): Promise<string>;
-  /** Ends every link and waits for commits under way. Safe to call twice. */
+  /** Closes every link, and waits for the commits in progress. Safe to call twice. */
   stop(): Promise<void>;
   readonly address: string | undefined;
-  /** Whether a text spells a key: the one check of a DID. */
+  /** Whether a text is a valid DID. Use this function for every check of a DID. */
   isDid(text: string): boolean;
 
   /**
-   * Signs, commits and pushes a payment; resolves when it is durable here. Rejects with a Fault where
-   * that cannot be promised any more: the store failed, or the node has stopped.
+   * Signs, commits and pushes a payment. Resolves when the payment is durable on this node. Rejects with a `Fault` if
+   * the store has failed or the node has stopped.
    */
   pay(payment: Payment): Promise<Outcome<RecordId, PaymentStatus | 'paid_already' | HomeStatus>>;
-  /** The same for an entry whose lines somebody else worked out: a contract. */
+  /** Like `pay`, for an entry whose lines the caller has computed, such as the result of a contract. */
   enter(currency: string, body: EntryBody): Promise<Outcome<RecordId, PaymentStatus | HomeStatus>>;
 
   /**
-   * A topic from now on, until it is closed or the node ends. What the topic remembers is empty at first.
-   * A policy that is restricted makes this node the opener of a private topic. One for everybody accepts an
-   * invitation of that name, if there is one: `whose` says by whom, or that everybody's topic is meant.
+   * Opens a topic, which starts without records. If the node saves snapshots, the topic stays open after a restart.
+   *
+   * - If the policy is restricted, this node becomes the opener of a private topic.
+   * - If the policy is public and an invitation has that name, the node accepts the invitation.
+   *
+   * `whose` selects the invitation of one opener. With `'everybody'`, the node opens the public topic and accepts no
+   * invitation.
    */
   open(policy: TopicPolicy, whose?: Did | 'everybody'): Outcome<void, TopicOpenStatus>;
-  /** False for a topic that is not open, or stays: of the ledger, of trust. */
+  /** Closes a topic. Returns false if the topic is not open, or is reserved, such as a ledger or the trust topic. */
   close(topic: Topic): boolean;
-  /** Private topics that others opened for this node, and that are not in use here. */
+  /** The private topics that other nodes opened for this node, and that this node has not opened. */
   invitations(): readonly Invitation[];
-  /** What people call a topic that a record names. */
+  /** The name that people use for the `topic` of a record. The two differ for a private topic. */
   topicName(topic: Topic): Topic;
-  /** Says something in an open topic; resolves when its number is taken for good. Rejects as `pay` does. */
+  /** Publishes a note in an open topic. Resolves when its sequence is durably reserved. Rejects as `pay` does. */
   publish(topic: Topic, text: string): Promise<Outcome<RecordId, PublishStatus | HomeStatus>>;
-  /** What is remembered of a topic that is no ledger, in the order of its chronicle. */
+  /** The retained records of a topic that is not a ledger, in the order of its chronicle. */
   said(topic: Topic): readonly SignedRecord[];
-  /** What a snapshot keeps. */
+  /** The state that a snapshot saves. */
   coordination(): CoordinationState;
   /** Signs, commits and pushes a dispute, as `pay` does a payment. */
   dispute(
@@ -261,39 +274,42 @@ export interface Node extends NodeCurrencies {
     reason: string,
   ): Promise<Outcome<RecordId, DisputeStatus | HomeStatus>>;
   /**
-   * Stops the own account, because somebody else has the key: nothing that this key signs from now on counts,
-   * unless stewards decide so. Resolves when that is durable.
+   * Freezes this node's account. Use it if somebody else has the key. Records that the key signs from now on do not
+   * count, unless the stewards decide otherwise. Resolves when the freeze is durable.
    */
   freeze(): Promise<void>;
-  /** Every dispute that stands, in the order of their dates. */
+  /** All accepted disputes that no fork excludes, oldest first. */
   disputes(topic: Topic): readonly DisputeView[];
   /** Every fork of the topic, with its proof. */
   conflicts(topic: Topic): readonly ConflictView[];
-  /** What the last step that brought news made of it, restarts survived; undefined before the first. */
+  /** The report on the last step that had new entries. It survives a restart. Undefined before the first such step. */
   mergeReport(): MergeDecision | undefined;
   readonly quarantine: NodeQuarantine;
-  /** Certificates: what the stewards decide. */
+  /** The proposals, votes and certificates of the stewards. */
   readonly council: NodeCouncil;
-  /** Saves a snapshot now; resolves when it is durable. Rejects with a Fault, also where none is kept. */
+  /**
+   * Saves a snapshot now, and resolves when it is durable. Rejects with a `Fault` if saving fails, or if the node has
+   * no snapshot store.
+   */
   keep(): Promise<void>;
-  /** Where it is kept; undefined where nothing outlives the node. */
+  /** The snapshot store. Undefined if the node saves no snapshots. */
   readonly snapshots: SnapshotStore | undefined;
 
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
   credit(topic: Topic, account: Did): Credit;
-  /** Entries that name an account, in the order of their dates. `since`: only those that are dated then or later. */
+  /** The entries that name an account, oldest first. With `since`, only the entries dated at or after that time. */
   history(topic: Topic, account: Did, since?: number): readonly HistoryRow[];
-  /** The order in which people read entries, disputes and notes. Its cost grows with the topic. */
+  /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */
   chronicle(topic: Topic): Chronicle;
   verdict(id: RecordId): Verdict | undefined;
 
-  /** How far this node trusts somebody, whether it ever heard of them or not. */
+  /** This node's trust in a peer. Also works for a DID that the node has never seen. */
   trust(peer: Did): TrustView;
-  /** Everybody with a score above 0, the highest first. */
+  /** All DIDs with a score above 0, highest score first. */
   trusted(): readonly TrustView[];
   /**
-   * Says how far this node trusts somebody, for so many days: signs it, publishes it and follows it.
-   * Whatever it said of them before counts no more. Resolves when that is done.
+   * Signs, publishes and applies an attestation: this node trusts `subject` with `score`, for `days` days. It replaces
+   * this node's earlier attestations about the subject. Resolves when all three steps are done.
    */
   attest(
     subject: Did,
@@ -304,16 +320,21 @@ export interface Node extends NodeCurrencies {
   topics(): readonly TopicView[];
   knowledge(topic: Topic): Knowledge;
   peers(): readonly PeerView[];
-  /** What was counted and measured, of the process too where there is one. */
+  /**
+   * The metrics and spans of the node. If the node runs in a real process, they include the metrics of that process.
+   */
   readonly telemetry: Telemetry;
-  /** How often each refusal and mishap was counted since the start. */
+  /** How often each counted event has occurred since the start. */
   counters(): ReadonlyMap<NodeCount, number>;
 
-  /** Canonical records, one a line, in causal order: the same bytes on every node that holds the same. */
+  /**
+   * The records of a topic as canonical text, one per line, in causal order. Nodes that hold the same records export
+   * the same bytes.
+   */
   exported(topic: Topic): Iterable<string>;
   /**
-   * Offers records from a file; resolves when those taken are durable. Neither taken nor refused: what
-   * was here already, and what waits for ancestors or for a certificate.
+   * Imports records from a file. Resolves when the new records are durable. A record counts neither as `taken` nor as
+   * `refused` if the node already held it, or if it waits for ancestors or a certificate.
    */
   imported(
     topic: Topic,
@@ -321,49 +342,61 @@ export interface Node extends NodeCurrencies {
   ): Promise<{
     readonly taken: number;
     readonly refused: number;
-    /** Each event of gossip that refused some of them, once; `currency_not_followed` if they are of such a currency. */
+    /**
+     * The gossip events that refused records, without duplicates. `currency_not_followed` if this node does not follow
+     * the currency of the records.
+     */
     readonly reasons: readonly string[];
-    /** Those that are not held after it, by their place, with the event that says why. */
+    /** The records that are not held after the import, each with its index in `records` and the reason. */
     readonly outside: readonly {
       readonly index: number;
       readonly why: GossipEvent | 'currency_not_followed';
     }[];
   }>;
-  /** Opens every stored record again, folds from nothing and compares certificates with that. Gives a problem a line; empty is good. */
+  /**
+   * Checks every stored record again, recomputes the ledger from the start, and compares the certificates with the
+   * result. Returns one line for each problem, so an empty list means success.
+   */
   verify(): Generator<{ readonly checked: number }, readonly string[]>;
 
-  /** Whether this home has lost something, and whether it signs. */
+  /** Whether the data directory has lost records, and whether the node signs. */
   home(): HomeView;
   /**
-   * Its owner says that this home goes on signing: what is missing is given up, and another copy is passed
-   * over. If that copy signs too, the account forks. Resolves when that is durable.
+   * Lets the node sign again from this data directory. The node stops waiting for missing records, and ignores other
+   * copies of the directory. If another copy also signs, the account forks. Resolves when the decision is durable.
    */
   claim(): Promise<void>;
 
-  /** Somebody to dial, from now on. */
+  /** Adds an address to dial. */
   meet(candidate: Candidate): void;
   /**
-   * Discovery lost this address of a peer, or by default all that it announced. No lost address is dialled again. An open
-   * link stays. Without a peer, it is an address that a person gave.
+   * Stops dialling an address. An open link stays open.
+   *
+   * - With `peer` and `address`: discovery lost this address of the peer.
+   * - With only `peer`: discovery lost all addresses that the peer announced.
+   * - With only `address`: the address is one that a person gave.
    */
   lose(peer: Did | undefined, address?: string): void;
-  /** Discovery found a node that speaks another transport, so no dial can succeed. */
+  /** Reports that discovery found a node that uses another transport, so no dial can succeed. */
   unlike(did: Did, address: string): void;
-  /** Discovery says where it looks for peers from now on. */
+  /** Reports where discovery searches for peers from now on. */
   searching(search: Search): void;
-  /** The clock of this computer, as peers see it now. */
+  /** The clock of this computer, compared with the clocks of peers. */
   clock(): ClockView;
-  /** The date of an entry that is signed at this moment, as long as no cited entry is later; milliseconds since 1970. */
+  /**
+   * The timestamp for an entry signed now, in milliseconds since 1970. An entry that names a record with a later
+   * timestamp can get that later timestamp.
+   */
   now(): number;
-  /** The date of an entry that this node has just signed, and why it is not the time of this computer, if it is not. */
+  /** The timestamp of an entry that this node has just signed. If it is not this computer's time, `cause` shows why. */
   dated(entry: RecordId): { readonly timestamp: number; readonly cause: DateCause | undefined };
-  /** undefined before discovery said anything. */
+  /** Where discovery searches for peers. Undefined before the first call of `searching`. */
   readonly search: Search | undefined;
-  /** Nodes that cannot be peers and were met in the last minutes, the latest first. */
+  /** The nodes that this node met in the last minutes and that cannot be peers, latest first. */
   foreigners(): readonly Foreigner[];
   /** Every address that a person gave to dial. */
   dials(): readonly DialView[];
-  /** Ends the links with these peers and keeps them ended until `heal`: for demonstrations. */
+  /** Closes the links to these peers, and allows no new ones until `heal` is called. For demonstrations. */
   cut(peers: readonly Did[]): void;
   heal(): void;
   readonly cutPeers: readonly Did[];

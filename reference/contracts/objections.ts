@@ -1,28 +1,35 @@
 /**
- * What a dispute is about, where its own `entry` cannot say it.
+ * Disputes whose real subject is not the entry in their field `entry`.
  *
- * A verdict knows of no checkpoint. So after stewards decided a fork, its author's later entries stand,
- * and yet they stand in nobody's past: a dispute that names one is void. Then the filer signs an entry that
- * moves nothing, disputes that one, and names the entry that is meant in the reason. Every node accepts
- * such a dispute, also one that does not know this form, and stewards can rule on it.
+ * Verdicts ignore checkpoints. After the stewards have decided a fork, the later entries of its author count. But in
+ * the past of any record, the fork still excludes these entries. So the ledger refuses a dispute that names one of
+ * them.
+ *
+ * To dispute such an entry, the filer takes three steps:
+ *
+ * 1. Sign an entry that changes no balance.
+ * 2. Dispute that new entry.
+ * 3. Name the real entry in the `reason` of the dispute.
+ *
+ * Every node accepts such a dispute, even a node that does not know this format. The stewards can rule on it.
  */
 import { HASH_PATTERN, type RecordId } from './identifiers.ts';
 import type { DisputeBody } from './records.ts';
 
-/** The reason of a dispute that stewards' nodes file only for a ruling to end it. */
+/** The `reason` of a dispute that a steward's node files only so that a ruling can end it. */
 export const NO_OBJECTION = 'carries a decision of the stewards, and objects to nothing';
 /**
- * The beginning of a notice. A dispute whose reason begins so objects to nothing either: the founder's node will propose
- * that notice.
+ * The prefix of a notice. A dispute whose `reason` has this prefix is not an objection. The founder's node files it,
+ * and later proposes that notice.
  */
 export const NOTICE_FORM = 'icn/notice/1 ';
 const FORM = 'icn/about/1 ';
 const ID_LENGTH = 64;
 
-/** The reason of a dispute that is about this entry, whatever its body names. */
+/** Makes the `reason` for a dispute that is about `entry`, whichever entry its body names. */
 export const reasonAbout = (entry: RecordId, reason: string): string => `${FORM}${entry} ${reason}`;
 
-/** The entry that is meant, and why; a dispute of the common form says both as they are. */
+/** The entry that a dispute is really about, and the reason. For an ordinary dispute, both are unchanged. */
 export const meaningOf = ({ entry, reason }: DisputeBody): DisputeBody => {
   if (reason.startsWith(NOTICE_FORM)) return { entry, reason: NO_OBJECTION };
   const meant = reason.slice(FORM.length, FORM.length + ID_LENGTH);
@@ -32,5 +39,5 @@ export const meaningOf = ({ entry, reason }: DisputeBody): DisputeBody => {
     : { entry, reason };
 };
 
-/** Whether somebody objects to an entry. Else the dispute only carries a decision of the stewards. */
+/** Whether a dispute objects to an entry. If not, the dispute only carries a decision of the stewards. */
 export const isObjection = (body: DisputeBody): boolean => meaningOf(body).reason !== NO_OBJECTION;

@@ -1,31 +1,33 @@
 /**
- * An expected refusal is a value, never an exception.
+ * Outcomes: a function returns an expected refusal as a value, and never throws it.
  *
- * Three kinds of trouble stay apart everywhere: a refusal is a status from a closed list (here), a
- * fault from outside is an error class with a stable `code` (`faults.ts`), and a bug of our own is
- * an assertion, and stops.
+ * The kit separates three kinds of failure:
+ *
+ * - A **refusal** is a status from a fixed list. This file has its type.
+ * - A **fault** has an outside cause. It is an error with a stable `code` (see `faults.ts`).
+ * - A **bug** in the kit fails an assertion, which stops the program.
  */
 
-/** What was asked for came about. */
+/** The outcome of a request that succeeded. */
 export interface Accepted<Value> {
   readonly ok: true;
   readonly value: Value;
 }
 
-/** What was asked for was refused: `status` for programs, `reason` for people, with the numbers in it. */
+/** The outcome of a refused request. `status` is for programs. `reason` is for people, and has the relevant numbers. */
 export interface Refused<Status extends string> {
   readonly ok: false;
   readonly status: Status;
   readonly reason: string;
 }
 
-/** One of the two: narrow it by `ok`. */
+/** A success or a refusal. Test `ok` to narrow the type. */
 export type Outcome<Value, Status extends string> = Accepted<Value> | Refused<Status>;
 
-/** The outcome of what came about. */
+/** Makes the outcome of a success. */
 export const accepted = <Value>(value: Value): Accepted<Value> => ({ ok: true, value });
 
-/** The outcome of what did not; `reason` is a sentence for people. */
+/** Makes the outcome of a refusal. `reason` is a sentence for people. */
 export const refused = <Status extends string>(
   status: Status,
   reason: string,

@@ -1,9 +1,9 @@
-/** One thing in quarantine: why it is there, and what is known of it. */
+/** An item in quarantine: why it is there, and what the node knows about it. */
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { LedgerStatus } from './ledger.ts';
 import type { RecordStatus } from './records.ts';
 
-/** Why something is in quarantine. */
+/** Why an item is in quarantine. */
 export const QUARANTINE_REASONS = [
   'InvariantViolation',
   'ConflictingTimestamp',
@@ -12,12 +12,12 @@ export const QUARANTINE_REASONS = [
   'ForkConflict',
   'Unauthorised',
 ] as const;
-/** One of QUARANTINE_REASONS. */
+/** One of `QUARANTINE_REASONS`. */
 export type QuarantineReason = (typeof QUARANTINE_REASONS)[number];
 
 /**
- * The reason for each status of a record; null if such a record is not kept. `fork` is a standing and no status: an
- * accepted entry may still not stand.
+ * The quarantine reason for each status of a record. Null means that the quarantine does not keep the record. `fork` is
+ * a standing, not a status: a fork can exclude an accepted entry.
  */
 export const REASON_OF = {
   malformed: null,
@@ -41,7 +41,7 @@ export const REASON_OF = {
 };
 
 type Table = typeof REASON_OF;
-/** A status that has a reason. */
+/** A status that puts a record into quarantine. */
 export type QuarantineStatus = {
   [Status in keyof Table]: Table[Status] extends null ? never : Status;
 }[keyof Table];
@@ -52,22 +52,22 @@ export const statusesOf = (reason: QuarantineReason): readonly QuarantineStatus[
     (status): status is QuarantineStatus => REASON_OF[status] === reason,
   );
 
-/** One thing that was refused or displaced, without the claim itself. */
+/** A refused claim or a displaced entry, without its content. */
 export interface QuarantineItem {
-  /** The name of the item: SHA-256 of the claim's canonical bytes and the reason. */
+  /** The key of the item: the SHA-256 of the claim's canonical bytes and the reason. */
   readonly key: string;
-  /** The id that the claim gives itself. */
+  /** The id that the claim contains. It is verified only if `proven` is true. */
   readonly id: RecordId;
   readonly topic: Topic;
-  /** The author. If `proven` is false, only the claim says so. */
+  /** The author that the claim names. It is verified only if `proven` is true. */
   readonly author: Did;
-  /** Id and signature are right, so the author did write this. */
+  /** Whether the id and the signature are valid. If so, the author did write the record. */
   readonly proven: boolean;
-  /** The peer that sent it. Null if no peer did: it was in the ledger already, and a fork displaced it. */
+  /** The peer that sent the claim. Null if the entry was already in the ledger, and a fork displaced it. */
   readonly peer: Did | null;
   readonly reason: QuarantineReason;
   readonly status: QuarantineStatus;
-  /** For people: the numbers behind the status. */
+  /** An explanation for people, with the relevant numbers. */
   readonly detail: string;
   /** Milliseconds since 1970, by this node's clock. */
   readonly observedAt: number;

@@ -1,9 +1,13 @@
 /**
- * Layer 8, reconciliation: what do you have that I lack?
+ * Layer 8, reconciliation: finds the records that one node holds and another node lacks.
  *
- * Four questions, asked by gossip and answered here, so that the plain version (runs of sequences by
- * clock) and the full one (filters, range fingerprints, cursors) are two implementations of one interface. What is
- * optional, the plain version leaves out: both kinds of node live in one network.
+ * Gossip calls four functions of this layer: `summarise`, `compare`, `request` and `serve`. The interface has two
+ * implementations:
+ *
+ * - The plain version compares clocks, and asks for runs of sequences. It omits the optional parts.
+ * - The full version also uses filters, fingerprints of ranges, and cursors.
+ *
+ * Nodes with either version work together in one network.
  */
 import type { Content } from './content.ts';
 import type { Json, RecordId } from './identifiers.ts';
@@ -11,62 +15,68 @@ import type { IdIndex, Knowledge } from './knowledge.ts';
 import type { Digest, PullRequest, PullResponse } from './messages.ts';
 import type { SignedRecord } from './records.ts';
 
-/** What a digest says of a topic, before it is a message. */
+/** The content of a digest, without the fields that make it a message. */
 export type Summary = Omit<Digest, 'type' | 'nonce'>;
-/** What a pull asks for, before it is a message. */
+/** The content of a pull request, without the fields that gossip adds. */
 export type Pull = Omit<PullRequest, 'type' | 'nonce' | 'maxBytes'>;
 
-/** For whom a summary is. */
+/** Describes the peer that will receive a summary. */
 export interface Audience {
-  /** 8 random bytes in base64url, never the same twice. */
+  /** 8 random bytes in base64url, new for every summary. */
   readonly salt: string;
-  /** The last digest of the peer that it is for. */
+  /** The last digest that this peer sent. */
   readonly claim: Summary | undefined;
 }
 
-/** What a digest means to us. */
+/** The result of comparing a peer's digest with the records that this node holds. */
 export interface Comparison {
-  /** The sender claims records that we lack: ask. */
+  /** The peer claims records that this node lacks. This node should pull. */
   readonly behind: boolean;
-  /** The sender lacks records that we hold: tell. */
+  /** The peer lacks records that this node holds. This node should send its digest. */
   readonly ahead: boolean;
-  /** Something differs that clocks do not show: ask with a salt. */
+  /** The records differ, but the clocks do not show it. This node should call `request` with a salt. */
   readonly hidden?: boolean;
   /**
-   * Ids to offer, because forks hide from clocks: what the sender's filter shows it to lack; and without
-   * one, while fingerprints differ, our tips of the authors that we know as forked, and where clocks agree
-   * all our tips, because the fork is one that neither side knows yet.
+   * The ids to offer to the peer, because clocks do not show forks. Empty if the fingerprints are equal.
+   *
+   * - If the digest has a filter: the records that the filter shows the peer to lack.
+   * - Without a filter: this node's tips of the authors with a known fork.
+   * - Without a filter, if the clocks are equal: all tips of this node, because neither side knows the fork.
    */
   readonly offer: readonly RecordId[];
-  /** Why the sender's filter was not believed. */
+  /** Why the peer's filter was refused. */
   readonly refused?: string;
 }
 
 /** One answer to a pull: records in causal order within the budget. */
 export interface Served extends Pick<PullResponse, 'cursor' | 'skipped' | 'differing'> {
   readonly records: readonly Json[];
-  /** The budget ended before the records did. */
+  /** More records exist than fit into the budget. */
   readonly truncated: boolean;
 }
 
-/** What an answer said beside its records. */
+/** The fields of an answer that decide the next pull. */
 export type Answer = Pick<PullResponse, 'truncated' | 'cursor' | 'differing'>;
 
-/** Layer 8: summaries, comparisons, questions and answers. Pure: it holds nothing between calls. */
+/** Layer 8: makes and compares summaries, and makes and answers pulls. It keeps no records or pulls between calls. */
 export interface Reconciliation {
-  /** What we hold, in a digest. Without an audience it carries no filter. */
+  /** Summarises the held records for a digest. Without an `audience`, the summary has no filter. */
   summarise(knowledge: Knowledge, audience?: Audience): Summary;
   compare(knowledge: Knowledge, digest: Summary): Comparison;
   /**
-   * What to pull after a digest: runs that its clock shows us to lack; with a salt, and if there are none
-   * and something differs all the same, whatever else we lack. Without ranges, filter and claims: nothing.
+   * Makes the pull that follows a digest.
+   *
+   * - If the digest's clock shows that this node lacks runs, the pull asks for those runs.
+   * - Otherwise, if the records differ and `salt` is given, the pull asks for all other missing records.
+   *
+   * A pull without ranges, filter and claims means that there is nothing to ask for.
    */
   request(knowledge: Knowledge, digest: Summary, salt?: string): Pull;
-  /** The next pull of one that was not by runs, after its answer; undefined when that is all. */
+  /** Makes the next pull after the answer to a pull by filter or claims. Undefined if no further pull is needed. */
   next?(knowledge: Knowledge, pull: Pull, answer: Answer, salt: string): Pull | undefined;
   /**
-   * Answers a pull, in an order that puts ancestors first, within `bytesMax`; a record larger than
-   * the whole budget travels alone.
+   * Answers a pull in causal order, with at most `bytesMax` bytes. A record that is larger than the whole budget is
+   * sent alone.
    */
   serve(
     knowledge: Knowledge,
@@ -74,13 +84,13 @@ export interface Reconciliation {
     bytesMax: number,
     read: (id: RecordId) => SignedRecord | undefined,
   ): Served;
-  /** Why a pull deserves no answer, if it deserves none. */
+  /** Why a pull is refused. Undefined if it should be answered. */
   refusal?(pull: Pull): string | undefined;
-  /** An empty index, for a log to keep up to date. */
+  /** Makes an empty index, which a log then keeps up to date. */
   index?(): IdIndex;
 }
 
-/** What layer 8 stands on. */
+/** The dependencies of layer 8. */
 export interface ReconciliationOptions {
   readonly content: Content;
 }

@@ -1,10 +1,14 @@
 /**
- * Layer 6, identity and signed records: who wrote this, and is it what they wrote?
+ * Layer 6, identity and signed records: proves who wrote a record, and that nobody has changed it.
  *
- * A record is the one signed unit of the system. Its id is the hash of its content, its signature
- * covers the id, and its links (`previous`, `parents`) name the records its author had seen. Three
- * facts stay apart: who is on the wire (the link proves it), who wrote it (the signature proves it),
- * and whether that author may (policy decides).
+ * A record is the unit that authors sign. Its id is the hash of its content, and its signature covers the id. Its links
+ * (`previous` and `parents`) name the records that its author had seen.
+ *
+ * The node answers three questions separately:
+ *
+ * - Who is at the other end of the connection? The handshake proves that.
+ * - Who wrote the record? The signature proves that.
+ * - May the author publish it? The policy of the topic decides that.
  */
 import type { RecordBodies, RecordKind } from './bodies.ts';
 import type { Content } from './content.ts';
@@ -13,9 +17,9 @@ import type { Outcome } from './outcome.ts';
 
 export * from './bodies.ts';
 
-/** A record names at most so many parents. */
+/** Maximum number of parents of a record. */
 export const PARENTS_MAX = 16;
-/** Canonical bytes of one signed record. */
+/** Maximum size of a signed record, in canonical bytes. */
 export const RECORD_BYTES_MAX = 65_536;
 /** A record before it has an id and a signature. */
 export interface Draft<Kind extends RecordKind = RecordKind> {
@@ -23,27 +27,29 @@ export interface Draft<Kind extends RecordKind = RecordKind> {
   readonly network: NetworkId;
   readonly topic: Topic;
   readonly author: Did;
-  /** Counts the author's records in this topic from 1. */
+  /** The number of this record among the author's records in this topic, from 1. */
   readonly sequence: number;
   /** The author's record before this one in this topic; null for sequence 1. */
   readonly previous: RecordId | null;
-  /** The heads by others that the author knew in this topic, sorted, at most PARENTS_MAX. */
+  /** The heads by other authors that the author had seen in this topic. Sorted, and at most `PARENTS_MAX`. */
   readonly parents: readonly RecordId[];
-  /** Milliseconds since 1970, by the author's clock; in a ledger never earlier than that of `previous`. */
+  /** Milliseconds since 1970, by the author's clock. In a ledger, never earlier than the timestamp of `previous`. */
   readonly timestamp: number;
-  /** In topics that forget: peers need not wait for records of this author with a lower sequence. */
+  /** In a topic with a retention: peers need not wait for records of this author whose sequence is below `floor`. */
   readonly floor?: number;
   /**
-   * Only entries have this: a certificate that the author had seen. Grants up to it count for the entry, and for all
-   * records that have the entry in their past. The entry waits until this node has the certificate with its votes.
+   * The id of a certificate that the author had seen. Only entries have this field. The grants in this certificate and
+   * in all earlier ones count for the entry, and for all records that have the entry in their past. The entry waits
+   * until this node holds the certificate with its votes.
    */
   readonly certificate?: RecordId;
   readonly body: RecordBodies[Kind];
 }
 
+/** A record with its id and the signature of its author. */
 export interface SignedRecord<Kind extends RecordKind = RecordKind> extends Draft<Kind> {
   readonly id: RecordId;
-  /** Ed25519 over the domain tag and the id, base64url without padding. */
+  /** The Ed25519 signature over the domain tag and the id, in base64url without padding. */
   readonly signature: string;
 }
 
@@ -58,47 +64,47 @@ export const linksOf = ({
 export const asJson = (record: SignedRecord): { readonly [key: string]: Json } =>
   record as unknown as { readonly [key: string]: Json };
 
-/** Refusals in order of precedence. Nothing refused here is a record at all. */
+/** Why a claim is refused, in order of precedence. A claim with one of these statuses is not a record. */
 export const RECORD_STATUSES = [
   'malformed',
   'network_mismatch',
   'id_mismatch',
   'signature_invalid',
 ] as const;
-/** Why a value is no record of this network: its form, its network, its id or its signature is wrong. */
+/** Why a value is not a record of this network: its shape, its network, its id or its signature is wrong. */
 export type RecordStatus = (typeof RECORD_STATUSES)[number];
 
-/** A private key that can sign and nothing else. */
+/** Signs with a secret key, and gives no other access to that key. */
 export interface Signer {
   readonly did: Did;
-  /** 64 bytes, RFC 8032 Ed25519. */
+  /** Returns an Ed25519 signature of 64 bytes (RFC 8032). */
   sign(message: Uint8Array): Uint8Array;
 }
 
-/** What both sides of a new link send first. */
+/** The fields that each side of a new link sends in its Hello. */
 export interface HelloFacts {
   readonly did: Did;
   readonly network: string;
   /** `icn/gossip/1`. */
   readonly protocol: string;
-  /** New for every link: 16 bytes, base64url (see Ping). */
+  /** 16 bytes in base64url, new for every link. `Ping.nonce` describes the layout. */
   readonly nonce: string;
 }
 
-/** Everything that a Hello signature covers: both sides, and the link that carries them. */
+/** The data that the signature of a Hello covers: the Hellos of both sides, and the binding of their link. */
 export interface HelloTranscript {
   readonly mine: HelloFacts;
   readonly theirs: HelloFacts;
-  /** A value of this link that is equal at both ends. So a recorded Hello fits no other link. */
+  /** A value that is equal at both ends of this link only. So a recorded Hello is not valid on any other link. */
   readonly binding: string;
 }
 
-/** Layer 6: DIDs, signatures, Hellos. It remembers decoded keys, only for speed. */
+/** Layer 6: DIDs, signatures and Hellos. Its only state is a cache of decoded keys. */
 export interface Records {
   /** The DID of a 32-byte Ed25519 public key. */
   did(publicKey: Uint8Array): Did;
 
-  /** The public key of a DID. Each key has one spelling; all others are refused. */
+  /** The public key of a DID. Each key has exactly one valid spelling, and all other spellings are refused. */
   publicKey(did: string): Outcome<Uint8Array, 'did_invalid'>;
 
   /**
@@ -107,34 +113,42 @@ export interface Records {
   sign<Kind extends RecordKind>(draft: Draft<Kind>, signer: Signer): SignedRecord<Kind>;
 
   /**
-   * Turns a claim into a record, if it is one. Checks the shape (no unknown fields, a known kind and its body), the
-   * network, the id and the signature. The id is computed again, and never taken from the claim.
+   * Checks a claim and returns it as a record. Checks the shape (a known kind, its body, no unknown fields), the
+   * network, the id and the signature. The id is always recomputed, never taken from the claim.
    */
   open(value: Json): Outcome<SignedRecord, RecordStatus>;
 
   /**
-   * Whether a signature is valid, by the same rules on every node: RFC 8032 with the cofactor, only canonical encodings
-   * of points, no key of small order. False if the DID has no key.
+   * Whether a signature is valid. Every node uses the same rules: RFC 8032 with the cofactor, only canonical encodings
+   * of points, and no key of small order. False if the DID does not encode a key.
    */
   verify(did: Did, message: Uint8Array, signature: Uint8Array): boolean;
 
   /**
-   * Our answer to their Hello: a signature over both nonces and the binding of the link. Throws if the DIDs or nonces
-   * are equal, if network or protocol differ, or if the signer has another DID. The caller compares them before.
+   * This node's answer to the peer's Hello: a signature over both nonces and the binding of the link.
+   *
+   * Throws in these cases, so the caller must check them first:
+   *
+   * - The two DIDs are equal, or the two nonces are equal.
+   * - The networks differ, or the protocols differ.
+   * - The DID of the signer is not `transcript.mine.did`.
    */
   proveHello(transcript: HelloTranscript, signer: Signer): string;
 
-  /** Whether `signature` is their answer to our Hello on this link. False in all cases in which `proveHello` throws. */
+  /**
+   * Whether `signature` is the peer's answer to this node's Hello on this link. False for every transcript for which
+   * `proveHello` throws.
+   */
   checkHello(transcript: HelloTranscript, signature: string): boolean;
 }
 
-/** What layer 6 needs, and the network whose records it opens. */
+/** The dependencies of layer 6, and the network whose records it accepts. */
 export interface RecordsOptions {
   readonly content: Content;
   readonly network: NetworkId;
   /**
-   * Replaces the check of signatures by one with the same results. The simulator remembers results here, once for all
-   * its nodes.
+   * Replaces the signature check with a function that gives the same results. The simulator uses this option to share
+   * one cache of results among all its nodes.
    */
   readonly verify?: Records['verify'];
 }

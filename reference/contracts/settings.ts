@@ -1,44 +1,47 @@
 /**
- * What a node may be told: the numbers its parts run on. The number that ends a comment is the default;
- * bounds and reasons are in `config.ts`.
+ * The settings of a node. Times are in milliseconds. `config.ts` has the allowed range and the reason for each setting,
+ * and `modules/manual/settings-and-limits.md` lists them.
  */
 import type { GossipSettings } from './gossip.ts';
 
-/** One link, from its first byte. */
+/** The settings for each link. */
 export interface SessionSettings {
-  /** An unanswered Hello is repeated after this. 1 000. */
+  /** An unanswered Hello is sent again after this time. Default: 1 000. */
   readonly helloRetryMs: number;
-  /** A link that has not proven itself by then is closed. 5 000. */
+  /** If the handshake is not complete after this time, the link is closed. Default: 5 000. */
   readonly helloTimeoutMs: number;
-  /** A silent peer is pinged this often. 2 000. */
+  /** The interval between Pings to a peer that sends nothing. Default: 2 000. */
   readonly pingIntervalMs: number;
-  /** After so many intervals without a byte the peer counts as dead. 3. */
+  /** If a peer sends no byte for this many intervals, it counts as dead. Default: 3. */
   readonly pingMissesMax: number;
-  /** A frame that is not whole by then ends the link. 30 000. */
+  /** If a frame is not complete after this time, the link is closed. Default: 30 000. */
   readonly frameTimeoutMs: number;
-  /** Frames that wait for the link to drain, in bytes; what comes on top is dropped. 4 194 304. */
+  /** Maximum size of the frames that wait to be sent, in bytes. Further frames are dropped. Default: 4 194 304. */
   readonly queuedBytesMax: number;
 }
 
-/** Whom to dial and how often. */
+/** The settings for dialling peers. */
 export interface PeeringSettings {
-  /** Pause after the first failed dial; doubles up to the next. 250. */
+  /** The pause after the first failed dial. It doubles with each failure, up to `redialMsMax`. Default: 250. */
   readonly redialMsMin: number;
-  /** 5 000. */
+  /** The longest pause between two dials. Default: 5 000. */
   readonly redialMsMax: number;
-  /** Links at one time. 128. */
+  /** Maximum number of links at one time. Default: 128. */
   readonly linksMax: number;
 }
 
-/** A steward's node. */
+/** The settings for the node of a steward. */
 export interface CouncilSettings {
-  /** 1: it votes for checkpoints that its own fold confirms. 0: people vote. 1. */
+  /** With 1, the node votes automatically for checkpoints that it has verified. With 0, people vote. Default: 1. */
   readonly councilVotes: number;
-  /** For each place after the steward whose turn it is, a proposal waits so long for votes. 10 000. */
+  /**
+   * The length of a turn. A proposal waits `turns * councilTurnMs` for automatic votes, where `turns` is the number of
+   * places by which its author comes after the steward on turn. Default: 10 000.
+   */
   readonly councilTurnMs: number;
 }
 
-/** All settings of a node, by the part that they are for. */
+/** All settings of a node, grouped by the part that uses them. */
 export interface NodeSettings {
   readonly council: CouncilSettings;
   readonly gossip: GossipSettings;

@@ -1,9 +1,9 @@
 /**
- * Layer 10, snapshot: coordination state to bytes and back; damage is noticed, never half-loaded.
+ * Layer 10, snapshot: encodes the coordination state of a node as bytes, and decodes it. A damaged snapshot is
+ * detected, and is never loaded in part.
  *
- * What a node coordinates with others is small and changes seldom: which topics it has under which
- * rules, who wants to hear of them, and how far everybody has come. Records are not in it: they are in the
- * store.
+ * The coordination state is small and rarely changes. It has the topics with their policies, the subscribers of each
+ * topic, and the clocks. Records are in the store, not in the snapshot.
  */
 import type { Content } from './content.ts';
 import type { Outcome } from './outcome.ts';
@@ -11,67 +11,78 @@ import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { TopicPolicy } from './topics.ts';
 
 /**
- * Why there is no state, in order of precedence: nothing was ever saved; what was saved is whole, and a
- * newer program's; it is not what was saved.
+ * Why no state was loaded, in order of precedence.
+ *
+ * - `none`: no snapshot was ever saved.
+ * - `newer_version`: the snapshot is intact, but a newer program wrote it.
+ * - `damaged`: the bytes differ from those that were saved.
  */
 export const SNAPSHOT_STATUSES = ['none', 'newer_version', 'damaged'] as const;
-/** One of SNAPSHOT_STATUSES. */
+/** One of `SNAPSHOT_STATUSES`. */
 export type SnapshotStatus = (typeof SNAPSHOT_STATUSES)[number];
 
-/** What the header says first. */
+/** The value of `magic`, the first field of the header. */
 export const SNAPSHOT_MAGIC = 'murmuration/snapshot';
-/** The version that is written. Older ones are read by way of migrations. */
+/** The version of the format that this program writes. Older versions are migrated when they are read. */
 export const SNAPSHOT_VERSION = 1;
-/** Bytes of a whole snapshot, its header included: 16 MiB, room for 250 000 clock components. */
+/** Maximum size of a snapshot with its header, in bytes: 16 MiB. That is enough for 250 000 clock components. */
 export const SNAPSHOT_BYTES_MAX = 16_777_216;
-/** Members of one list or map in it, whichever it is. */
+/** Maximum number of items in each list or map of a snapshot. */
 export const SNAPSHOT_MEMBERS_MAX = 16_384;
 
-/** The end of the node's own chain in a topic that forgets. */
+/** The last record of the node's own chain in a topic with a retention. */
 export interface OwnTip {
   readonly sequence: number;
   readonly id: RecordId;
-  /** Of that record. The next is dated by the clock, earlier or not: version 1 keeps it, nothing reads it. */
+  /**
+   * The timestamp of that record. Version 1 stores it, but nothing reads it. The next record gets the time of the
+   * clock, even if that is earlier.
+   */
   readonly timestamp: number;
 }
 
-/** What a node coordinates with others, as a snapshot keeps it. */
+/** The state that a snapshot saves. */
 export interface CoordinationState {
   readonly owner: Did;
   /** Sorted by name. */
   readonly topics: readonly TopicPolicy[];
-  /** Who wants to hear of a topic, this node among them where it does. */
+  /** The subscribers of each topic. They include this node if it subscribes. */
   readonly subscriptions: { readonly [topic: Topic]: readonly Did[] };
   readonly clocks: { readonly [topic: Topic]: { readonly [author: Did]: number } };
   readonly ownTips: { readonly [topic: Topic]: OwnTip };
 }
 
 /**
- * One line of header, then JSON:
+ * Layer 10: encodes and decodes snapshots. A snapshot is one header line, followed by the state as JSON:
  *
- *   {"magic":"murmuration/snapshot","version":1,"length":BYTES,"sha256":HEX}
- *   {"owner":...,"topics":[...],"subscriptions":{...},"clocks":{...},"ownTips":{...}}
+ * ```text
+ * {"magic":"murmuration/snapshot","version":1,"length":BYTES,"sha256":HEX}
+ * {"owner":...,"topics":[...],"subscriptions":{...},"clocks":{...},"ownTips":{...}}
+ * ```
  *
- * `length` counts the bytes after the first newline, and nothing follows them. `sha256` is that of the
- * whole text without its own `,"sha256":HEX`, so the header is guarded too: no flipped bit makes an
- * old version of a new one. The header stays as it is in every version.
+ * - `length` is the number of bytes after the first newline. No other bytes follow them.
+ * - `sha256` is the hash of the whole text without the part `,"sha256":HEX`. So the hash also protects the header: a
+ *   flipped bit cannot change the version unnoticed.
+ * - The format of the header is the same in every version.
  */
 export interface Snapshot {
   /**
-   * Sorted throughout, so that equal states give equal bytes. Throws where `decode` would refuse what
-   * came out (a bound exceeded, a name that is none): a bug of the caller, and nothing is written.
+   * Encodes a state. All lists and keys are sorted, so equal states give equal bytes.
+   *
+   * Throws if `decode` would refuse the result, for example because of an exceeded limit or an invalid name. That is a
+   * bug of the caller, and nothing is written.
    */
   encode(state: CoordinationState): Uint8Array;
   /**
-   * All of it or nothing: whatever is not known to be allowed, an unknown word of access among it, makes
-   * the whole `damaged`. `newer_version` only where the checksum holds.
+   * Decodes the whole state, or refuses it. Any value that is not explicitly allowed, such as an unknown kind of
+   * `access`, makes the snapshot `damaged`. Returns `newer_version` only if the checksum is right.
    */
   decode(bytes: Uint8Array): Outcome<CoordinationState, Exclude<SnapshotStatus, 'none'>>;
-  /** Stores states at this path in a way of its own. Without it, the node stores them in two files. */
+  /** Makes the layer's own store for snapshots at this path. Without this method, the node stores them in two files. */
   storeAt?(path: string): SnapshotStore;
 }
 
-/** What layer 10 stands on. */
+/** The dependencies of layer 10. */
 export interface SnapshotOptions {
   readonly content: Content;
 }
@@ -79,28 +90,35 @@ export interface SnapshotOptions {
 /** Makes layer 10. */
 export type CreateSnapshot = (options: SnapshotOptions) => Snapshot;
 
-/** What was found at a start. */
+/** The snapshot that was loaded at start. */
 export interface LoadedSnapshot {
   readonly state: CoordinationState;
-  /** `previous`: the newest could not be read, or a crash came before it had its name. */
+  /**
+   * `previous` if the newest snapshot could not be read, or if a crash happened before that file got its final name.
+   */
   readonly generation: 'current' | 'previous';
-  /** Why it is not the current one. */
+  /** Why the current generation was not loaded. */
   readonly fallback?: string;
 }
 
-/** Where a node keeps its state between two runs, in two generations. */
+/** Keeps the state of a node between runs, in two generations. */
 export interface SnapshotStore {
-  /** What one generation holds; the reason says where it is. */
+  /** Reads one generation. The `reason` of a refusal names its location. */
   read(
     generation: LoadedSnapshot['generation'],
   ): Promise<Outcome<CoordinationState, SnapshotStatus>>;
-  /** The newest generation that can be read. A newer program's is never passed over. */
+  /** Loads the newest readable generation. Never skips a snapshot of a newer program to load an older one. */
   load(): Promise<Outcome<LoadedSnapshot, SnapshotStatus>>;
   /**
-   * Resolves when the state would survive a power cut. Rejects with a Fault and leaves a generation that
-   * can be read: `store_failed`, or `snapshot_newer` or `snapshot_other` for one that is not ours to replace.
+   * Saves a state, and resolves when it is durable. After a failure, a readable generation remains.
+   *
+   * Rejects with a `Fault`:
+   *
+   * - `store_failed`: the write failed.
+   * - `snapshot_newer`, `snapshot_other`: the existing snapshot belongs to a newer program or to another node, and must
+   *   not be replaced.
    */
   save(state: CoordinationState): Promise<void>;
-  /** Removes what a crash left half-written; for the start. Gives how many. */
+  /** Removes the half-written files that a crash left, and resolves with their number. Call it at start. */
   sweep(): Promise<number>;
 }

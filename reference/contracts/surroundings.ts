@@ -1,56 +1,66 @@
 /**
- * What a node knows of the computers around it: where it looks for peers, whom it met instead of them, and how its clock
- * compares with theirs.
+ * The surroundings of a node: where it searches for peers, which nodes of other networks it has met, and how its clock
+ * compares with the clocks of its peers.
  */
 import type { Did, NetworkId } from './identifiers.ts';
 import type { Link } from './transport.ts';
 
-/** Where this node looks for peers by itself. It changes with the networks of the computer. */
+/** Where this node searches for peers. It changes when the computer joins or leaves a network. */
 export interface Search {
-  /** Own addresses. The network of each is searched by mDNS. */
+  /** Addresses of this computer. The node searches the network of each address by mDNS. */
   readonly places: readonly string[];
   /** Why no network is searched now; undefined if one is. */
   readonly reason: string | undefined;
 }
 
-/** A node that cannot be a peer, because it belongs to another network or speaks another transport. */
+/** A node that cannot be a peer, because it belongs to another network or uses another transport. */
 export interface Foreigner {
   readonly did: Did;
   /** Whether the link proves that DID. If not, the node only claims it. */
   readonly proven: boolean;
   readonly address: string;
-  /** `listener`: it dialled this node. So nobody listens at the port of its address. */
+  /** `listener` means that the other node dialled this node. Then `address` has a port on which nobody listens. */
   readonly side: Link['side'];
-  /** What the node claims. undefined if it speaks another transport, because then nobody can ask it. */
+  /**
+   * The network that the other node claims. Undefined if it uses another transport, because then it cannot be asked.
+   */
   readonly network: NetworkId | undefined;
 }
 
-/** An address that a person gave to dial, and the result so far. Without a peer and a reason, a dial is under way. */
+/**
+ * An address that a person gave to dial, and the result. If `peer` and `reason` are undefined, a dial is in progress.
+ */
 export interface DialView {
   readonly address: string;
-  /** The linked peer that answered there. */
+  /** The linked peer that answered at this address. */
   readonly peer: Did | undefined;
-  /** Why the last dial led to no link. */
+  /** Why the last dial did not lead to a link. */
   readonly reason: string | undefined;
-  /** The node that answered there, if it belongs to another network. */
+  /** The node that answered at this address, if it belongs to another network. */
   readonly foreigner: Foreigner | undefined;
 }
 
 /** The clock of this computer, compared with those of linked peers. */
 export interface ClockView {
   /**
-   * How far it is ahead of theirs; negative if it is behind. undefined if they agree with it, or nobody says the time.
-   * Without peers: how far it is behind at least, because it shows a time before this version of the kit was made.
+   * How many milliseconds this clock is ahead of the peers' clocks. Negative if it is behind. Undefined if the clocks
+   * agree, or if no peer has sent its time.
+   *
+   * Without peers, the value is defined only if the clock shows a time before this version of the kit was made. The
+   * clock is then behind by at least this much.
    */
   readonly aheadMs: number | undefined;
-  /** Who says so, sorted. */
+  /** The peers whose clocks show this difference, sorted. */
   readonly peers: readonly Did[];
-  /** Whether the clock of this computer is the wrong one. If not, the one of a peer may be. */
+  /** Whether this computer's clock is certainly the wrong one. If false, the clock of a peer may be wrong instead. */
   readonly isSure: boolean;
 }
 
 /**
- * Why the date of a new record is not the time that this computer shows: `clock` if peers show another time, `previous`
- * if an earlier record of this node has a date in the future. No record may have an earlier date than the one before.
+ * Why the timestamp of a new record differs from the time of this computer.
+ *
+ * - `clock`: the peers report a different time.
+ * - `previous`: an earlier record of this node has a timestamp in the future. A record must not have an earlier
+ *   timestamp than its `previous`.
  */
 export type DateCause = 'clock' | 'previous';

@@ -1,58 +1,66 @@
 /**
- * Layer 12, swarm consensus: agents agree on one versioned state, from ten of them to a million.
+ * Layer 12, swarm consensus: from ten to a million agents agree on one versioned state.
  *
- * Three things are kept apart. To *hear* a state: push-pull rounds spread it. To *vouch* for it: one
- * signed vote per version, for the first state that fits. To *accept* it: by a rule, and only the
- * rules from DIRECT_VOTES on survive a liar (see ACCEPTANCE_RULES). Time is a count of rounds: no
- * clock takes part in any order.
+ * An agent does three separate things with a state:
  *
- * One round, in both engines: every agent contacts `fanOut` others, drawn evenly from all but itself.
- * A contact exchanges both ways, and each side says what it knew at the end of the round before.
+ * - It **receives** the state. Rounds of push-pull gossip spread it.
+ * - It **votes** for the state. An agent signs one vote per version, for the first valid state.
+ * - It **accepts** the state, by one of the `ACCEPTANCE_RULES`. Only `direct-votes` and the rules after it tolerate a
+ *   liar.
+ *
+ * Time is counted in rounds. No order of events depends on a clock.
+ *
+ * A round is the same in both engines. Every agent contacts `fanOut` other agents, chosen uniformly at random. In a
+ * contact, each side sends what it knew at the end of the previous round.
  */
 
-/** Which state: BLAKE3 over all of its fields, 64 lower-case hex digits. */
+/** The id of a state: the BLAKE3 hash of all its fields, in 64 lower-case hex digits. */
 export type StateId = string;
 
-/** An agent's place among the members, from 0. Its key is found by it. */
+/** The index of an agent among the members, from 0. The number also selects the agent's key. */
 export type AgentNumber = number;
 
-/** The state that nobody wrote: version 0, the link of the first one. */
+/** The id of version 0, which has no writer. The first written state has it as `previousHash`. */
 export const GENESIS_STATE_ID: StateId = '0'.repeat(64);
 
 /** One proposal of a value. */
 export interface VersionedState {
   readonly epoch: number;
-  /** The accepted version plus one: a jump is refused, so no liar can use the numbers up. */
+  /** The accepted version plus 1. A higher version is refused, so a liar cannot use up the version numbers. */
   readonly version: number;
-  /** The id of the accepted state that it follows. */
+  /** The id of the accepted state that this state follows. */
   readonly previousHash: StateId;
-  /** BLAKE3 of the value, 64 hex digits; the value itself travels apart. */
+  /** The BLAKE3 hash of the value, in 64 hex digits. The value itself is sent separately. */
   readonly valueHash: string;
   readonly writer: AgentNumber;
 }
 
+/** A state with its id and the signature of its writer. */
 export interface SignedState extends VersionedState {
   readonly id: StateId;
-  /** The writer's Ed25519 over a domain tag and the id; 64 bytes. */
+  /** The writer's Ed25519 signature over a domain tag and the id, 64 bytes. */
   readonly signature: Uint8Array;
 }
 
-/** "I vouch for this state, and for no other of its version." */
+/** A signed statement that the voter supports this state, and no other state with the same version. */
 export interface Vote {
   readonly epoch: number;
   readonly version: number;
   readonly id: StateId;
   readonly voter: AgentNumber;
-  /** The voter's Ed25519 over a domain tag, epoch, version and id; 64 bytes. */
+  /** The voter's Ed25519 signature over a domain tag, the epoch, the version and the id, 64 bytes. */
   readonly signature: Uint8Array;
 }
 
-/** Two votes of one voter, or two states of one writer, for one (epoch, version): it convinces anybody who has the keys. */
+/**
+ * Proof of a lie: two votes of one voter, or two states of one writer, for the same epoch and version. Anybody who has
+ * the public keys can check it.
+ */
 export type Equivocation =
   | { readonly by: AgentNumber; readonly votes: readonly [Vote, Vote] }
   | { readonly by: AgentNumber; readonly states: readonly [SignedState, SignedState] };
 
-/** Enough distinct votes for one state. Whoever holds it needs to trust nobody who handed it on. */
+/** A state with the votes of a quorum. The receiver can check it without trusting the sender. */
 export interface QuorumCertificate {
   readonly state: SignedState;
   /** Sorted by voter. */
@@ -60,9 +68,14 @@ export interface QuorumCertificate {
 }
 
 /**
- * How many of `members` may lie, and how many votes decide: faultsMax = floor((members - 1) / 3),
- * votesMin = floor((members + faultsMax) / 2) + 1. Two quorums share a member that does not lie, and
- * the honest alone make one.
+ * How many of the `members` may lie, and how many votes decide.
+ *
+ * ```text
+ * faultsMax = floor((members - 1) / 3)
+ * votesMin  = floor((members + faultsMax) / 2) + 1
+ * ```
+ *
+ * Any two quorums share an honest member. The honest members can form a quorum without the liars.
  */
 export interface Quorum {
   readonly members: number;
@@ -70,66 +83,82 @@ export interface Quorum {
   readonly votesMin: number;
 }
 
-/** When an agent takes a state as its own: a ladder, each rung with the liar that fells it (rungs 0 to 2) or its price. */
+/** The rules by which an agent accepts a state, weakest first. A liar can break each of the first three rules. */
 export const ACCEPTANCE_RULES = [
-  /** The highest version whose hash is right. Felled by one liar: a hash proves integrity, not authority. */
+  /**
+   * Accepts the highest version whose hash is right. One liar breaks this rule, because a hash proves integrity, not
+   * authority.
+   */
   'highest-version',
-  /** And its writer signed it, one above, linked. Felled by a writer that signs twice: who hears later is rewritten. */
+  /**
+   * Also requires that the writer signed the state, that its version is the next one, and that it links to the accepted
+   * state. A writer that signs two states breaks this rule: an agent that receives the other state later replaces its
+   * own.
+   */
   'signed-writer',
-  /** And enough agents hold that version, whatever its hash. Felled by mixing: votes for one count for another. */
+  /**
+   * Also requires that enough agents hold the version, whatever its hash. This rule breaks if two states have one
+   * version, because votes for one state count for the other.
+   */
   'version-votes',
-  /** Enough votes for that very id, each heard from its voter. Holds; slow as collecting coupons. */
+  /**
+   * Requires a quorum of votes for this exact id, each received directly from its voter. This rule is safe but slow, as
+   * in the coupon collector's problem.
+   */
   'direct-votes',
-  /** Enough signed votes for that very id, from whomever: a quorum certificate. */
+  /** Requires a quorum of signed votes for this exact id, received from any agent: a quorum certificate. */
   'relayed-votes',
-  /** A sampled committee certifies, gossip spreads the certificate. */
+  /** A randomly chosen committee certifies the state, and gossip spreads the certificate. */
   'committee',
 ] as const;
-/** One of ACCEPTANCE_RULES. */
+/** One of `ACCEPTANCE_RULES`. */
 export type AcceptanceRule = (typeof ACCEPTANCE_RULES)[number];
 
-/** What a liar does. All are data: a run names one and a share or a count. */
+/** The behaviours of liars. The options of a run name one behaviour, and the share or the number of liars. */
 export const LIES = ['silent', 'forge', 'bad-hash', 'equivocate', 'flood'] as const;
-/** One of LIES. */
+/** One of `LIES`. */
 export type Lie = (typeof LIES)[number];
 
-/** Who may sign and check in the place of which agent. */
+/** Signs and verifies with the key of an agent, selected by its number. */
 export interface SwarmKeys {
   sign(agent: AgentNumber, message: Uint8Array): Uint8Array;
   verify(agent: AgentNumber, message: Uint8Array, signature: Uint8Array): boolean;
 }
 
-/** What an agent stands on: the state it accepted last, and whose turn it is to write the next. */
+/** The last state that an agent accepted, and the writer of the next state. */
 export interface Standing {
   readonly epoch: number;
   readonly version: number;
   readonly id: StateId;
-  /** The writer of the epoch; nobody else's states count. */
+  /** The writer of the epoch. States by other agents do not count. */
   readonly writer: AgentNumber;
 }
 
-/** A state with its value: what is offered for acceptance. */
+/** A state with its value, as it is offered to an agent. */
 export interface Proposal {
   readonly state: SignedState;
   readonly value: Uint8Array;
 }
 
-/** What an agent knew at the end of the round before: enough for both sides to see who lacks what. */
+/** What an agent knew at the end of the previous round. From two digests, both sides see what each side lacks. */
 export interface SwarmDigest {
   readonly version: number;
   readonly id: StateId;
-  /** States under vote, two at most: the second is evidence, a third would add nothing. */
+  /** The states that are being voted on, at most two. A second state proves a lie, and a third would add nothing. */
   readonly candidates: readonly {
     readonly id: StateId;
-    /** A bit for every agent whose vote it holds: agent n is bit n % 8 of byte n / 8. */
+    /** One bit for each agent whose vote the sender holds. Agent `n` is bit `n % 8` of byte `floor(n / 8)`. */
     readonly voters: Uint8Array;
   }[];
 }
 
 /**
- * What agents say to each other, by the names of the seed. The digest goes first, and bodies only where
- * digests differ: push_pull is answered by push (what the other lacks), pull (what is lacking here),
- * both, or ack (nothing new either way); pull is answered by push.
+ * The messages between agents. An agent sends its digest first. States and votes follow only if the digests differ.
+ *
+ * - `push_pull` opens a contact. The answer is `push`, `pull`, both of them, or `ack`.
+ * - `push` carries the states and votes that the receiver lacks.
+ * - `pull` asks for the states and votes that the sender lacks. The answer is `push`.
+ * - `ack` means that neither side has anything new for the other.
  */
 export type SwarmMessage =
   | { readonly type: 'push_pull'; readonly digest: SwarmDigest }
@@ -143,51 +172,53 @@ export type SwarmMessage =
 /** The name of a message between agents. */
 export type SwarmMessageType = SwarmMessage['type'];
 
-/** One agent, correct or not, as an engine drives it. */
+/** The interface through which an engine runs one agent, honest or not. */
 export interface SwarmAgent {
-  /** A round begins: what it learned until now is what it tells in this one. */
+  /** Starts a round. In this round, the agent sends only what it has learned before this call. */
   begin(round: number): void;
-  /** Opens a contact; undefined: it stays silent. */
+  /** Returns the message that opens a contact. Undefined if the agent sends nothing. */
   open(to: AgentNumber): SwarmMessage | undefined;
-  /** Answers, in order. What it learns it tells from the next round on. */
+  /**
+   * Handles a message, and returns the answers in order. The agent passes on new information from the next round on.
+   */
   hear(from: AgentNumber, message: SwarmMessage): readonly SwarmMessage[];
-  /** What it stands on, with what it has learned in this round. */
+  /** The state that the agent has accepted, including what it has learned in this round. */
   held(): Standing;
 }
 
-/** What one round did. */
+/** The result of one round. */
 export interface RoundReport {
   readonly round: number;
-  /** Correct agents that hold the newest accepted state at its end. */
+  /** The number of honest agents that hold the newest accepted state at the end of the round. */
   readonly informed: number;
   readonly contacts: number;
 }
 
-/** Where the correct agents stand; what liars say does not count. */
+/** How many honest agents hold the same state: less than half, at least half, or all. Liars are not counted. */
 export const CONVERGENCE_STATES = ['diverged', 'partial', 'converged'] as const;
-/** One of CONVERGENCE_STATES. */
+/** One of `CONVERGENCE_STATES`. */
 export type ConvergenceState = (typeof CONVERGENCE_STATES)[number];
 
-/** What became of a vote. */
+/** The result of adding a vote to a tally. */
 export const TALLY_STATUSES = ['counted', 'duplicate', 'equivocation', 'not_a_member'] as const;
-/** One of TALLY_STATUSES. */
+/** One of `TALLY_STATUSES`. */
 export type TallyStatus = (typeof TALLY_STATUSES)[number];
 
 /**
- * Counts votes whose signatures were checked, by (epoch, version, id). A voter's second word for one
- * version is evidence and counts too: what was decided once stays decided, whatever is heard later.
+ * Counts votes by `(epoch, version, id)`. The caller has checked their signatures. If a voter votes for two states of
+ * one version, both votes count, and they are evidence of a lie. So a later vote never undoes a decision.
  */
 export interface Tally {
   add(vote: Pick<Vote, 'epoch' | 'version' | 'id' | 'voter'>): TallyStatus;
-  /** Who voted for it, sorted. */
+  /** The agents who voted for this state, sorted. */
   voters(epoch: number, version: number, id: string): readonly AgentNumber[];
-  /** What has enough votes, sorted: two only where more lied than a quorum allows for. */
+  /** The ids that have enough votes, sorted. There are several only if more agents lied than the quorum tolerates. */
   decided(epoch: number, version: number): readonly string[];
-  /** Who voted for two of one version, sorted. */
+  /** The agents who voted for two states of one version, sorted. */
   equivocators(): readonly AgentNumber[];
 }
 
-/** Sibling hashes from a leaf to the root, and where the leaf is. 32 bytes each. */
+/** Proves that a leaf is in a tree: its position, and the sibling hashes (32 bytes each) from the leaf to the root. */
 export interface MerkleProof {
   readonly leaf: number;
   readonly leaves: number;
@@ -195,20 +226,20 @@ export interface MerkleProof {
 }
 
 /**
- * BLAKE3 with leaves and nodes in domains of their own (RFC 6962, 2.1), an odd node promoted, not
- * doubled: so no two lists have one root.
+ * Merkle trees with BLAKE3. Leaves and inner nodes are hashed in separate domains (RFC 6962, section 2.1). A node
+ * without a sibling moves up a level, and is not duplicated. So two different lists never have the same root.
  */
 export interface Merkle {
-  /** Of the bytes of every leaf; of none, the hash of nothing. */
+  /** The root of the tree with these leaves. Without leaves, it is the hash of zero bytes. */
   root(leaves: readonly Uint8Array[]): Uint8Array;
   prove(leaves: readonly Uint8Array[], leaf: number): MerkleProof;
   verify(root: Uint8Array, leaf: Uint8Array, proof: MerkleProof): boolean;
 }
 
-/** Layer 12, as far as a node needs it too: quorums, tallies, Merkle trees and names of states. */
+/** The part of layer 12 that a node also uses: quorums, tallies, Merkle trees and ids of states. */
 export interface Swarm {
   quorum(members: number): Quorum;
-  /** Counts towards `votesMin`, which may be stricter than the quorum's own. */
+  /** Makes a tally that decides at `votesMin` votes. That number may be higher than the one that `quorum` returns. */
   tally(electorate: Pick<Quorum, 'members' | 'votesMin'>): Tally;
   readonly merkle: Merkle;
   stateId(state: VersionedState): StateId;

@@ -1,16 +1,16 @@
 /**
- * Telemetry: what a node lets its operators see of itself, in numbers and in spans of time.
+ * Telemetry: the metrics and spans that a node shows to its operators.
  *
- * A part of the node says what happened (`count`), how much of it (`measure`), how things stand when
- * somebody looks (`observe`) and how long something took (`span`). All names are in the lists below, and
- * `reference/telemetry/registry.yaml` tells what each means. Nothing here may ever fail or wait: the
- * simulator has `noTelemetry`, and a node runs the same with it.
+ * A part of the node reports events (`count`), sizes (`measure`), current values (`observe`) and durations (`span`).
+ * This file lists all names, and `reference/telemetry/registry.yaml` explains each of them.
  *
- * A metric has at most one label, and a label has a bounded number of values: an unbounded one (a peer,
- * a record) would let strangers fill the memory of whoever collects. Spans may name anything.
+ * No telemetry function may throw or block. The simulator uses `noTelemetry`, and a node behaves the same with it.
+ *
+ * A metric has at most one label, and a label has a bounded number of values. With an unbounded label, such as a peer
+ * or a record, strangers could fill the memory of the collector. The attributes of spans have no such limit.
  */
 
-/** Only ever rise. */
+/** The names of the counters. A counter never decreases. */
 export const COUNTERS = [
   'icn_gossip_announces_sent_total',
   'icn_gossip_announces_received_total',
@@ -41,19 +41,19 @@ export const COUNTERS = [
   'icn_node_mishaps_total',
   'icn_rpc_requests_total',
 ] as const;
-/** One of COUNTERS. */
+/** One of `COUNTERS`. */
 export type Counter = (typeof COUNTERS)[number];
 
-/** Distributions. */
+/** The names of the histograms. */
 export const HISTOGRAMS = [
   'icn_gossip_bloom_fp_rate',
   'icn_store_commit_duration_seconds',
   'icn_store_commit_writes',
 ] as const;
-/** One of HISTOGRAMS. */
+/** One of `HISTOGRAMS`. */
 export type Histogram = (typeof HISTOGRAMS)[number];
 
-/** Read when somebody looks. All but the processor time may fall. */
+/** The names of the metrics that are read on demand. All of them except the processor time may decrease. */
 export const OBSERVED = [
   'icn_gossip_topics',
   'icn_gossip_entries',
@@ -70,10 +70,10 @@ export const OBSERVED = [
   'process_start_time_seconds',
   'nodejs_heap_used_bytes',
 ] as const;
-/** One of OBSERVED. */
+/** One of `OBSERVED`. */
 export type Observed = (typeof OBSERVED)[number];
 
-/** Pieces of work that take time. */
+/** The names of the spans. A span measures the duration of one piece of work. */
 export const SPANS = [
   'node.restore',
   'session.hello',
@@ -81,25 +81,25 @@ export const SPANS = [
   'gossip.pull',
   'rpc.request',
 ] as const;
-/** One of SPANS. */
+/** One of `SPANS`. */
 export type SpanName = (typeof SPANS)[number];
 
-/** What a span says of its work. */
+/** The attributes that describe the work of a span. */
 export type Attributes = { readonly [name: string]: string | number | boolean };
 
-/** A value without a label, or one for each value of the metric's label. */
+/** One value, or one value for each value of the metric's label. */
 export type Observation = number | ReadonlyMap<string, number>;
 
-/** A piece of work under way. */
+/** A piece of work in progress. */
 export interface Span {
-  /** It is over. `failure` says why it did not succeed. A second end counts for nothing. */
+  /** Ends the span. If the work failed, `failure` is the reason. A second call has no effect. */
   end(attributes?: Attributes, failure?: string): void;
 }
 
-/** A piece of work that is over. */
+/** A span that has ended. */
 export interface FinishedSpan {
   readonly name: SpanName;
-  /** Counts the spans of this node, in the order in which they ended. */
+  /** The serial number of the span on this node. Spans are numbered in the order in which they ended. */
   readonly number: number;
   /** Milliseconds since 1970, with a fraction. */
   readonly beganAt: number;
@@ -108,40 +108,40 @@ export interface FinishedSpan {
   readonly failure: string | undefined;
 }
 
-/** What a histogram has gathered for one value of its label. */
+/** The data of a histogram for one value of its label. */
 export interface Distribution {
-  /** Upper ends of all buckets but the last. */
+  /** The upper bounds of all buckets except the last. */
   readonly bounds: readonly number[];
-  /** How many fell into each bucket; one more than bounds. */
+  /** The number of values in each bucket. This list has one more element than `bounds`. */
   readonly counts: readonly number[];
   readonly count: number;
   readonly sum: number;
 }
 
-/** One metric as it stands, by the values of its label; '' where it has none. */
+/** The current values of one metric, by the value of its label. If the metric has no label, the key is `''`. */
 export type Reading =
   | { readonly name: Counter | Observed; readonly values: ReadonlyMap<string, number> }
   | { readonly name: Histogram; readonly distributions: ReadonlyMap<string, Distribution> };
 
-/** The book of counts: written by the parts of a node, read by whoever asks. */
+/** Collects metrics and spans from the parts of a node, and returns them on request. */
 export interface Telemetry {
-  /** It happened, or it happened `by` more. */
+  /** Increases a counter by `by`, or by 1 by default. */
   count(counter: Counter, by?: number, label?: string): void;
   measure(histogram: Histogram, value: number, label?: string): void;
-  /** Asked whenever somebody looks; the last one to be named for a metric counts. */
+  /** Registers the function that reads a metric on demand. It replaces an earlier function for the same metric. */
   observe(observed: Observed, read: () => Observation): void;
-  /** Work begins. */
+  /** Starts a span. */
   span(name: SpanName, attributes?: Attributes): Span;
 
-  /** Everything as it stands, metrics that nothing was said of included. */
+  /** The current values of all metrics, including metrics without any data. */
   readings(): readonly Reading[];
-  /** The last ones of each name, oldest first. */
+  /** The most recent spans of each name, oldest first. */
   spans(): readonly FinishedSpan[];
 }
 
 const silentSpan: Span = { end: () => undefined };
 
-/** Hears everything and remembers nothing. */
+/** A `Telemetry` that discards everything. */
 export const noTelemetry: Telemetry = {
   count: () => undefined,
   measure: () => undefined,

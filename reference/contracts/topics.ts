@@ -1,82 +1,86 @@
 /**
- * Topics: streams of records, each with its rule of who may take part and for how long it remembers.
+ * Topics: sets of records that nodes share. The policy of a topic defines who may take part, and how long records are
+ * kept.
  *
- * Ledger topics are one kind: everybody may read them, nothing is ever given up. All others keep a
- * window of what was said lately, restarts survived, and peers fill what is missing in it.
+ * Every node may read a ledger topic, and its records are never removed. A topic with a retention keeps only recent
+ * records. These records survive a restart, and peers supply the missing ones.
  */
 import type { Did, Topic } from './identifiers.ts';
 import type { TopicAccess } from './trust.ts';
 
 export type { TopicAccess };
 
-/** `network`: offered to peers. `local`: never leaves this node. */
+/** The scopes of a topic. A `network` topic is offered to peers. A `local` topic never leaves this node. */
 export const TOPIC_SCOPES = ['network', 'local'] as const;
-/** One of TOPIC_SCOPES. */
+/** One of `TOPIC_SCOPES`. */
 export type TopicScope = (typeof TOPIC_SCOPES)[number];
 
-/** How much of a topic is remembered. */
+/** How many records a topic keeps, and for how many milliseconds. */
 export interface Retention {
   readonly recordsMax: number;
   readonly ageMsMax: number;
 }
 
-/** Everything a node decides about a topic. */
+/** The rules that a node applies to a topic. */
 export interface TopicPolicy {
   readonly topic: Topic;
   readonly access: TopicAccess;
   readonly scope: TopicScope;
-  /** Undefined: durable, and nothing is ever given up. */
+  /** If undefined, the topic keeps every record permanently. */
   readonly retention?: Retention;
 }
 
-/** 10 000 records and 30 days: what a topic remembers unless told otherwise. */
+/** The default retention: 10 000 records and 30 days. */
 export const RETENTION_DEFAULT: Retention = { recordsMax: 10_000, ageMsMax: 30 * 86_400_000 };
 
-/** The most records that a topic which forgets may be opened for. */
+/** The highest allowed `recordsMax` of a retention. */
 export const RETENTION_RECORDS_MAX = 100_000;
 
-/** A prefix and a name: `garden:plans`. */
+/** The pattern of a topic: a prefix, a colon and a name, such as `garden:plans`. */
 export const TOPIC_PATTERN = /^[a-z][a-z0-9-]{0,15}:[A-Za-z0-9_-]{1,64}$/;
 
-/** Characters after the colon of a topic that is offered to peers: they refuse a whole message with a longer name. */
+/**
+ * Maximum number of characters after the colon, for a topic that is offered to peers. A peer refuses the whole message
+ * if it contains a longer name.
+ */
 export const SHARED_NAME_MAX = 32;
 
-/** Whether peers understand the name of a topic. */
+/** Whether the name of a topic is short enough for peers to accept it. */
 export const isShareable = (topic: Topic): boolean =>
   topic.length - topic.indexOf(':') - 1 <= SHARED_NAME_MAX;
 
-/** Prefixes whose topics have rules of their own: nobody opens or closes one by hand. */
+/** Whether a topic has a reserved prefix. Such a topic has its own rules, and an operator cannot open or close it. */
 export const isReserved = (topic: Topic): boolean => /^(?:ledger|trust|stewards):/.test(topic);
 
 /**
- * A private topic: its name is a hash that binds who opened it (`node/topics/private/rule.ts`). People say
- * the name that was hashed, such as `board:a`; the hash is between nodes.
+ * Whether a topic is private. Between nodes, the name of a private topic is a hash that includes its opener (see
+ * `node/topics/private/rule.ts`). People use the name that was hashed, such as `board:a`.
  */
 export const isPrivate = (topic: Topic): boolean => /^trust:[A-Za-z0-9_-]{32}$/.test(topic);
 
-/** Whether a rule shuts anybody out: `Isolated` is everybody's class at least. */
+/** Whether an access rule excludes anybody. A `minTrust` of `Isolated` excludes nobody, as that is the lowest class. */
 export const isRestricted = (access: TopicAccess): boolean =>
   access.access === 'Private' || (access.access === 'TrustGated' && access.minTrust !== 'Isolated');
 
-/** Readers of one private topic. */
+/** Maximum number of readers of one private topic. */
 export const READERS_MAX = 256;
-/** Lists of readers of one private topic. */
+/** Maximum number of reader lists of one private topic. */
 export const READER_LISTS_MAX = 16;
-/** Invitations that a node keeps until they are accepted. */
+/** Maximum number of invitations that a node keeps until they are accepted. */
 export const INVITATIONS_MAX = 64;
-/** Of them, by one opener. */
+/** Maximum number of kept invitations from one opener. */
 export const INVITATIONS_BY_ONE_MAX = 8;
 
-/** Somebody opened a private topic and named this node among its readers. */
+/** A private topic that another node opened, with this node among its readers. */
 export interface Invitation {
   readonly name: Topic;
   readonly opener: Did;
   readonly readers: readonly Did[];
 }
 
-/** Topics of one node at one time. */
+/** Maximum number of open topics on one node. */
 export const TOPICS_OPEN_MAX = 1_024;
-/** Topics opened within an hour. */
+/** Maximum number of topics that a node opens within an hour. */
 export const TOPICS_OPENED_PER_HOUR_MAX = 64;
 
 /** Why a topic was not opened, in order of precedence. */
@@ -90,5 +94,5 @@ export const TOPIC_OPEN_STATUSES = [
   'topics_full',
   'topics_too_often',
 ] as const;
-/** One of TOPIC_OPEN_STATUSES. */
+/** One of `TOPIC_OPEN_STATUSES`. */
 export type TopicOpenStatus = (typeof TOPIC_OPEN_STATUSES)[number];

@@ -1,75 +1,90 @@
 /**
- * Links: how bytes move between two nodes. QUIC and the simulated network fill the same contract and
- * pass the same acceptance suite; gossip never knows which one carries it.
+ * The transport: moves bytes between two nodes, over links.
+ *
+ * QUIC and the simulated network implement the same interface, and pass the same acceptance tests. So gossip does not
+ * depend on the transport.
  */
 import type { Did } from './identifiers.ts';
 
-/** What became of a send: on its way, over the limit of unsent bytes (try after `drained`), or no link. */
+/**
+ * The result of `Link.send`.
+ *
+ * - `closed`: the link has ended.
+ * - `full`: the link is at its limit of unsent bytes. Try again after `drained`.
+ * - `accepted`: the frame is queued.
+ */
 export const SEND_STATUSES = ['closed', 'full', 'accepted'] as const;
-/** One of SEND_STATUSES. */
+/** One of `SEND_STATUSES`. */
 export type SendStatus = (typeof SEND_STATUSES)[number];
 
-/** Why a link ended. `lost`: silence or a killed peer. `refused`: what answered was not whom we dialled. */
+/**
+ * Why a link ended. `lost`: the peer stopped sending, or was killed. `refused`: the node that answered is not the node
+ * that was dialled.
+ */
 export const CLOSE_REASONS = ['local', 'remote', 'lost', 'refused', 'overflow'] as const;
-/** One of CLOSE_REASONS. */
+/** One of `CLOSE_REASONS`. */
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
-/** What a link tells whoever opened it. */
+/** The callbacks through which a link reports to the caller of `open`. */
 export interface LinkEvents {
-  /** The next bytes of the peer's stream. Bytes may be cut anywhere. */
+  /** The next bytes of the peer's stream. The stream may be split at any byte. */
   received(bytes: Uint8Array): void;
-  /** After a `full`: there is room again. */
+  /** Called after `send` returned `full`, when the link accepts frames again. */
   drained(): void;
-  /** Exactly once, and nothing after it. */
+  /** Called exactly once. No other callback follows it. */
   closed(reason: CloseReason): void;
 }
 
 /**
- * One connection to one peer: a byte stream each way. A link promises order and integrity while it
- * lives; it does not promise delivery (a resolved send is not an arrival: acknowledgements are an
- * application's matter), and its end may cut a frame.
+ * A connection to one peer, with one byte stream in each direction.
+ *
+ * While the link is open, bytes arrive in order and unchanged. The link does not guarantee delivery: an accepted frame
+ * may never arrive, so an application needs its own acknowledgements. The link may end in the middle of a frame.
  */
 export interface Link {
-  /** Who dialled. */
+  /** `dialler` if this node dialled, `listener` if the peer did. */
   readonly side: 'dialler' | 'listener';
-  /** Proven by the transport's own handshake; undefined where the transport proves nobody. */
+  /** The peer's DID, if the handshake of the transport proved it. Undefined if the transport proves no identity. */
   readonly proven: Did | undefined;
-  /** What both ends, and nobody on another link, see alike. */
+  /** A value that is equal at both ends of this link, and different on every other link. */
   readonly binding: string;
-  /** For people. */
+  /** The address of the peer, for display. */
   readonly remoteAddress: string;
-  /** Bytes accepted and not yet handed to the transport. */
+  /** The number of bytes that `send` has accepted and not passed to the transport. */
   readonly unsentBytes: number;
-  /** Takes the events; call once, at once: what arrived before is handed over first. */
+  /** Registers the callbacks. Call it once, immediately. Bytes that arrived before the call are delivered first. */
   open(events: LinkEvents): void;
-  /** Queues one frame. `full` means it was not taken. */
+  /** Queues one frame. If the result is `full`, the frame is not queued. */
   send(frame: Uint8Array): SendStatus;
-  /** Flushes what was accepted for up to a second, then ends. Safe to call twice. */
+  /** Sends the queued frames for up to one second, and then ends the link. Safe to call twice. */
   close(): void;
 }
 
-/** What became of a dial. */
+/** The result of a dial. */
 export type DialResult =
   | { readonly status: 'open'; readonly link: Link }
-  /** `unreachable`: nobody answered in time. `wrong_identity`: somebody else did. */
+  /** `unreachable`: no node answered in time. `wrong_identity`: a node with another DID answered. */
   | { readonly status: 'unreachable' | 'wrong_identity' | 'refused'; readonly reason: string };
 
-/** A bound address, until it is closed. */
+/** Accepts links on an address until it is closed. */
 export interface Listener {
-  /** The address that was bound: `127.0.0.1:7001`. */
+  /** The bound address, such as `127.0.0.1:7001`. */
   readonly address: string;
   close(): Promise<void>;
 }
 
-/** A way to listen and to dial. */
+/** Listens for links, and dials peers. */
 export interface Transport {
-  /** Port 0 lets the kernel choose. Rejects with a Fault (`port_in_use`, `transport_unavailable`). */
+  /**
+   * Listens on an address. With port 0, the system chooses the port. Rejects with a `Fault` whose code is `port_in_use`
+   * or `transport_unavailable`.
+   */
   listen(address: string, accepted: (link: Link) => void): Promise<Listener>;
   /**
-   * Connects to `host:port`. With `expected`, whoever answers must prove that very DID, else
-   * `wrong_identity`; `done` is called exactly once, within the dial time-out.
+   * Connects to `host:port`. Calls `done` exactly once, within the dial time-out. If `expected` is given and the peer
+   * does not prove that DID, the result is `wrong_identity`.
    */
   dial(address: string, expected: Did | undefined, done: (result: DialResult) => void): void;
-  /** Closes every link and listener; resolves when nothing is left open. Safe to call twice. */
+  /** Closes every link and listener, and resolves when all are closed. Safe to call twice. */
   close(): Promise<void>;
 }

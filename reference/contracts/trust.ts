@@ -1,57 +1,70 @@
 /**
- * Layer 4, trust: how much work a stranger may cause.
+ * Layer 4, trust: limits how much work a peer may cause.
  *
- * Trust decides relay, service and rates. It never decides whether a ledger entry is valid: that
- * must come out alike on every node.
+ * Trust decides which records a node relays, which peers it serves, and at which rates. Trust never decides whether a
+ * ledger entry is valid, because every node must reach the same verdict.
  *
- * Two things are kept apart. *Trust* is what members say of each other, signed and for a while; it
- * gives a peer its class. *Conduct* is what a peer did on its links to this node; bad conduct lowers
- * the class it is served as, and wears off. (Standing is a word of the ledger, and of records.)
+ * The layer separates two things:
+ *
+ * - **Trust** comes from signed statements of members about each other, which expire. It gives a peer its class.
+ * - **Conduct** comes from the behaviour of a peer on its links to this node. A peer with bad conduct is served as a
+ *   lower class. Conduct recovers over time.
+ *
+ * Neither is related to `Standing`, which the ledger uses for records.
  */
 import type { Genesis } from './genesis.ts';
 import type { Did, Topic } from './identifiers.ts';
 import type { SignedRecord } from './records.ts';
 
-/** Scores in [0, 0.1), [0.1, 0.4), [0.4, 0.7), [0.7, 1]. */
+/**
+ * The classes of peers, by score.
+ *
+ * - `Isolated`: `0 <= score < 0.1`
+ * - `Known`: `0.1 <= score < 0.4`
+ * - `Partner`: `0.4 <= score < 0.7`
+ * - `Federated`: `0.7 <= score <= 1`
+ */
 export const TRUST_CLASSES = ['Isolated', 'Known', 'Partner', 'Federated'] as const;
-/** One of TRUST_CLASSES. */
+/** One of `TRUST_CLASSES`. */
 export type TrustClass = (typeof TRUST_CLASSES)[number];
 
-/** Who may publish in a topic and read from it. What is not known to be allowed is refused. */
+/** Defines who may publish in a topic and read it. Any access that is not explicitly allowed is refused. */
 export type TopicAccess =
   | { readonly access: 'Public' }
-  /** The named ones, and nobody else. */
+  /** Only the DIDs in `allowed` have access. */
   | { readonly access: 'Private'; readonly allowed: readonly Did[] }
-  /** Whoever this node trusts at least so far. */
+  /** Only peers whose score on this node gives at least the class `minTrust` have access. */
   | { readonly access: 'TrustGated'; readonly minTrust: TrustClass };
 
-/** The most that hearsay can give: still Known. */
+/** The highest score that a peer can get through a voucher. It is still in the class Known. */
 export const VOUCHED_SCORE_MAX = 0.39;
-/** One author's statements that count at a time, beside those of the genesis; the newest stay. */
+/** Maximum number of statements of one author, not counting those in the genesis. The newest are kept. */
 export const STATEMENTS_PER_AUTHOR_MAX = 1_024;
-/** Authors whom this node does not trust and whose statements it notes all the same; the newest stay. */
+/** Maximum number of untrusted authors whose statements this node keeps. The newest authors are kept. */
 export const STRANGERS_MAX = 256;
-/** Peers whose conduct is remembered; spotless ones need no memory. */
+/** Maximum number of peers whose conduct is remembered. A peer with perfect conduct needs no memory. */
 export const CONDUCTS_MAX = 4_096;
-/** Peers whose unspent messages are remembered. */
+/** Maximum number of peers for which the node remembers how many messages they may still send. */
 export const BUCKETS_MAX = 4_096;
 
-/** What a class may cost us. */
+/** The resources that a peer of one class may use on this node. */
 export interface Budget {
-  /** Bytes of records in one answer. */
+  /** Maximum size of the records in one answer, in bytes. */
   readonly pullBytesMax: number;
-  /** Pulls of one peer that are open at a time. */
+  /** Maximum number of open pulls of one peer. */
   readonly pullsMax: number;
-  /** Who took more than its share is asked to wait so long, at first and at most. */
+  /** The first wait of a peer that has exceeded its budget, in milliseconds. */
   readonly backOffMsMin: number;
+  /** The longest wait of a peer that has exceeded its budget, in milliseconds. */
   readonly backOffMsMax: number;
   readonly subscriptionsMax: number;
-  /** Messages heard in the long run, and at once. A batch of records is one message. */
+  /** Maximum long-term rate of messages. A message with many records counts as one. */
   readonly messagesPerSecondMax: number;
+  /** Maximum number of messages at one moment, after a pause. */
   readonly messagesBurstMax: number;
 }
 
-/** What each class may cost. */
+/** The budget of each class. */
 export const BUDGETS: { readonly [Name in TrustClass]: Budget } = {
   Isolated: {
     pullBytesMax: 65_536,
@@ -91,16 +104,22 @@ export const BUDGETS: { readonly [Name in TrustClass]: Budget } = {
   },
 };
 
-/** What other layers ask. */
+/** The part of layer 4 that other layers use. */
 export interface Trust {
-  /** 0 to 1: direct, or at most 0.39 over one voucher. */
+  /**
+   * The score of a peer, from 0 to 1.
+   *
+   * `score = max(direct score, min(0.39, trust in a voucher * that voucher's score for the peer))`
+   *
+   * Only the voucher with the highest product counts.
+   */
   score(peer: Did): number;
   /**
-   * By what is said of a peer, whatever it does on its links to us. A member whom nobody here has
-   * an opinion of is Known by its grant: see TrustOptions.
+   * The class of a peer by its score, regardless of its conduct. If this node has made no statement about a member with
+   * a grant, that member is at least Known (see `TrustOptions.isGranted`).
    */
   classOf(peer: Did): TrustClass;
-  /** Of the class it is served as: its own, or a lower one while its conduct is bad. */
+  /** The budget of the class that the peer is served as: its own class, or a lower class while its conduct is bad. */
   budget(peer: Did): Budget;
   /** Whether an author's records are kept and relayed in a topic. */
   mayPublish(topic: Topic, author: Did): boolean;
@@ -108,7 +127,7 @@ export interface Trust {
   mayRead(topic: Topic, peer: Did): boolean;
 }
 
-/** What became of an attestation, in order of precedence. */
+/** The result of adding an attestation, in order of precedence. */
 export const ATTESTATION_STATUSES = [
   'not_an_attestation',
   'about_itself',
@@ -116,14 +135,18 @@ export const ATTESTATION_STATUSES = [
   'crowded_out',
   'noted',
 ] as const;
-/** One of ATTESTATION_STATUSES. */
+/** One of `ATTESTATION_STATUSES`. */
 export type AttestationStatus = (typeof ATTESTATION_STATUSES)[number];
 
 /**
- * What a peer did itself, on its link to us. `served`: it brought a record that was new and good.
- * `forged`: an id or a signature that does not fit, which nobody passes on by mistake. `malformed`:
- * what is no record here, or does not follow its chain. `unsolicited`: an answer to no question.
- * `spammed`: digests beyond measure. `overdrew`: it brought an entry of its own that the ledger refuses.
+ * The actions of a peer on its link to this node that affect its conduct.
+ *
+ * - `served`: the peer sent a new, valid record.
+ * - `forged`: the peer sent a wrong id or signature. An honest node never relays such a record by mistake.
+ * - `malformed`: the peer sent a value that is not a record of this network, or a record that does not fit its chain.
+ * - `unsolicited`: the peer sent an answer without a request.
+ * - `spammed`: the peer sent too many digests.
+ * - `overdrew`: the peer sent an entry of its own that the ledger refuses.
  */
 export const DEEDS = [
   'served',
@@ -133,74 +156,85 @@ export const DEEDS = [
   'spammed',
   'overdrew',
 ] as const;
-/** One of DEEDS. */
+/** One of `DEEDS`. */
 export type Deed = (typeof DEEDS)[number];
 
-/** `poor`: served as the class below its own. `ignored`: served as Isolated, and not listened to. */
+/**
+ * The levels of conduct.
+ *
+ * - `good`: the peer is served as its own class.
+ * - `poor`: the peer is served as the class below its own.
+ * - `ignored`: the peer is served as Isolated, and its messages are ignored.
+ */
 export const CONDUCT_LEVELS = ['good', 'poor', 'ignored'] as const;
-/** One of CONDUCT_LEVELS. */
+/** One of `CONDUCT_LEVELS`. */
 export type ConductLevel = (typeof CONDUCT_LEVELS)[number];
 
-/** How somebody behaved on its links to us, by now. */
+/** The current rating of a peer's behaviour on its links to this node. */
 export interface Conduct {
-  /** 1: spotless. 0: as bad as can be. */
+  /** From 0 (worst) to 1 (perfect). */
   readonly value: number;
   readonly level: ConductLevel;
 }
 
-/** How far somebody trusts somebody, as last said. */
+/** The newest statement of an author about how far it trusts a peer. */
 export interface Statement {
   readonly author: Did;
   readonly score: number;
-  /** Milliseconds since 1970; undefined for a statement of the genesis, which does not expire. */
+  /** Milliseconds since 1970. Undefined for a statement in the genesis, which does not expire. */
   readonly expiresAt: number | undefined;
 }
 
-/** How a score comes about. Nothing in here has expired. */
+/** The statements that a score is computed from. None of them has expired. */
 export interface Grounds {
-  /** What this node says itself. */
+  /** This node's own statement about the peer. */
   readonly direct: Statement | undefined;
-  /** Who else vouches, the best first, at most a handful; `product` is what it is worth here. */
+  /** The statements of the few best vouchers, best first. `product = trust in the voucher * score in the statement`. */
   readonly vouchers: readonly (Statement & { readonly product: number })[];
 }
 
-/** The layer whole, as the node drives it. Times called `now` are monotonic milliseconds. */
+/** The interface through which the node uses layer 4. `now` is in monotonic milliseconds. */
 export interface TrustLayer extends Trust {
   /**
-   * Takes an opened record of TRUST_TOPIC. Of one author about one subject the highest sequence counts,
-   * of a forked author the smaller id: the same whatever the order in which records come. What has
-   * expired counts as nothing said, not as what was said before.
+   * Adds a checked record of `TRUST_TOPIC`. The resulting scores do not depend on the order of the records.
+   *
+   * - For each author and subject, only the statement with the highest sequence counts.
+   * - If two statements have the same sequence (a fork), the one with the smaller id counts.
+   * - If that statement has expired, the author has no statement about the subject. An older statement does not count
+   *   again.
    */
   attested(record: SignedRecord): AttestationStatus;
-  /** How a score comes about: for people. */
+  /** The statements behind the score of a peer, for people. */
   grounds(peer: Did): Grounds;
-  /** Everybody with a score above 0, the highest first. */
+  /** All DIDs with a score above 0, highest score first. */
   trusted(): readonly Did[];
 
   /**
-   * One message of a peer: false if it is beyond the rate of the class that it is served as. What it
-   * has not spent is kept over disconnects, and a change of class never adds to it.
+   * Counts one message of a peer. Returns false if the message exceeds the rate of the class that the peer is served
+   * as. The peer's remaining allowance is kept across disconnects. A change of class never increases it.
    */
   spend(now: number, peer: Did): boolean;
-  /** A peer did something. */
+  /** Records an action of a peer, which changes its conduct. */
   noted(now: number, peer: Did, deed: Deed): void;
   conduct(now: number, peer: Did): Conduct;
 }
 
-/** What layer 4 stands on. */
+/** The dependencies and options of layer 4. */
 export interface TrustOptions {
   readonly self: Did;
   readonly genesis: Genesis;
-  /** The rule of a topic; undefined for one that this node does not have. */
+  /** The access rule of a topic. Undefined if this node does not have the topic. */
   readonly accessOf: (topic: Topic) => TopicAccess | undefined;
-  /** Milliseconds since 1970: attestations expire. */
+  /** The current time in milliseconds since 1970, to decide which attestations have expired. */
   readonly now: () => number;
   /**
-   * Whether an account has a grant that runs. A large cooperative founds no trust between its members, and
-   * they are no strangers. A grant opens no topic that is for trusted people. Nobody has one unless told.
+   * Whether an account has a valid grant. By default, no account has one.
+   *
+   * The genesis of a large cooperative has no trust between members, but members should not be treated as strangers. So
+   * a grant gives the class Known. It gives no access to a `TrustGated` topic.
    */
   readonly isGranted?: (who: Did) => boolean;
 }
 
-/** Makes layer 4, which knows the trust of the genesis alone. */
+/** Makes layer 4. It starts with only the trust in the genesis. */
 export type CreateTrust = (options: TrustOptions) => TrustLayer;
