@@ -1,8 +1,8 @@
 /**
- * `murmuration-kit/clocks`: vector clocks. They show which of two versions is newer, or that neither knew of the other.
+ * `murmuration-kit/clocks`: vector clocks. They show which of two versions is newer, or that the two are concurrent.
  *
- * A clock is a Map from names to counts: whole numbers that only grow. A missing name counts as 0. These functions
- * change no clock that they get, and throw nothing.
+ * A clock is a `Map` from names to counts. A count is a whole number that only grows, and a missing name counts as 0.
+ * These functions never change their arguments, and never throw.
  */
 import { compare, merge } from '#reference/gossip/vector-clock.ts';
 
@@ -10,8 +10,8 @@ export type { ClockOrder } from '#contracts/clock.ts';
 export { compare, merge };
 
 /**
- * The events that somebody has seen, by the name of who caused them. `Object.fromEntries(clock)` is JSON, and
- * `new Map(Object.entries(json))` is the clock again.
+ * The number of events that a participant has seen, by the name of their author. `Object.fromEntries(clock)` converts a
+ * clock to JSON, and `new Map(Object.entries(json))` converts it back.
  */
 export type VectorClock<Name = string> = ReadonlyMap<Name, number>;
 

@@ -1,7 +1,7 @@
 /**
- * `murmuration-kit/ledger`: accounts that may owe up to a limit, without a server that decides.
+ * `murmuration-kit/ledger`: accounts that may owe up to a limit, without a central server.
  *
- * Every copy of the ledger that has the same records has the same balances, whatever the order in which they came. All
+ * All copies of the ledger that have the same records have the same balances, whatever the order of arrival. All
  * amounts are whole numbers of the smallest unit of the currency, such as cents.
  */
 import {
@@ -18,16 +18,21 @@ import { isDid, type EntryBody, type SignedRecord } from './records.ts';
 /** What the ledger decided about a record. */
 export interface Verdict {
   /**
-   * `accepted`: the payment counts in the balances. `over_limit`: the account would owe more than its limit. `pending`:
-   * a record that this one names is not here. `forked`: the payment does not count any more, because its author signed two
-   * records with one number. The others say what is wrong with the record.
+   * The result for the record.
+   *
+   * - `accepted`: the payment counts in the balances.
+   * - `over_limit`: the account would owe more than its limit.
+   * - `pending`: a record that this record names is missing.
+   * - `forked`: the payment does not count, because its author signed two records with the same sequence.
+   *
+   * Every other status names a defect of the record.
    */
   readonly status: Exclude<LedgerStatus, 'duplicate'> | 'forked';
-  /** For people: the numbers behind the status. */
+  /** An explanation for people, with the relevant numbers. */
   readonly reason: string;
 }
 
-/** Records that one author signed with one number: the proof that the author tried to spend twice. */
+/** Records that one author signed with the same sequence. They prove that the author tried to spend twice. */
 export interface Fork {
   readonly author: Did;
   /** Sorted; at least two. At most one of them counts. */
@@ -37,32 +42,34 @@ export interface Fork {
 /** The balances that follow from a set of signed records. */
 export interface Ledger {
   /**
-   * Adds a record that `open`, `write` or a replica gave: its signature is not checked again. Never throws. To add a record
-   * twice, or one of another topic, changes nothing.
+   * Adds a record that came from `open`, `write` or a replica. Does not check the signature again, and never throws.
+   * Adding a record twice, or a record of another topic, changes nothing.
    */
   add(record: SignedRecord): void;
-  /** For the option `forget` of a replica. */
+  /** Removes a record. Pass this function as the option `forget` of a replica. */
   forget(id: RecordId): void;
-  /** In the smallest unit of the currency. Above 0: others owe this account. Below 0: the account owes. */
+  /** The balance, in the smallest unit of the currency. If it is negative, the account owes that amount. */
   balance(account: Did): bigint;
   /** The balance of every account that ever paid or was paid. Their sum is 0. */
   balances(): ReadonlyMap<Did, bigint>;
   /** Whether a payment counts in the balances. If it does not, `verdict` shows why. */
   counts(id: RecordId): boolean;
   /**
-   * Undefined if the record was not added. A verdict is final, with two exceptions: `pending` ends when the missing record
-   * comes, and a fork that comes to light can turn `accepted` into `forked`.
+   * The verdict about a record. Undefined if the record was not added. A verdict is final, with two exceptions:
+   *
+   * - `pending` ends when the missing record arrives.
+   * - A newly detected fork can turn `accepted` into `forked`.
    */
   verdict(id: RecordId): Verdict | undefined;
-  /** Every fork that came to light. */
+  /** All detected forks. */
   forks(): readonly Fork[];
 }
 
-/** What `createLedger` needs to know. All copies of a ledger need the same. */
+/** The options of `createLedger`. All copies of a ledger must use the same options. */
 export interface LedgerOptions {
   /** `ledger:` and a currency, such as `ledger:hours`. */
   readonly topic: string;
-  /** How much each account may owe, by its DID, in the smallest unit of the currency. Other accounts may owe nothing. */
+  /** How much each account may owe, by DID, in the smallest unit of the currency. Other accounts may owe nothing. */
   readonly limits: { readonly [account: string]: number };
 }
 
@@ -72,7 +79,10 @@ const FORKED: Verdict = {
     'its author signed two records with one number, and this one is not on the branch that counts',
 };
 
-/** A ledger without records. Throws a RangeError if `topic` is no ledger, or if a limit is negative or not whole. */
+/**
+ * Makes a ledger without records. Throws a RangeError if `topic` is not a ledger topic, or if `limits` has a key that
+ * is not a DID or a value that is negative or not a whole number.
+ */
 export const createLedger = ({ topic, limits }: LedgerOptions): Ledger => {
   if (!LEDGER_TOPIC_PATTERN.test(topic)) {
     throw new RangeError(
@@ -120,7 +130,7 @@ export const createLedger = ({ topic, limits }: LedgerOptions): Ledger => {
 
 /** One payment. */
 export interface Payment {
-  /** The balance of this account falls. Only the account itself can sign that. */
+  /** The account whose balance falls. This account must sign the record. */
   readonly from: Did;
   readonly to: Did;
   /** At least 1, in the smallest unit of the currency. */
@@ -130,8 +140,8 @@ export interface Payment {
 }
 
 /**
- * The body of an `icn/entry/1` record that pays somebody. Throws a RangeError if the amount is not whole, is below 1 or has
- * more than 63 bits, and if somebody would pay themselves.
+ * Makes the body of an `icn/entry/1` record for a payment. Throws a RangeError if the amount is not a whole number from
+ * 1 to `2^63 - 1`, or if `from` equals `to`.
  */
 export const payment = ({ from, to, amount, memo }: Payment): EntryBody => {
   const whole = BigInt(amount);

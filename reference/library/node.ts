@@ -1,8 +1,8 @@
 /**
  * `murmuration-kit/node`: a node in your own process.
  *
- * It prints nothing, takes no signals, and leaves nothing open after `stop`. Several nodes can run in one process. By
- * default only this computer reaches it.
+ * The node prints nothing, handles no signals, and leaves nothing open after `stop`. Several nodes can run in one
+ * process. By default, only this computer can reach the node.
  */
 import { realpath } from 'node:fs/promises';
 import { Fault } from '#contracts/faults.ts';
@@ -28,25 +28,28 @@ export type { Founding, FoundingCurrency, Home, KeyOptions } from './nodes/homes
 export type { Account, Currency, Entry, NodeMethods, Proposal, Trust } from './nodes/methods.ts';
 export { NodeError };
 
-/** How a node runs. */
+/** The options of `startNode`. */
 export interface NodeOptions extends KeyOptions {
   /**
-   * Where others can dial it: `host:port`. With port 0 the system chooses one. By default, only this computer can dial it.
-   * With `mdns`, computers of the local network can too.
+   * The address to listen on, as `host:port`. With port 0, the system chooses the port. By default, only this computer
+   * can dial the node. With `mdns`, computers of the local network can dial it too.
    */
   readonly listen?: string | undefined;
   /** Addresses to dial: `host:port`, for WebTransport `host:port/hash`. */
   readonly peers?: readonly string[] | undefined;
-  /** Finds peers, and is found, by mDNS: true on every interface, or only on the one with this IPv4 address. Default: false. */
+  /**
+   * Turns on discovery by mDNS. `true` uses every network interface. An IPv4 address selects one interface. Default:
+   * false.
+   */
   readonly mdns?: boolean | string | undefined;
-  /** What links go over. Only nodes with the same transport can link. Default: `quic`. */
+  /** The transport of the links. Only nodes with the same transport can link. Default: `quic`. */
   readonly transport?: 'quic' | 'webtransport' | undefined;
   /**
-   * Lets the commands of `murmuration-kit node`, the live page and Prometheus ask this node, over a TCP port of
-   * 127.0.0.1 and with a token that only your user can read. Default: false.
+   * Starts the control server for the commands of `murmuration-kit node`, the live page and Prometheus. It listens on a
+   * TCP port of 127.0.0.1, and requires a token that only your user can read. Default: false.
    */
   readonly control?: boolean | undefined;
-  /** Settings by name, as in the manual: `{ digestIntervalMs: 1_000 }`. */
+  /** Settings by name, such as `{ digestIntervalMs: 1_000 }`. See `modules/manual/settings-and-limits.md`. */
   readonly settings?: { readonly [name: string]: number } | undefined;
   /** Called with each warning, as a line of JSON. By default, warnings are dropped. */
   readonly log?: ((line: string) => void) | undefined;
@@ -55,30 +58,30 @@ export interface NodeOptions extends KeyOptions {
 /** A node that runs in this process. */
 export interface RunningNode {
   readonly did: Did;
-  /** Where it listens, for the `peers` of others. */
+  /** The address on which the node listens. Other nodes can use it in their option `peers`. */
   readonly address: string;
   /**
-   * Asks something or changes something: see NodeMethods. Changes run one at a time, in the order of the calls. The
-   * answer is a copy. Rejects with a NodeError.
+   * Calls one of the `NodeMethods`, and resolves with a copy of the answer. Methods that change the node run one at a
+   * time, in the order of the calls. Rejects with a `NodeError`.
    */
   ask<Name extends keyof NodeMethods>(
     method: Name,
     ...params: Parameters<NodeMethods[Name]>
   ): Promise<ReturnType<NodeMethods[Name]>>;
-  /** Everything that happens from this call on, for a `for await` loop. The loop ends when the node stops. */
+  /** All events from this call on, for a `for await` loop. The loop ends when the node stops. */
   events(): AsyncIterableIterator<NodeEvent>;
   /** Closes every link, file and port. Safe to call twice. */
   stop(): Promise<void>;
   /**
-   * Resolves when the node has ended: with undefined after `stop`, or with the error that ended it. If something does not
-   * close within five seconds, the error has the code `deadline_exceeded`.
+   * Resolves when the node has ended: with undefined after `stop`, or with the error that ended the node. If a part of
+   * the node does not close within five seconds, the error has the code `deadline_exceeded`.
    */
   readonly stopped: Promise<Error | undefined>;
 }
 
 /**
- * The homes whose nodes run in this process. The lock of the store keeps only other processes out. A process may have
- * loaded the kit twice, so the set belongs to the process.
+ * The data directories whose nodes run in this process. The lock of the store keeps only other processes out. A process
+ * may have loaded the kit twice, so the set belongs to the process.
  */
 const RUNNING = Symbol.for('murmuration-kit running homes');
 const shared = globalThis as { [RUNNING]?: Set<string> };
@@ -169,8 +172,12 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
 };
 
 /**
- * Starts the node of a home (`createHome`). Rejects with a NodeError: `store_locked` if it runs already, `network_missing` if
- * its home belongs to no network, `port_in_use`, `transport_unavailable` if the package of QUIC is not installed.
+ * Starts the node of a data directory that `createHome` made. Rejects with a `NodeError`, whose codes include:
+ *
+ * - `store_locked`: the node is already running.
+ * - `network_missing`: the data directory belongs to no network.
+ * - `port_in_use`: another socket uses the port.
+ * - `transport_unavailable`: the package for QUIC is not installed.
  */
 export const startNode = (directory: string, options: NodeOptions = {}): Promise<RunningNode> =>
   withNodeErrors(() => start(directory, options));

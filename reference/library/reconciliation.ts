@@ -1,8 +1,8 @@
 /**
- * `murmuration-kit/reconciliation`: what does the other side have that is missing here?
+ * `murmuration-kit/reconciliation`: finds the ids that a remote set has and a local set lacks.
  *
- * `createIdSet` compares two sets of hashes, such as the names of files, blocks or records. What crosses the wire grows
- * with the difference, hardly with the sets.
+ * `createIdSet` compares two sets of hashes, such as the names of files, blocks or records. The traffic grows with the
+ * difference between the sets, and only slightly with their size.
  */
 import { randomBytes } from 'node:crypto';
 import { HASH_PATTERN, type RecordId } from '#contracts/identifiers.ts';
@@ -32,19 +32,22 @@ interface Answer {
 export interface IdSet {
   readonly size: number;
   has(id: string): boolean;
-  /** Throws a TypeError if the id is no hash. */
+  /** Adds an id. Throws a TypeError if it does not have 64 lower-case hex digits. */
   add(id: string): void;
   delete(id: string): void;
   /**
-   * The ids that the other side has and this one lacks. `ask` brings each question to `answer` of the other side, and
-   * returns the answer or a promise of it. Both are JSON, and what is in them may change with each version. A search takes a
-   * few questions, and adds nothing.
+   * Finds the ids that the other set has and this set lacks. A search takes a few questions, and adds no id to this
+   * set.
    *
-   * Rejects with the error of `ask`, or with a TypeError if an answer is malformed. The chance to overlook an id is about 1
-   * in 10^11, and the next search finds it.
+   * `ask` must pass each question to `answer` of the other set, and return the answer or a promise of it. Questions and
+   * answers are JSON. Their format may change with each version of the kit.
+   *
+   * Rejects with the error of `ask`, or with a TypeError if an answer is malformed.
+   *
+   * The probability of missing an id is about 1 in 10^11. The next search finds such an id.
    */
   missing(ask: (question: unknown) => unknown): Promise<readonly string[]>;
-  /** Answers the other side. Throws a TypeError if the question is malformed. */
+  /** Answers a question of the other set. Throws a TypeError if the question is malformed. */
   answer(question: unknown): unknown;
 }
 
@@ -56,7 +59,7 @@ const FLAT = { depth: () => 0 };
 
 const isId = (text: unknown): text is RecordId => HASH_PATTERN.test(String(text));
 
-/** Makes a set of ids. Throws a TypeError if one of them is no hash. */
+/** Makes a set of ids. Throws a TypeError if an id does not have 64 lower-case hex digits. */
 export const createIdSet = (ids: Iterable<string> = []): IdSet => {
   const held = new Set<string>();
   const index = createIdTree(createContent());

@@ -15,7 +15,7 @@ export type { EntryBody, EntryLine, NoteBody } from '#contracts/bodies.ts';
 export type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 export type { RecordStatus, Signer } from '#contracts/records.ts';
 
-/** What a record says, for each kind that you can write. */
+/** The body of each kind of record that you can write. */
 export interface RecordBodies {
   /** Any text of up to 16 KiB, such as JSON of your own. */
   readonly 'icn/note/1': NoteBody;
@@ -26,17 +26,17 @@ export interface RecordBodies {
 /** The kinds of records that you can write. */
 export type RecordKind = keyof RecordBodies;
 
-/** A record that its author signed. It is JSON. To store or send it, keep every field, also those not listed here. */
+/** A record that its author signed. It is JSON. To store or send it, keep every field, including unlisted ones. */
 export interface SignedRecord<Body = unknown> {
   /** The hash of everything except the signature. */
   readonly id: RecordId;
   /** The hash of the `network` that was given to `createRecords`. */
   readonly network: string;
   readonly topic: string;
-  /** `isKind` tells TypeScript what the body is. Others may write kinds that you cannot write. */
+  /** The kind of the record. `isKind` narrows the type of the body. Other nodes may write kinds that you cannot. */
   readonly kind: string;
   readonly author: Did;
-  /** Counts the records of the author in this topic, from 1. */
+  /** The number of this record among the author's records in this topic, from 1. */
   readonly sequence: number;
   /** The record of the author before this one. */
   readonly previous: RecordId | null;
@@ -48,7 +48,7 @@ export interface SignedRecord<Body = unknown> {
   readonly signature: string;
 }
 
-/** A new record, in the words of its author. */
+/** The fields that an author chooses for a new record. */
 export interface NewRecord<Kind extends RecordKind = RecordKind> {
   /** A prefix and a name, such as `notes:garden`. */
   readonly topic: string;
@@ -58,11 +58,11 @@ export interface NewRecord<Kind extends RecordKind = RecordKind> {
   readonly previous?: SignedRecord | undefined;
   /** The newest records by others that the author has seen in this topic, at most 16. */
   readonly parents?: readonly SignedRecord[] | undefined;
-  /** Milliseconds since 1970. By default the present, but not before `previous`. */
+  /** Milliseconds since 1970. Default: the current time, or the timestamp of `previous` if that is later. */
   readonly timestamp?: number | undefined;
 }
 
-/** A record, or why a value is none: `status` for your program, `reason` for people. */
+/** A record, or the reason why a value is not a record. `status` is for your program, and `reason` is for people. */
 export type Opened =
   | { readonly ok: true; readonly value: SignedRecord }
   | { readonly ok: false; readonly status: RecordStatus; readonly reason: string };
@@ -70,27 +70,27 @@ export type Opened =
 /** Writes and reads the records of one network. */
 export interface Records {
   /**
-   * Signs a new record. Throws a RangeError if others would refuse the record, and says why.
-   * Keep the result: two records after the same `previous` are a fork, which everybody can prove.
+   * Signs a new record. If other nodes would refuse the record, throws a RangeError with the reason. Store the result:
+   * two records with the same `previous` are a fork, which everybody can prove.
    */
   write<Kind extends RecordKind>(
     signer: Signer,
     record: NewRecord<Kind>,
   ): SignedRecord<RecordBodies[Kind]>;
-  /** Checks what came from a file or from a stranger. Never throws. */
+  /** Checks an untrusted value, such as one from a file or a peer, and returns it as a record. Never throws. */
   open(value: unknown): Opened;
 }
 
-/** What `createRecords` needs to know. */
+/** The options of `createRecords`. */
 export interface RecordsOptions {
   /**
-   * What the members agreed on: a name, or any other JSON. Records of other networks are refused. For the records of a
-   * node, this is the content of its `networkFile`.
+   * Identifies the network: a name, or any other JSON that the members agreed on. Records of other networks are
+   * refused. For the records of a node, use the content of its `networkFile`.
    */
   readonly network: Json;
 }
 
-/** Writes and reads the records of one network. Throws a TypeError if `network` is no JSON. */
+/** Makes the functions that write and read the records of one network. Throws a TypeError if `network` is not JSON. */
 export const createRecords = (options: RecordsOptions): Records => {
   const { network, layer } = openNetwork(options.network);
   return {
@@ -124,8 +124,8 @@ export const createRecords = (options: RecordsOptions): Records => {
 };
 
 /**
- * A signer with an Ed25519 key. The seed is the secret: 32 random bytes that you keep. Without a seed the key is new, and
- * it is lost with the signer. Throws a RangeError if the seed has another length.
+ * Makes a signer with an Ed25519 key. The seed is the secret: 32 random bytes that you must store. Without a seed, the
+ * key is new and is lost with the signer. Throws a RangeError if the seed has another length.
  */
 export const createSigner = (seed: Uint8Array = randomBytes(32)): Signer => signerOf(seed);
 

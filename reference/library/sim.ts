@@ -1,8 +1,9 @@
 /**
- * `murmuration-kit/sim`: distributed systems in virtual time. Chance comes from a seed, so a run can be repeated.
+ * `murmuration-kit/sim`: distributed systems in virtual time. All random numbers come from a seed, so a run can be
+ * repeated.
  *
- *   createSimulation   a protocol of your own
- *   simulateCluster    the nodes of this kit
+ * - `createSimulation` simulates a protocol of your own.
+ * - `simulateCluster` simulates the nodes of this kit.
  */
 export { createSimulation } from './simulation/protocol.ts';
 export type {
