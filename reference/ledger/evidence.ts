@@ -39,7 +39,7 @@ export interface Past {
   readonly seen: number;
 }
 
-/** An account's credit, and how much others had provided to it. */
+/** An account's credit, and how much the account had provided to others. */
 interface Found extends Credit {
   readonly provided: bigint;
 }
