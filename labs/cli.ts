@@ -1,5 +1,6 @@
 /** `npm run lab`: the learner's command line. What each command does is a file in `commands/`. */
 import { refuseDashes } from '#reference/commands/dashes.ts';
+import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { openDesk } from './commands/desk/open.ts';
 import { readRequest, vocabulary } from './commands/request.ts';
@@ -8,7 +9,9 @@ import { troubleOf } from './commands/desk/trouble.ts';
 import { addPrograms } from './course/programs.ts';
 
 const typed = process.argv.slice(2);
-const desk = openDesk(['json', 'text', 'mermaid'].some((word) => typed.includes(word)));
+openEnvelope(typed, vocabulary);
+const isData = ['json', 'text', 'mermaid'].some((word) => typed.includes(word));
+const desk = openDesk(isData);
 
 /** Whoever reads no further (`| head`) wants no more of it. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -34,6 +37,6 @@ const main = async (): Promise<number> => {
   }
 };
 
-const code = await main();
+const code = closeEnvelope(await main());
 // What still runs beside us ends with us; to wait for it would be seen.
 process.stdout.write('', () => process.exit(code));

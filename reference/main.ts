@@ -2,8 +2,9 @@
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { refuseDashes } from './commands/dashes.ts';
-import { EXIT, reportFailure } from './terminal/exit.ts';
-import { nearest } from './terminal/words.ts';
+import { closeEnvelope, giveReason, isEnvelopeOpen, openEnvelope } from './terminal/envelope.ts';
+import { EXIT, exitOf, failureOf, reportFailure } from './terminal/exit.ts';
+import { nearest, type Vocabulary } from './terminal/words.ts';
 
 type Command = (words: readonly string[]) => Promise<number>;
 
@@ -15,10 +16,17 @@ const commands: { readonly [name: string]: () => Promise<Command> } = {
   swarm: async () => (await import('./commands/swarm/swarm.ts')).swarm,
 };
 
+/** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
+const enveloped = async (name: string): Promise<Vocabulary> => {
+  if (name === 'sim') return (await import('./commands/sim/words.ts')).vocabulary;
+  return name === 'swarm' ? (await import('./commands/swarm/plan.ts')).vocabulary : {};
+};
+
 const main = async (typed: readonly string[]): Promise<number> => {
   const [name = '', ...words] = typed;
   const json = words.includes('json');
   try {
+    openEnvelope(words, await enveloped(name));
     await refuseDashes(typed, process.env);
     const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (!load) {
@@ -30,7 +38,10 @@ const main = async (typed: readonly string[]): Promise<number> => {
       await load()
     )(words);
   } catch (error) {
-    return reportFailure(error, json);
+    if (!isEnvelopeOpen()) return reportFailure(error, json);
+    const { status, reason } = failureOf(error);
+    giveReason(reason, status);
+    return exitOf(status);
   }
 };
 
@@ -57,4 +68,4 @@ process.stderr.on('error', () => {});
 // Chalk asks the terminal, and not the person (no-color.org).
 if ((process.env['NO_COLOR'] ?? '') !== '') chalk.level = 0;
 
-process.exitCode = await main(process.argv.slice(2));
+process.exitCode = closeEnvelope(await main(process.argv.slice(2)));

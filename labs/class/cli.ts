@@ -1,6 +1,7 @@
 /** `npm run grade`: marks for one learner or for a class, and the kit as a class gets it. */
 import { Fault } from '#contracts/faults.ts';
 import { refuseDashes } from '#reference/commands/dashes.ts';
+import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { describeWords, nearest, readWords } from '#reference/terminal/words.ts';
 import type { Desk } from '../commands/desk/desk.ts';
@@ -33,8 +34,9 @@ const perform = async (): Promise<number> => {
   const other = Object.hasOwn(TEACHERS, first) ? TEACHERS[first] : undefined;
   const name = other ? ` ${first}` : '';
   const command = other ? await other() : (await import('./student-command.ts')).student;
-  await refuseDashes(['grade', ...typed], process.env, command.words);
   const said = other ? rest : typed;
+  openEnvelope(said, command.words);
+  await refuseDashes(['grade', ...typed], process.env, command.words);
   if (said.includes('help')) return help(name, command, desk);
   if (!other && FOR_TEACHERS.includes(first)) {
     throw new Fault('usage', `"${first}" is for teachers: it needs a clone of the whole kit`);
@@ -64,6 +66,6 @@ const main = async (): Promise<number> => {
   }
 };
 
-const code = await main();
+const code = closeEnvelope(await main());
 // What still runs beside us ends with us; to wait for it would be seen.
 process.stdout.write('', () => process.exit(code));

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
+import { envelope, giveReason, printJson, wantsJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Spoken, Vocabulary, Word } from '#reference/terminal/words.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
@@ -13,11 +14,12 @@ import { shown } from '../commands/desk/places.ts';
 import { classNotes, classOf } from '../commands/desk/questions.ts';
 import { signalsHandled } from '../commands/desk/signals.ts';
 import { remember } from '../commands/grade-lab.ts';
+import { reasonOf } from '../commands/reason.ts';
 import { findCage } from '../grading/cage.ts';
 import { exitCodeOf } from '../grading/result.ts';
 import { termsOf } from './asked.ts';
 import type { Command } from './command.ts';
-import { type Grade, gradeSchema, writtenGrade } from './document.ts';
+import { type Grade, gradeSchema } from './document.ts';
 import { FORMATS } from './formats/formats.ts';
 import { gradeStudent } from './grade-student.ts';
 import { labsNamed, labsOfClass } from './labs.ts';
@@ -32,9 +34,10 @@ const formatWords = Object.entries(FORMATS).map(([name, { summary }]): [string, 
 const vocabulary: Vocabulary = {
   of: { value: 'PATH', summary: 'grades that folder or zip file instead, or `solution`' },
   as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
-  to: { value: 'DIR', summary: 'writes every format below into that folder' },
+  to: { value: 'DIR', summary: 'writes all formats into that folder' },
   ...Object.fromEntries(formatWords),
   json: { summary: 'prints the result as JSON' },
+  envelope,
   schema: { summary: 'prints the JSON Schema of the result' },
   help: { summary: 'these lines' },
 };
@@ -88,7 +91,7 @@ const unwritten = (error: unknown): string =>
 const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
   const { values, rest } = spoken;
   if (values.has('schema')) {
-    desk.say(JSON.stringify(z.toJSONSchema(gradeSchema, { io: 'input' }), undefined, 2));
+    printJson(z.toJSONSchema(gradeSchema, { io: 'input' }), desk.say, 2);
     return EXIT.ok;
   }
   const of = values.get('of');
@@ -132,7 +135,8 @@ const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
   const checks = grade.labs.flatMap((result) => result.checks);
   const loading = grade.labs.find((result) => result.problem)?.problem;
   const code = exitCodeOf({ checks, ...(loading && { problem: loading }) });
-  if (values.has('json')) desk.say(writtenGrade(grade).trimEnd());
+  giveReason(reasonOf({ checks, problem: loading }));
+  if (wantsJson(spoken)) printJson(grade, desk.say, 2);
   else {
     const page = reports.find(({ format }) => format === FORMATS.html) ?? reports[0];
     const report = page && problem === undefined ? shown(desk.places, page.path) : undefined;
@@ -140,7 +144,9 @@ const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
   }
   if (problem === undefined) return code;
   for (const line of field('no report', unwritten(problem))) desk.note(line);
-  return isNamed ? EXIT.environment : code;
+  if (!isNamed) return code;
+  giveReason(unwritten(problem));
+  return EXIT.environment;
 };
 
 export const student: Command = {

@@ -13,10 +13,7 @@ import type { Grading } from './verdict/grader.ts';
 export const withFolder = (subject: Subject, action: string): FolderSubject => {
   const { folder } = subject;
   if (folder === undefined) {
-    throw new Fault(
-      'usage',
-      `"${action}" wants a folder, and the reference is no folder of its own`,
-    );
+    throw new Fault('usage', `"${action}" needs a folder, so it does not work with "of reference"`);
   }
   return { ...subject, folder };
 };

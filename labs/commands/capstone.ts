@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import {
   badWeek,
@@ -128,11 +129,10 @@ export const capstone = async (request: Request, desk: Desk): Promise<number> =>
     if (!json && lines.length > 0) say(...lines);
   };
   if (chosen.length === 0) {
-    tell(
-      'no lab of yours has passed yet, so there is no layer to play with',
-      nextLine('npm run lab'),
-    );
-    if (json) say(JSON.stringify({ ok: false, seed, layers: [], stages: [] }));
+    const reason = 'no lab of yours has passed yet, so there is no layer to play with';
+    tell(reason, nextLine('npm run lab'));
+    if (json) printJson({ ok: false, seed, layers: [], stages: [] }, say);
+    giveReason(reason);
     return EXIT.unfinished;
   }
   tell(paint.strong(`capstone  seed ${seed}`), ...field('yours', layersOf(chosen)));
@@ -188,7 +188,7 @@ export const capstone = async (request: Request, desk: Desk): Promise<number> =>
       }),
     }));
     const layers = ready.map(({ lab }) => lab.layer);
-    say(JSON.stringify({ ok: isPassed, seed, layers, stages: stagesShown, calls }, undefined, 2));
+    printJson({ ok: isPassed, seed, layers, stages: stagesShown, calls }, say, 2);
   }
   if (failure) {
     tell(
@@ -197,10 +197,12 @@ export const capstone = async (request: Request, desk: Desk): Promise<number> =>
         nextAfter(failure, { stage: outcomes.length - 1, played: ready.length, ofWords, seed }),
       ),
     );
+    giveReason(`stage "${STAGES[outcomes.length - 1]}" failed; at fault: ${faultText(failure)}`);
     return EXIT.failed;
   }
   if (!isPassed) {
     tell(nextLine(`npm run lab ${chosen[0]!.lab.number}`));
+    giveReason(`the code of your ${layersOf(chosen)} is not written yet`);
     return EXIT.unfinished;
   }
   tell(

@@ -58,7 +58,7 @@ export const showCase = async (
     const known = asking.map((check) => check.id).join(', ');
     throw new Fault(
       'usage',
-      `${id ?? 'this lab'} asks nothing by hand; these do: ${known || 'none'}`,
+      `${id ?? 'this lab'} has no questions; these checks have some: ${known || 'none'}`,
     );
   }
   const eventful = asking.filter((check) =>

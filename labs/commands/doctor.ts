@@ -4,13 +4,13 @@
  */
 import { execFile } from 'node:child_process';
 import { createSocket } from 'node:dgram';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
 import { tryWriting } from '#start/try-writing.mjs';
 import { LABS } from '../catalog.ts';
-import type { Places } from './desk/places.ts';
+import { shown, type Places } from './desk/places.ts';
 
 /** One thing that was looked for. */
 export interface Finding {
@@ -67,9 +67,10 @@ const LOOPBACK = '127.0.0.1';
 const MULTICAST_MS_MAX = 150;
 
 /** Sends a datagram to a group on the loopback interface and waits for it to come back. */
-const multicast = (): Promise<Finding> =>
+const multicast = (places: Places): Promise<Finding> =>
   new Promise((resolve) => {
     const name = 'multicast';
+    const page = shown(places, join(places.root, 'modules/manual/running.md'));
     const socket = createSocket({ type: 'udp4', reuseAddr: true });
     const end = (finding: Finding): void => {
       clearTimeout(timer);
@@ -84,8 +85,7 @@ const multicast = (): Promise<Finding> =>
     const absent = (): void =>
       end({
         name,
-        problem:
-          'nothing comes back here. No lab needs it; for a node, name peers by address, as the manual shows',
+        problem: `a test packet did not come back. No lab needs multicast. For a node, name its peers by address: see ${page}`,
       });
     // What came while a busy machine kept this process waiting is read first.
     const timer = setTimeout(() => setImmediate(absent), MULTICAST_MS_MAX);
@@ -110,5 +110,5 @@ export const examine = (places: Places): Promise<Finding[]> =>
     git(),
     Promise.resolve(folder(places)),
     quic(),
-    multicast(),
+    multicast(places),
   ]);

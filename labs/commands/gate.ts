@@ -3,6 +3,7 @@
  * learner's layers, among two of the reference. If the three do not agree, the layer at fault is named.
  */
 import { join, relative, resolve } from 'node:path';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab, type Phase } from '../catalog.ts';
 import { grade } from '../grading/grade.ts';
@@ -11,6 +12,7 @@ import type { Desk } from './desk/desk.ts';
 import { field, hanging, listed, nextLine, type Paint } from './desk/layout.ts';
 import type { FolderSubject } from './desk/places.ts';
 import { gateName } from './map.ts';
+import { reasonOf } from './reason.ts';
 import { eventLines, findingLines, firstOpen, whereText } from './verdict/feedback.ts';
 
 /** One lab of the learner's, graded. */
@@ -158,7 +160,12 @@ export const gate = async (
   if (isPassed && isMine) state.update(gateName(phase), { passed: true });
   if (json) {
     const labs = graded.map(({ result }) => result);
-    say(JSON.stringify({ ok: isPassed, gate: number, labs, scenario }, undefined, 2));
+    printJson({ ok: isPassed, gate: number, labs, scenario }, say, 2);
+    giveReason(
+      culprit
+        ? `the scenario fails because of your ${culprit.lab.layer}, lab ${culprit.lab.number}`
+        : reasonOf({ problem, checks }),
+    );
     return code;
   }
   const next = culprit ?? graded.find(({ result }) => exitCodeOf(result) !== EXIT.ok);

@@ -1,4 +1,5 @@
 /** `npm run lab 07`: grades, prints, remembers. */
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '../catalog.ts';
 import { exitCodeOf, type Result, type Verdict } from '../grading/result.ts';
@@ -11,6 +12,7 @@ import { SEED_FILE, keepSeed, seedIn } from './desk/seed.ts';
 import { signalsHandled } from './desk/signals.ts';
 import type { Grader, Grading, OpenGrader } from './verdict/grader.ts';
 import { afterPass } from './map.ts';
+import { reasonOf } from './reason.ts';
 import { startTypes, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
 
 /** Every check passed. */
@@ -99,7 +101,8 @@ export const gradeLab = async (
   try {
     const result = await gradeOnce(grader, grading, desk);
     if (json) {
-      desk.say(JSON.stringify(result, undefined, 2));
+      printJson(result, desk.say, 2);
+      giveReason(reasonOf(result));
       return exitCodeOf(result);
     }
     const lines = linesOf(grading, result, desk, false);

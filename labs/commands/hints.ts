@@ -29,7 +29,7 @@ export const checkNamed = (checkpoint: Checkpoint, id: string): Check => {
   if (check) return check;
   const { checks } = checkpoint;
   const known = checks.map(({ id }) => id).join(', ');
-  throw new Fault('usage', `there is no check ${id}; there is ${known}`);
+  throw new Fault('usage', `there is no check ${id}; the checks are ${known}`);
 };
 
 /** Shows the next hint for that check, or for the first that does not pass. */

@@ -1,5 +1,6 @@
 /** The map: what this machine has, the course by phases, which layers are the learner's, and one next command. */
 import { join } from 'node:path';
+import { printJson } from '#reference/terminal/envelope.ts';
 import { LABS, PHASES, type Lab, type Phase } from '../catalog.ts';
 import type { ClassFile } from '../class/class-file.ts';
 import type { Desk } from './desk/desk.ts';
@@ -184,7 +185,7 @@ export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<numbe
       ...(classFile.due !== undefined && { due: classFile.due }),
     };
     const more = { ...member, ...(student !== undefined && { student }) };
-    say(JSON.stringify({ ok: true, doctor: findings, labs: rows, gates, capstone, next, ...more }));
+    printJson({ ok: true, doctor: findings, labs: rows, gates, capstone, next, ...more }, say);
     return 0;
   }
   const fine = findings.filter(({ problem }) => problem === undefined);

@@ -19,14 +19,14 @@ const help = ({ say }: Desk): number => {
   say(
     ...hanging(
       '',
-      'npm run lab [LAB] [CHECK] [WORDS]: grades a lab of yours, or one check of it, such as 07.4; without a lab, the map.',
+      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Without a lab, it shows the map of the course.',
     ),
     '',
     ...words.flatMap((line) => hanging(line.slice(0, column), line.slice(column))),
     '',
     ...field(
       'exit',
-      '0: every check passed. 1: one failed. 2: another lab of yours is in the way. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
+      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
     ),
     nextLine('npm run lab'),
   );
@@ -83,7 +83,7 @@ const replay = async (request: Request, desk: Desk): Promise<number> => {
   if (!lab || (request.lab && request.lab !== lab)) {
     throw new Fault(
       'usage',
-      `this token is of check ${check}, and not of a lab that was asked for`,
+      `this token belongs to check ${check}, which is not in the lab that you named`,
     );
   }
   const grading = await gradingOf(lab, request, desk);

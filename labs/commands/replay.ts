@@ -1,5 +1,6 @@
 /** `npm run lab replay TOKEN`: a failing input once more, every event up to the bad one. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import type { TraceLine } from '../checkpoint.ts';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
 import type { Desk } from './desk/desk.ts';
@@ -12,6 +13,7 @@ import {
   WORDS,
 } from './verdict/feedback.ts';
 import { field, hanging, nextLine, type Paint } from './desk/layout.ts';
+import { reasonOf } from './reason.ts';
 
 export interface ReplayContext {
   readonly pathOf: (file: string) => string;
@@ -111,7 +113,8 @@ export const printReplay = (
   { say }: Desk,
   json: boolean,
 ): number => {
-  if (json) say(JSON.stringify(replay, undefined, 2));
+  if (json) printJson(replay, say, 2);
   else say(...replayLines(replay, context));
+  giveReason(reasonOf({ checks: [{ ...replay, id: replay.check }] }));
   return exitCodeOf({ checks: [replay] });
 };

@@ -1,55 +1,59 @@
 /** What `npm run lab ...` was told, in words: the lab, what to do with it, and how. */
 import { Fault } from '#contracts/faults.ts';
+import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { nearest, readWords, type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
 import { LABS, PHASES, findLab, type Lab, type Phase } from '../catalog.ts';
 
 /** Every word of the command. */
 export const vocabulary: Vocabulary = {
   watch: { summary: 'grades again at every save' },
-  hint: { summary: 'the next hint of three; `hint 07.4` for a check of your choice' },
+  hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
   case: {
-    summary: 'what answers.ts is asked; `case 07.14 ann`: all that happened there, of one node',
+    summary:
+      'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
   },
   diff: {
     summary:
-      'your files against the stub; after a pass or give-up against the solution, if this kit has it',
+      'compares your files with the stub; after a pass or give-up with the solution, if this kit has it',
   },
-  reset: { summary: 'your files go to the attic, the stub comes back' },
+  reset: { summary: 'puts the stub back, and keeps a copy of your files for undo' },
   undo: { summary: 'takes back the last reset, or the last undo' },
-  'give-up': { summary: 'opens the solution for diff, if this kit has it; the map remembers' },
-  debug: { summary: 'under the inspector, without time limits' },
-  versus: { summary: 'your layer and the reference in lockstep, to the first difference' },
-  graft: { summary: 'the real node with your layer in it, among reference nodes' },
+  'give-up': {
+    summary: 'lets diff show the solution, if this kit has it; the map then shows "gave up"',
+  },
+  debug: { summary: 'grades under the Node.js inspector, without time limits' },
+  versus: { summary: 'runs your layer next to the reference, up to the first difference' },
+  graft: { summary: 'runs a real node with your layer in it, among reference nodes' },
   gate: {
     value: 'NUMBER',
-    summary: 'the end of a phase: its labs, and one node with all of your layers so far',
+    summary: 'grades all labs up to the end of a phase, then one node with those layers',
   },
   capstone: {
-    summary: 'a node made of your layers, among reference nodes: simulated, then over QUIC',
+    summary: 'runs a node made of your layers among reference nodes: simulated, then over QUIC',
   },
-  replay: { value: 'TOKEN', summary: 'the failing run again, step by step' },
+  replay: { value: 'TOKEN', summary: 'shows a failing run again, step by step' },
   play: {
     summary:
-      'your nodes in the browser: you decide about each message; `replay TOKEN play`: from that run on',
+      'runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
   },
-  html: { summary: 'the failing run as a picture in the browser; also with `replay TOKEN`' },
-  to: { value: 'FILE', summary: 'writes that page there, in one file to keep or send' },
-  text: { summary: 'the same run as lines of text' },
-  mermaid: { summary: 'the same run as a mermaid diagram' },
+  html: { summary: 'shows the failing run as a picture in the browser; also with `replay TOKEN`' },
+  to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
+  text: { summary: 'prints the failing run as lines of text' },
+  mermaid: { summary: 'prints the failing run as a Mermaid diagram' },
   of: { value: 'PATH', summary: 'grades that folder instead, or `solution`, or `reference`' },
-  as: { value: 'NAME', summary: 'with the questions of that student of your class' },
+  as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
   with: {
     value: 'mine',
-    summary:
-      'your other layers in place, where there are any; `capstone with gossip,ledger`: exactly these',
+    summary: 'also uses your other layers; `capstone with gossip,ledger`: exactly these layers',
   },
-  without: { value: 'LAYERS', summary: 'the capstone with the reference in these places' },
+  without: { value: 'LAYERS', summary: 'with `capstone`: uses the reference for these layers' },
   seed: {
     value: 'TEXT',
-    summary: 'other schedules than your own; the questions of answers.ts stay',
+    summary: 'tries other random inputs; the questions for answers.ts stay the same',
   },
-  name: { value: 'NAME', summary: 'your name in a class: your questions follow from it' },
-  json: { summary: 'the result as JSON' },
+  name: { value: 'NAME', summary: 'sets your name in a class; your questions depend on it' },
+  json: { summary: 'prints the result as JSON' },
+  envelope,
   help: { summary: 'these lines' },
 };
 
@@ -78,7 +82,7 @@ export type Action =
   | 'name'
   | 'help';
 
-/** The words that go with each action. */
+/** The words that go with each action. `envelope` goes wherever `json` does. */
 const GO_WITH: { readonly [Name in Action]: readonly string[] } = {
   map: ['json'],
   grade: ['of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'],
@@ -181,7 +185,8 @@ const actionOf = ({ values, rest }: Spoken): Action => {
   const said = ACTIONS.filter((word) => values.has(word));
   if (said.includes('help')) return 'help';
   if (said.join() === 'replay,play') return 'replay';
-  if (said.length > 1) throw usage(`"${said[0]}" and "${said[1]}" are two commands: say one`);
+  if (said.length > 1)
+    throw usage(`"${said[0]}" and "${said[1]}" are two commands: type only one of them`);
   return said[0] ?? (rest.length === 0 ? 'map' : 'grade');
 };
 
@@ -198,7 +203,7 @@ const labsNamed = (word: string, names: string): readonly Lab[] =>
   names.split(',').map((name) => {
     const lab = labOf(name);
     if (lab) return lab;
-    throw usage(`${word}: "${name}" is none of ${LABS.map(({ layer }) => layer).join(', ')}`);
+    throw usage(`${word}: "${name}" is not one of ${LABS.map(({ layer }) => layer).join(', ')}`);
   });
 
 /** What to type in place of a word that the capstone does not have. */
@@ -208,7 +213,7 @@ const capstoneHelp = (word: string, values: Spoken['values']): string => {
   const meant = nearest(word, GO_WITH.capstone);
   if (meant !== undefined) return `"${word}" means nothing here; did you mean "${meant}"?`;
   const layer = findLab(word)?.layer ?? word;
-  return `the capstone is about several layers: say capstone with ${layer}`;
+  return `the capstone is about several layers: type capstone with ${layer}`;
 };
 
 /** What can be done to one check. */
@@ -237,32 +242,33 @@ export const readRequest = (typed: readonly string[]): Request => {
     if (CHECK.test(names[1]!))
       throw usage(`"${action}" is not about one check: leave out ${names[1]}`);
     const number = findLab(names[0]!)?.number ?? LABS[0]!.number;
-    throw usage(`"${names[1]}" is no check: they look like ${number}.4`);
+    throw usage(`"${names[1]}" is not a check: a check looks like ${number}.4`);
   }
   const name = names[0] ?? check?.slice(0, 2);
   const lab = name === undefined ? undefined : labNamed(name);
   if (check !== undefined && lab && !check.startsWith(`${lab.number}.`)) {
-    throw usage(`check ${check} is none of lab ${lab.number}`);
+    throw usage(`check ${check} does not belong to lab ${lab.number}`);
   }
   const unfit = [...values.keys()].find(
-    (word) => word !== action && !GO_WITH[action].includes(word),
+    (word) => word !== action && !GO_WITH[action].includes(word === 'envelope' ? 'json' : word),
   );
   if (unfit !== undefined && action !== 'help') {
-    if (action === 'map') throw usage(`"${unfit}" wants a lab: say ${LABS[0]!.number} ${unfit}`);
+    if (action === 'map') throw usage(`"${unfit}" needs a lab: type ${LABS[0]!.number} ${unfit}`);
     throw usage(`"${unfit}" does not go with "${action}"`);
   }
-  if (lab && action === 'name') throw usage('your name is the same in all labs: name none');
-  if (lab && action === 'gate') throw usage('a gate is about all labs so far: name none');
+  if (lab && action === 'name') throw usage('your name is the same in all labs: leave out the lab');
+  if (lab && action === 'gate') throw usage('a gate is about all labs so far: leave out the lab');
   if (
     lab === undefined &&
     !['map', 'gate', 'capstone', 'replay', 'name', 'help'].includes(action)
   ) {
-    throw usage(`"${action}" wants a lab: say ${LABS[0]!.number} ${action}`);
+    throw usage(`"${action}" needs a lab: type ${LABS[0]!.number} ${action}`);
   }
-  const [form, ...otherForms] = [...FORMS, 'json', 'play'].filter((word) => values.has(word));
+  const json = values.has('json') ? 'json' : 'envelope';
+  const [form, ...otherForms] = [...FORMS, json, 'play'].filter((word) => values.has(word));
   if (otherForms.length > 0) throw usage(`use "${form}" or "${otherForms[0]}", not both`);
   if (values.has('to') && form !== 'html')
-    throw usage('"to" is where a page goes: say html to FILE');
+    throw usage('"to" names the file of a page: type html to FILE');
   const mine = values.get('with');
   const without = values.get('without');
   const isCapstone = action === 'capstone';
@@ -284,7 +290,7 @@ export const readRequest = (typed: readonly string[]): Request => {
     to: values.get('to'),
     isPlayed: values.has('play'),
     phase: values.has('gate') ? phaseNamed(values.get('gate')!) : undefined,
-    json: values.has('json'),
+    json: wantsJson(spoken),
     withMine: mine === 'mine',
     // `capstone with mine` is what the capstone does anyway.
     only: isCapstone && mine !== undefined && mine !== 'mine' ? labsNamed('with', mine) : undefined,

@@ -43,18 +43,22 @@ export interface Observed {
   load(): Load;
 }
 
+/** The names of the laws above. */
+export const LAWS = [
+  'conserved',
+  'kept',
+  'genuine',
+  'agreed',
+  'alike',
+  'causal',
+  'single',
+  'calm',
+  'bounded',
+  'quiet',
+] as const;
+
 export interface Violation {
-  readonly law:
-    | 'conserved'
-    | 'kept'
-    | 'genuine'
-    | 'agreed'
-    | 'alike'
-    | 'causal'
-    | 'single'
-    | 'calm'
-    | 'bounded'
-    | 'quiet';
+  readonly law: (typeof LAWS)[number];
   readonly node: string;
   readonly detail: string;
 }

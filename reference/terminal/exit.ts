@@ -1,6 +1,6 @@
 /** Exit codes, the same for every command, and the one way in which a command fails. */
 import chalk from 'chalk';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault, messageOf, type FaultCode } from '#contracts/faults.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { printError } from './print.ts';
 import { printable } from './text.ts';
@@ -45,19 +45,25 @@ export const explained = (error: unknown): unknown => {
   return advice === undefined ? error : new Fault('environment', advice, { cause: error });
 };
 
+/** The status of an error, and its message. Everything that is no Fault is a `defect`. */
+export const failureOf = (
+  thrown: unknown,
+): { readonly status: FaultCode | 'defect'; readonly reason: string } => {
+  const error = explained(thrown);
+  return { status: error instanceof Fault ? error.code : 'defect', reason: messageOf(error) };
+};
+
 /** Prints what went wrong, in words or as JSON, and gives the exit code for it. */
 export const reportFailure = (thrown: unknown, json: boolean): number => {
-  const error = explained(thrown);
-  const known = error instanceof Fault;
-  const code = known ? error.code : 'defect';
+  const { status, reason } = failureOf(thrown);
   if (json) {
-    console.log(JSON.stringify({ ok: false, status: code, reason: messageOf(error) }));
-  } else if (known) {
-    printError(`${chalk.red(code)}: ${printable(error.message)}`);
+    console.log(JSON.stringify({ ok: false, status, reason }));
+  } else if (status !== 'defect') {
+    printError(`${chalk.red(status)}: ${printable(reason)}`);
   } else {
-    console.error(`${chalk.red('a defect of this program')}: ${messageOf(error)}`);
+    console.error(`${chalk.red('a defect of this program')}: ${reason}`);
     console.error('Please report it with what you typed and these lines:');
-    console.error(error instanceof Error ? error.stack : String(error));
+    console.error(thrown instanceof Error ? thrown.stack : String(thrown));
   }
-  return exitOf(code);
+  return exitOf(status);
 };

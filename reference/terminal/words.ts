@@ -17,6 +17,8 @@ export interface Word {
   readonly byDefault?: string;
   /** Earlier versions do not know it. So people and scripts may have it as the TEXT after another word, or as a name. */
   readonly isNewer?: boolean;
+  /** After a word that needs a value, it is that value: `seed envelope`. */
+  readonly mayBeValue?: boolean;
 }
 
 export type Vocabulary = { readonly [word: string]: Word };
@@ -100,7 +102,7 @@ export const readWords = (
     if (value === undefined) throw usage(`"${word}" wants ${known.value} after it${way}`);
     // Else `pay bob 10 memo data DIR` would say "data", and take the directory for a currency.
     const isText = known.value === 'TEXT' && vocabulary[value]?.isNewer === true;
-    if (Object.hasOwn(vocabulary, value) && !isText) {
+    if (Object.hasOwn(vocabulary, value) && !isText && !vocabulary[value]!.mayBeValue) {
       throw usage(`"${word}" wants ${known.value} after it, and "${value}" is the next word${way}`);
     }
     values.set(word, mayBePath(known.value ?? '') ? typedPath(value) : value);

@@ -86,7 +86,7 @@ describe('a swarm with more liars than its rule survives', () => {
   it('splits where they sign twice, and says who did', async () => {
     const { code, out } = await say('10 liars 4 lie equivocate anyway fanout 3 seed 1');
     expect(out).toContain('SAFETY IS BROKEN: correct agents accepted different states');
-    expect(out).toMatch(/evidence that convinces anybody: \d+ signed two words/);
+    expect(out).toMatch(/evidence that anybody can check: \d+ signed two states/);
     expect(code).toBe(1);
   });
 
@@ -120,13 +120,13 @@ describe('a swarm with more liars than its rule survives', () => {
 describe('what is refused, with the reason', () => {
   it.each([
     ['1', /from 2 to/],
-    ['ten', /how many agents/],
+    ['ten', /the number of agents/],
     ['10 20', /means nothing here/],
     ['10 fanot 3', /did you mean "fanout"/],
     ['10 fanout 0', /nobody contacts anybody/],
     ['10 fanout 10', /at most 9/],
     ['100 fanout 5 groups 5', /a group of 5; expected at most 4/],
-    ['100 groups 1', /a group of 1 has nobody to talk to/],
+    ['100 groups 1', /at least 2 agents in a group, got 1/],
     ['100 groups 101', /larger than the swarm/],
     ['100 ambassadors 3', /without "groups SIZE"/],
     ['100 groups 10 ambassadors 11', /from 1 to 10/],
@@ -136,10 +136,10 @@ describe('what is refused, with the reason', () => {
     ['1000 liars 0.3 rule committee', /below 0.3, came 300 of 1000/],
     ['1000 liars 0.3 rule committee anyway', /below 0.3/],
     ['1000000 liars 0.29 rule committee', /at most 2000 can be played/],
-    ['1000000 engine messages', /at most 2000; for more, a committee/],
+    ['1000000 engine messages', /at most 2000 agents, got 1000000; .*"rule committee"/],
     ['10 engine bulk rule relayed-votes', /one certified state/],
     ['10 engine fast', /expected bulk or messages/],
-    ['10 lie forge', /nobody tells it/],
+    ['10 lie forge', /there are no liars/],
     ['10 lie gossip liars 1', /expected silent or forge/],
     ['10 engine messages verify', /for the bulk engine/],
     ['2000000000', /need \d+ MiB; expected at most 1024 MiB/],

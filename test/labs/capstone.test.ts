@@ -222,7 +222,7 @@ describe('what cannot be played', () => {
     expect(out).toContain('no lab of yours has passed yet');
     expect(code).toBe(3);
     const wrong = await capstone('with gosip');
-    expect(wrong.err).toContain('usage: with: "gosip" is none of content, frames, ');
+    expect(wrong.err).toContain('usage: with: "gosip" is not one of content, frames, ');
     expect(wrong.code).toBe(64);
     const typo = await capstone('wiht gossip');
     expect(typo.err).toContain('usage: "wiht" means nothing here; did you mean "with"?');

@@ -1,5 +1,6 @@
 /** `npm run grade cohort`: grades a class. */
 import path from 'node:path';
+import { printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, hanging, listed } from '../../commands/desk/layout.ts';
@@ -87,7 +88,7 @@ const run: Command['run'] = async (spoken, desk) => {
     strays: owners.strays,
     withSemicolon,
   });
-  if (request.json) desk.say(JSON.stringify(marksOf(out, students), undefined, 2));
+  if (request.json) printJson(marksOf(out, students), desk.say, 2);
   else desk.say('', `     open      ${shown(desk.places, path.join(out, 'index.html'))}`);
   return EXIT.ok;
 };

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
 import type { Lab } from '../../catalog.ts';
@@ -29,6 +30,7 @@ export const vocabulary: Vocabulary = {
     summary: 'tables with ";" between the columns: for German, French and other spreadsheets',
   },
   json: { summary: 'the marks as JSON' },
+  envelope,
   help: { summary: 'these lines' },
 };
 
@@ -107,6 +109,6 @@ export const readRequest = async (
     list: await listAt(list && path.resolve(here, list), around),
     classFile,
     withSemicolon: values.has('semicolon'),
-    json: values.has('json'),
+    json: wantsJson({ values, rest }),
   };
 };

@@ -38,7 +38,7 @@ export const FORMATS = {
   tap: { file: 'grade.tap', summary: 'Test Anything Protocol', write: tap },
   result: {
     file: 'grade.json',
-    summary: 'the document that all others come from',
+    summary: 'the result as JSON, from which all other formats are made',
     write: writtenGrade,
     isQuick: true,
   },

@@ -1,4 +1,5 @@
 /** The desk of a command that was typed in this process. */
+import { isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { createStateFile } from './state.ts';
 import type { Desk } from './desk.ts';
 import { fitTerminal, paintFor } from './layout.ts';
@@ -9,7 +10,7 @@ export const openDesk = (isData: boolean): Desk => {
   const places = placesFor(process.env);
   fitTerminal(process.stdout, process.env);
   const note = (line: string): void => {
-    if (isData) console.error(line);
+    if (isData || isEnvelopeOpen()) console.error(line);
     else console.log(line);
   };
   return {

@@ -117,7 +117,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
   const setAside = (): void => {
     try {
       renameSync(path, `${path}.damaged`);
-      note(`${FILE} was damaged: it is kept as ${FILE}.damaged, and the map begins anew`);
+      note(`${FILE} was damaged: it is kept as ${FILE}.damaged, and the map starts empty`);
     } catch (error) {
       note(`${FILE} is damaged and cannot be set aside (${messageOf(error)})`);
     }
@@ -151,7 +151,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
     } catch (error) {
       discard(draft);
       note(
-        `${FILE} cannot be written (${messageOf(error)}): the map will not know of this. Make room on the disk, or copy ${PROJECT} to a folder that is yours`,
+        `${FILE} cannot be written (${messageOf(error)}): the map will not show this result. Make room on the disk, or copy ${PROJECT} to a folder that is yours`,
       );
       return false;
     }

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Fault, messageOf } from '#contracts/faults.ts';
+import { giveReason, isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { EXIT, exitOf, explained } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/text.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
@@ -46,7 +47,7 @@ export interface Trouble {
 }
 
 /**
- * An error in words, or as JSON.
+ * An error in words, or as JSON. If an envelope is open, the error goes into it, and there are no lines.
  *
  * @param name of the command: `lab`
  */
@@ -63,8 +64,12 @@ export const troubleOf = (
   const sentence = known
     ? `${status}: ${printable(error.message)}`
     : defectSentence(places, [name, ...typed], error);
+  const reason = known ? error.message : sentence;
+  if (isEnvelopeOpen()) {
+    giveReason(reason, status);
+    return { out: [], err: [], code };
+  }
   if (typed.includes('json')) {
-    const reason = known ? error.message : sentence;
     return { out: [JSON.stringify({ ok: false, status, reason })], err: [], code };
   }
   // A sentence that ends with a command says already what to do.

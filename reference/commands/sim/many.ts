@@ -4,9 +4,10 @@
  */
 import chalk from 'chalk';
 import { canaries } from '#reference/sim/canary/canary.ts';
+import { giveReason, isEnvelopeOpen, printJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
-import { caughtText, jsonOf, printRun, seconds } from './print.ts';
+import { caughtText, giveReasonOf, jsonOf, NOTHING_TRIED, printRun, seconds } from './print.ts';
 import { createPool, type Outcome, type Pool } from './pool.ts';
 import { replayCommand, shrinkTrial, succeeded, type Trial } from './trial.ts';
 
@@ -37,6 +38,8 @@ interface Tally {
   readonly failed: Outcome[];
   /** Canary -> seeds that it took; undefined: never caught. */
   readonly caught: Map<string, number | undefined>;
+  /** The result of an envelope: the lines that `json` prints. Empty without an envelope. */
+  readonly lines: object[];
   interrupted: boolean;
 }
 
@@ -62,25 +65,23 @@ const count = (outcome: Outcome, tally: Tally): void => {
   else tally.failed.push(outcome);
 };
 
-const printOutcome = (outcome: Outcome, json: boolean): void => {
+const printJsonLine = (line: object, { lines }: Tally): void => {
+  if (isEnvelopeOpen()) lines.push(line);
+  else printJson(line);
+};
+
+const printOutcome = (outcome: Outcome, json: boolean, tally: Tally): void => {
   const { trial } = outcome;
   if ('error' in outcome) {
     if (json) {
       const { error } = outcome;
-      console.log(
-        JSON.stringify({
-          ...trial,
-          ok: false,
-          status: 'defect',
-          error,
-          replay: replayCommand(trial),
-        }),
-      );
+      const replay = replayCommand(trial);
+      printJsonLine({ ...trial, ok: false, status: 'defect', error, replay }, tally);
     } else
       console.log(
         `${chalk.red('DEFECT')}  ${outcome.error}\n  replay: ${commandsHere(replayCommand(trial))}`,
       );
-  } else if (json) console.log(jsonOf(outcome.report, trial));
+  } else if (json) printJsonLine(jsonOf(outcome.report, trial), tally);
   else if (!succeeded(outcome.report, trial) && outcome.report.verdict !== 'unknown') {
     printRun(outcome.report, trial, 0);
   }
@@ -96,7 +97,7 @@ const runMixtures = async (options: ManyOptions, pool: Pool, tally: Tally): Prom
       if (tally.interrupted) return;
       done += 1;
       count(outcome, tally);
-      printOutcome(outcome, json);
+      printOutcome(outcome, json, tally);
       const part = Math.floor((done * PROGRESS_PARTS) / runs);
       const isStep = part > Math.floor(((done - 1) * PROGRESS_PARTS) / runs);
       if (isStep && !json && runs >= PROGRESS_PARTS) {
@@ -107,6 +108,9 @@ const runMixtures = async (options: ManyOptions, pool: Pool, tally: Tally): Prom
   await Promise.all(Array.from({ length: pool.workers }, work));
 };
 
+const missedText = (name: string): string =>
+  `canary ${name} was not caught by ${CANARY_SEEDS_MAX} seeds`;
+
 const catchCanary = async (name: string, options: ManyOptions, pool: Pool, tally: Tally) => {
   const { seed, json } = options;
   for (let tried = 1; tried <= CANARY_SEEDS_MAX; tried++) {
@@ -115,12 +119,12 @@ const catchCanary = async (name: string, options: ManyOptions, pool: Pool, tally
     const { trial } = outcome;
     if ('error' in outcome || !succeeded(outcome.report, trial)) continue;
     tally.caught.set(name, tried);
-    if (json) console.log(jsonOf(outcome.report, trial));
+    if (json) printJsonLine(jsonOf(outcome.report, trial), tally);
     else console.log(`  ${caughtText(name, trial, tried)}`);
     return;
   }
   tally.caught.set(name, undefined);
-  console.log(chalk.red(`  canary ${name} was not caught by ${CANARY_SEEDS_MAX} seeds`));
+  if (!isEnvelopeOpen()) console.log(chalk.red(`  ${missedText(name)}`));
 };
 
 const runCanaries = async (options: ManyOptions, pool: Pool, tally: Tally): Promise<void> => {
@@ -143,27 +147,44 @@ const shrinkFailed = async (tally: Tally): Promise<void> => {
   }
 };
 
-const exitOf = ({ failed, caught, unknown, held, interrupted }: Tally): number => {
-  if (failed.some((outcome) => 'error' in outcome)) return EXIT.defect;
-  const verdicts = failed.map((outcome) =>
-    'report' in outcome ? outcome.report.verdict : 'broken',
-  );
-  if (verdicts.includes('broken') || [...caught.values()].includes(undefined)) return EXIT.failed;
-  if (verdicts.includes('stalled')) return EXIT.stalled;
+/** The exit code of the worst thing that happened. The envelope gets the reason for it. */
+const conclude = ({ failed, caught, unknown, held, interrupted }: Tally): number => {
+  const defect = failed.find((outcome) => 'error' in outcome);
+  if (defect) {
+    giveReason(defect.error.split('\n')[0]!);
+    return EXIT.defect;
+  }
+  const reports = failed.filter((outcome) => 'report' in outcome);
+  const broken = reports.find(({ report }) => report.verdict === 'broken');
+  if (broken) {
+    giveReasonOf(broken.report, broken.trial);
+    return EXIT.failed;
+  }
+  const [missed] = [...caught].find(([, seeds]) => seeds === undefined) ?? [];
+  if (missed !== undefined) {
+    giveReason(missedText(missed), 'canary_missed');
+    return EXIT.failed;
+  }
+  const [stalled] = reports;
+  if (stalled) {
+    giveReasonOf(stalled.report, stalled.trial);
+    return EXIT.stalled;
+  }
   if (interrupted) return EXIT.interrupted;
-  return held === 0 && unknown > 0 ? EXIT.inconclusive : EXIT.ok;
+  if (held > 0 || unknown === 0) return EXIT.ok;
+  giveReason(NOTHING_TRIED);
+  return EXIT.inconclusive;
 };
 
-const printSummary = (options: ManyOptions, tally: Tally, tookMs: number): void => {
+const printSummary = (options: ManyOptions, tally: Tally, tookMs: number, good: boolean): void => {
   const { held, unknown, failed, caught, records, frames, virtualMs, interrupted } = tally;
-  const good = exitOf(tally) === EXIT.ok;
   const done = held + unknown + failed.length;
   const canariesCaught = [...caught.values()].filter((seeds) => seeds !== undefined).length;
   const per = tookMs / 1_000;
   const line = [
     ...(interrupted ? [`stopped after ${done} of ${options.runs} runs:`] : []),
     `${held} of ${done} runs held every law,`,
-    ...(unknown > 0 ? [`${unknown} tried nothing,`] : []),
+    ...(unknown > 0 ? [`${unknown} tested nothing,`] : []),
     `${canariesCaught} of ${Object.keys(canaries).length} canaries caught;`,
     `${records} records, ${frames} frames, ${seconds(tookMs)}`,
     `(${(virtualMs / tookMs).toFixed(0)} virtual seconds and ${(frames / per).toFixed(0)} frames a second)`,
@@ -183,8 +204,11 @@ export const runMany = async (options: ManyOptions): Promise<number> => {
     virtualMs: 0,
     failed: [],
     caught: new Map(),
+    lines: [],
     interrupted: false,
   };
+  // The list is still growing: after a signal, the envelope has the runs that were finished.
+  if (isEnvelopeOpen()) printJson(tally.lines);
   const pool = await createPool(options.workers);
   let interrupt: () => void = () => {};
   const interrupted = new Promise<void>((resolve) => {
@@ -208,9 +232,10 @@ export const runMany = async (options: ManyOptions): Promise<number> => {
     pool.close();
   }
   if (tally.interrupted) tookMs = performance.now() - beganMs;
+  const code = conclude(tally);
   if (!json) {
-    printSummary(options, tally, tookMs);
+    printSummary(options, tally, tookMs, code === EXIT.ok);
     if (!tally.interrupted) await shrinkFailed(tally);
   }
-  return exitOf(tally);
+  return code;
 };

@@ -20,9 +20,9 @@ export interface Picture {
 
 /** Words that print something else, or more than one run. */
 const OTHERS: { readonly [kind in Picture['as']]: readonly string[] } = {
-  html: ['many', 'json', 'text', 'mermaid'],
-  text: ['many', 'json', 'mermaid', 'show', 'shrink', 'trace'],
-  mermaid: ['many', 'json', 'show', 'shrink', 'trace'],
+  html: ['many', 'json', 'envelope', 'text', 'mermaid'],
+  text: ['many', 'json', 'envelope', 'mermaid', 'show', 'shrink', 'trace'],
+  mermaid: ['many', 'json', 'envelope', 'show', 'shrink', 'trace'],
 };
 
 /** The picture that the words ask for, if they ask for one. Throws Fault `usage` for words that do not go together. */
@@ -30,7 +30,7 @@ export const pictureIn = ({ values }: Spoken): Picture | undefined => {
   const as = KINDS.find((kind) => values.has(kind));
   const to = values.get('to');
   if (to !== undefined && as !== 'html') {
-    throw new Fault('usage', '"to" names the file of a page: say "html to FILE"');
+    throw new Fault('usage', '"to" names the file of a page: type "html to FILE"');
   }
   if (as === undefined) return undefined;
   const other = OTHERS[as].find((word) => values.has(word));

@@ -106,5 +106,18 @@ const createForkedPool = async (workers: number): Promise<Pool> => {
   };
 };
 
+/**
+ * Runs a trial in a process of its own. A simulation never returns to the event loop, so a listener for Ctrl-C in the
+ * same process would not be called before the run ends. Rejects if the run threw an error.
+ */
+export const runApart = async (trial: Trial): Promise<SimulationReport> => {
+  const pool = await createForkedPool(1);
+  process.once('exit', () => pool.close());
+  const outcome = await pool.run(trial);
+  pool.close();
+  if ('error' in outcome) throw new Error(outcome.error.split('\n')[0]);
+  return outcome.report;
+};
+
 export const createPool = async (workers: number): Promise<Pool> =>
   workers === 1 ? createLocalPool() : createForkedPool(workers);

@@ -2,6 +2,7 @@
 import chalk from 'chalk';
 import { describePlan } from '#reference/sim/nemesis/plan.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';
+import { giveReason } from '../../terminal/envelope.ts';
 import { printLine } from '../../terminal/print.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { canaryOf, planOfTrial, replayCommand, succeeded, type Trial } from './trial.ts';
@@ -29,7 +30,13 @@ const WORDS = { held: 'held', broken: 'BROKEN', stalled: 'STALLED', unknown: 'UN
 
 /** What to do about a planted fault that was not caught. */
 export const MISSED_HINT =
-  'Not every seed shows every fault: "npm run sim many 1" tries seeds until one catches it, and prints that one.';
+  'Not every seed shows every fault. "npm run sim many 1" finds a seed that catches the canary.';
+
+/** The verdict `unknown` in words. */
+export const NOTHING_TRIED = 'nothing was tested: no payment reached every node';
+
+/** The verdict `stalled` in words. */
+export const NEVER_AGREED = 'no law was broken, but the nodes never agreed';
 
 /** Prints a run: its verdict, the figures, what was broken and how to see it again. */
 export const printRun = (report: SimulationReport, trial: Trial, tookMs: number): void => {
@@ -42,17 +49,29 @@ export const printRun = (report: SimulationReport, trial: Trial, tookMs: number)
   const more = report.violations.length - SHOWN_MAX;
   if (more > 0) console.log(`  and ${more} more`);
   if (report.verdict === 'unknown' && !good) {
-    printLine('  nothing was tried: no payment came to be on every node');
+    printLine(`  ${NOTHING_TRIED}`);
   }
   if (!good) printLine(`  replay: ${replayCommand(trial)}`);
   if (!good && trial.canary !== undefined) printLine(`  ${MISSED_HINT}`);
 };
 
-/** The same as one line of JSON. */
-export const jsonOf = (report: SimulationReport, trial: Trial): string => {
+/** The same for `json`. */
+export const jsonOf = (report: SimulationReport, trial: Trial): object => {
   const { knobs, ...rest } = trial;
   const ok = succeeded(report, trial);
-  return JSON.stringify({ ...knobs, ...rest, ok, replay: replayCommand(trial), ...report });
+  return { ...knobs, ...rest, ok, replay: replayCommand(trial), ...report };
+};
+
+/** Gives the envelope the reason why this run did not succeed. */
+export const giveReasonOf = ({ verdict, violations }: SimulationReport, trial: Trial): void => {
+  const [first] = violations;
+  if (trial.canary !== undefined) {
+    giveReason(`canary ${trial.canary} was not caught`, 'canary_missed');
+  } else if (verdict === 'broken' && first) {
+    giveReason(`${first.law} on ${first.node}: ${first.detail}`, 'law_broken');
+  } else {
+    giveReason(verdict === 'stalled' ? NEVER_AGREED : NOTHING_TRIED);
+  }
 };
 
 /** Prints what will be done, a line an action. */

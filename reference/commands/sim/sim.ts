@@ -7,11 +7,22 @@ import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { readNumbers } from '#reference/sim/nemesis/plan.ts';
 import type { Recorder } from '#reference/sim/recorder/recorder.ts';
 import type { SimulationOptions, SimulationReport } from '#reference/sim/simulation.ts';
+import { isEnvelopeOpen, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
+import { explained, fitted } from '../../terminal/fitted.ts';
 import { runMany } from './many.ts';
 import { checkPicture, draw, drawAgain, pictureIn, recorderOf, type Picture } from './picture.ts';
-import { jsonOf, printPlan, printRun, seconds } from './print.ts';
+import { runApart } from './pool.ts';
+import {
+  giveReasonOf,
+  jsonOf,
+  NEVER_AGREED,
+  NOTHING_TRIED,
+  printPlan,
+  printRun,
+  seconds,
+} from './print.ts';
 import {
   fullPlanOf,
   replayCommand,
@@ -32,23 +43,34 @@ import { vocabulary } from './words.ts';
 
 const listed = (list: { readonly [name: string]: { readonly summary: string } }): string[] => {
   const width = Math.max(...Object.keys(list).map((name) => name.length));
-  return Object.entries(list).map(([name, { summary }]) => `  ${name.padEnd(width)}  ${summary}`);
+  return Object.entries(list).flatMap(([name, { summary }]) => explained(name, summary, width));
+};
+
+/** What each exit code of the command means. */
+export const EXITS: { readonly [code: number]: string } = {
+  [EXIT.ok]: 'every law held, or the canary was caught',
+  [EXIT.failed]: 'a law was broken, or a canary was not caught',
+  [EXIT.inconclusive]: NOTHING_TRIED,
+  [EXIT.defect]: 'the simulator or a node threw an error',
+  [EXIT.stalled]: NEVER_AGREED,
+  [EXIT.usage]: 'wrong words',
+  [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 
 const help = (): string =>
   [
-    'npm run sim [WORDS]: real nodes over a simulated network, disk and clock. Same seed, same run.',
+    ...fitted(['npm run sim [WORDS]: runs real nodes with a simulated network, disk and clock.']),
     '',
     ...describeWords(vocabulary),
     '',
-    'Nemeses:',
+    'Nemeses (faults around the nodes):',
     ...listed(NEMESES),
     '',
-    'Canaries:',
+    'Canaries (bugs that are planted in nodes):',
     ...listed(canaries),
     '',
-    `Exit code ${EXIT.ok}: every law held (with a canary: it was caught). ${EXIT.failed}: a law was broken. ${EXIT.stalled}: no law was`,
-    `broken, but they never came to agree. ${EXIT.inconclusive}: nothing was tried. ${EXIT.defect}: the run itself broke down.`,
+    'Exit codes:',
+    ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
   ].join('\n');
 
 const known = (word: string, name: string, list: { readonly [name: string]: unknown }): string => {
@@ -67,7 +89,7 @@ const readKnobs = (spoken: Spoken): Trial['knobs'] => {
   if (spoken.values.has('mixture') || spoken.values.has('many')) {
     const chosen = CHOSEN.find((word) => spoken.values.has(word));
     if (chosen === undefined) return undefined;
-    throw new Fault('usage', `"${chosen}" means nothing here: a mixture is drawn from its seed`);
+    throw new Fault('usage', `"${chosen}" means nothing here: in a mixture, the seed chooses it`);
   }
   return {
     nodes: wholeNumber(spoken, 'nodes', 5, [2, 200]),
@@ -115,6 +137,7 @@ const run = async (
   recorder: Recorder | undefined,
 ): Promise<SimulationReport> => {
   try {
+    if (isEnvelopeOpen()) return await runApart(trial);
     const log = spoken.values.has('trace') ? printLogged : undefined;
     return await runTrial(trial, { log, recorder });
   } catch (error) {
@@ -132,7 +155,7 @@ const runOne = async (
   picture: Picture | undefined,
 ): Promise<number> => {
   if (picture) await checkPicture(picture);
-  const json = spoken.values.has('json');
+  const json = wantsJson(spoken);
   const isTalking = !json && (picture === undefined || picture.as === 'html');
   if (isTalking) console.log(commandsHere(replayCommand(trial)));
   if (spoken.values.has('show') && isTalking) printPlan(trial);
@@ -140,7 +163,7 @@ const runOne = async (
   const beganMs = performance.now();
   const report = await run(trial, spoken, recorder);
   const tookMs = performance.now() - beganMs;
-  if (json) console.log(jsonOf(report, trial));
+  if (json) printJson(jsonOf(report, trial));
   else if (isTalking) printRun(report, trial, tookMs);
   let smaller: Trial | undefined;
   if (spoken.values.has('shrink') && isTalking) {
@@ -151,6 +174,7 @@ const runOne = async (
     await (smaller ? drawAgain(picture, smaller) : draw(picture, trial, recorder, report));
   }
   if (succeeded(report, trial)) return EXIT.ok;
+  giveReasonOf(report, trial);
   if (trial.canary !== undefined) return EXIT.failed;
   if (report.verdict === 'stalled') return EXIT.stalled;
   return report.verdict === 'unknown' ? EXIT.inconclusive : EXIT.failed;
@@ -177,6 +201,9 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     return EXIT.ok;
   }
   const spoken = readWords(typed, vocabulary, 0);
+  if (spoken.values.has('trace') && spoken.values.has('envelope')) {
+    throw new Fault('usage', 'use "trace" or "envelope", not both');
+  }
   const picture = pictureIn(spoken);
   const trial = readTrial(spoken);
   if (!spoken.values.has('many')) return runOne(trial, spoken, picture);
@@ -187,6 +214,6 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     seed: trial.seed,
     nemeses: trial.nemeses,
     workers: wholeNumber(spoken, 'workers', Math.max(1, worth), [1, 64]),
-    json: spoken.values.has('json'),
+    json: wantsJson(spoken),
   });
 };

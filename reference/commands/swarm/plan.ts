@@ -6,6 +6,7 @@ import { ACCEPTANCE_RULES, LIES, type AcceptanceRule, type Lie } from '#contract
 import { LIAR_SHARE_BOUND, smallestCommittee } from '#reference/swarm/sizing/committee.ts';
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
+import { envelope } from '../../terminal/envelope.ts';
 import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
 
 export const ENGINES = ['bulk', 'messages'] as const;
@@ -16,27 +17,32 @@ export const vocabulary: Vocabulary = {
   fanout: { value: 'K', summary: 'agents that each agent contacts in a round', byDefault: '1' },
   engine: {
     value: 'NAME',
-    summary: `${ENGINES.join(' or ')}: one certified state in bytes, or agents that send signed messages`,
-    byDefault: 'bulk, and messages where a rule or a lie asks for it',
+    summary: `${ENGINES.join(' or ')}: bits for each agent, or real signed messages`,
+    byDefault: 'bulk, or messages if the rule or the lie needs it',
   },
   rule: {
     value: 'NAME',
-    summary: `when an agent accepts: ${ACCEPTANCE_RULES.join(', ')}`,
-    byDefault: 'relayed-votes with messages',
+    summary: `when an agent accepts a state: ${ACCEPTANCE_RULES.join(', ')}`,
+    byDefault: 'relayed-votes, with engine messages',
   },
   lie: { value: 'NAME', summary: `what liars do: ${LIES.join(', ')}`, byDefault: 'silent' },
-  liars: { value: 'N', summary: 'how many lie: a count, or a share such as 0.2', byDefault: '0' },
-  anyway: { summary: 'with more liars than the rule survives: shows what becomes of the swarm' },
-  groups: { value: 'SIZE', summary: 'a hierarchy of groups of this size', byDefault: 'flat' },
+  liars: {
+    value: 'N',
+    summary: 'number of liars: a count, or a share such as 0.2',
+    byDefault: '0',
+  },
+  anyway: { summary: 'runs even with more liars than the rule survives' },
+  groups: { value: 'SIZE', summary: 'a hierarchy of groups of this size', byDefault: 'no groups' },
   ambassadors: {
     value: 'N',
-    summary: 'members of each group that speak for it above',
+    summary: 'members of each group that also join the next level',
     byDefault: String(AMBASSADORS_DEFAULT),
   },
-  verify: { summary: 'every agent hashes what it accepts (bulk)' },
-  seed: { value: 'N', summary: 'replays that very run', byDefault: 'a fresh one' },
-  svg: { value: 'FILE', summary: 'writes the chart of the informed share to a file' },
+  verify: { summary: 'with engine bulk: every agent hashes the state that it accepts' },
+  seed: { value: 'N', summary: 'the same seed gives the same run', byDefault: 'random' },
+  svg: { value: 'FILE', summary: 'writes the chart to a file' },
   json: { summary: 'one line of JSON' },
+  envelope,
 };
 
 /** The chance that a committee's quorum fails, at most. */
@@ -46,7 +52,7 @@ export interface Plan {
   readonly agents: number;
   readonly fanOut: number;
   readonly engine: Engine;
-  /** Undefined: what spreads is certified already, so that liars can but withhold it. */
+  /** Undefined: what spreads is certified already, so liars can only withhold it. */
   readonly rule: AcceptanceRule | undefined;
   readonly lie: Lie;
   readonly liars: number;
@@ -80,7 +86,7 @@ const sizeIn = ({ rest: [text] }: Spoken): number => {
   const agents = /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN;
   if (agents >= 2 && agents <= NUMBER_MAX) return agents;
   throw refuse(
-    `expected how many agents, from 2 to ${NUMBER_MAX}, such as 1000000, got ${text}; "help" lists the words`,
+    `expected the number of agents, from 2 to ${NUMBER_MAX}, such as 1000000, got ${text}; "help" lists the words`,
   );
 };
 
@@ -106,7 +112,7 @@ const groupsIn = (spoken: Spoken, agents: number): Plan['groups'] => {
   }
   const size = wholeNumber(spoken, 'groups', 0, [0, NUMBER_MAX]);
   if (size < 2) {
-    throw refuse(`groups: a group of ${size} has nobody to talk to; expected at least 2`);
+    throw refuse(`groups: expected at least 2 agents in a group, got ${size}`);
   }
   if (size > agents) throw refuse(`groups: a group of ${size} is larger than the swarm`);
   const ambassadors = wholeNumber(spoken, 'ambassadors', Math.min(AMBASSADORS_DEFAULT, size), [
@@ -123,7 +129,7 @@ const fanOutIn = (spoken: Spoken, agents: number, groups: Plan['groups']): numbe
   if (fanOut >= among) {
     const whole = groups ? 'group' : 'swarm';
     throw refuse(
-      `fanout: nobody has ${fanOut} others in a ${whole} of ${among}; expected at most ${among - 1}`,
+      `fanout: ${fanOut} is too large for a ${whole} of ${among}; expected at most ${among - 1}`,
     );
   }
   return fanOut;
@@ -139,19 +145,19 @@ const choiceIn = (spoken: Spoken, agents: number, liars: number): Choice => {
   const engine =
     oneOf(spoken, 'engine', ENGINES) ?? (isCertified && lie === 'silent' ? 'bulk' : 'messages');
   if (lie !== 'silent' && liars === 0) {
-    throw refuse(`lie ${lie}: nobody tells it; say how many with "liars N"`);
+    throw refuse(`lie ${lie}: there are no liars; add "liars N"`);
   }
   if (engine === 'bulk') {
     if (!isCertified || (lie !== 'silent' && asked === undefined)) {
       throw refuse(
-        `the bulk engine spreads one certified state, so that liars can but be silent; for ${asked ?? `lie ${lie}`} say "engine messages"`,
+        `the bulk engine spreads one certified state, so its liars can only be silent; for ${asked ?? `lie ${lie}`} type "engine messages"`,
       );
     }
     return { engine, rule: asked, lie };
   }
   if (agents > MESSAGE_AGENTS_MAX && asked !== 'committee') {
     throw refuse(
-      `real messages among ${agents} agents: expected at most ${MESSAGE_AGENTS_MAX}; for more, a committee decides and the bulk engine spreads ("rule committee")`,
+      `engine messages: expected at most ${MESSAGE_AGENTS_MAX} agents, got ${agents}; for more agents, type "rule committee"`,
     );
   }
   return { engine, rule: asked ?? 'relayed-votes', lie };
@@ -167,7 +173,7 @@ const goesBeyond = (spoken: Spoken, { rule }: Choice, agents: number, liars: num
   if (liars <= faultsMax) return false;
   if (spoken.values.has('anyway')) return true;
   throw refuse(
-    `liars: ${rule} among ${agents} agents survives at most ${faultsMax} liars, got ${liars}; to see what becomes of the swarm add "anyway"`,
+    `liars: ${rule} among ${agents} agents survives at most ${faultsMax} liars, got ${liars}; to run it with more, add "anyway"`,
   );
 };
 

@@ -43,10 +43,10 @@ export const titleOf = ({ agents, fanOut, engine, rule, lie, liars, groups }: Pl
 const committeeLines = ({ committee, decision }: Played): string[] => {
   if (!committee) return [];
   const { votesMin, faultsMax } = quorumOf(committee.members);
-  const rounds = decision ? `in ${decision.rounds.length} rounds` : 'not to the end';
+  const rounds = decision ? `in ${decision.rounds.length} rounds` : 'until it was stopped';
   return [
-    `committee: ${committee.members} drawn by hash, ${committee.liars} of them lie; ${votesMin} votes decide, up to ${faultsMax} liars are survived`,
-    `  (for all draws but one in ${grouped(1 / COMMITTEE_CHANCE_MAX)}); it voted ${rounds}, with messages; what follows is its certificate, spreading`,
+    `committee: ${committee.members} drawn by hash, ${committee.liars} of them lie; ${votesMin} votes decide, it survives up to ${faultsMax} liars`,
+    `  (at most one draw in ${grouped(1 / COMMITTEE_CHANCE_MAX)} has more); it voted ${rounds}, with messages; the chart shows how its certificate spreads`,
   ];
 };
 
@@ -61,30 +61,30 @@ const figureRows = (
   const { rounds, expected, playMs, crossGroupShare, decision } = played;
   const { contacts, bytes } = totalsOf(played);
   const oracle = expected
-    ? `${expected.length} expected, ${closedFormRounds(plan.agents, plan.fanOut).toFixed(1)} by log(2k+1) n + log(k+1) ln n without silence`
+    ? `${expected.length} expected, ${closedFormRounds(plan.agents, plan.fanOut).toFixed(1)} by log(2k+1) n + log(k+1) ln n without silent agents`
     : plan.groups
       ? 'about twice the flat swarm'
       : 'bounded by the votes that are needed';
   const checks = decision && plan.engine === 'messages' ? decision.checks : undefined;
   return [
     ['rounds', String(rounds.length), oracle],
-    ['contacts', grouped(contacts), `${(contacts / plan.agents).toFixed(1)} an agent`],
+    ['contacts', grouped(contacts), `${(contacts / plan.agents).toFixed(1)} per agent`],
     [
       'bytes, at most',
       sizeOf(bytes),
       plan.engine === 'messages'
         ? 'as the messages would be on a wire'
-        : 'a digest each way, the body where one side lacks it',
+        : 'a digest each way, and the state if one side lacks it',
     ],
     [
       'time of the rounds',
       duration(playMs),
       bareMs === undefined
         ? plan.engine === 'messages'
-          ? 'signatures and all'
+          ? 'including signatures'
           : 'of the rounds that were played'
         : contacts < CONTACTS_TIMED_MIN
-          ? 'too few contacts to time: most of it is the compiler at work'
+          ? 'too few contacts to measure: this is mostly compile time'
           : `bare loop of as many random writes ${duration(bareMs)}: ${(playMs / bareMs).toFixed(2)} times`,
     ],
     ...(contacts >= CONTACTS_TIMED_MIN
@@ -92,7 +92,7 @@ const figureRows = (
           [
             'a contact',
             `${((playMs / contacts) * 1e6).toFixed(1)} ns`,
-            'simulated, on one core: no network was there',
+            'simulated on one core, without a network',
           ],
         ]
       : []),
@@ -110,7 +110,7 @@ const figureRows = (
           [
             'signatures',
             `${grouped(checks.made)} verified`,
-            `of ${grouped(checks.asked)} that came: the same one is verified once`,
+            `of ${grouped(checks.asked)} received: each is verified only once`,
           ],
         ]
       : []),
@@ -144,15 +144,15 @@ const evidenceLines = ({ decision }: Played): string[] => {
   if (caught.length === 0) return [];
   const shown = caught.slice(0, 8).join(', ') + (caught.length > 8 ? ', ...' : '');
   return [
-    `evidence that convinces anybody: ${caught.length} signed two words for one version (agents ${shown})`,
+    `evidence that anybody can check: ${caught.length} signed two states for one version (agents ${shown})`,
   ];
 };
 
-/** The same as one line of JSON. */
-export const jsonOf = (plan: Plan, played: Played, bareMs: number | undefined): string => {
+/** The same for `json`. */
+export const jsonOf = (plan: Plan, played: Played, bareMs: number | undefined): object => {
   const { rounds, correct, informed, expected, traceHash, playMs, decision, committee } = played;
   const verdict = verdictOf(plan, played);
-  return JSON.stringify({
+  return {
     ok: exitOfVerdict(verdict) === 0,
     verdict,
     reason: explain(plan, played, verdict),
@@ -177,5 +177,5 @@ export const jsonOf = (plan: Plan, played: Played, bareMs: number | undefined): 
           equivocators: decision.evidence.map(({ by }) => by),
         }
       : {}),
-  });
+  };
 };

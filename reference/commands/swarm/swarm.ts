@@ -1,41 +1,49 @@
 /** `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
 import { writeFileSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
+import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { svgChart } from './chart.ts';
 import { AGENTS_DEFAULT, readPlan, vocabulary, type Plan } from './plan.ts';
 import { bareLoop, play, type Played } from './play.ts';
 import { jsonOf, printRun, titleOf } from './print.ts';
 import { createWatching } from './progress.ts';
-import { exitOfVerdict, verdictOf } from './verdict.ts';
+import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
 import { describeWords, readWords } from '../../terminal/words.ts';
 
 const EXAMPLES = {
-  'npm run swarm 1000000': 'a million agents in bytes',
-  'npm run swarm 1000000 groups 100': 'in groups: more rounds, less traffic across',
+  'npm run swarm 1000000': 'a million agents',
+  'npm run swarm 1000000 groups 100': 'more rounds, but few contacts between groups',
   'npm run swarm 1000000 rule committee liars 0.2':
-    'a committee decides, all spread its certificate',
+    'a committee decides, and all agents spread its certificate',
   'npm run swarm 10 rule relayed-votes liars 4 anyway': 'one liar too many: nobody decides',
   'npm run swarm 10 lie equivocate liars 4 fanout 3 anyway':
     'a writer that signs twice: the swarm splits',
 };
 
+/** What each exit code of the command means. */
+export const EXITS: { readonly [code: number]: string } = {
+  [EXIT.ok]: 'all correct agents hold the same state',
+  [EXIT.failed]: 'correct agents accepted different states, or a forged state',
+  [EXIT.environment]: 'the chart cannot be written',
+  [EXIT.stalled]: 'no wrong state was accepted, but not all correct agents decided',
+  [EXIT.usage]: 'wrong words, or an impossible setting',
+  [EXIT.interrupted]: 'stopped by Ctrl-C',
+};
+
 const help = (): string =>
   [
     ...fitted([
-      `npm run swarm [AGENTS] [WORDS]: rounds of push-pull gossip, simulated; ${AGENTS_DEFAULT} agents unless told.`,
+      `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
     ]),
     '',
     ...describeWords(vocabulary),
     '',
     ...Object.entries(EXAMPLES).flatMap(([typed, shows]) => explained(typed, shows, 55)),
     '',
-    ...fitted([
-      `Exit code ${EXIT.ok}: all correct agents hold one state. ${EXIT.failed}: some accepted what they should not have.`,
-      `${EXIT.stalled}: nobody was deceived, but not everybody decided. ${EXIT.usage}: wrong words, or an impossible setting.`,
-      `${EXIT.interrupted}: Ctrl-C.`,
-    ]),
+    'Exit codes:',
+    ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
   ].join('\n');
 
 /** Contacts that the calibration loop repeats at most: a second of them. */
@@ -78,12 +86,16 @@ export const swarm = async (typed: readonly string[]): Promise<number> => {
     watching.end();
   }
   const bareMs = calibrate(plan, played);
-  if (spoken.values.has('json')) console.log(jsonOf(plan, played, bareMs));
+  if (wantsJson(spoken)) printJson(jsonOf(plan, played, bareMs));
   else printRun(plan, played, bareMs);
   const file = spoken.values.get('svg');
   if (file !== undefined) {
     writeChart(file, plan, played);
-    if (!spoken.values.has('json')) console.log(`chart in ${file}`);
+    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
   }
-  return exitOfVerdict(verdictOf(plan, played));
+  const verdict = verdictOf(plan, played);
+  const code = exitOfVerdict(verdict);
+  const reason = explain(plan, played, verdict).join('; ');
+  giveReason(reason, code === EXIT.failed ? 'law_broken' : undefined);
+  return code;
 };

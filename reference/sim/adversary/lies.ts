@@ -204,11 +204,11 @@ const drip = (liar: Liar): Cancel => {
 
 /** Every lie, by its name as a nemesis. */
 export const LIES: { readonly [name: string]: Lie } = {
-  forge: { summary: 'a liar dresses up genuine records as others', tell: forge },
-  replay: { summary: 'a liar says again what anybody said before', tell: replay },
-  equivocate: { summary: 'a liar signs two children of one record', tell: equivocate },
+  forge: { summary: 'a liar sends changed copies of real records', tell: forge },
+  replay: { summary: 'a liar sends old messages again', tell: replay },
+  equivocate: { summary: 'a liar signs a fork: two records after the same one', tell: equivocate },
   digest: { summary: 'a liar claims clocks and counts that nobody has', tell: digest },
-  flood: { summary: 'a liar says more than anybody can want to hear', tell: flood },
-  unsolicited: { summary: 'a liar answers what nobody asked', tell: unsolicited },
-  drip: { summary: 'a liar drips one frame, a byte at a time', tell: drip },
+  flood: { summary: 'a liar sends far too many messages', tell: flood },
+  unsolicited: { summary: 'a liar sends answers without a request', tell: unsolicited },
+  drip: { summary: 'a liar sends one frame slowly, byte by byte', tell: drip },
 };

@@ -98,7 +98,7 @@ const lies: { readonly [name: string]: Nemesis } = Object.fromEntries(
 /** Every nemesis, by the name it is called on the command line. */
 export const NEMESES: { readonly [name: string]: Nemesis } = {
   loss: {
-    summary: 'up to half of all frames vanish',
+    summary: 'up to half of all frames are lost',
     draw: weather((random) => ({ dropRate: between(random, 0.05, 0.5) })),
   },
   duplication: {
@@ -114,25 +114,31 @@ export const NEMESES: { readonly [name: string]: Nemesis } = {
     draw: weather((random) => ({ delayMsMax: between(random, 100, 2_000) })),
   },
   halves: {
-    summary: 'two sets of nodes do not hear each other',
+    summary: 'the network splits into two parts',
     draw: partition((random, order) => halves(order, size(random, order))),
   },
-  alone: { summary: 'one node against all', draw: partition((_, order) => alone(order)) },
+  alone: {
+    summary: 'one node is cut off from all others',
+    draw: partition((_, order) => alone(order)),
+  },
   minority: {
-    summary: 'a third of the nodes against the rest',
+    summary: 'a third of the nodes is cut off from the rest',
     draw: partition((_, order) => minorityThird(order)),
   },
   ring: {
-    summary: 'each node hears another majority',
+    summary: 'each node reaches a different majority',
     draw: partition((_, order) => majoritiesRing(order)),
   },
   oneway: {
-    summary: 'some are heard by nobody and hear everybody',
+    summary: 'some nodes can receive but cannot send',
     draw: partition((random, order) => oneWay(order, size(random, order))),
   },
-  swizzle: { summary: 'links stop node by node and come back in another order', draw: swizzle },
+  swizzle: {
+    summary: 'nodes lose their links in one order and get them back in another',
+    draw: swizzle,
+  },
   pause: {
-    summary: 'a node is stopped and goes on (SIGSTOP)',
+    summary: 'a node is paused for a while, as by SIGSTOP',
     draw: some(2, (random, scene) => ({
       do: 'pause',
       node: nodeOf(random, scene),
@@ -172,7 +178,7 @@ export const NEMESES: { readonly [name: string]: Nemesis } = {
     },
   },
   freeze: {
-    summary: 'a wall clock stands still',
+    summary: 'a wall clock stops for a while',
     draw: some(1, (random, scene) => ({
       do: 'freeze',
       node: nodeOf(random, scene),
@@ -180,7 +186,7 @@ export const NEMESES: { readonly [name: string]: Nemesis } = {
     })),
   },
   crash: {
-    summary: 'a node loses power, at any point of a commit, and comes back',
+    summary: 'a node loses power, at any point of a commit, and restarts',
     draw: some(4, (random, scene) => ({
       do: 'crash',
       node: nodeOf(random, scene),
@@ -191,7 +197,10 @@ export const NEMESES: { readonly [name: string]: Nemesis } = {
   },
   full: { summary: 'a disk is full for a while', draw: failingDisk('ENOSPC', false) },
   io: { summary: 'a disk fails with I/O errors', draw: failingDisk('EIO', false) },
-  sync: { summary: 'a failed fsync whose data is there', draw: failingDisk('EIO of fsync', true) },
+  sync: {
+    summary: 'fsync reports an error, but the data is stored',
+    draw: failingDisk('EIO of fsync', true),
+  },
   ...lies,
 };
 

@@ -7,6 +7,7 @@ import { readRequest, vocabulary } from '#labs/class/cohort/request.ts';
 import { readGrade } from '#labs/class/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { cleanUp, launch, type Ran, ROOT, temporary, within } from '#test/support/command.ts';
+import { envelopeIn } from '#test/support/envelope.ts';
 import { CLASS, makeClass } from './classes.ts';
 
 const LAB = findLab('01')!;
@@ -77,6 +78,7 @@ test('only what has changed is graded again', async () => {
   expect(err).toContain('3 results of an earlier run did not change');
   const { result } = JSON.parse(json) as { result: { students: readonly object[] } };
   expect(result.students[0]).toMatchObject({ student: 'Anna Kovács', points: 0, pointsMax: 100 });
+  expect(envelopeIn(await cohort(submissions, out, 'envelope')).result).toEqual(JSON.parse(json));
 });
 
 test.each([

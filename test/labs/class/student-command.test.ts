@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readGrade } from '#labs/class/document.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';
+import { envelopeIn } from '#test/support/envelope.ts';
 
 afterAll(cleanUp);
 
@@ -46,6 +47,14 @@ it('grades the labs of the class, if nobody names others', async () => {
     JSON.stringify({ ...classFile, labs: ['77'] }),
   );
   expect(await grade()).toMatchObject({ code: 64, err: expect.stringContaining('no lab "77"') });
+});
+
+it('answers in an envelope', async () => {
+  expect(envelopeIn(await grade('02', 'envelope'))).toMatchObject({
+    status: 'unfinished',
+    reason: 'the code for check 02.1 is not written yet',
+    result: { schema: 'murmuration/grade/1' },
+  });
 });
 
 it('refuses what cannot be written or found before it grades', async () => {

@@ -27,6 +27,7 @@ import {
   type Ran,
   type Started,
 } from '#test/support/command.ts';
+import { envelopeIn } from '#test/support/envelope.ts';
 
 const CLI = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts'] as const;
 const LAB = 'lab-07-gossip-sync';
@@ -82,9 +83,7 @@ describe('a learner who begins', () => {
   });
 
   it('sees the map, which grades nothing', async () => {
-    const { code, out } = await run('json');
-    expect(code).toBe(0);
-    expect(JSON.parse(out)).toMatchObject({
+    expect(envelopeIn(await run('envelope')).result).toMatchObject({
       ok: true,
       labs: LABS.map(({ name }) => ({ lab: name, standing: 'stub' })),
       next: 'npm run lab 01',
@@ -99,7 +98,7 @@ describe('a learner who begins', () => {
     );
     expect(code).toBe(3);
     expect(state()).toEqual(before);
-    expect((await run('07 07.99')).err).toContain('there is no check 07.99; there is 07.1, ');
+    expect((await run('07 07.99')).err).toContain('there is no check 07.99; the checks are 07.1, ');
   });
 
   it('sees of a case what one node did and was sent, and not what others did with its entries', async () => {
@@ -123,16 +122,16 @@ describe('a lab that is done', () => {
     expect(state()).toMatchObject({ passed: true, code: expect.stringMatching(/^[0-9a-f]{64}$/) });
   });
 
-  it('is the same result twice, as JSON and nothing else', async () => {
-    const [first, second] = [await run('07 json'), await run('07 json')];
-    expect(first).toEqual(second);
-    expect(first.err).toBe('');
+  it('is the same result twice, as JSON or in an envelope, and nothing else', async () => {
+    const [first, second] = [await run('07 json'), await run('07 json envelope')];
+    expect(first.out).toBe(`${JSON.stringify(envelopeIn(second).result, undefined, 2)}\n`);
+    expect(first.err + second.err).toBe('');
     expect((JSON.parse(first.out) as Result).schema).toBe('murmuration/result/1');
   });
 
   it('takes other chance if it is told to', async () => {
-    const { out } = await run('07 seed other json');
-    expect((JSON.parse(out) as Result).seed).toBe('other');
+    const { out } = await run('07 seed envelope json');
+    expect((JSON.parse(out) as Result).seed).toBe('envelope');
   });
 });
 
@@ -159,6 +158,11 @@ describe('a lab that fails', () => {
     expect(same.code).toBe(1);
     expect(same.out).toMatch(/^07\.1 FAIL/);
     expect(same.out).not.toContain('not the code that failed');
+    expect(envelopeIn(await run(`replay ${token} envelope`))).toMatchObject({
+      status: 'check_failed',
+      reason: expect.stringMatching(/^check 07\.1: \w/),
+      result: { check: '07.1', sameCode: true },
+    });
     const other = await run(`replay ${token} of solution`);
     expect(other.code).toBe(0);
     expect(other.out).toContain('not the code that failed');

@@ -102,7 +102,7 @@ describe('a schedule of the learner', () => {
 describe('words that do not go together', () => {
   it.each([
     ['07 html text', 'use "html" or "text", not both'],
-    ['07 to x.html', '"to" is where a page goes: say html to FILE'],
+    ['07 to x.html', '"to" names the file of a page: type html to FILE'],
     ['01 html', 'lab 01 runs no nodes that could be drawn'],
     ['03 play', 'lab 03 has no nodes to play with'],
   ])('%s', async (words, reason) => {

@@ -1,0 +1,19 @@
+/** The `reason` of an envelope, for graded code. */
+import { exitCodeOf, type CheckResult, type LoadProblem } from '../grading/result.ts';
+
+interface Graded {
+  readonly problem?: LoadProblem | undefined;
+  readonly checks: readonly Pick<CheckResult, 'id' | 'verdict' | 'law' | 'finding' | 'reason'>[];
+}
+
+/** One line about the first check whose verdict decides the exit code. */
+export const reasonOf = ({ problem, checks }: Graded): string => {
+  if (problem) return `the code cannot be loaded: ${problem.reason}`;
+  const code = exitCodeOf({ checks });
+  const check = checks.find((each) => exitCodeOf({ checks: [each] }) === code);
+  if (!check || check.verdict === 'pass') return 'every check passed';
+  const { id, verdict, finding, reason, law } = check;
+  return verdict === 'unfinished'
+    ? `the code for check ${id} is not written yet`
+    : `check ${id}: ${finding?.headline ?? reason ?? law}`;
+};
