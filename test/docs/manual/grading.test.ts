@@ -1,8 +1,19 @@
 /** The page on grading agrees with the code. */
+import { createHmac } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { questionsSeed, type ClassFile } from '#labs/class/class-file.ts';
+import { gradeSchema } from '#labs/class/document.ts';
+import { FORMATS } from '#labs/class/formats/formats.ts';
+import { resultSchema } from '#labs/class/result-schema.ts';
 import { student } from '#labs/class/student-command.ts';
 import { TEACHERS } from '#labs/class/teachers.ts';
 import { vocabulary } from '#labs/commands/request.ts';
-import { code, hasTables, table, wordsOf } from './page.ts';
+import { exitCodeOf, type Replay } from '#labs/grading/result.ts';
+import { LIMITS } from '#labs/grading/wire.ts';
+import { textOf } from '#test/support/text.ts';
+import { code, hasTables, namesUnder, rowsUnder, sectionOf, table, wordsOf } from './page.ts';
+
+const PAGE = 'grading';
 
 const teachers = await Promise.all(
   Object.entries(TEACHERS).map(async ([name, load]) => [name, await load()] as const),
@@ -14,8 +25,95 @@ const gradeCommands = (): string =>
     teachers.map(([name, { usage, summary }]) => [code(`${name} ${usage}`), summary]),
   );
 
-hasTables('grading', {
+const otherWords = Object.entries(student.words).filter(([word]) => !Object.hasOwn(FORMATS, word));
+
+const formats = (): string =>
+  table(
+    ['word', 'format', 'file'],
+    Object.entries(FORMATS).map(([name, { summary, file }]) => [
+      code(`${name} FILE`),
+      summary,
+      code(file),
+    ]),
+  );
+
+hasTables(PAGE, {
   'lab words': () => wordsOf(vocabulary),
-  'grade words': () => wordsOf(student.words),
+  'grade words': () => wordsOf(Object.fromEntries(otherWords)),
+  formats,
   'grade commands': gradeCommands,
+});
+
+const check = resultSchema.shape.checks.element;
+
+/** The compiler holds these names against the type. */
+const namesOf = <Type>(fields: Record<keyof Type, 0>): string[] => Object.keys(fields);
+
+/** The fields of the object that a command gives to `printJson` last. To run a gate or the capstone takes too long. */
+const printedBy = (file: string): string[] => {
+  const calls = [...textOf(`labs/commands/${file}`).matchAll(/printJson\(\s*\{ (.*) \}/g)];
+  return calls
+    .at(-1)![1]!
+    .split(', ')
+    .map((field) => field.split(':')[0]!);
+};
+
+describe('its tables of fields', () => {
+  const ofMap = printedBy('map.ts').flatMap((name) =>
+    name === '...more' ? ['class', 'due', 'student'] : name,
+  );
+  it.each([
+    ['The result', Object.keys(gradeSchema.unwrap().shape)],
+    ['The class file', namesOf<ClassFile>({ schema: 0, class: 0, seed: 0, due: 0, labs: 0 })],
+    ['Fields of a lab', Object.keys(resultSchema.shape)],
+    ['Fields of a check', Object.keys(check.shape)],
+    [
+      'Fields of a replay',
+      namesOf<Replay>({
+        check: 0,
+        law: 0,
+        verdict: 0,
+        sameCode: 0,
+        isKept: 0,
+        finding: 0,
+        reason: 0,
+        input: 0,
+        where: 0,
+        printed: 0,
+        printedByNodes: 0,
+        events: 0,
+      }),
+    ],
+    ['Fields of the map', ofMap],
+    ['Fields of a gate', printedBy('gate.ts')],
+    ['Fields of the capstone', printedBy('capstone.ts')],
+  ])('%s', (heading, fields) => {
+    expect(namesUnder(PAGE, heading).sort()).toEqual(fields.toSorted());
+  });
+});
+
+it('lists every verdict with its exit code, in the order in which they decide', () => {
+  const verdicts = namesUnder(PAGE, 'Exit codes').map((name) => check.shape.verdict.parse(name));
+  expect(verdicts.toSorted()).toEqual(check.shape.verdict.options.toSorted());
+  const checks = verdicts.map((verdict) => ({ verdict }));
+  expect(rowsUnder(PAGE, 'Exit codes').map(([, , exit]) => Number(exit))).toEqual(
+    checks.map((_, first) => exitCodeOf({ checks: checks.slice(first) })),
+  );
+});
+
+it('has the limits of the cage', () => {
+  expect(sectionOf(PAGE, 'The cage')).toContain(`${LIMITS.memoryMB} MB`);
+  expect(sectionOf(PAGE, 'The cage')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
+});
+
+it('says how the seed of a student is made', () => {
+  const [, digits, purpose] =
+    /first (\d+) hex[^]*HMAC-SHA256\(seed, JSON.stringify\(\["(.+)", name/.exec(
+      sectionOf(PAGE, 'The class file'),
+    )!;
+  const seed = 'ab'.repeat(16);
+  const mac = createHmac('sha256', seed).update(JSON.stringify([purpose, 'anna fink']));
+  expect(questionsSeed({ seed }, 'Anna  \uFB01nk')).toBe(
+    mac.digest('hex').slice(0, Number(digits)),
+  );
 });

@@ -1,0 +1,171 @@
+/** The page on simulation agrees with the code. */
+import { describe, expect, it } from 'vitest';
+import { ACCEPTANCE_RULES, LIES } from '#contracts/swarm.ts';
+import { vocabulary as demoWords } from '#reference/commands/demo.ts';
+import { EXITS as SIM_EXITS, sim } from '#reference/commands/sim/sim.ts';
+import { vocabulary as simWords } from '#reference/commands/sim/words.ts';
+import { grouped } from '#reference/commands/swarm/chart.ts';
+import {
+  AGENTS_DEFAULT,
+  COMMITTEE_CHANCE_MAX,
+  ENGINES,
+  readPlan,
+  vocabulary as swarmWords,
+} from '#reference/commands/swarm/plan.ts';
+import { EXITS as SWARM_EXITS, swarm } from '#reference/commands/swarm/swarm.ts';
+import { exitOfVerdict, VERDICTS } from '#reference/commands/swarm/verdict.ts';
+import { canaries } from '#reference/sim/canary/canary.ts';
+import { LAWS } from '#reference/sim/checkers.ts';
+import { NEMESES } from '#reference/sim/nemesis/draw.ts';
+import { VERDICTS as SIM_VERDICTS } from '#reference/sim/simulation.ts';
+import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
+import { quorumOf } from '#reference/swarm/quorum.ts';
+import { LIAR_SHARE_BOUND } from '#reference/swarm/sizing/committee.ts';
+import { idleChance, lateChance, ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { readWords } from '#reference/terminal/words.ts';
+import { inProcessOf } from '#test/support/command.ts';
+import {
+  code,
+  codesIn,
+  hasTables,
+  namesUnder,
+  pageOf,
+  rowsUnder,
+  sectionOf,
+  table,
+  wordsOf,
+} from './page.ts';
+
+const PAGE = 'simulation';
+
+const exitCodes = (exits: typeof SIM_EXITS) => () =>
+  table(['code', 'meaning'], Object.entries(exits));
+
+hasTables(PAGE, {
+  'demo words': () => wordsOf(demoWords),
+  'sim words': () => wordsOf(simWords),
+  nemeses: () =>
+    table(
+      ['nemesis', 'what happens'],
+      Object.entries(NEMESES).map(([name, { summary }]) => [code(name), summary]),
+    ),
+  canaries: () =>
+    table(
+      ['canary', 'the bug', 'caught by'],
+      Object.entries(canaries).map(([name, { summary, laws }]) => [
+        code(name),
+        summary,
+        laws.map(code).join(', '),
+      ]),
+    ),
+  'swarm words': () => wordsOf(swarmWords),
+  'sim exit codes': exitCodes(SIM_EXITS),
+  'swarm exit codes': exitCodes(SWARM_EXITS),
+});
+
+const printed = async (command: typeof sim, words: string): Promise<string> =>
+  (await inProcessOf({ node: command, reportFailure })(...words.split(' '))).out;
+
+const planOf = (words: string) => readPlan(readWords(words.split(' '), swarmWords, 1));
+
+it.each([
+  ['Laws', LAWS],
+  ['Engines', ENGINES],
+  ['Rules', ACCEPTANCE_RULES],
+  ['Lies', LIES],
+])('lists all %s', (heading, names) => {
+  expect(namesUnder(PAGE, heading)).toEqual(names);
+});
+
+it.each([
+  ['sim', 'The simulator', sim],
+  ['swarm', 'The swarm', swarm],
+])('shows what %s prints', async (name, heading, command) => {
+  const [typed = '', ...shown] = /(?:^ {4}.*\n)+/m
+    .exec(sectionOf(PAGE, heading))![0]
+    .trim()
+    .split(/\n +/);
+  const plain = (text: string): string => text.replace(/took [\d.]+ s/, '').replace(/\s+/g, ' ');
+  const out = await printed(command, typed.replace(`$ npm run ${name} `, ''));
+  expect(plain(out)).toContain(plain(shown.filter((line) => line !== '...').join(' ')));
+});
+
+describe('the swarm', () => {
+  it('has the bounds of the code', () => {
+    const page = pageOf(PAGE).replace(/\s+/g, ' ');
+    const agentsMax = grouped(MESSAGE_AGENTS_MAX);
+    for (const bound of [
+      `By default it is ${grouped(AGENTS_DEFAULT)}.`,
+      `| at most ${agentsMax} |`,
+      `more than ${agentsMax} members`,
+      `at most ${COMMITTEE_CHANCE_MAX}.`,
+      `A share of ${LIAR_SHARE_BOUND} or more`,
+      `more than ${ROUNDS_MAX} rounds`,
+    ]) {
+      expect(page).toContain(bound);
+    }
+    const [, memory] = /fit in (\d+ MiB)/.exec(page)!;
+    expect(() => planOf('2000000000')).toThrow(`at most ${memory}`);
+  });
+
+  it('has the quorum of the code', () => {
+    expect(sectionOf(PAGE, 'Rules')).toMatch(
+      /f += floor\(\(n - 1\) \/ 3\)\n +quorum = floor\(\(n \+ f\) \/ 2\) \+ 1\n/,
+    );
+    for (let n = 1; n <= 20; n++) {
+      const f = Math.floor((n - 1) / 3);
+      expect(quorumOf(n)).toMatchObject({ faultsMax: f, votesMin: Math.floor((n + f) / 2) + 1 });
+    }
+  });
+
+  it('has committees of these sizes', () => {
+    const rows = rowsUnder(PAGE, 'Committees');
+    const sizeOf = (share = '') => planOf(`1000000 rule committee liars ${share}`).committee;
+    expect(rows).toHaveLength(2);
+    expect(rows).toEqual(rows.map(([share]) => [share, String(sizeOf(share))]));
+  });
+
+  it('is late with these chances', () => {
+    expect(sectionOf(PAGE, 'Expected rounds')).toContain(
+      'q = (s * e^-(1 - s))^k\n    chance that a run is more than x rounds late < x * q^(x - 1)\n',
+    );
+    const rows = rowsUnder(PAGE, 'Expected rounds').filter(([share]) => share!.startsWith('1/'));
+    expect(rows).toHaveLength(3);
+    for (const [share = '', shown] of rows) {
+      const s = 1 / Number(share.slice(2));
+      const spreading = { agents: 1e6, fanOut: 1, silentShare: s };
+      const q = s * Math.exp(-(1 - s));
+      expect(idleChance(spreading).toFixed(2)).toBe(shown);
+      expect(idleChance({ ...spreading, fanOut: 2 })).toBeCloseTo(q ** 2, 5);
+      expect(lateChance(spreading, 3)).toBeCloseTo(3 * q ** 2, 5);
+    }
+  });
+});
+
+describe('JSON', () => {
+  const fieldsOf = async (command: typeof sim, runs: readonly string[]): Promise<string[]> => {
+    const lines = await Promise.all(runs.map((words) => printed(command, `${words} json`)));
+    return [...new Set(lines.flatMap((line) => Object.keys(JSON.parse(line) as object)))].sort();
+  };
+
+  it('has the fields and verdicts of sim', async () => {
+    const small = 'seed 1 nodes 2 entries 3 partitions 0 crashes 0';
+    expect(namesUnder(PAGE, 'Fields of sim').sort()).toEqual(
+      await fieldsOf(sim, [small, `${small} canary mint keep 1`]),
+    );
+    const [, verdicts = ''] = rowsUnder(PAGE, 'Fields of sim').find(
+      ([name]) => name === '`verdict`',
+    )!;
+    expect(codesIn(verdicts).sort()).toEqual([...SIM_VERDICTS].sort());
+  });
+
+  it('has the fields and verdicts of swarm', async () => {
+    expect(namesUnder(PAGE, 'Fields of swarm').sort()).toEqual(
+      await fieldsOf(swarm, ['20 seed 1 rule committee', '20 seed 1 groups 10']),
+    );
+    expect(rowsUnder(PAGE, 'Verdicts of swarm').map(([name, , exit]) => [name, exit])).toEqual(
+      VERDICTS.map((verdict) => [code(verdict), String(exitOfVerdict(verdict))]),
+    );
+  });
+});
