@@ -1,12 +1,18 @@
 /** The page on settings and limits agrees with the code. */
+import { afterAll, expect, it } from 'vitest';
 import { END_MS_MAX } from '#reference/operations/daemon/daemon.ts';
-import { settingsSchema } from '#reference/config.ts';
-import { HEADS_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
+import { readSettings, settingsSchema } from '#reference/config.ts';
+import { COUNCIL_GRANTS_MAX, HEADS_MAX, NAMES_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
 import { CONTENT_BYTES_MAX, DEPTH_MAX } from '#contracts/content.ts';
 import {
   DOCUMENT_BYTES_MAX,
   FUEL_MAX,
   NODES_MAX,
+  PARAMETERS_MAX,
+  PARTICIPANTS_MAX,
+  RULES_MAX,
+  STATES_MAX,
+  VALUE_DEPTH_MAX,
   VALUE_WEIGHT_MAX,
 } from '#contracts/contract-language.ts';
 import { CANDIDATES_MAX } from '#contracts/discovery.ts';
@@ -34,6 +40,8 @@ import {
   READERS_MAX,
   RETENTION_RECORDS_MAX,
   SHARED_NAME_MAX,
+  TOPICS_OPEN_MAX,
+  TOPICS_OPENED_PER_HOUR_MAX,
 } from '#contracts/topics.ts';
 import { RECORDS_MAX } from '#reference/discovery/record-cache.ts';
 import { RATIO_MAX } from '#reference/frames/packing.ts';
@@ -45,7 +53,6 @@ import {
   SLIP_SPACING_MS,
   SLIPS_MAX,
 } from '#reference/node/peers/session.ts';
-import { readSettings } from '#reference/config.ts';
 import {
   FOREIGN_REPORT_SPACING_MS,
   FOREIGN_REPORTS_MAX,
@@ -75,185 +82,507 @@ import {
 } from '#reference/node/peers/rates.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/settings.ts';
 import { WANTS_MAX } from '#reference/gossip/wants.ts';
-import { code, hasTables, table } from './page.ts';
+import { NOTE_BYTES_MAX } from '#contracts/bodies.ts';
+import type { Did } from '#contracts/identifiers.ts';
+import { ATTESTATION_DAYS_MAX } from '#contracts/node.ts';
+import { CURRENCIES_MAX } from '#reference/council/currencies.ts';
+import { NOTICE_HEADS_MAX } from '#reference/council/notices.ts';
+import { createPeers } from '#reference/gossip/peers.ts';
+import { CURRENCY_LENGTH_MAX } from '#reference/names/currency.ts';
+import { NAME_LENGTH_MAX } from '#reference/names/names.ts';
+import { HISTORY_ROWS_MAX, NOTES_MAX, TOPIC_DAYS_MAX } from '#reference/operations/limits.ts';
+import { TRUSTED_ROWS_MAX } from '#reference/operations/trust/methods.ts';
+import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
+import { readAlerts } from '#test/support/registry.ts';
+import { textOf } from '#test/support/text.ts';
+import { code, codesIn, hasTables, pageOf, type Row, sectionOf, table } from './page.ts';
 
-const settings = (): string =>
-  table(
-    ['setting', 'default', 'bounds', 'what it moves'],
-    Object.entries(settingsSchema.shape).map(([name, schema]) => {
-      const { unit, reason, min, max } = schema.meta() as {
-        readonly unit: string;
-        readonly reason: string;
-        readonly min: number;
-        readonly max: number;
-      };
-      return [code(name), `${schema.parse(undefined)} ${unit}`, `${min} to ${max}`, reason];
-    }),
-  );
+const PAGE = 'settings-and-limits';
 
-const limits = (): string =>
-  table(
-    ['what', 'at most', 'beyond it'],
+afterAll(cleanUp);
+
+/** `10 000`. */
+const count = (value: number | bigint): string =>
+  value.toLocaleString('en-US').replaceAll(',', ' ');
+
+/** In the largest unit that divides the value, so that nothing is rounded. */
+const inUnits =
+  (units: readonly (readonly [size: number, name: string])[]) =>
+  (value: number): string => {
+    const [size, name] = units.find(([each]) => value % each === 0)!;
+    return `${count(value / size)} ${name}`;
+  };
+const bytes = inUnits([
+  [2 ** 20, 'MiB'],
+  [2 ** 10, 'KiB'],
+  [1, 'bytes'],
+]);
+const DAY_MS = 86_400_000;
+const time = inUnits([
+  [DAY_MS, 'days'],
+  [60_000, 'min'],
+  [1_000, 's'],
+  [1, 'ms'],
+]);
+const rate = (burst: number, spacingMs: number): string =>
+  `${burst} at once, then one in ${time(spacingMs)}`;
+
+/** A number that its module does not export. */
+const constantIn = (file: string, name: string): number => {
+  const digits = new RegExp(`const ${name} = ([\\d_]+);`).exec(textOf(`reference/${file}`))?.[1];
+  if (digits === undefined) throw new Error(`${file} has no number ${name}`);
+  return Number(digits.replaceAll('_', ''));
+};
+
+interface Described {
+  readonly unit: string;
+  readonly min: number;
+  readonly max: number;
+  readonly reason: string;
+  readonly tooLow?: string;
+  readonly tooHigh?: string;
+}
+
+const defaults = readSettings();
+
+const lowered = (sentence: string): string => sentence[0]!.toLowerCase() + sentence.slice(1);
+
+const settingRow = (name: string): Row => {
+  const schema = settingsSchema.shape[name as keyof typeof settingsSchema.shape];
+  const { unit, min, max, reason, tooLow, tooHigh } = schema.meta() as unknown as Described;
+  const value = schema.parse(undefined);
+  const readable = { ms: time, bytes }[unit]?.(value);
+  const isPlain = readable === undefined || readable === `${value} ${unit}`;
+  return [
+    code(name),
+    `${`${value} ${unit}`.trim()}${isPlain ? '' : ` (${readable})`}. Range: ${min} to ${max}`,
     [
-      [
-        'the founding document as a file',
-        `${CONTENT_BYTES_MAX} bytes`,
-        'refused; [the others join later](cooperative.md#the-members)',
-      ],
-      ['stewards at one time', `${STEWARDS_MAX}`, 'the decision is malformed'],
-      ['chains that one checkpoint moves', `${HEADS_MAX}`, 'the rest goes with the next'],
-      ['a value in canonical form', `${CONTENT_BYTES_MAX} bytes`, '`too_large`'],
-      ['arrays and objects within each other', String(DEPTH_MAX), '`too_deep`'],
-      ['the body of a frame', `${FRAME_BYTES_MAX} bytes`, '`frame_too_large`, the link ends'],
-      ['a signed record', `${RECORD_BYTES_MAX} bytes`, '`malformed`'],
-      ['parents of a record', String(PARENTS_MAX), '`malformed`'],
-      ['lines of an entry', String(LINES_MAX), '`malformed`'],
-      ['a memo', `${MEMO_BYTES_MAX} bytes`, '`malformed`'],
-      ['an amount', `${AMOUNT_MAX} minor units`, '`overflow`'],
-      ['records or ids in one message', String(BATCH_MAX), '`message_malformed`'],
-      ['bits of a filter', String(FILTER_BITS_MAX), '`message_malformed`'],
-      ['prefixes in one comparison of ranges', String(PREFIXES_MAX), '`message_malformed`'],
-      ['what a packed body inflates to', `${RATIO_MAX} times itself`, '`message_malformed`'],
-      ['authors in a clock', String(CLOCK_COMPONENTS_MAX), '`message_malformed`'],
-      ['topics in one subscription', String(TOPICS_MAX), '`message_malformed`'],
-      [
-        'characters after the colon of a shared topic',
-        String(SHARED_NAME_MAX),
-        '`topic_malformed`',
-      ],
-      ['records that a topic remembers', String(RETENTION_RECORDS_MAX), '`params_invalid`'],
-      ['records pending in a ledger', String(PENDING_MAX), 'the oldest is given up'],
-      ['items in quarantine', String(QUARANTINE_ITEMS_MAX), 'the oldest leaves'],
-      ['their bytes in the store', String(QUARANTINE_BYTES_MAX), 'the oldest leaves'],
-      [
-        'the part of one author, and of one peer',
-        `1/${QUARANTINE_SHARES}`,
-        'the oldest of that part leaves',
-      ],
-      ['an item in quarantine', `${QUARANTINE_TTL_MS} ms`, 'it is not there any more'],
-      [
-        'announcements to a peer about a topic',
-        `1 in ${ANNOUNCE_WINDOW_MS} ms`,
-        'what comes more goes in one message',
-      ],
-      [
-        'records of a topic wanted by id',
-        String(WANTS_MAX),
-        'not noted; a digest brings them later',
-      ],
-      ['readers of a private topic', String(READERS_MAX), '`readers_too_many`'],
-      ['lists of its readers', String(READER_LISTS_MAX), 'passed over'],
-      [
-        'invitations to private topics',
-        String(INVITATIONS_MAX),
-        'passed over; strangers make room',
-      ],
-      ['such invitations by one opener', String(INVITATIONS_BY_ONE_MAX), 'passed over'],
-      [
-        'statements of trust by one author',
-        String(STATEMENTS_PER_AUTHOR_MAX),
-        'the oldest counts no more',
-      ],
-      [
-        'authors of such whom nobody here trusts',
-        String(STRANGERS_MAX),
-        'the first to come is forgotten',
-      ],
-      ['peers whose conduct is remembered', String(CONDUCTS_MAX), 'the oldest is forgotten'],
-      [
-        'subscription messages of one peer',
-        `${SUBSCRIPTION_WORDS_MAX} at once, then one in ${SUBSCRIPTION_WORD_SPACING_MS} ms`,
-        '`rate_exceeded`',
-      ],
-      [
-        'hellos and pings of one link',
-        `${SESSION_WORDS_MAX} at once, then one in ${SESSION_WORD_SPACING_MS} ms`,
-        '`session_too_often`',
-      ],
-      [
-        'frames of a link that are no message',
-        `${SLIPS_MAX} at once, then one in ${SLIP_SPACING_MS} ms`,
-        'the link ends',
-      ],
-      [
-        'places of strangers among the links',
-        String(strangersMaxOf(readSettings().peering.linksMax)),
-        'the newest stranger is refused: `stranger_refused`',
-      ],
-      [
-        'nodes of other networks in memory',
-        String(FOREIGNERS_MAX),
-        'the one met longest ago is forgotten',
-      ],
-      [
-        'reports of such nodes',
-        `${FOREIGN_REPORTS_MAX}, then one in ${FOREIGN_REPORT_SPACING_MS} ms`,
-        'reported when they are met later',
-      ],
-      ['peers heard of by mDNS', String(CANDIDATES_MAX), 'ignored until others expire'],
-      [
-        'their addresses that mDNS asks for again',
-        String(RECORDS_MAX),
-        'they expire, unless they are announced again',
-      ],
-      ['QUIC handshakes under way', String(QUIC_SETTINGS.acceptsMax), 'they wait for a place'],
-      ['streams of a link', '1', 'never opened'],
-      ['unread bytes of a link', String(QUIC_SETTINGS.unreadBytesMax), 'the peer has to wait'],
-      ['unsent bytes of a link', String(QUIC_SETTINGS.unsentBytesMax), 'they wait in the session'],
-      ['a snapshot', `${SNAPSHOT_BYTES_MAX} bytes`, 'not written; `damaged` where it is read'],
-      [
-        'members of one list in a snapshot',
-        String(SNAPSHOT_MEMBERS_MAX),
-        'not written; `damaged` where it is read',
-      ],
-      [
-        'WebTransport connections that are no links yet',
-        String(WEBTRANSPORT_SETTINGS.handshakesMax),
-        'closed at once',
-      ],
-      [
-        'bytes under way on a link over WebTransport',
-        String(WEBTRANSPORT_SETTINGS.windowBytes),
-        'the peer has to wait',
-      ],
-      [
-        'bytes of a link over WebTransport that nobody has opened',
-        String(WEBTRANSPORT_SETTINGS.unreadBytesMax),
-        '`overflow`, the link ends',
-      ],
-      ['a request to the control server', `${BODY_BYTES_MAX} bytes`, 'HTTP 413'],
-      ['requests in one batch', String(BATCH_REQUESTS_MAX), 'the batch is refused'],
-      ['watchers of events', String(STREAMS_MAX), 'HTTP 503'],
-      [
-        'events kept for who comes back',
-        `${EVENTS_KEPT_MAX}, ${EVENT_BYTES_KEPT_MAX} bytes`,
-        'the oldest leave; `missed` is told',
-      ],
-      ['values of a label', String(LABEL_VALUES_MAX), 'added up as `other`'],
-      ['peers named in a metric', String(PEERS_NAMED_MAX), 'one value as `other`'],
-      ['spans kept of each name', String(SPANS_MAX), 'the oldest leave'],
-      [
-        `log lines of an event in ${SPAN_MS / 1_000} s`,
-        String(LOG_LINES_MAX),
-        'left out and counted',
-      ],
-      ['changes that wait for their turn', String(CHANGES_WAITING_MAX), '`busy`'],
-      ['from a change asked for to its answer', `${CHANGE_MS_MAX} ms`, '`deadline_exceeded`'],
-      [
-        'events that wait for a slow watcher',
-        `${EVENTS_WAITING_MAX}, ${EVENT_BYTES_WAITING_MAX} bytes`,
-        'left out; the stream names the gap',
-      ],
-      ['how long an event waits for its watcher', `${EVENT_MS_MAX} ms`, 'the stream is ended'],
-      ['the document of a contract', `${DOCUMENT_BYTES_MAX} bytes`, '`document_invalid`'],
-      ['expressions and statements of a contract', String(NODES_MAX), '`too_many_nodes`'],
-      ['steps of one run of a rule', String(FUEL_MAX), '`fuel_exhausted`'],
-      ['a value in a contract, and all within it', String(VALUE_WEIGHT_MAX), '`value_too_large`'],
-      ['from the wish to end to the end', `${END_MS_MAX} ms`, 'given up, exit code 1'],
+      reason,
+      tooLow && `**Too low:** ${lowered(tooLow)}`,
+      tooHigh && `**Too high:** ${lowered(tooHigh)}`,
+    ]
+      .filter(Boolean)
+      .join(' '),
+  ];
+};
+
+const settings =
+  (...groups: readonly object[]) =>
+  (): string =>
+    table(
+      ['setting', 'default and range', 'meaning'],
+      groups.flatMap((group) => Object.keys(group)).map(settingRow),
+    );
+
+const limits = (rows: readonly Row[]) => (): string =>
+  table(['what', 'at most', 'beyond the limit'], rows);
+
+const LIST = 'operations/payments/list';
+
+const TABLES = {
+  'settings of gossip': settings(defaults.gossip),
+  'settings of links': settings(defaults.session, defaults.peering),
+  'settings of stewards': settings(defaults.council),
+
+  payments: limits([
+    [
+      'one amount, in minor units (such as cents)',
+      count(AMOUNT_MAX),
+      'A command refuses it as `amount_malformed`, and a ledger as `overflow`.',
     ],
+    [
+      'a memo, or the reason of a dispute',
+      bytes(MEMO_BYTES_MAX),
+      'A command refuses it as `params_invalid`, and a peer as `malformed`.',
+    ],
+    ['lines of an entry', count(LINES_MAX), '`malformed`'],
+    [
+      'payments in one list',
+      count(constantIn(`${LIST}/check.ts`, 'PAYMENTS_MAX')),
+      'Nothing is paid. Split the list.',
+    ],
+    [
+      'the file of a payment list',
+      bytes(constantIn(`${LIST}/read.ts`, 'LIST_BYTES_MAX')),
+      'Nothing is paid. Split the file.',
+    ],
+    ['entries in one page of `history`', count(HISTORY_ROWS_MAX), 'The rest is on the next page.'],
+    [
+      'entries of a ledger that wait for earlier entries',
+      count(PENDING_MAX),
+      'The oldest waiting entry is dropped.',
+    ],
+  ]),
+
+  members: limits([
+    [
+      'the founding document, `network.json`',
+      bytes(CONTENT_BYTES_MAX),
+      '`init` refuses it. Found with fewer members, and [add the others later](cooperative.md#the-members).',
+    ],
+    ["characters of a member's name", count(NAME_LENGTH_MAX), 'The name is refused.'],
+    [
+      'currencies of a network',
+      count(CURRENCIES_MAX),
+      'A proposal for one more is refused: `decision_invalid`.',
+    ],
+    ["characters of a currency's name", count(CURRENCY_LENGTH_MAX), 'The name is refused.'],
+    [
+      'stewards at one time',
+      count(STEWARDS_MAX),
+      'The command is refused. Peers refuse such a proposal as `malformed`.',
+    ],
+    [
+      'members in one grant of credit',
+      count(COUNCIL_GRANTS_MAX),
+      '`params_invalid`. Propose several grants.',
+    ],
+    [
+      'members who get their names by one certificate',
+      `${NAMES_MAX}, fewer if the names are long`,
+      'The other members need further certificates.',
+    ],
+    [
+      'chains that one checkpoint settles',
+      `${HEADS_MAX}, or ${NOTICE_HEADS_MAX} in a currency that was added later`,
+      'The next checkpoint settles the other chains.',
+    ],
+  ]),
+
+  topics: limits([
+    ['open topics of a node', count(TOPICS_OPEN_MAX), '`topics_full`'],
+    [
+      'topics that a node opens in one hour',
+      count(TOPICS_OPENED_PER_HOUR_MAX),
+      '`topics_too_often`',
+    ],
+    [
+      'characters after the colon in the name of a shared topic',
+      count(SHARED_NAME_MAX),
+      '`topic_malformed`',
+    ],
+    ['the text of a note', bytes(NOTE_BYTES_MAX), '`params_invalid`'],
+    [
+      'records that a topic can be set to keep',
+      count(RETENTION_RECORDS_MAX),
+      'The topic is not opened.',
+    ],
+    [
+      'time for which a topic can be set to keep records',
+      time(TOPIC_DAYS_MAX * DAY_MS),
+      'The topic is not opened.',
+    ],
+    ['notes in one answer', count(NOTES_MAX), 'Only the newest notes are shown.'],
+    ['readers of a private topic', count(READERS_MAX), '`readers_too_many`'],
+    [
+      'signed lists of readers of a private topic',
+      count(READER_LISTS_MAX),
+      'A further list is ignored.',
+    ],
+    [
+      'invitations to private topics that wait on a node',
+      count(INVITATIONS_MAX),
+      "A new invitation is ignored. Exception: a trusted peer's invitation replaces a stranger's.",
+    ],
+    [
+      'waiting invitations from one member',
+      count(INVITATIONS_BY_ONE_MAX),
+      'A new invitation from this member is ignored.',
+    ],
+  ]),
+
+  trust: limits([
+    [
+      'time for which a statement of trust is valid',
+      time(ATTESTATION_DAYS_MAX * DAY_MS),
+      'The statement is not signed.',
+    ],
+    [
+      'statements of trust by one author',
+      count(STATEMENTS_PER_AUTHOR_MAX),
+      'The oldest statement stops counting.',
+    ],
+    [
+      'untrusted authors whose statements of trust a node keeps',
+      count(STRANGERS_MAX),
+      'The statements of the earliest author are dropped.',
+    ],
+    ['peers whose conduct a node keeps', count(CONDUCTS_MAX), 'The oldest conduct is dropped.'],
+    ['rows in the list of trusted peers', count(TRUSTED_ROWS_MAX), 'The other rows are not shown.'],
+  ]),
+
+  storage: limits([
+    ['items in quarantine', count(QUARANTINE_ITEMS_MAX), 'The oldest item is dropped.'],
+    ['size of the quarantine', bytes(QUARANTINE_BYTES_MAX), 'The oldest item is dropped.'],
+    [
+      'share of one author, or of one peer, in the quarantine',
+      `1/${QUARANTINE_SHARES}`,
+      'The oldest item of this author or peer is dropped.',
+    ],
+    ['age of an item in quarantine', time(QUARANTINE_TTL_MS), 'The item expires.'],
+    [
+      'size of a snapshot',
+      bytes(SNAPSHOT_BYTES_MAX),
+      'The snapshot is not written. A larger file is read as `damaged`.',
+    ],
+    [
+      'elements of one list in a snapshot',
+      count(SNAPSHOT_MEMBERS_MAX),
+      'The snapshot is not written. A file with more is read as `damaged`.',
+    ],
+    [
+      'time from the request to stop a node to the end of its process',
+      time(END_MS_MAX),
+      'The process ends with exit code 1.',
+    ],
+  ]),
+
+  contracts: limits([
+    ['the document of a contract', bytes(DOCUMENT_BYTES_MAX), '`document_invalid`'],
+    ['participants that a contract lists', count(PARTICIPANTS_MAX), '`malformed`'],
+    ['rules of a contract', count(RULES_MAX), '`malformed`'],
+    ['state values of a contract', count(STATES_MAX), '`malformed`'],
+    ['parameters of a rule', count(PARAMETERS_MAX), '`malformed`'],
+    ['expressions and statements of a contract', count(NODES_MAX), '`too_many_nodes`'],
+    ['steps in one run of a rule', count(FUEL_MAX), '`fuel_exhausted`'],
+    [
+      'weight of a value: the value and all values inside it',
+      count(VALUE_WEIGHT_MAX),
+      '`value_too_large`',
+    ],
+    ['levels of nested lists and maps in a value', count(VALUE_DEPTH_MAX), '`value_too_large`'],
+    [
+      'the arguments of one run, as the memo of its entry',
+      bytes(MEMO_BYTES_MAX),
+      '`argument_invalid`',
+    ],
+  ]),
+
+  messages: limits([
+    ['the canonical text of a value', bytes(CONTENT_BYTES_MAX), '`too_large`'],
+    ['levels of nested arrays and objects', count(DEPTH_MAX), '`too_deep`'],
+    ['a signed record', bytes(RECORD_BYTES_MAX), '`malformed`'],
+    ['parents of a record', count(PARENTS_MAX), '`malformed`'],
+    ['the body of a frame', bytes(FRAME_BYTES_MAX), '`frame_too_large`, and the link ends.'],
+    [
+      'a compressed body after it is unpacked',
+      `${RATIO_MAX} times its compressed size`,
+      '`message_malformed`',
+    ],
+    ['records or ids in one message', count(BATCH_MAX), '`message_malformed`'],
+    ['topics in one subscription message', count(TOPICS_MAX), '`message_malformed`'],
+    ['authors in the clock of a message', count(CLOCK_COMPONENTS_MAX), '`message_malformed`'],
+    ['bits of a filter', count(FILTER_BITS_MAX), '`message_malformed`'],
+    ['prefixes in one comparison of ranges', count(PREFIXES_MAX), '`message_malformed`'],
+    [
+      'missing records of a topic that a node requests by id',
+      count(WANTS_MAX),
+      'Further records are found later, by a digest.',
+    ],
+  ]),
+
+  peers: limits([
+    [
+      'links with strangers',
+      `${strangersMaxOf(defaults.peering.linksMax)} with the default \`linksMax\``,
+      'The newest stranger is refused: `stranger_refused`.',
+    ],
+    [
+      'announcements to one peer about one topic',
+      `one in ${time(ANNOUNCE_WINDOW_MS)}`,
+      'Further records are collected and sent in one message.',
+    ],
+    [
+      'subscription messages from one peer',
+      rate(SUBSCRIPTION_WORDS_MAX, SUBSCRIPTION_WORD_SPACING_MS),
+      '`rate_exceeded`',
+    ],
+    [
+      'Hellos, proofs, pings and pongs on one link',
+      rate(SESSION_WORDS_MAX, SESSION_WORD_SPACING_MS),
+      '`session_too_often`',
+    ],
+    [
+      'frames on one link that contain no valid message',
+      rate(SLIPS_MAX, SLIP_SPACING_MS),
+      'The link ends.',
+    ],
+    [
+      'peers that a node keeps from mDNS',
+      count(CANDIDATES_MAX),
+      'New peers are ignored until old ones expire.',
+    ],
+    [
+      'addresses that a node refreshes by mDNS',
+      count(RECORDS_MAX),
+      'Further addresses expire, unless they are announced again.',
+    ],
+    [
+      'nodes of other networks that a node keeps in memory',
+      count(FOREIGNERS_MAX),
+      'The node that was met longest ago is dropped.',
+    ],
+    [
+      'reports about nodes of other networks',
+      rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS),
+      'A node is reported when it is met again later.',
+    ],
+  ]),
+
+  transports: limits([
+    ['streams of a link', '1', 'A second stream is never opened.'],
+    ['QUIC: handshakes at one time', count(QUIC_SETTINGS.acceptsMax), 'Further handshakes wait.'],
+    [
+      'QUIC: time without any packet from a peer',
+      time(QUIC_SETTINGS.idleTimeoutMs),
+      'The link ends.',
+    ],
+    [
+      'QUIC: received bytes of a link that the node has not read',
+      bytes(QUIC_SETTINGS.unreadBytesMax),
+      'The peer must wait.',
+    ],
+    [
+      'QUIC: unsent bytes of a link',
+      bytes(QUIC_SETTINGS.unsentBytesMax),
+      'Further frames wait in the node, up to `queuedBytesMax`.',
+    ],
+    [
+      'WebTransport: connections in their handshake',
+      count(WEBTRANSPORT_SETTINGS.handshakesMax),
+      'A further connection is closed at once.',
+    ],
+    [
+      'WebTransport: bytes in transit on a link',
+      bytes(WEBTRANSPORT_SETTINGS.windowBytes),
+      'The peer must wait.',
+    ],
+    [
+      'WebTransport: bytes that arrive before the node starts to read a link',
+      bytes(WEBTRANSPORT_SETTINGS.unreadBytesMax),
+      '`overflow`, and the link ends.',
+    ],
+  ]),
+
+  'control server': limits([
+    [
+      'connections to the control server',
+      count(constantIn('operations/serving/guard.ts', 'CONNECTIONS_MAX')),
+      'A further connection is closed.',
+    ],
+    ['the body of an HTTP request', bytes(BODY_BYTES_MAX), 'HTTP 413'],
+    ['JSON-RPC requests in one batch', count(BATCH_REQUESTS_MAX), 'The whole batch is refused.'],
+    ['changes, such as payments, that wait for their turn', count(CHANGES_WAITING_MAX), '`busy`'],
+    [
+      'time from the request for a change to its answer',
+      time(CHANGE_MS_MAX),
+      '`deadline_exceeded`',
+    ],
+    ['watchers of the event stream', count(STREAMS_MAX), 'HTTP 503'],
+    [
+      'past events for watchers that reconnect',
+      `${count(EVENTS_KEPT_MAX)} events or ${bytes(EVENT_BYTES_KEPT_MAX)}`,
+      'The oldest events are dropped. The watcher gets the event `missed`.',
+    ],
+    [
+      'events that wait for a slow watcher',
+      `${count(EVENTS_WAITING_MAX)} events or ${bytes(EVENT_BYTES_WAITING_MAX)}`,
+      'Events are dropped. The watcher gets the event `overflow`.',
+    ],
+    [
+      'time that one event waits for a slow watcher',
+      time(EVENT_MS_MAX),
+      'The stream of this watcher ends.',
+    ],
+  ]),
+
+  telemetry: limits([
+    [
+      'values of one label of a metric',
+      count(LABEL_VALUES_MAX),
+      'Further values are added up as `other`.',
+    ],
+    [
+      'peers that a metric names',
+      count(PEERS_NAMED_MAX),
+      'The label `other` has the lowest value of the remaining peers.',
+    ],
+    ['spans of one name in memory', count(SPANS_MAX), 'The oldest span is dropped.'],
+    [
+      'log lines of one event',
+      `${LOG_LINES_MAX} in ${time(SPAN_MS)}`,
+      'Further lines are dropped and counted in `leftOut`.',
+    ],
+  ]),
+};
+
+hasTables(PAGE, TABLES);
+
+it('has a row for every setting', () => {
+  const rows = [...pageOf(PAGE).matchAll(/^\| `(\w+)` \|/gm)].map(([, name = '']) => name);
+  expect(rows.sort()).toEqual(Object.keys(settingsSchema.shape).sort());
+});
+
+it('names no setting that is not there', () => {
+  const named = codesIn(sectionOf(PAGE, 'Settings')).flatMap(
+    (text) => text.match(/\b[a-z]+[A-Z]\w+/g) ?? [],
+  );
+  const others = new Set(named.filter((name) => !Object.hasOwn(settingsSchema.shape, name)));
+  expect([...others]).toEqual(['startNode']);
+});
+
+/** The examples of `start` in a section: their words, and the line below. */
+const examplesIn = (text: string) =>
+  [...text.matchAll(/^ {4}\$ npm run node start data \S+ (.+)\n(?: {4}(?!\$)(.+))?/gm)].map(
+    ([, words = '', answer]) => ({ words: words.split(' '), answer }),
   );
 
-hasTables('settings-and-limits', {
-  settings,
-  limits,
+it('shows settings that a node takes, and what it answers to others', async () => {
+  const examples = examplesIn(pageOf(PAGE));
+  expect(examples.map(({ answer }) => answer !== undefined)).toEqual([false, true, true]);
+  for (const { words, answer } of examples) {
+    if (answer === undefined) {
+      const pairs = words.flatMap((word, at) => (at % 2 === 0 ? [[word, words[at + 1]!]] : []));
+      expect(() => readSettings(Object.fromEntries(pairs))).not.toThrow();
+    } else {
+      const { code: exit, err } = await inProcess('start', 'data', temporary(), ...words);
+      expect([exit, err.trim()]).toEqual([64, answer]);
+    }
+  }
+});
+
+it('has the two rules that a node checks', () => {
+  const section = sectionOf(PAGE, 'Settings that depend on each other');
+  expect(section).toContain('    digestJitterMs < digestIntervalMs <= digestIntervalMsMax\n');
+  const read =
+    (digestJitterMs: number, digestIntervalMs: number, digestIntervalMsMax: number) => () =>
+      readSettings({ digestJitterMs, digestIntervalMs, digestIntervalMsMax });
+  expect(read(499, 500, 500)).not.toThrow();
+  expect(read(500, 500, 500)).toThrow('must be below');
+  expect(read(499, 500, 499)).toThrow('must not be above');
+  // The page says that the node checks none of these.
+  const unchecked = {
+    helloRetryMs: 9_000,
+    redialMsMin: 9_000,
+    digestSpacingMs: 60_000,
+    pingMissesMax: 1,
+  };
+  expect(() => readSettings(unchecked)).not.toThrow();
+});
+
+it('has the numbers of the rules that a node does not check', () => {
+  const section = sectionOf(PAGE, 'Settings that depend on each other').replaceAll(/\s+/g, ' ');
+  const { pingIntervalMs, pingMissesMax, frameTimeoutMs } = defaults.session;
+  expect(section).toContain(`by default ${time(pingIntervalMs * pingMissesMax)}`);
+  expect(section).toContain(
+    `${bytes(FRAME_BYTES_MAX)}. With the default, that needs about ${Math.round(FRAME_BYTES_MAX / frameTimeoutMs)} kB/s`,
+  );
+  const stalled = readAlerts().find(({ alert }) => alert === 'DigestEmissionStalled');
+  expect(section).toContain(`below ${/\[(\d+)m\]/.exec(stalled!.expr)![1]} minutes`);
+});
+
+it('is right that a peer refuses digests that come faster than its own spacing', () => {
+  const { receiving } = createPeers(defaults.gossip).of('did:key:z' as Did);
+  const halfMs = defaults.gossip.digestSpacingMs / 2;
+  expect(Array.from({ length: 10 }, (_, at) => receiving.take(at * halfMs))).toContain(false);
 });
