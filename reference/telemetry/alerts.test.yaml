@@ -1,4 +1,4 @@
-# Histories, and which alerts they must raise: promtool test rules alerts.test.yaml
+# Example values of metrics, and the alerts that they must raise: promtool test rules alerts.test.yaml
 rule_files: [alerts.yaml]
 evaluation_interval: 15s
 tests:
@@ -20,8 +20,8 @@ tests:
             exp_annotations:
               summary: 'Quarantine near capacity (901/1000)'
               description: >-
-                The oldest items leave first when 1000 are there. Look with "npm run node quarantine list", and
-                release or drop.
+                The quarantine is almost full. When it is full, the oldest items are dropped.
+                Type "npm run node quarantine list", then release or drop items.
       - { eval_time: 8m, alertname: NodeAbsent, exp_alerts: [] }
 
   - name: one peer takes too much, another a little
@@ -38,9 +38,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, instance: n1, peer: nDhzrLT3f5KG }
             exp_annotations:
-              summary: 'Peer nDhzrLT3f5KG heavily backpressured'
+              summary: 'Peer nDhzrLT3f5KG fetches more than its budget'
               description: >-
-                It asks for more than its class may cost, for ten minutes. "npm run node peers" shows who it is.
+                A peer fetches more bytes than its class allows, so it must wait. The label "peer" is the end
+                of its DID. Find the peer with "npm run node peers".
 
   - name: two quarantined a second, after a quiet time
     interval: 15s
@@ -58,7 +59,8 @@ tests:
             exp_annotations:
               summary: 'High quarantine rate: 2/s'
               description: >-
-                Records arrive that do not count. The statuses are in icn_ledger_transactions_total.
+                More than one record a second goes into quarantine.
+                Type "npm run node quarantine list" to see the reasons.
 
   - name: digests stop on one of three; one has no peers, one is only quiet
     interval: 15s
@@ -82,9 +84,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, instance: n1 }
             exp_annotations:
-              summary: 'Digest emission stopped (convergence broken)'
+              summary: 'The node sends no digests'
               description: >-
-                The node has peers and tells none of them what it holds: lost records stay lost.
+                The node has peers but sends no digests, so lost records may not be repaired.
+                Check the setting digestIntervalMsMax and the log, then restart the node.
 
   - name: nobody was ever scraped
     interval: 15s
@@ -95,9 +98,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: murmuration }
             exp_annotations:
-              summary: 'No node answers Prometheus'
+              summary: 'A node does not answer Prometheus'
               description: >-
-                It does not run, or its token or port is another: the scrape configuration is in manual.md.
+                The node does not run, or Prometheus has a wrong port or token. Type "npm run node status",
+                then compare the scrape configuration with modules/manual/monitoring.md.
 
   - name: one of two nodes is gone
     interval: 15s
@@ -113,6 +117,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: murmuration, instance: n2 }
             exp_annotations:
-              summary: 'No node answers Prometheus'
+              summary: 'A node does not answer Prometheus'
               description: >-
-                It does not run, or its token or port is another: the scrape configuration is in manual.md.
+                The node does not run, or Prometheus has a wrong port or token. Type "npm run node status",
+                then compare the scrape configuration with modules/manual/monitoring.md.

@@ -1,5 +1,5 @@
-# Alert rules for Prometheus: the seed's four, so that they load and fire. `severity` and `summary` are labels and
-# annotations, and a series that is not there is an alarm of its own: a rate over nothing is never zero.
+# Alert rules for Prometheus. modules/manual/monitoring.md shows how to load them and how to write your own.
+# A node that is down has no metrics, so no rule about a metric fires for it. NodeAbsent covers that case.
 #
 #   promtool check rules alerts.yaml
 groups:
@@ -12,17 +12,18 @@ groups:
         annotations:
           summary: 'Quarantine near capacity ({{ $value }}/1000)'
           description: >-
-            The oldest items leave first when 1000 are there. Look with "npm run node quarantine list", and
-            release or drop.
+            The quarantine is almost full. When it is full, the oldest items are dropped.
+            Type "npm run node quarantine list", then release or drop items.
 
       - alert: PeerBackpressured
         expr: icn_gossip_peer_deficit_bytes < -50000
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'Peer {{ $labels.peer }} heavily backpressured'
+          summary: 'Peer {{ $labels.peer }} fetches more than its budget'
           description: >-
-            It asks for more than its class may cost, for ten minutes. "npm run node peers" shows who it is.
+            A peer fetches more bytes than its class allows, so it must wait. The label "peer" is the end
+            of its DID. Find the peer with "npm run node peers".
 
       - alert: HighQuarantineRate
         expr: rate(icn_ledger_entries_quarantined_total[5m]) > 1
@@ -31,10 +32,11 @@ groups:
         annotations:
           summary: 'High quarantine rate: {{ $value | humanize }}/s'
           description: >-
-            Records arrive that do not count. The statuses are in icn_ledger_transactions_total.
+            More than one record a second goes into quarantine.
+            Type "npm run node quarantine list" to see the reasons.
 
-      # A node whose peers are all gone has nobody to send a digest to, and after minutes of silence digests
-      # are 82 s apart at most: so only a linked node is asked, and for longer than that.
+      # A node without peers sends no digests, so the rule looks only at linked nodes. With the default settings,
+      # the digests of an idle node are at most 82 s apart. The window must be longer than that.
       - alert: DigestEmissionStalled
         expr: >-
           rate(icn_gossip_digests_sent_total[3m]) == 0
@@ -42,15 +44,17 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: 'Digest emission stopped (convergence broken)'
+          summary: 'The node sends no digests'
           description: >-
-            The node has peers and tells none of them what it holds: lost records stay lost.
+            The node has peers but sends no digests, so lost records may not be repaired.
+            Check the setting digestIntervalMsMax and the log, then restart the node.
 
       - alert: NodeAbsent
         expr: up{job="murmuration"} == 0 or absent(up{job="murmuration"})
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: 'No node answers Prometheus'
+          summary: 'A node does not answer Prometheus'
           description: >-
-            It does not run, or its token or port is another: the scrape configuration is in manual.md.
+            The node does not run, or Prometheus has a wrong port or token. Type "npm run node status",
+            then compare the scrape configuration with modules/manual/monitoring.md.

@@ -1,16 +1,16 @@
-# Everything a node tells of itself: metrics, spans and events, in the form of OpenTelemetry's semantic
-# conventions. `test/reference/telemetry/registry.test.ts` holds it equal to the code: what is declared is
-# emitted, and what is emitted is declared. Metric names are those of the seeds, which are Prometheus's.
+# The metrics, spans and events of a node, in the form of OpenTelemetry's semantic conventions.
+# A test compares this file with the code: the node emits exactly what is declared here.
+# modules/manual/monitoring.md shows how to use them.
 file_format: definition/2
 
 attributes:
   - key: places
     type: string[]
-    brief: Own addresses whose networks are searched by mDNS.
+    brief: The addresses of this computer from which mDNS looks for peers.
     stability: development
   - key: address
     type: string
-    brief: Where a node was met.
+    brief: The address of the other node.
     stability: development
   - key: network
     type: string
@@ -26,39 +26,39 @@ attributes:
     stability: development
   - key: peers
     type: string[]
-    brief: The peers whose clocks say so.
+    brief: The peers whose clocks were compared.
     stability: development
   - key: sure
     type: boolean
-    brief: Whether the clock of this computer is the wrong one. If not, the one of the peer may be.
+    brief: True if the clock of this computer is wrong. If false, the clock of the peer may be wrong.
     stability: development
   - key: tips
     type: any
-    brief: The ends of the chains of those whose entries a step brought.
+    brief: The newest entries of each author in the batch.
     stability: development
   - key: accepted
     type: string[]
-    brief: Ids within every rule that stand.
+    brief: Ids of the entries that were accepted and count.
     stability: development
   - key: discarded
     type: any
-    brief: Claims that were neither taken nor worth keeping.
+    brief: Records that were dropped and not put into quarantine.
     stability: development
   - key: quarantined
     type: any
-    brief: What was put into quarantine.
+    brief: Records that were put into quarantine.
     stability: development
   - key: pending
     type: string[]
-    brief: Ids that wait for ancestors.
+    brief: Ids of the entries that wait for missing earlier entries.
     stability: development
   - key: conflicts
     type: any
-    brief: Pairs of signed children of one record.
+    brief: The forks that were found.
     stability: development
   - key: displaced
     type: string[]
-    brief: Ids whose standing the step changed.
+    brief: Ids of earlier entries whose state the batch changed, for example by a fork.
     stability: development
   - key: timestamp
     type: int
@@ -66,27 +66,25 @@ attributes:
     stability: development
   - key: hasIssues
     type: boolean
-    brief: There is something for an operator to look at.
+    brief: True if the operator should look at the report.
     stability: development
   - key: totalProcessed
     type: int
-    brief: Entries that the step was given.
+    brief: Number of entries in the batch.
     stability: development
   - key: topic
     type: string
-    brief: A topic of this node. As a label it has 64 values at most; the rest is `other`.
+    brief: A topic of this node. As a label it has at most 64 values. Further topics are added up as `other`.
     stability: development
     examples: ['ledger:hours']
   - key: status
     type: string
-    brief: A verdict of the ledger, or what became of a subscription. From closed lists.
+    brief: A status, such as a verdict of the ledger or the reason for a refused subscription.
     stability: development
     examples: [accepted, over_limit, not_permitted]
   - key: event
     type: string
-    brief:
-      What was refused or went wrong; from the closed lists of gossip, topics and sessions. In a span or
-      an event the kind of it.
+    brief: In a metric, the name of a counted event. In an event, the name of that event.
     stability: development
     examples: [record_duplicate, hello_refused]
   - key: side
@@ -104,18 +102,16 @@ attributes:
         - id: answered
           stability: development
         - id: refused
-          brief: The node said no.
+          brief: The node refused the request.
           stability: development
         - id: broken
-          brief: A method threw.
+          brief: The method threw an error.
           stability: development
     brief: How a request ended.
     stability: development
   - key: peer
     type: string
-    brief:
-      A peer. In a metric the end of the DID of one of 16, the rest is `other`; in a span the DID, in an
-      event the name.
+    brief: A peer. A metric has the end of its DID, a span has its DID, and an event has its name.
     stability: development
     examples: [nDhzrLT3f5KG]
   - key: records
@@ -132,7 +128,7 @@ attributes:
     stability: development
   - key: rpc.method
     type: string
-    brief: A method of the control server; `unknown` for one that it has not.
+    brief: A method of the control server, or `unknown` if there is no such method.
     stability: development
     examples: [ledger.balance]
   - key: id
@@ -142,12 +138,12 @@ attributes:
     examples: [b8b1f17e3e65008e5d29d8c1b4fd7dfe3e2e3c7a3b0a3c6f0d6a1d1e2f3a4b5c]
   - key: author
     type: string
-    brief: Whoever signed a record, by name.
+    brief: The name of the author of a record.
     stability: development
     examples: [alice]
   - key: opener
     type: string
-    brief: Whoever opened a private topic, by name.
+    brief: The name of the member who opened a private topic.
     stability: development
     examples: [alice]
   - key: sequence
@@ -164,7 +160,7 @@ attributes:
     stability: development
   - key: kind
     type: string
-    brief: What a certificate decides; from a closed list.
+    brief: The kind of decision in a certificate.
     stability: development
     examples: [checkpoint, ruling]
   - key: steward
@@ -178,7 +174,7 @@ attributes:
     stability: development
   - key: reason
     type: string
-    brief: Why, in words.
+    brief: The reason, as a text for people.
     stability: development
     examples: [no space left on device]
 
@@ -186,37 +182,37 @@ metrics:
   - name: icn_gossip_announces_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Announces sent, one a peer.'
+    brief: 'Announcements sent. Each receiver counts once.'
     stability: development
   - name: icn_gossip_announces_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Announces received.'
+    brief: 'Announcements received.'
     stability: development
   - name: icn_gossip_requests_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Requests by id sent.'
+    brief: 'Requests for records by id that this node sent.'
     stability: development
   - name: icn_gossip_requests_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Requests by id received.'
+    brief: 'Requests for records by id that this node received.'
     stability: development
   - name: icn_gossip_responses_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Answers to requests by id sent.'
+    brief: 'Answers that this node sent to requests by id.'
     stability: development
   - name: icn_gossip_responses_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Answers to requests by id received.'
+    brief: 'Answers that this node received to its requests by id.'
     stability: development
   - name: icn_gossip_digests_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Digests sent, one a peer.'
+    brief: 'Digests sent. Each receiver counts once.'
     stability: development
   - name: icn_gossip_digests_received_total
     instrument: counter
@@ -226,47 +222,47 @@ metrics:
   - name: icn_gossip_pull_requests_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Pulls asked for.'
+    brief: 'Pull requests sent.'
     stability: development
   - name: icn_gossip_pull_requests_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Pulls asked of this node.'
+    brief: 'Pull requests received.'
     stability: development
   - name: icn_gossip_pull_responses_sent_total
     instrument: counter
     unit: '{message}'
-    brief: 'Frames of answers to pulls sent.'
+    brief: 'Frames that this node sent as answers to pulls.'
     stability: development
   - name: icn_gossip_pull_responses_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Frames of answers to pulls received.'
+    brief: 'Frames that this node received as answers to pulls.'
     stability: development
   - name: icn_gossip_pull_truncated_total
     instrument: counter
     unit: '{answer}'
-    brief: 'Answers to pulls that the budget ended before the records did.'
+    brief: 'Answers to pulls that this node cut short, because the budget was used up.'
     stability: development
   - name: icn_gossip_bytes_pulled_total
     instrument: counter
     unit: 'By'
-    brief: 'Bytes of the records in answers to our pulls.'
+    brief: 'Bytes of the records that this node received by pulls.'
     stability: development
   - name: icn_gossip_bytes_pushed_total
     instrument: counter
     unit: 'By'
-    brief: 'Bytes of frames sent that carry records: announces, responses and answers to pulls.'
+    brief: 'Bytes of sent frames that contain records: announcements, and answers to requests and pulls.'
     stability: development
   - name: icn_gossip_subscribes_received_total
     instrument: counter
     unit: '{message}'
-    brief: 'Subscribes received.'
+    brief: 'Subscribe messages received.'
     stability: development
   - name: icn_gossip_subscriptions_rejected_total
     instrument: counter
     unit: '{topic}'
-    brief: 'Topics that a peer asked for and did not get, by status.'
+    brief: 'Subscriptions of peers that this node refused.'
     stability: development
     attributes:
       - ref: status
@@ -274,17 +270,17 @@ metrics:
   - name: icn_gossip_entries_published_total
     instrument: counter
     unit: '{record}'
-    brief: 'Records signed here.'
+    brief: 'Ledger records that this node signed.'
     stability: development
   - name: icn_gossip_entries_received_total
     instrument: counter
     unit: '{record}'
-    brief: 'Records of others taken.'
+    brief: 'Ledger records of other authors that this node stored.'
     stability: development
   - name: icn_ledger_transactions_total
     instrument: counter
     unit: '{record}'
-    brief: 'Records delivered to the ledger, by verdict.'
+    brief: 'Records that the ledger judged. The label is the verdict.'
     stability: development
     attributes:
       - ref: status
@@ -292,22 +288,22 @@ metrics:
   - name: icn_ledger_merge_conflicts_total
     instrument: counter
     unit: '{conflict}'
-    brief: 'Forks found: two signed children of one record.'
+    brief: 'Forks found: an author signed two records with the same number.'
     stability: development
   - name: icn_ledger_entries_quarantined_total
     instrument: counter
     unit: '{record}'
-    brief: 'Records held that do not count: their verdict is a refusal.'
+    brief: 'Records that were put into quarantine.'
     stability: development
   - name: icn_ledger_entries_discarded_total
     instrument: counter
     unit: '{record}'
-    brief: 'Records offered that were here already, cannot be read, or belong to another network or topic.'
+    brief: 'Discarded records: duplicates, unreadable records, and records of another network or topic.'
     stability: development
   - name: icn_network_connections_total
     instrument: counter
     unit: '{link}'
-    brief: 'Links opened, by the side that dialled.'
+    brief: 'Links opened. The label is the side of this node.'
     stability: development
     attributes:
       - ref: side
@@ -315,17 +311,17 @@ metrics:
   - name: icn_network_bytes_sent_total
     instrument: counter
     unit: 'By'
-    brief: 'Bytes handed to links.'
+    brief: 'Bytes sent on all links.'
     stability: development
   - name: icn_network_bytes_received_total
     instrument: counter
     unit: 'By'
-    brief: 'Bytes that links brought.'
+    brief: 'Bytes received on all links.'
     stability: development
   - name: icn_node_mishaps_total
     instrument: counter
     unit: '{mishap}'
-    brief: 'Refusals and mishaps, by event.'
+    brief: 'Counted events, such as a refused message or a time-out.'
     stability: development
     attributes:
       - ref: event
@@ -333,7 +329,7 @@ metrics:
   - name: icn_rpc_requests_total
     instrument: counter
     unit: '{request}'
-    brief: 'Requests to the control server, by outcome.'
+    brief: 'JSON-RPC requests to the control server.'
     stability: development
     attributes:
       - ref: outcome
@@ -341,27 +337,27 @@ metrics:
   - name: icn_store_commit_duration_seconds
     instrument: histogram
     unit: 's'
-    brief: 'From handing writes to the store until they would survive a power cut.'
+    brief: 'Time that the store takes to make the writes of one step durable.'
     stability: development
   - name: icn_gossip_bloom_fp_rate
     instrument: histogram
     unit: '1'
-    brief: 'Share of false positives to expect of a filter that a peer sent, by its size and count.'
+    brief: 'Expected rate of false positives of each filter that a peer sent.'
     stability: development
   - name: icn_store_commit_writes
     instrument: histogram
     unit: '{write}'
-    brief: 'Writes of one step.'
+    brief: 'Number of writes in one commit to the store.'
     stability: development
   - name: icn_gossip_topics
     instrument: gauge
     unit: '{topic}'
-    brief: 'Topics of this node.'
+    brief: 'Topics that are open on this node.'
     stability: development
   - name: icn_gossip_entries
     instrument: gauge
     unit: '{record}'
-    brief: 'Records held with all their ancestors.'
+    brief: 'Records that the node holds, with all the earlier records that they name.'
     stability: development
     attributes:
       - ref: topic
@@ -369,7 +365,7 @@ metrics:
   - name: icn_gossip_waiting_entries
     instrument: gauge
     unit: '{record}'
-    brief: 'Records that wait for ancestors.'
+    brief: 'Records that wait for missing earlier records.'
     stability: development
     attributes:
       - ref: topic
@@ -377,7 +373,7 @@ metrics:
   - name: icn_gossip_peer_deficit_bytes
     instrument: gauge
     unit: 'By'
-    brief: 'What a peer may still be sent; negative where it took more than its share.'
+    brief: 'Bytes that a peer may still fetch before it must wait. Negative if it fetched more.'
     stability: development
     attributes:
       - ref: peer
@@ -390,17 +386,17 @@ metrics:
   - name: icn_council_certificates_certified
     instrument: gauge
     unit: '{certificate}'
-    brief: 'Certificates with their votes.'
+    brief: 'Certificates that have enough votes.'
     stability: development
   - name: icn_council_certificates_accepted
     instrument: gauge
     unit: '{certificate}'
-    brief: "Certificates that this node's own fold agrees with. Fewer than certified for long: look at `council status`."
+    brief: 'Certificates that this node has checked and accepted.'
     stability: development
   - name: icn_council_equivocations
     instrument: gauge
     unit: '{proof}'
-    brief: 'Numbers for which a steward said two things, in proposals or in votes.'
+    brief: 'Cases in which a steward signed two proposals or two votes for one certificate number.'
     stability: development
   - name: icn_ledger_accounts
     instrument: gauge
@@ -413,7 +409,7 @@ metrics:
   - name: icn_network_connections_active
     instrument: gauge
     unit: '{link}'
-    brief: 'Links whose peer is proven.'
+    brief: 'Open links whose peer has proven its key.'
     stability: development
   - name: process_cpu_seconds_total
     instrument: counter
@@ -428,7 +424,7 @@ metrics:
   - name: process_start_time_seconds
     instrument: gauge
     unit: 's'
-    brief: 'When the process began, in seconds since 1970.'
+    brief: 'Start of the process, in seconds since 1970.'
     stability: development
   - name: nodejs_heap_used_bytes
     instrument: gauge
@@ -441,7 +437,7 @@ spans:
     kind: internal
     name:
       note: node.restore
-    brief: Reads the store back and folds it, at the start.
+    brief: 'The start: the node reads its store and computes the balances.'
     stability: development
     attributes:
       - ref: records
@@ -450,7 +446,7 @@ spans:
     kind: internal
     name:
       note: session.hello
-    brief: From the opening of a link until both sides have proven who they are, or it ended.
+    brief: One handshake, until the peer has proven its key or the link ends.
     stability: development
     attributes:
       - ref: side
@@ -462,7 +458,7 @@ spans:
     kind: internal
     name:
       note: store.commit
-    brief: One step's writes, until they would survive a power cut.
+    brief: The writes of one step, until they are durable.
     stability: development
     attributes:
       - ref: writes
@@ -471,7 +467,7 @@ spans:
     kind: internal
     name:
       note: gossip.pull
-    brief: One pull, from the request until its last frame, or until it was given up.
+    brief: One pull, from the request to the last frame of the answer or to the time-out.
     stability: development
     attributes:
       - ref: topic
@@ -486,7 +482,7 @@ spans:
     kind: server
     name:
       note: rpc.request
-    brief: One request to the control server.
+    brief: One JSON-RPC request to the control server.
     stability: development
     attributes:
       - ref: rpc.method
@@ -494,7 +490,7 @@ spans:
 
 events:
   - name: connected
-    brief: A link with a peer is open and proven.
+    brief: A link is open, and the peer has proven its key.
     stability: development
     attributes:
       - ref: event
@@ -506,7 +502,7 @@ events:
       - ref: event
       - ref: peer
   - name: delivered
-    brief: A ledger record is durable here, with everything it rests on, and judged.
+    brief: A ledger record is stored and judged. All records that it names are stored too.
     stability: development
     attributes:
       - ref: event
@@ -516,7 +512,7 @@ events:
       - ref: sequence
       - ref: status
   - name: heard
-    brief: A record of a topic that is no ledger is here.
+    brief: A record was stored in a topic that is not a ledger.
     stability: development
     attributes:
       - ref: event
@@ -532,7 +528,7 @@ events:
       - ref: topic
       - ref: opener
   - name: merged
-    brief: What a step made of the ledger records that it was given, if any of them was news.
+    brief: The node merged a batch with at least one new ledger record. The fields are the report.
     stability: development
     attributes:
       - ref: event
@@ -547,7 +543,7 @@ events:
       - ref: hasIssues
       - ref: totalProcessed
   - name: certified
-    brief: A certificate is accepted, because this node's own fold agrees with it.
+    brief: The node checked a certificate and accepted it.
     stability: development
     attributes:
       - ref: event
@@ -555,7 +551,7 @@ events:
       - ref: number
       - ref: kind
   - name: equivocated
-    brief: A steward said two things for one number.
+    brief: A steward signed two proposals or two votes for one certificate number.
     stability: development
     attributes:
       - ref: event
@@ -564,21 +560,21 @@ events:
       - ref: number
       - ref: ids
   - name: signing
-    brief: The node signs nothing from now on, or signs again; `status` says why not.
+    brief: The node stopped signing, and `status` is the cause. If `status` is null, the node signs again.
     stability: development
     attributes:
       - ref: event
       - ref: status
       - ref: reason
   - name: searching
-    brief: Where mDNS looks for peers has changed; `reason` says why it looks nowhere.
+    brief: The addresses from which mDNS looks for peers have changed. If there are none, `reason` has the cause.
     stability: development
     attributes:
       - ref: event
       - ref: places
       - ref: reason
   - name: foreign
-    brief: A node was met whose network or transport is another one. Reported once for each node.
+    brief: The node met a node of another network or transport. Reported once for each node.
     stability: development
     attributes:
       - ref: event
@@ -587,7 +583,7 @@ events:
       - ref: address
       - ref: network
   - name: unanswered
-    brief: An address that a person gave has led to no link so far. Reported once for each address.
+    brief: The node could not link with an address that you gave. Reported once for each address.
     stability: development
     attributes:
       - ref: event
@@ -602,13 +598,13 @@ events:
       - ref: peers
       - ref: sure
   - name: failed
-    brief: The store can promise nothing any more; the node is stopping.
+    brief: The store failed, and the node stops.
     stability: development
     attributes:
       - ref: event
       - ref: reason
   - name: missed
-    brief: Said to a watcher that came back too late for what it missed.
+    brief: A watcher reconnected, but the node no longer has all events since its last id.
     stability: development
     attributes:
       - ref: event

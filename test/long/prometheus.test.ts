@@ -1,4 +1,4 @@
-/** A real Prometheus scrapes a real node, as the manual says, and takes its alert rules along. */
+/** A real Prometheus scrapes a real node, with the configuration of the manual and the alert rules of the kit. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
+import { sectionOf } from '#test/docs/manual/page.ts';
 import { inProcess, cleanUp, launch, start, temporary, until } from '#test/support/command.ts';
 import { TELEMETRY } from '#test/support/registry.ts';
 
@@ -36,19 +37,14 @@ it.skipIf(missing)('the target is up, its counts arrive, and the rules are loade
   const words = ['alone', 'host', '127.0.0.1', 'control', String(control), 'data', directory];
   const node = start(['node', 'start', ...words]);
   await node.said(/Ctrl-C stops it/);
-  const config = {
-    global: { scrape_interval: '1s', evaluation_interval: '1s' },
-    scrape_configs: [
-      {
-        job_name: 'murmuration',
-        authorization: { credentials_file: join(directory, 'control.token') },
-        static_configs: [{ targets: [`127.0.0.1:${control}`] }],
-      },
-    ],
-    rule_files: [fileURLToPath(new URL('alerts.yaml', TELEMETRY))],
-  };
+  const config = /```yaml\n(.*?)```/s
+    .exec(sectionOf('monitoring', 'Scrape a node with Prometheus'))![1]!
+    .replaceAll('15s', '1s')
+    .replace('9101', String(control))
+    .replace('/path/to/alice', directory)
+    .replace('/path/to/reference/telemetry/', fileURLToPath(TELEMETRY));
   const data = temporary();
-  writeFileSync(join(data, 'prometheus.yml'), JSON.stringify(config)); // JSON is YAML.
+  writeFileSync(join(data, 'prometheus.yml'), config);
   const prometheus = launch('prometheus', [
     `--config.file=${join(data, 'prometheus.yml')}`,
     `--storage.tsdb.path=${join(data, 'tsdb')}`,
@@ -78,7 +74,13 @@ it.skipIf(missing)('the target is up, its counts arrive, and the rules are loade
   await until('no alert', async () => ((await alert('NodeAbsent')) === 0 ? true : undefined));
   // The node goes: the alarm begins to count its two minutes.
   node.child.kill('SIGTERM');
+  await node.ended;
   await until('the alert', async () => ((await alert('NodeAbsent')) > 0 ? true : undefined));
+  // The node returns with a new token, and Prometheus reads the file again.
+  start(['node', 'start', ...words]);
+  await until('the target to be up again', async () =>
+    (await count('up{job="murmuration"} == 1')) === 1 ? true : undefined,
+  );
   prometheus.child.kill('SIGTERM');
   await prometheus.ended;
 });
