@@ -64,7 +64,7 @@ const textOf = (json: Json | undefined, max: number, where: string): string => {
 
 const unique = (names: readonly string[], where: string): void => {
   const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) throw new Flaw('name_taken', `${where}: ${twice} is said twice`);
+  if (twice !== undefined) throw new Flaw('name_taken', `${where}: ${twice} occurs twice`);
 };
 
 const readParticipants = (json: Json | undefined, isDid: (text: string) => boolean) => {
@@ -219,7 +219,7 @@ const readContract = (document: Json, id: string, isDid: (text: string) => boole
       const rule = rules.find(({ name }) => name === call.rule);
       if (!rule) return refused('rule_unknown', `no rule ${call.rule.slice(0, 64)}`);
       if (participants && !participants.includes(call.caller)) {
-        return refused('caller_not_participant', `${call.caller} is no participant`);
+        return refused('caller_not_participant', `${call.caller} is not a participant`);
       }
       const before = stateOf(state);
       try {
@@ -238,7 +238,10 @@ export const create: CreateContractLanguage = ({ content, isDid }: ContractLangu
     if (!canonical.ok) return refused('document_invalid', canonical.reason);
     const bytes = new TextEncoder().encode(canonical.value).length;
     if (bytes > DOCUMENT_BYTES_MAX) {
-      return refused('document_invalid', `${bytes} bytes; at most ${DOCUMENT_BYTES_MAX}`);
+      return refused(
+        'document_invalid',
+        `expected at most ${DOCUMENT_BYTES_MAX} bytes, got ${bytes}`,
+      );
     }
     try {
       return accepted(readContract(document, content.hash(canonical.value), isDid));

@@ -31,21 +31,27 @@ export const linesOf = (
   const falling: Did[] = [];
   for (const [account, net] of nets) {
     if (participants && !participants.includes(account)) {
-      throw new Halt('participant_unknown', `${account} is no participant`);
+      throw new Halt('participant_unknown', `${account} is not a participant`);
     }
     if (net > 0n) continue;
     const allowed = capabilities.find((each) => each.account === account)?.fallsMax;
     if (allowed === undefined || -net > allowed) {
-      const most = allowed === undefined ? 'the caller may not spend for it' : `at most ${allowed}`;
-      throw new Halt('not_permitted', `${account} would fall by ${-net}; ${most}`);
+      const most =
+        allowed === undefined
+          ? 'the caller may not pay from this account'
+          : `the limit is ${allowed}`;
+      throw new Halt('not_permitted', `${account} would pay ${-net}, but ${most}`);
     }
     falling.push(account);
   }
   if (falling.length > 1) {
-    throw new Halt('payers_differ', `${falling.length} accounts would fall; one signs an entry`);
+    throw new Halt(
+      'payers_differ',
+      `${falling.length} accounts would pay, but an entry has only one payer`,
+    );
   }
   if (nets.size > LINES_MAX) {
-    throw new Halt('too_many_lines', `${nets.size} accounts; at most ${LINES_MAX}`);
+    throw new Halt('too_many_lines', `expected at most ${LINES_MAX} accounts, got ${nets.size}`);
   }
   return [...nets]
     .sort(([left], [right]) => (left < right ? -1 : 1))

@@ -40,7 +40,8 @@ export interface Scope {
  */
 export const countNode = ({ reading }: Scope): void => {
   reading.nodes += 1;
-  if (reading.nodes > NODES_MAX) throw new Flaw('too_many_nodes', `more than ${NODES_MAX}`);
+  if (reading.nodes > NODES_MAX)
+    throw new Flaw('too_many_nodes', `more than ${NODES_MAX} expressions and statements`);
 };
 
 const partsOf = (json: Json, scope: Scope, where: string, min: number, max: number): Evaluate[] => {
@@ -86,7 +87,7 @@ const readLiteral = (json: Json, scope: Scope, where: string): Value => {
     if (error instanceof Halt) throw new Flaw('value_invalid', `${where}: ${error.message}`);
     throw error;
   }
-  throw new Flaw('value_invalid', `${where}: ${JSON.stringify(json).slice(0, 64)} is no value`);
+  throw new Flaw('value_invalid', `${where}: ${JSON.stringify(json).slice(0, 64)} is not a value`);
 };
 
 /** Lists and maps may have expressions in them; their parts are evaluated in order. */
@@ -140,7 +141,7 @@ const readNode = (name: string, json: Json, scope: Scope, where: string): Evalua
     default: {
       const operator = OPERATORS.get(name);
       if (!operator)
-        throw new Flaw('node_unknown', `${where}: no expression is ${name.slice(0, 64)}`);
+        throw new Flaw('node_unknown', `${where}: there is no expression ${name.slice(0, 64)}`);
       const [count, apply] = operator;
       const parts = partsOf(json, scope, where, count, count);
       return (run) =>

@@ -21,7 +21,7 @@ export interface Run {
 
 export const spend = (run: Run, fuel: number): void => {
   run.fuel -= fuel;
-  if (run.fuel < 0) throw new Halt('fuel_exhausted', 'the rule takes more steps than it may');
+  if (run.fuel < 0) throw new Halt('fuel_exhausted', 'the rule takes too many steps');
 };
 
 export const needType = <Type extends ValueType>(

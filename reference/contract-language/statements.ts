@@ -97,9 +97,10 @@ const readTransfer = (json: Json, scope: Scope, where: string): Execute => {
     const provider = needType(providerOf(run), 'did', where).value;
     const receiver = needType(receiverOf(run), 'did', where).value;
     const amount = needType(amountOf(run), 'integer', where).value;
-    if (amount <= 0n) throw new Halt('amount_not_positive', `${where}: an amount of ${amount}`);
+    if (amount <= 0n)
+      throw new Halt('amount_not_positive', `${where}: expected an amount above 0, got ${amount}`);
     if (provider === receiver)
-      throw new Halt('transfer_to_self', `${where}: from ${provider} to itself`);
+      throw new Halt('transfer_to_self', `${where}: ${provider} is both provider and receiver`);
     run.transfers.push({ provider, receiver, amount });
   };
 };
@@ -123,7 +124,7 @@ const readStatement = (json: Json, scope: Scope, where: string): readonly [Execu
     case 'transfer':
       return [readTransfer(rest!, scope, at), scope];
     default:
-      throw new Flaw('node_unknown', `${where}: no statement is ${name.slice(0, 64)}`);
+      throw new Flaw('node_unknown', `${where}: there is no statement ${name.slice(0, 64)}`);
   }
 };
 

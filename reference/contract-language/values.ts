@@ -46,7 +46,7 @@ const bounded = <Any extends Value>(value: Any): Any => {
   if (value.weight > VALUE_WEIGHT_MAX || value.depth > VALUE_DEPTH_MAX) {
     throw new Halt(
       'value_too_large',
-      `a ${value.type} of weight ${value.weight} and depth ${value.depth}; at most ${VALUE_WEIGHT_MAX} and ${VALUE_DEPTH_MAX}`,
+      `a ${value.type} has weight ${value.weight} and depth ${value.depth}. The limits are weight ${VALUE_WEIGHT_MAX} and depth ${VALUE_DEPTH_MAX}`,
     );
   }
   return value;
@@ -131,7 +131,8 @@ export const decode = (
   depthLeft = VALUE_DEPTH_MAX,
 ): Value | undefined => {
   // Checked on the way in: the stack is bounded too.
-  if (depthLeft < 0) throw new Halt('value_too_large', `deeper than ${VALUE_DEPTH_MAX}`);
+  if (depthLeft < 0)
+    throw new Halt('value_too_large', `a value is nested deeper than ${VALUE_DEPTH_MAX} levels`);
   const [type, given] = soleEntry(json) ?? [];
   switch (type) {
     case 'integer':

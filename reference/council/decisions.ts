@@ -3,7 +3,7 @@ import type { Decision, GrantDecision, Ruling } from '#contracts/certificates.ts
 import { AMOUNT_MAX } from '#contracts/ledger.ts';
 
 const faultOfRuling = ({ accounts }: Ruling): string | undefined => {
-  if (accounts.length < 2) return 'a ruling has two lines or more';
+  if (accounts.length < 2) return 'a ruling needs two lines or more';
   const amounts = accounts.map(({ debit, credit }) => BigInt(debit ?? credit ?? 0));
   if (amounts.some((amount) => amount <= 0n || amount > AMOUNT_MAX)) {
     return `amounts of a ruling are from 1 to ${AMOUNT_MAX}`;
@@ -31,10 +31,11 @@ export const faultOfOffice = (
 ): string | undefined => {
   if (stewards.length === 0) return 'this network has no stewards';
   if (new Set(stewards).size < stewards.length) return 'a steward is named twice';
-  if (quorum > stewards.length) return `${quorum} votes of ${stewards.length} stewards`;
+  if (quorum > stewards.length)
+    return `a quorum of ${quorum} is more than the number of stewards, ${stewards.length}`;
   const needed = votesMin(stewards.length);
   return quorum < needed
-    ? `a quorum of ${quorum} of ${stewards.length} stewards is not safe: two certificates could have one number. It takes ${needed}`
+    ? `a quorum of ${quorum} of ${stewards.length} stewards is not safe: two certificates could get the same number. The smallest safe quorum is ${needed}`
     : undefined;
 };
 

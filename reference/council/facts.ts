@@ -124,7 +124,7 @@ export const createFacts = (options: FactsOptions): Facts => {
     if (other === claim.name)
       return `${other} is the name of ...${names[other]!.slice(-8)} already`;
     if (other !== undefined) {
-      return `people would take "${claim.name}" for ${other}, who is somebody else`;
+      return `people would confuse "${claim.name}" with ${other}, who is somebody else`;
     }
     const normal = normalName(claim.name);
     return normal === claim.name ? undefined : `"${claim.name}" has to be spelled "${normal}"`;
@@ -173,10 +173,10 @@ export const createFacts = (options: FactsOptions): Facts => {
       const body = { ...fact } as unknown as NoticeBody;
       if (!factIn(body)) {
         const isKey = 'replaces' in fact;
-        return refused('decision_invalid', isKey ? 'a key is replaced by another key' : 'no notice has this form'); // prettier-ignore
+        return refused('decision_invalid', isKey ? 'expected two different keys' : 'no notice has this form'); // prettier-ignore
       }
       const fault =
-        faultOf(fact) ?? (isKnown(fact) ? 'the stewards decided that before' : undefined);
+        faultOf(fact) ?? (isKnown(fact) ? 'the stewards have already decided this' : undefined);
       const about = 'replaces' in fact ? fact.replaces : 'names' in fact ? fact.names.map(({ account }) => account) : self; // prettier-ignore
       return fault === undefined
         ? accepted(noticeOf(content, ledgerTopic(genesis.currencies[0]!.name), about, body))

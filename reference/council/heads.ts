@@ -54,7 +54,8 @@ export const createHeads = ({ topics, ledger, merkle }: HeadsOptions): Heads => 
       if (!cut.ok) return refused('decision_invalid', `${cut.status}: ${cut.reason}`);
       const way = new Set(cut.value.ids);
       const fork = forks.find(({ children }) => children.some((child) => way.has(child)));
-      if (!fork) return refused('decision_invalid', `${id} is beyond no undecided fork`);
+      if (!fork)
+        return refused('decision_invalid', `${id} is not on a branch of an undecided fork`);
       found.push(fork);
     }
     return accepted(found);
@@ -80,7 +81,7 @@ export const createHeads = ({ topics, ledger, merkle }: HeadsOptions): Heads => 
       for (const { topic, author } of forks.value) ends.delete(`${topic} ${author}`);
       const heads = [...new Set(chosen), ...ends.values()].slice(0, HEADS_MAX);
       return heads.length === 0
-        ? refused('nothing_new', 'everything held is settled')
+        ? refused('nothing_new', 'all entries on this node are settled')
         : cutAt(heads);
     },
     decides({ heads }) {

@@ -16,17 +16,18 @@ export const diskAdvice = (
   error: unknown,
   {
     again = 'type the command again',
-    otherwise = 'look at the disk and at who may write there',
+    otherwise = 'check the disk and the permissions of the directory',
   }: DiskAdviceOptions = {},
 ): string => {
   const reason = messageOf(error);
   if (DISK_FULL.test(reason)) return `the disk is full. Make room on it, then ${again}`;
-  if (UNABLE.test(reason)) return 'this kind of disk cannot do that. Choose a directory on another';
+  if (UNABLE.test(reason))
+    return 'this kind of disk cannot do that. Choose a directory on another disk';
   return otherwise;
 };
 
 /** The same for a file that a person named. */
 export const fileAdvice = (error: unknown): string =>
   DISK_FULL.test(messageOf(error))
-    ? 'The disk is full: make room on it, or name a file on another'
+    ? 'The disk is full: make room on it, or name a file on another disk'
     : 'Name a file that can be written';

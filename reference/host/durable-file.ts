@@ -90,7 +90,7 @@ const writeSynced = async (
     for await (const bytes of chunks) {
       for (let written = 0; written < bytes.length;) {
         const taken = await file.write(bytes.subarray(written), position);
-        if (taken === 0) throw new Error('the system takes no more bytes and does not say why');
+        if (taken === 0) throw new Error('the system wrote no bytes and reported no error');
         written += taken;
         position += taken;
       }

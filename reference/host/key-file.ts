@@ -191,7 +191,7 @@ const readText = async (
     try {
       const status = await file.stat();
       // A device or a pipe has no size and may never end.
-      if (!status.isFile()) throw unreadable(path, 'it is no file');
+      if (!status.isFile()) throw unreadable(path, 'it is not a file');
       if (status.size === 0) throw empty(path);
       if (status.size > FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
       return { text: unmarked(await file.readFile()).toString(), mode: status.mode };
@@ -213,7 +213,7 @@ const readText = async (
 
 /** The reason never quotes the text, because the seed is in it. */
 const NO_JSON =
-  'it is no JSON. The key may still be whole: remove what an editor or a mail program has added, such as a comma, a comment or a line break';
+  'it is not JSON. The key may still be whole: remove what an editor or a mail program has added, such as a comma, a comment or a line break';
 
 const parse = (path: string, text: string): z.infer<typeof plainSchema> | Sealed => {
   let json: unknown;

@@ -96,7 +96,7 @@ const openingFault = (directory: string, error: unknown): Fault => {
     ? 'LEVEL_CORRUPTION'
     : (codeOf(cause) ?? codeOf(error) ?? '');
   if (code === 'LEVEL_LOCKED') {
-    const message = `another process has the store in ${directory} open. If a node runs there, use that one, or stop it with Ctrl-C in its terminal. If another command does, wait for its end`;
+    const message = `another process has the store in ${directory} open. If a node runs there, use that node, or stop it with Ctrl-C in its terminal. If another command runs there, wait for its end`;
     return new Fault('store_locked', message, { cause });
   }
   const advice = OPENING_ADVICE[code] ?? diskAdvice(cause);

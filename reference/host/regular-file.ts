@@ -11,9 +11,9 @@ export const readRegular = async (path: string, bytesMax: number, flags = 0): Pr
   try {
     const status = await file.stat();
     // A device or a pipe has no size and may never end.
-    if (!status.isFile()) throw new Error('it is no regular file');
+    if (!status.isFile()) throw new Error('it is not a regular file');
     if (status.size > bytesMax) {
-      throw new Error(`it has ${status.size} bytes, and ${bytesMax} are the most`);
+      throw new Error(`it has ${status.size} bytes, and the limit is ${bytesMax}`);
     }
     return await file.readFile();
   } finally {

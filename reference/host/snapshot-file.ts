@@ -108,19 +108,19 @@ const savingFault = (path: string, cause: unknown): Fault => {
   return new Fault('store_failed', message, { cause });
 };
 
-const MAKE_ROOM = 'make room on the disk; the generation before is untouched';
+const MAKE_ROOM = 'make room on the disk; the previous snapshot is unchanged';
 
 const SAVING_ADVICE: { readonly [code: string]: string } = {
   ENOSPC: MAKE_ROOM,
   EDQUOT: MAKE_ROOM,
-  EFBIG: 'raise the limit of file sizes; the generation before is untouched',
+  EFBIG: 'raise the limit of file sizes; the previous snapshot is unchanged',
   EROFS: 'nothing can be written there: mount the disk for writing',
   EISDIR: 'a folder is in the way: move it',
   ENOTEMPTY: 'a folder is in the way: move it',
 };
 
 const newerAdvice = (path: string): string =>
-  `Start the program that wrote it, or go on without what it remembers: mv ${path} ${path}.newer`;
+  `Start the program that wrote it, or go on without this snapshot: mv ${path} ${path}.newer`;
 
 /** A snapshot of somebody else's key: its topics and tips are not ours. */
 export const otherFault = (path: string, owner: string): Fault =>

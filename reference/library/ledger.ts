@@ -69,7 +69,7 @@ export interface LedgerOptions {
 const FORKED: Verdict = {
   status: 'forked',
   reason:
-    'its author signed two records with one number, and this one is not on the branch that counts',
+    'its author signed two records with the same number, and this one is not on the branch that counts',
 };
 
 /** A ledger without records. Throws a RangeError if `topic` is no ledger, or if a limit is negative or not whole. */

@@ -99,7 +99,7 @@ export const createRecords = (options: RecordsOptions): Records => {
       checkTopic(topic);
       const isOwn = (record: SignedRecord): boolean => record.author === signer.did;
       if (previous && !isOwn(previous))
-        throw new RangeError('previous: expected one of the signer');
+        throw new RangeError('previous: expected a record by the signer');
       if (parents.some(isOwn)) throw new RangeError('parents: expected records by others');
       if ([previous, ...parents].some((link) => link && link.topic !== topic)) {
         throw new RangeError(`previous and parents: expected records in ${topic}`);

@@ -71,7 +71,10 @@ export const readNetwork = (
   publicKey: Records['publicKey'],
 ): Network => {
   const invalid = (reason: string): Fault =>
-    new Fault('network_invalid', `network.json: ${reason}. Ask whoever founded it for a good copy`);
+    new Fault(
+      'network_invalid',
+      `network.json: ${reason}. Ask the founder of the network for a good copy`,
+    );
   const parsed = content.parse(bytes);
   if (!parsed.ok) throw invalid(parsed.reason);
   const checked = schema.safeParse(parsed.value);
@@ -91,12 +94,12 @@ export const readNetwork = (
   const stewards = new Set(genesis.stewards).size;
   if (stewards < genesis.stewards.length) throw invalid('a steward is listed twice');
   if (genesis.quorum > Math.max(1, stewards)) {
-    throw invalid(`a quorum of ${genesis.quorum} of ${stewards} stewards`);
+    throw invalid(`a quorum of ${genesis.quorum} is more than the number of stewards, ${stewards}`);
   }
   // People type names in any case; nobody may be paid in another's place.
   const names = Object.keys(genesis.names);
   if (new Set(names.map((each) => each.toLowerCase())).size < names.length) {
-    throw invalid('two names differ in case alone');
+    throw invalid('two names differ only in upper and lower case');
   }
   return networkOf(genesis, content);
 };

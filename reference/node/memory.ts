@@ -47,7 +47,7 @@ export const remember = async (
   const shelf = createShelf({ self, host, content, network: network.id, records, trust });
   await shelf.load();
   const opened = openedBefore(coordination?.topics ?? [], (topic) => {
-    const reason = `peers know no name of more than ${SHARED_NAME_MAX} characters: it stays on this node`;
+    const reason = `peers refuse a name of more than ${SHARED_NAME_MAX} characters, so this topic stays on this node`;
     host.log('warn', 'topic_local', { topic, reason });
   });
   for (const policy of [...shelf.adopt(opened), ...shelf.policies()]) policies.put(policy);

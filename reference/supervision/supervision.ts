@@ -90,7 +90,7 @@ const check = (declarations: readonly Declaration[]): void => {
       assert(needed, `${name} needs ${need}, which does not come before it`);
       assert(
         whenLost === 'go_on' || needed.whenLost === 'end',
-        `${name} cannot be missed, and needs ${need}, which can`,
+        `${name} is essential, but needs ${need}, which is optional`,
       );
     }
     earlier.set(name, declaration);
@@ -197,7 +197,7 @@ export const createSupervision = (declarations: readonly Declaration[]): Supervi
       return phase;
     },
     begin() {
-      assert(phase === 'idle', 'a supervision begins once');
+      assert(phase === 'idle', 'a supervision can begin only once');
       phase = 'starting';
       return step();
     },

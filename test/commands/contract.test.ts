@@ -60,7 +60,7 @@ describe('contract check', () => {
       },
       1,
       'node_unknown',
-      /rules\[0\]\.requires\[0\]\.holds\.eval: no expression is eval/,
+      /rules\[0\]\.requires\[0\]\.holds\.eval: there is no expression eval/,
     ],
   ])('refuses %s', async (_name, make, code, status, words) => {
     expect(await contract('check', make())).toEqual(refusal(code, status, words));
@@ -158,7 +158,12 @@ describe('contract run', () => {
     [['run', GARDEN, 'worked', 'helper=alice', 'time=x'], 1, 'argument_invalid', /an amount/],
     [['run', GARDEN, 'worked', 'helper=alice', 'time=-1'], 1, 'argument_invalid', /an amount/],
     [['run', GARDEN, 'worked', 'helper=nobody', 'time=1'], 1, 'person_unknown', /nobody/],
-    [['run', GARDEN, 'worked', 'helper=bob', 'time=1'], 1, 'transfer_to_self', /to itself/],
+    [
+      ['run', GARDEN, 'worked', 'helper=bob', 'time=1'],
+      1,
+      'transfer_to_self',
+      /both provider and receiver/,
+    ],
     [
       ['run', GARDEN, 'worked', 'more=1'],
       1,
@@ -170,7 +175,7 @@ describe('contract run', () => {
       ['run', GARDEN, 'worked', 'helper=alice', 'time=2', 'most', '1'],
       1,
       'not_permitted',
-      /at most 100/,
+      /the limit is 100/,
     ],
     [['run', GARDEN, 'worked', 'helper=alice', 'time=2', 'most', 'x'], 1, 'amount_malformed', /x/],
     [

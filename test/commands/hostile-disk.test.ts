@@ -105,8 +105,8 @@ describe.skipIf(process.platform === 'win32')('a home that may not be written', 
   });
 
   const locks = [
-    ['the whole of it', 0o500, /store cannot be opened.*who may write there/],
-    ['all but its store', 0o700, /control\.json cannot be written.*who may write there/],
+    ['the whole of it', 0o500, /store cannot be opened.*permissions of the directory/],
+    ['all but its store', 0o700, /control\.json cannot be written.*permissions of the directory/],
   ] as const;
   for (const [what, storeMode, words] of locks) {
     it(`${what}: a start says so and ends`, async ({ skip }) => {

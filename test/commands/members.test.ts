@@ -42,11 +42,11 @@ describe('council propose member', () => {
 
   it('refuses a name that people would take for another, and what is none', async () => {
     const wrong = (...words: readonly string[]) => propose('member', ...words);
-    expect(await wrong(tomsDid, 'name', 'jorg')).toEqual(refusal(1, 'decision_invalid', /would take "jorg" for Jörg.* lost the old key: npm run node council propose replace jorg by did:\S+ data/)); // prettier-ignore
+    expect(await wrong(tomsDid, 'name', 'jorg')).toEqual(refusal(1, 'decision_invalid', /would confuse "jorg" with Jörg.* lost the old key: npm run node council propose replace jorg by did:\S+ data/)); // prettier-ignore
     expect(await wrong(tomsDid, 'name', 'Jörg')).toEqual(refusal(1, 'decision_invalid', new RegExp(`Jörg is the name of ...${jorgsDid.slice(-8)} already`))); // prettier-ignore
     expect(await wrong(tomsDid, 'name', 'To:m')).toEqual(refusal(1, 'name_malformed', /got ":" in "To:m"/)); // prettier-ignore
     expect(await wrong(tomsDid)).toEqual(refusal(64, 'usage', /propose member WHO name NAME/));
-    expect(await wrong('eve', 'name', 'Eve')).toEqual(refusal(1, 'decision_invalid', /decided that before/)); // prettier-ignore
+    expect(await wrong('eve', 'name', 'Eve')).toEqual(refusal(1, 'decision_invalid', /already decided this/)); // prettier-ignore
   });
 });
 

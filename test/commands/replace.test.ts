@@ -30,7 +30,7 @@ describe('council propose replace', () => {
       refusal(1, 'person_unknown', /got "nobody"/),
     );
     expect(await wrong('ben', 'by', 'anna')).toEqual(refusal(1, 'decision_invalid', /belongs to another member/)); // prettier-ignore
-    expect(await wrong('ben', 'by', 'ben')).toEqual(refusal(1, 'decision_invalid', /by another key/)); // prettier-ignore
+    expect(await wrong('ben', 'by', 'ben')).toEqual(refusal(1, 'decision_invalid', /two different keys/)); // prettier-ignore
   });
 
   it('moves name, balance and credit, and says what cannot be had', async () => {
@@ -109,7 +109,7 @@ describe('freeze', () => {
   it('asks for the word that confirms it, and stops the account', async () => {
     expect(await ask('freeze')).toEqual(refusal(64, 'usage', /npm run node freeze account/));
     expect((await ask('freeze', 'account')).out).toMatch(/nothing that this key signs counts/);
-    expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /signed two records after one/)); // prettier-ignore
+    expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /signed two records with the same number/)); // prettier-ignore
   });
 });
 

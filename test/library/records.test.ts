@@ -41,7 +41,7 @@ describe('a new record', () => {
       /^topic: expected .* such as notes:garden, got garden/,
     );
     expect(write({ body: { text: 'x'.repeat(20_000) } })).toThrow(RangeError);
-    expect(write({ previous: bens })).toThrow('previous: expected one of the signer');
+    expect(write({ previous: bens })).toThrow('previous: expected a record by the signer');
     expect(write({ parents: [records.write(ann, note)] })).toThrow('records by others');
     expect(write({ topic: 'notes:house', parents: [bens] })).toThrow('records in notes:house');
   });

@@ -70,9 +70,9 @@ describe('names', () => {
     const node = createNode();
     expect(node.call(jorg, 'Jo\u0308rg')).toBe('decided');
     expect(namesOf(node, jorg)).toEqual(['J\u00f6rg', 'Jorg']);
-    expect(node.call(jorg, 'J\u00f6rg')).toMatch(/decided that before/);
+    expect(node.call(jorg, 'J\u00f6rg')).toMatch(/already decided this/);
     for (const name of ['Jorg', 'jörg', 'J0rg', 'Аlice', 'AIice']) {
-      expect(node.call(eve, name)).toMatch(new RegExp(`would take "${name}" for (Jörg|Alice)`));
+      expect(node.call(eve, name)).toMatch(new RegExp(`would confuse "${name}" with (Jörg|Alice)`));
     }
     expect(node.call(eve, 'Eve')).toBe('decided');
     expect(node.call(eve, 'Eve Miller')).toBe('decided');
@@ -88,7 +88,7 @@ describe('names', () => {
     const notice = node.succession.notice({ names: [{ account: tom, name: 'Tom' }, { account: eve, name: 'Eve' }] }); // prettier-ignore
     if (!notice.ok || notice.value.kind !== 'ruling') throw new Error('no notice');
     node.call(stranger, 'Éve');
-    expect(node.succession.noticeIn(notice.value)?.fault).toMatch(/for Éve, who is somebody else/);
+    expect(node.succession.noticeIn(notice.value)?.fault).toMatch(/with Éve, who is somebody else/);
     node.decide(notice.value);
     expect(namesOf(node, eve)).toEqual([]);
     expect(namesOf(node, tom)).toEqual(['Tom']);

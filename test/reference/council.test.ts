@@ -134,7 +134,7 @@ describe('a chain of certificates', () => {
     const council = councilOf([one, ...votes(one, anna, ben, cleo)], office);
     expect(chainOf(council)).toEqual([]);
     expect(council.obstacle).toBe(
-      'a quorum of 2 of 4 stewards is not safe: two certificates could have one number. It takes 3',
+      'a quorum of 2 of 4 stewards is not safe: two certificates could get the same number. The smallest safe quorum is 3',
     );
     expect(councilOf([], { epoch: 0, stewards: [], quorum: 1 }).obstacle).toMatch(/no stewards/);
     const unsafe = propose(ben, one, { kind: 'stewards', stewards: [anna, ben, cleo], quorum: 1 });

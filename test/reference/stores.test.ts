@@ -412,7 +412,7 @@ describe('LevelDB in a bad place', () => {
     ],
     [
       'a lock that cannot be written',
-      /look at the disk and at who may write there/,
+      /check the disk and the permissions of the directory/,
       () => {
         // A root user may write anywhere; a folder in the place of a file stops even root.
         mkdirSync(join(store(), 'LOCK'), { recursive: true });

@@ -293,7 +293,7 @@ describe('supervision', () => {
     expect(() => createSupervision([declared('a', ['b']), declared('b', [])])).toThrow('before it');
     expect(() => createSupervision([declared('a', ['a'])])).toThrow('before it');
     expect(() => createSupervision([declared('a', [], 'go_on'), declared('b', ['a'])])).toThrow(
-      'cannot be missed',
+      'is essential',
     );
   });
 

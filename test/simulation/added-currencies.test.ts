@@ -183,7 +183,7 @@ describe('stewards decide about entries of an added currency', () => {
       expect(problemsOf(place)).toEqual([]);
     }
     const again = await answerOf(cluster, nodeOf(anna).council.propose(notice));
-    expect(again).toMatchObject({ reason: expect.stringContaining('ruled already') });
+    expect(again).toMatchObject({ reason: expect.stringContaining('already has a ruling') });
     expect(await brokenLaws()).toEqual([]);
   });
 });

@@ -138,7 +138,7 @@ export const joinNetwork = (
 ): Promise<Home> =>
   withNodeErrors(async () => {
     const bytes = await readNamedText(networkFile, CONTENT_BYTES_MAX).catch((cause: unknown) => {
-      const reason = `${messageOf(cause)}. Expected the network.json of who founded the network`;
+      const reason = `${messageOf(cause)}. Expected the network.json that the founder of the network made`;
       throw new Fault('network_missing', `${networkFile}: ${reason}`, { cause });
     });
     const { genesis } = parseNetwork(networkFile, bytes);

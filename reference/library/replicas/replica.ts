@@ -204,11 +204,11 @@ export const createReplica = (options: ReplicaOptions): Replica => {
   const objection = (): string | undefined => {
     const { own = 0, missing } = gossip.waiting();
     if (own > 0) {
-      return `${own} of your own records wait for others that are not here, such as ${missing[0]}. A new record would be a fork. Import what is missing, or connect to a peer that has it, and then publish. If it is lost for good, go on with a new signer.`;
+      return `${own} of your own records wait for others that are not here, such as ${missing[0]}. A new record would be a fork. Import what is missing, or connect to a peer that has it, and then publish. If it is lost permanently, go on with a new signer.`;
     }
     const isForked = gossip.knowledge.forked().includes(signer.did);
     return isForked && LEDGER_TOPIC_PATTERN.test(topic)
-      ? 'this key has signed two records with one number, so no new payment of it counts. Go on with a new signer.'
+      ? 'this key has signed two records with the same number, so no new payment of it counts. Go on with a new signer.'
       : undefined;
   };
 

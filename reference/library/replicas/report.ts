@@ -24,7 +24,12 @@ export const outcomeOf = (
     if (effect.effect !== 'log') return [];
     const { event, detail = event, claim } = effect;
     if (event === 'record_given_up' && byId.has(detail)) {
-      return [{ record: byId.get(detail), reason: 'too many records wait: import it again later' }];
+      return [
+        {
+          record: byId.get(detail),
+          reason: 'too many records wait: import this record again later',
+        },
+      ];
     }
     const isRefused = event !== 'ancestors_missing' && event !== 'record_duplicate';
     return claim !== undefined && isRefused ? [{ record: claim, reason: detail }] : [];

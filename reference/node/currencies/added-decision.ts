@@ -20,12 +20,15 @@ const NOTICE_LINES_MAX = 20;
 export const faultIn = (topic: Topic, decision: Decision): string | undefined => {
   if (decision.kind === 'checkpoint') {
     const { length } = decision.heads;
-    return length > NOTICE_HEADS_MAX ? `${length} heads, at most ${NOTICE_HEADS_MAX}` : undefined;
+    return length > NOTICE_HEADS_MAX
+      ? `expected at most ${NOTICE_HEADS_MAX} heads, got ${length}`
+      : undefined;
   }
   if (decision.kind !== 'ruling') return `a ${decision.kind} is about all currencies`;
-  if (decision.topic !== topic) return `a ruling in ${decision.topic}, expected ${topic}`;
+  if (decision.topic !== topic)
+    return `expected a ruling in ${topic}, got one in ${decision.topic}`;
   const { length } = decision.accounts;
-  if (length > NOTICE_LINES_MAX) return `${length} lines, at most ${NOTICE_LINES_MAX}`;
+  if (length > NOTICE_LINES_MAX) return `expected at most ${NOTICE_LINES_MAX} lines, got ${length}`;
   return faultOf(decision, () => 0);
 };
 

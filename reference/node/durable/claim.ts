@@ -23,7 +23,7 @@ export const claimStore = (store: DurableStore, network: NetworkId, owner: Did):
   if (found.version > STORE_VERSION) {
     throw new Fault(
       'store_newer',
-      `the store has layout ${found.version}, this program knows ${STORE_VERSION}: update the program`,
+      `the store has layout ${found.version}, this program reads layout ${STORE_VERSION}: update the program`,
     );
   }
   for (const [name, file] of [

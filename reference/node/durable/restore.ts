@@ -17,7 +17,7 @@ import { gossipOf, type Gossips } from '../topics/gossips.ts';
 const inconsistent = (what: string, cause?: unknown): Fault =>
   new Fault(
     'store_inconsistent',
-    `the store does not agree with itself: ${what}. Export what you can, then sync a new store from peers`,
+    `the store does not agree with itself: ${what}. Export what you can. Then move the folder "store" away, and let peers fill a new one`,
     { cause },
   );
 
@@ -105,7 +105,7 @@ const accountsOf = (topic: Topic, ledger: Ledger, noted: Noted): ReadonlySet<Did
 
 const compareHeads = (topic: Topic, heads: readonly RecordId[], noted: Noted): void => {
   if (headsText(heads) !== (noted.heads.get(topic) ?? headsText([]))) {
-    throw inconsistent(`${topic} has other heads than noted`);
+    throw inconsistent(`${topic} has other heads by its records than the store has noted`);
   }
 };
 
@@ -115,7 +115,9 @@ const compareBalances = (topic: Topic, ledger: Ledger, noted: Noted): void => {
     const written = noted.balances.get(balanceKey(topic, account)) ?? '0';
     const balance = String(ledger.balance(topic, account));
     if (written !== balance) {
-      throw inconsistent(`${account} has ${balance} by its records and ${written} as noted`);
+      throw inconsistent(
+        `${account} has ${balance} by its records, but the store has noted ${written}`,
+      );
     }
   }
 };

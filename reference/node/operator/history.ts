@@ -15,7 +15,8 @@ export const createHistory = (
 ): Node['history'] => {
   const stored = (id: RecordId): SignedRecord => {
     const record = read(id);
-    if (!record) throw new Fault('store_inconsistent', `record ${id} is indexed and not stored`);
+    if (!record)
+      throw new Fault('store_inconsistent', `record ${id} is in the index, but not in the store`);
     return record;
   };
   const row = (account: Did, id: RecordId): HistoryRow => {

@@ -54,7 +54,8 @@ export const createNodeQuarantine = (
     { reason, detail }: QuarantineItem,
     review: Review,
   ): Refused<ReleaseStatus> => {
-    if (review.worth === 'unknown') return refused('quarantine_unknown', 'it is not here any more');
+    if (review.worth === 'unknown')
+      return refused('quarantine_unknown', 'the item is not in quarantine any more');
     const today = review.worth === 'refused' ? review : { reason, detail };
     return refused('still_refused', `${today.reason}: ${today.detail}`);
   };

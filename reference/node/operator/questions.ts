@@ -84,7 +84,8 @@ export const createQuestions = (options: QuestionsOptions): Questions => {
 
   const read = (id: RecordId, from = options.store.read): SignedRecord => {
     const record = from(id);
-    if (!record) throw new Fault('store_inconsistent', `record ${id} is indexed and not stored`);
+    if (!record)
+      throw new Fault('store_inconsistent', `record ${id} is in the index, but not in the store`);
     return record;
   };
 

@@ -164,7 +164,10 @@ export const createAuthor = (options: AuthorOptions): Author => {
   /** Throws if peers would refuse the record, because then they would refuse all later ones of this chain too. */
   const published = (record: SignedRecord): Authored => {
     const form = unsigned.open(asJson(record));
-    if (!form.ok) throw new Error(`a record that nobody would read was not said: ${form.reason}`);
+    if (!form.ok)
+      throw new Error(
+        `the record was not published, because peers would refuse it: ${form.reason}`,
+      );
     const effects = gossipOf(gossips, record.topic).publish(host.monotonic(), record);
     return { record, effects };
   };
@@ -192,8 +195,8 @@ export const createAuthor = (options: AuthorOptions): Author => {
 
 /** The own ledger would accept such an entry, but it would count nowhere. */
 const OWN_FORK =
-  'this key has signed two records after one, so nothing that it signs counts until the stewards choose one of them. "npm run node ledger conflicts" shows both. Ask a steward to type "npm run node council propose checkpoint deciding ID", with the id of the right one. If somebody else has a copy of this key, ask for "npm run node council propose replace OLD by NEW" instead';
+  'this key has signed two records with the same number, so nothing that it signs counts until the stewards choose one of them. "npm run node ledger conflicts" shows both. Ask a steward to type "npm run node council propose checkpoint deciding ID", with the id of the right one. If somebody else has a copy of this key, ask for "npm run node council propose replace OLD by NEW" instead';
 
 /** After a loss, own records may arrive before the ones that they follow. */
 const OWN_WAITS =
-  'records of this key wait for what they rest on: to sign now would give a number twice. Link this node with a peer that has the rest, and try again when "npm run node topics" shows none waiting';
+  'records of this key wait for earlier records. A new record could get a number that is already used. Link this node with a peer that has the missing records, and try again when "npm run node topics" shows none waiting';

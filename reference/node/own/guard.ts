@@ -31,7 +31,7 @@ const REASONS: { readonly [Status in HomeStatus]: string } = {
 };
 
 const missingText = (records: number): string =>
-  `${records} acknowledged ${records === 1 ? 'record is' : 'records are'} missing from the store. Peers bring back what they have while the node runs; an export or a backup may have the rest. To go on without them: "${CLAIM}"`;
+  `${records} acknowledged ${records === 1 ? 'record is' : 'records are'} missing from the store. While the node runs, peers send the records that they have. An export or a backup may have the rest. To go on without them: "${CLAIM}"`;
 
 export interface GuardOptions extends RecoveryOptions {
   readonly host: Pick<Host, 'now' | 'monotonic' | 'randomBytes' | 'log'>;

@@ -84,6 +84,7 @@ const heldIn =
   (read: Read) =>
   (id: RecordId): SignedRecord => {
     const record = read(id);
-    if (!record) throw new Fault('store_inconsistent', `record ${id} is indexed and not stored`);
+    if (!record)
+      throw new Fault('store_inconsistent', `record ${id} is in the index, but not in the store`);
     return record;
   };

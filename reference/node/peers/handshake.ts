@@ -54,7 +54,7 @@ export const createHandshake = (options: HandshakeOptions, nonce: string): Hands
     if (hello.did === signer.did) {
       return twins?.nonces.has(hello.nonce) ? OWN_ADDRESS : 'the peer has the key of this node';
     }
-    if (hello.nonce === nonce) return 'the peer echoes our own nonce';
+    if (hello.nonce === nonce) return 'the peer sent back the nonce of this node';
     if (link.proven !== undefined && hello.did !== link.proven) {
       return `the link proves ${link.proven}, the Hello says ${hello.did}`;
     }

@@ -35,11 +35,14 @@ export const createPulse = (settings: SessionSettings, openedAt: number): Pulse 
     failure(now, pendingBytes) {
       const frameMs = now - frameBeganAt;
       if (pendingBytes > 0 && frameMs >= frameTimeoutMs) {
-        return refused('frame_stalled', `${pendingBytes} bytes in ${Math.round(frameMs)} ms`);
+        return refused(
+          'frame_stalled',
+          `only ${pendingBytes} bytes of a frame arrived in ${Math.round(frameMs)} ms`,
+        );
       }
       const silentMs = now - receivedAt;
       if (silentMs >= pingIntervalMs * pingMissesMax) {
-        return refused('peer_silent', `${Math.round(silentMs)} ms`);
+        return refused('peer_silent', `nothing arrived for ${Math.round(silentMs)} ms`);
       }
       return undefined;
     },

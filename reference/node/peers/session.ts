@@ -130,7 +130,8 @@ export const createSession = (options: SessionOptions): Session => {
     send(whole) {
       if (state === 'ended') return;
       const frame = inflates && frames.pack ? frames.pack(whole) : whole;
-      if (!outbox.send(frame)) count('send_dropped', `${outbox.bytes} bytes wait already`);
+      if (!outbox.send(frame))
+        count('send_dropped', `${outbox.bytes} bytes already wait for this peer`);
     },
     close: () => link.close(),
   };

@@ -104,7 +104,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       return because('needs_a_person', 'people decide this');
     }
     if (hasProposedTwice(proposal)) {
-      return because('equivocation', 'its author proposed something else for this number too');
+      return because('equivocation', 'its author made another proposal with the same number');
     }
     const finding = findingOf(proposal);
     if (finding?.finding === 'waits') {

@@ -50,13 +50,16 @@ export const createSigning = (options: SigningOptions): Signing => {
     council.objection() ??
     (options.isWitnessed()
       ? undefined
-      : refused('council_unheard', 'no peer has said since the start what it has of this steward, or some of that is on its way: a vote that was forgotten must not be given twice')); // prettier-ignore
+      : refused('council_unheard', 'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. Link it with a peer, then try again')); // prettier-ignore
 
   const voteGiven = (): Refused<'already_voted'> | undefined => {
     const given = chain.voteOf(self, chain.office.epoch, chain.next.number);
     return given === undefined
       ? undefined
-      : refused('already_voted', `this steward voted for ${given}; a number has one vote`);
+      : refused(
+          'already_voted',
+          `this steward voted for ${given}, and has only one vote for each certificate number`,
+        );
   };
 
   const invalid = (decision: Decision): Refused<'decision_invalid'> | undefined => {
@@ -88,7 +91,7 @@ export const createSigning = (options: SigningOptions): Signing => {
   ): Refused<'proposal_not_open'> | undefined => {
     if (council.open().some((each) => each.record.id === id)) return undefined;
     const { epoch, number } = record.body;
-    return refused('proposal_not_open', `it is for number ${number} of epoch ${epoch}; next is ${chain.next.number} of epoch ${chain.office.epoch}`); // prettier-ignore
+    return refused('proposal_not_open', `the proposal is for number ${number} of epoch ${epoch}, but the next certificate is number ${chain.next.number} of epoch ${chain.office.epoch}`); // prettier-ignore
   };
 
   return {
@@ -99,7 +102,7 @@ export const createSigning = (options: SigningOptions): Signing => {
         const nothingNow = objection();
         if (nothingNow) return nothingNow;
         const proposal = chain.proposal(id);
-        if (!proposal) return refused('proposal_unknown', `no proposal ${id} is held`);
+        if (!proposal) return refused('proposal_unknown', `this node has no proposal ${id}`);
         const { epoch, number } = place();
         return (
           notOpen(id, proposal) ??
@@ -126,8 +129,8 @@ const misfitOfRuling = (
   if (succession.needsNoDispute(ruling)) return undefined;
   const { topic, dispute } = ruling;
   const found = ledger.disputes(topic).find(({ id }) => id === dispute);
-  if (!found) return `no dispute ${dispute} stands in ${topic}`;
-  return found.state === 'ruled' ? `dispute ${dispute} is ruled already` : undefined;
+  if (!found) return `there is no dispute ${dispute} in ${topic}`;
+  return found.state === 'ruled' ? `dispute ${dispute} already has a ruling` : undefined;
 };
 
 /** Why a decision does not fit this network; undefined if it does. */
@@ -145,7 +148,7 @@ const misfitOf = (options: SigningOptions, decision: Decision): string | undefin
     case 'ruling': {
       const { topic } = decision;
       if (!namesIn(genesis).some((name) => topic === ledgerTopic(name))) {
-        return `no currency in ${topic}`;
+        return `${topic} is not the topic of a currency`;
       }
       const fault = succession.noticeIn(decision)?.fault;
       if (fault !== undefined) return fault;

@@ -90,12 +90,13 @@ export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Polici
 
   const objection: Policies['objection'] = ({ topic, scope }) => {
     if (!TOPIC_PATTERN.test(topic)) {
-      return refused('topic_malformed', `expected a prefix and a name, such as garden:plans, of letters from a to z, digits, - and _, with small letters before the colon; got ${topic.slice(0, 80)}`); // prettier-ignore
+      return refused('topic_malformed', `expected a prefix and a name, such as garden:plans, got ${topic.slice(0, 80)}. Use letters from a to z, digits and -. After the colon, capital letters and _ are allowed too`); // prettier-ignore
     }
     if (scope === 'network' && !isShareable(topic)) {
-      return refused('topic_malformed', `peers know no topic with more than ${SHARED_NAME_MAX} characters after the colon: take a shorter name, or add "local" to keep it here`); // prettier-ignore
+      return refused('topic_malformed', `peers refuse a topic with more than ${SHARED_NAME_MAX} characters after the colon: choose a shorter name, or add "local" to keep it here`); // prettier-ignore
     }
-    if (isReserved(topic)) return refused('topic_reserved', `${topic} is not opened by hand`);
+    if (isReserved(topic))
+      return refused('topic_reserved', `${topic} is reserved for the node: choose another name`);
     return policies.has(topic) ? refused('topic_exists', `${topic} is open already`) : undefined;
   };
 
@@ -113,7 +114,10 @@ export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Polici
       }
       opened = opened.filter((at) => now - at < HOUR_MS);
       if (opened.length >= TOPICS_OPENED_PER_HOUR_MAX) {
-        return refused('topics_too_often', `${opened.length} topics were opened within the hour`);
+        return refused(
+          'topics_too_often',
+          `${opened.length} topics were opened in the last hour: try again later`,
+        );
       }
       opened.push(now);
       return accepted(undefined);

@@ -87,7 +87,7 @@ export const createDialler = (context: QuicContext): Dialler => {
       if (remoteKey !== undefined && (expected === undefined || answered === expected))
         return { status: 'reached', greet: () => greet(context, connection, remoteKey) };
       connection.abort();
-      const reason = `expected ${expected ?? 'an Ed25519 key'}, ${answered ?? 'some other key'} answered`;
+      const reason = `expected ${expected ?? 'an Ed25519 key'}, but ${answered ?? 'some other key'} answered`;
       return { status: 'wrong_identity', reason };
     });
   };

@@ -116,7 +116,7 @@ export const loadNative = (
   if (!BUILDS.includes(build))
     throw new Fault(
       'transport_unavailable',
-      `QUIC needs a native package, and there is none for ${build}; there is for ${BUILDS.join(', ')}. Run the kit on one of these, or use the simulator.`,
+      `QUIC needs a native package, and there is none for ${build}. There are packages for ${BUILDS.join(', ')}. Run the kit on one of these, or use the simulator.`,
     );
   try {
     return load(name) as Native;

@@ -47,7 +47,7 @@ export const createCertificates = async (options: KeepingOptions): Promise<Certi
   const notKept = (error: unknown): void =>
     tell(
       'certificate_not_kept',
-      `${messageOf(error)}. Until that is mended, this node has another address after each start`,
+      `${messageOf(error)}. Until that is fixed, this node has a new address after each start`,
     );
   const make = (): Certificate => {
     const made = makeCertificate(now(), settings.certificateMs);

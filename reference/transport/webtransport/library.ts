@@ -190,7 +190,7 @@ export const guardParser = ({ capsParser }: NativeSession, end: () => void): voi
 /** One bidirectional stream, opened by the dialler, and nothing else. What throws here ends in `guardParser`. */
 export const guardSession = (session: WebTransportSession, side: 'dialler' | 'listener'): void => {
   const refuse = (): never => {
-    throw new Error('a peer that follows no protocol of ours');
+    throw new Error('the peer does not follow the protocol');
   };
   const onStream = session.onStream.bind(session);
   let isTaken = false;

@@ -73,7 +73,7 @@ export const createNamed = (options: NamedOptions): Named => {
   const openForSome = (policy: TopicPolicy): Outcome<void, TopicOpenStatus> => {
     const { topic: name, access, retention } = policy;
     if (access.access === 'Private' && new Set([self, ...access.allowed]).size > READERS_MAX) {
-      return refused('readers_too_many', `at most ${READERS_MAX} may read a private topic`);
+      return refused('readers_too_many', `a private topic has at most ${READERS_MAX} readers`);
     }
     const admitted = policies.admit(host.monotonic());
     if (admitted.ok) privateTopics.openOwn({ name, access, ...(retention && { retention }) });

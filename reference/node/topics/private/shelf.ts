@@ -175,7 +175,7 @@ export const createShelf = (options: ShelfOptions) => {
         const { topic } = policy;
         if (isForSome(policy)) return false;
         if (!book.channel(topic)) return true;
-        const reason = `${topic} stands for a private topic here, so another topic of that name stays closed. To have that one: "npm run node close ${topic}", then "npm run node open ${topic} ${policy.scope === 'local' ? 'local' : 'public'}"`;
+        const reason = `${topic} is the name of a private topic on this node, so another topic of that name stays closed. To open the other topic: "npm run node close ${topic}", then "npm run node open ${topic} ${policy.scope === 'local' ? 'local' : 'public'}"`;
         host.log('warn', 'topic_name_taken', { topic, reason });
         return false;
       });
