@@ -151,7 +151,7 @@ const settingRow = (name: string): Row => {
   const schema = settingsSchema.shape[name as keyof typeof settingsSchema.shape];
   const { unit, min, max, reason, tooLow, tooHigh } = schema.meta() as unknown as Described;
   const value = schema.parse(undefined);
-  const readable = { ms: time, bytes }[unit]?.(value);
+  const readable = new Map(Object.entries({ ms: time, bytes })).get(unit)?.(value);
   const isPlain = readable === undefined || readable === `${value} ${unit}`;
   return [
     code(name),
