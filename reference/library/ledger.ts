@@ -76,7 +76,7 @@ export interface LedgerOptions {
 const FORKED: Verdict = {
   status: 'forked',
   reason:
-    'its author signed two records with one number, and this one is not on the branch that counts',
+    'its author signed two records with the same number, and this one is not on the branch that counts',
 };
 
 /**
