@@ -1,17 +1,84 @@
 /** The page on stewards agrees with the code. */
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
-  ABSTENTIONS,
-  PROPOSE_STATUSES,
+  HEADS_MAX,
+  NAMES_MAX,
+  PROPOSAL_STATES,
   REPLACEMENT_STEPS,
-  VOTE_STATUSES,
 } from '#contracts/certificates.ts';
-import { VERIFY_STATUSES } from '#reference/operations/council/certificate-file.ts';
-import { hasTables, list } from './page.ts';
+import { wish } from '#reference/operations/council/decisions.ts';
+import { quorumOf } from '#reference/swarm/quorum.ts';
+import { until } from '#test/support/command.ts';
+import { hasTables, namesUnder, pageOf, sectionOf, table, tablesIn, codesIn } from './page.ts';
+import { formulaOf, found, idIn, inOneLine, type Cooperative } from './worked.ts';
 
-hasTables('stewards', {
-  'propose statuses': () => list(PROPOSE_STATUSES),
-  'vote statuses': () => list(VOTE_STATUSES),
-  abstentions: () => list(ABSTENTIONS),
-  'certificate file statuses': () => list(VERIFY_STATUSES),
-  'replacement steps': () => list(REPLACEMENT_STEPS),
+const PAGE = 'stewards';
+
+const quorums = (): string => {
+  const all = [1, 2, 3, 4, 5, 6, 7].map(quorumOf);
+  return table(
+    ['stewards', ...all.map(({ members }) => String(members))],
+    [
+      ['may lie', ...all.map(({ faultsMax }) => String(faultsMax))],
+      ['quorum', ...all.map(({ votesMin }) => String(votesMin))],
+    ],
+  );
+};
+
+let coop: Cooperative;
+let decision = '';
+
+beforeAll(async () => {
+  coop = await found('alice,bob,charlie');
+  const nodes = [(await coop.start('alice')).node, (await coop.start('bob')).node];
+  await until('a link', () => nodes.every((node) => node.peers().length === 1) || undefined);
+  const bob = nodes[1]!.council;
+  const id = idIn(await coop.show('alice', 'council propose grant charlie baseline 200'));
+  await until('the vote of Alice', () => bob.view().open[0]?.voters[0]);
+  await coop.show('bob', `council vote ${id}`);
+  await coop.show('bob', 'council status');
+  decision = coop.block();
+});
+afterAll(() => coop.close());
+
+hasTables(PAGE, { 'a decision': () => decision, quorums });
+
+it('has every kind of decision', () => {
+  const kinds = namesUnder(PAGE, 'Kinds of decisions').map((command) => command.split(' ')[0]!);
+  expect(kinds.sort()).toEqual(wish.options.map(({ shape }) => shape.kind.value).sort());
+});
+
+it('spells each proposal as the command does', async () => {
+  const { err } = await coop.run('alice', 'council propose');
+  const shown = [...pageOf(PAGE).matchAll(/^ {4}npm run node council (propose .*)$/gm)];
+  expect(shown).toHaveLength(6);
+  for (const [, usage] of shown) expect(inOneLine(err)).toContain(`${usage} |`);
+});
+
+it('has the formula of the quorum', () => {
+  const [, liars = '', votes = ''] = /^ {4}f = (.*)\n {4}quorum = (.*)$/m.exec(pageOf(PAGE))!;
+  const [liarsOf, votesOf] = [formulaOf(liars, 'n'), formulaOf(votes, 'n', 'f')];
+  for (let members = 1; members <= 64; members++) {
+    const faultsMax = liarsOf(members);
+    expect({ members, faultsMax, votesMin: votesOf(members, faultsMax) }).toEqual(
+      quorumOf(members),
+    );
+  }
+});
+
+it('draws and explains every state of a proposal', () => {
+  const section = sectionOf(PAGE, 'Certificates');
+  const drawn = [...section.matchAll(/ --> (\w+):/g)].map(([, state = '']) => state);
+  const explained = tablesIn(section)[0]!.flatMap(([state = '']) => codesIn(state));
+  expect(drawn).toEqual(explained);
+  expect(drawn.sort()).toEqual([...PROPOSAL_STATES, 'accepted', 'refused'].sort());
+});
+
+it('has the steps of a replacement in their order', () => {
+  expect(namesUnder(PAGE, 'A lost or stolen key')).toEqual(REPLACEMENT_STEPS);
+});
+
+it('says how much fits into one certificate', () => {
+  expect(inOneLine(pageOf(PAGE))).toContain(`at most ${HEADS_MAX} chains`);
+  expect(inOneLine(pageOf(PAGE))).toContain(`room for ${NAMES_MAX} names`);
 });
