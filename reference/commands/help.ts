@@ -6,6 +6,9 @@ import { describeWords, type Vocabulary } from '../terminal/words.ts';
 
 export type Described = Pick<Subcommand, 'usage' | 'summary' | 'verbs'>;
 
+/** Commands by their names, under headings. */
+export type Groups<Command> = { readonly [heading: string]: { readonly [name: string]: Command } };
+
 /** Most subcommands with what follows them are not longer. */
 const NAME_COLUMNS = 30;
 
@@ -14,16 +17,19 @@ const inRows = (commands: { readonly [name: string]: Partial<Described> }): stri
     explained(`${name} ${usage}`.trimEnd(), summary, NAME_COLUMNS),
   );
 
-export const overview = (subcommands: { readonly [name: string]: Described }): string =>
+const underHeadings = (groups: Groups<Partial<Described>>): string[] =>
+  Object.entries(groups).flatMap(([heading, commands]) => [
+    ...fitted([`${heading}:`]),
+    ...inRows(commands),
+    '',
+  ]);
+
+export const overview = (groups: Groups<Described>): string =>
   [
     'npm run node SUBCOMMAND [WORDS]',
     '',
-    ...inRows(subcommands),
-    '',
-    'On standard input, JSON in and JSON out:',
-    ...inRows(plumbing.commands),
-    '',
-    ...fitted(['npm run node SUBCOMMAND help: the words of one.']),
+    ...underHeadings({ ...groups, 'Plumbing, with JSON on standard input': plumbing.commands }),
+    ...fitted(['For the words of a subcommand: npm run node SUBCOMMAND help']),
   ].join('\n');
 
 export const helpOf = (
@@ -35,5 +41,6 @@ export const helpOf = (
     ...fitted([`npm run node ${name} ${usage}`.trimEnd(), `  ${summary}`]),
     '',
     ...(verbs ? [...inRows(verbs), ''] : []),
+    'Words, with defaults in brackets:',
     ...describeWords(vocabulary),
   ].join('\n');

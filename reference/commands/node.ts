@@ -42,7 +42,7 @@ import {
   topics,
 } from '#reference/operations/topics/commands.ts';
 import { trust } from '#reference/operations/trust/commands.ts';
-import { helpOf, overview } from './help.ts';
+import { helpOf, overview, type Groups } from './help.ts';
 import { refuseMisplaced, unknownName } from './meant.ts';
 import { homeNamed } from './named-home.ts';
 import { EXIT } from '../terminal/exit.ts';
@@ -50,52 +50,36 @@ import { mayBePath, typedPath } from '../terminal/path.ts';
 import { commandsHere } from '../terminal/commands-here.ts';
 import { readWords, type Vocabulary } from '../terminal/words.ts';
 
-/** In the order of the help. */
-export const subcommands: { readonly [name: string]: Subcommand } = {
-  init,
-  join,
-  start,
-  status,
-  peers,
-  dial,
-  pay,
-  balances,
-  history,
-  currencies,
-  verify,
-  contract,
-  export: exportRecords,
-  import: importRecords,
-  backup,
-  restore,
-  topics,
-  invitations,
-  open,
-  close,
-  publish,
-  read,
-  trust,
-  ledger,
-  quarantine,
-  dispute,
-  disputes,
-  refund,
-  freeze,
-  council,
-  snapshot,
-  claim,
-  watch,
-  page,
-  stats,
-  spans,
-  fault,
+/** The subcommands under their headings, as the help and the manual list them. */
+export const groups: Groups<Subcommand> = {
+  'Set up and run': { init, join, start, status },
+  Payments: { pay, balances, history, currencies, contract },
+  Network: { peers, dial, fault },
+  'Topics and trust': { topics, invitations, open, close, publish, read, trust },
+  'Disputes and forks': { dispute, disputes, refund, ledger, quarantine },
+  'Stewards and keys': { council, freeze },
+  'Backup and checks': {
+    backup,
+    restore,
+    claim,
+    export: exportRecords,
+    import: importRecords,
+    verify,
+    snapshot,
+  },
+  Monitoring: { watch, page, stats, spans },
 };
+
+/** Every subcommand by its name. */
+export const subcommands: { readonly [name: string]: Subcommand } = Object.fromEntries(
+  Object.values(groups).flatMap((group) => Object.entries(group)),
+);
 
 /** Runs the command; gives its exit code. */
 export const node = async (typed: readonly string[]): Promise<number> => {
   const [asked, words] = meant(typed);
   if (asked === 'help') {
-    console.log(commandsHere(overview(subcommands)));
+    console.log(commandsHere(overview(groups)));
     return EXIT.ok;
   }
   const name = currentName(asked);

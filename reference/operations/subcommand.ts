@@ -36,12 +36,12 @@ export interface Subcommand extends Required<Described> {
 
 /** Words that every subcommand knows. */
 const common: Vocabulary = {
-  data: { value: 'DIR', summary: "the node's directory", byDefault: '.murmuration' },
-  json: { summary: 'answers as JSON' },
+  data: { value: 'DIR', summary: 'the data directory', byDefault: '.murmuration' },
+  json: { summary: 'prints the answer as JSON' },
 };
 
 export const currencyWord: Vocabulary = {
-  currency: { value: 'NAME', summary: 'which currency', byDefault: "the network's first" },
+  currency: { value: 'NAME', summary: 'the currency', byDefault: 'the first of the network' },
 };
 
 /** A subcommand with a `run` of its own. */

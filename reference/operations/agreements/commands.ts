@@ -122,28 +122,28 @@ const state = async (home: Home, spoken: Spoken): Promise<number> => {
 
 export const contract = choice({
   name: 'contract',
-  summary: 'agreements about payments: checks a file, runs a rule, shows the state',
+  summary: 'checks or runs a contract about payments',
   verbs: {
     check: subcommand({
-      summary: 'checks a file, and shows its rules',
+      summary: 'checks a contract, and lists its rules',
       usage: 'FILE',
       restMin: 1,
       restMax: 1,
       run: check,
     }),
     run: subcommand({
-      summary: 'runs a rule, and signs the entry that it gives',
+      summary: 'runs a rule, and signs the resulting entry',
       usage: 'FILE RULE NAME=VALUE...',
       restMin: 2,
       restMax: 2 + 16,
       words: {
         dry: { summary: 'shows the entry and signs nothing' },
-        most: { value: 'AMOUNT', summary: 'what the rule may cost you at most' },
+        most: { value: 'AMOUNT', summary: 'the largest amount that the rule may cost you' },
       },
       run,
     }),
     state: subcommand({
-      summary: 'the state that its entries have made',
+      summary: 'shows the current state of a contract',
       usage: 'FILE',
       restMin: 1,
       restMax: 1,

@@ -188,12 +188,12 @@ const state = (node: Node, asked: { readonly document: Json }) => {
 
 export const agreementMethods = {
   'contract.run': change(
-    'runs a rule of a contract and signs the entry it gives, or only shows it',
+    'runs a rule of a contract, and signs or shows the resulting entry',
     ruleCall,
     run,
   ),
   'contract.state': method(
-    'the state of a contract, from the entries that name it',
+    'computes the state of a contract from its entries',
     z.strictObject({ document }),
     state,
   ),

@@ -21,11 +21,11 @@ const TAKEN_BY_GIT =
 
 export const backup = subcommand({
   usage: 'FILE',
-  summary: 'copies this home and its key into one file',
+  summary: 'copies the data directory and key into a file',
   restMin: 1,
   restMax: 1,
   words: {
-    sealed: { summary: 'asks for a passphrase and seals the key in the backup with it' },
+    sealed: { summary: 'encrypts the key in the backup with a passphrase' },
   },
   async run(home, spoken) {
     const { backup: copy } = await import('./backup.ts');
@@ -41,7 +41,7 @@ export const backup = subcommand({
 
 export const restore = subcommand({
   usage: 'FILE',
-  summary: 'makes a home from a backup, in a new directory',
+  summary: 'makes a new data directory from a backup',
   restMin: 1,
   restMax: 1,
   async run(home, spoken) {

@@ -2,19 +2,23 @@
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { counted } from '#reference/terminal/text.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
-import { currencyWord, question, show, subcommand } from '../subcommand.ts';
+import { question, show, subcommand } from '../subcommand.ts';
 import { refuseLasting, writeExport } from './target.ts';
 
 export const verify = question({
-  summary: 'opens every stored record again and folds from nothing',
+  summary: 'checks all stored records and balances again',
   method: 'ledger.verify',
   print: ({ records }) => [
     `${counted(records, 'record', 'records')}: every id, signature, verdict and balance as stored`,
   ],
 });
+
+const onlyCurrency: Vocabulary = {
+  currency: { value: 'NAME', summary: 'only the ledger of this currency', byDefault: 'all' },
+};
 
 const runExport = async (home: Home, spoken: Spoken): Promise<number> => {
   const file = spoken.rest[0];
@@ -36,17 +40,17 @@ const runExport = async (home: Home, spoken: Spoken): Promise<number> => {
 
 export const exportRecords = subcommand({
   usage: '[FILE]',
-  summary: 'canonical records in causal order, one a line',
+  summary: 'writes the records of the books, one per line',
   restMax: 1,
-  words: currencyWord,
+  words: onlyCurrency,
   run: runExport,
 });
 
 export const importRecords = subcommand({
   usage: 'FILE',
-  summary: 'offers the records of an export',
+  summary: 'checks and stores the records of an export',
   restMin: 1,
   restMax: 1,
-  words: currencyWord,
+  words: onlyCurrency,
   run: async (home, spoken) => (await import('./import.ts')).runImport(home, spoken),
 });

@@ -170,12 +170,16 @@ const head = (node: Node, asked: InCurrency) => {
 };
 
 export const booksMethods = {
-  'ledger.export': method('canonical records in causal order', inCurrency, exported),
-  'ledger.import': change('offers exported records', lot, imported),
+  'ledger.export': method(
+    'lists the records of the books as canonical text, in causal order',
+    inCurrency,
+    exported,
+  ),
+  'ledger.import': change('checks and stores exported records', lot, imported),
   'ledger.head': method(
-    'the records nobody cites yet, and the end of every chain',
+    'lists the heads of a ledger, and the last record of each chain',
     inCurrency,
     head,
   ),
-  'ledger.verify': method('opens every record again and folds from nothing', none, verify),
+  'ledger.verify': method('checks all stored records and balances again', none, verify),
 };

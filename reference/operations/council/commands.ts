@@ -163,12 +163,12 @@ const verifyFile = async (home: Home, spoken: Spoken): Promise<number> => {
 
 export const council = choice({
   name: 'council',
-  summary: 'certificates: what the stewards decide together',
+  summary: 'shows or makes the decisions of the stewards',
   // Released versions take them after every verb.
   words: proposalWords,
   verbs: {
     status: subcommand({
-      summary: 'stewards, certificates, open proposals',
+      summary: 'shows stewards, certificates, open proposals',
       run: async (home, spoken) =>
         showHere(home, await ask(home, 'council.status'), spoken, printStatus),
     }),
@@ -187,13 +187,13 @@ export const council = choice({
         ),
     }),
     verify: subcommand({
-      summary: 'checks a chain of certificates in a FILE; without one, the store of this node',
+      summary: 'checks the certificates in FILE; without FILE, checks the store of this node',
       usage: '[FILE]',
       restMax: 1,
       run: (home, spoken) => (spoken.rest.length > 0 ? verifyFile : verify.run)(home, spoken),
     }),
     export: subcommand({
-      summary: 'writes the chain of certificates',
+      summary: 'writes all certificates to a file',
       usage: 'FILE',
       restMin: 1,
       restMax: 1,

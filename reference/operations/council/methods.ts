@@ -204,7 +204,11 @@ const withNames = <Value, Status extends string>(
     : answer;
 
 export const councilMethods = {
-  'council.status': method('stewards, certificates, open proposals, evidence', none, status),
+  'council.status': method(
+    'shows stewards, certificates, open proposals and evidence',
+    none,
+    status,
+  ),
   'council.propose': change('proposes the next certificate', wish, async (node, asked) =>
     withNames(node, await propose(node, asked)),
   ),
@@ -213,5 +217,9 @@ export const councilMethods = {
     z.strictObject({ id: idPrefix }),
     async (node, asked) => withNames(node, await vote(node, asked)),
   ),
-  'council.export': method('the chain of certificates, for a file', none, certificates),
+  'council.export': method(
+    'lists all certificates, in the format of their file',
+    none,
+    certificates,
+  ),
 };

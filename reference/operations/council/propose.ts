@@ -14,35 +14,36 @@ import { showHere } from './here.ts';
 export const proposalWords: Vocabulary = {
   deciding: {
     value: 'ID,...',
-    summary: 'entries beyond a fork that the checkpoint shall settle',
+    summary: 'checkpoint: entries after a fork that shall count',
   },
-  from: { value: 'WHO', summary: 'whose balance a ruling lowers' },
-  to: { value: 'WHO', summary: 'whose balance it raises' },
-  amount: { value: 'N', summary: 'by how much' },
-  reason: { value: 'TEXT', summary: 'why' },
-  baseline: { value: 'AMOUNT', summary: 'what a grant lets each owe at first', byDefault: '100' },
-  cap: { value: 'AMOUNT', summary: 'and at most', byDefault: '1000' },
+  from: { value: 'WHO', summary: 'ruling: the account whose balance falls' },
+  to: { value: 'WHO', summary: 'ruling: the account whose balance rises' },
+  amount: { value: 'N', summary: 'ruling: the amount that moves' },
+  reason: { value: 'TEXT', summary: 'ruling: the reason' },
+  baseline: { value: 'AMOUNT', summary: 'the credit limit at the start', byDefault: '100' },
+  cap: { value: 'AMOUNT', summary: 'the highest credit limit', byDefault: '1000' },
   until: {
     value: 'N',
-    summary: 'the last number of their own chains in which it counts',
+    summary: 'grant: valid up to record N of each account',
     byDefault: 'no end',
   },
-  quorum: { value: 'N', summary: 'votes that decide under new stewards' },
-  by: { value: 'KEY', summary: 'the new key of a member who lost the old one', isNewer: true },
+  quorum: { value: 'N', summary: 'stewards: votes for a certificate' },
+  by: { value: 'KEY', summary: 'replace: the DID of the new key', isNewer: true },
 };
 
 /** Words of decisions that released versions do not know. */
 const noticeWords: Vocabulary = {
-  name: { value: 'NAME', summary: 'what a member is called', isNewer: true },
+  name: { value: 'NAME', summary: 'member: the name', isNewer: true },
   decimals: {
     value: 'N',
-    summary: 'digits after the point in a new currency',
+    summary: 'currency: digits after the point',
     byDefault: '2',
     isNewer: true,
   },
-  shown: { value: 'TEXT', summary: 'how people write a currency, such as €', isNewer: true },
+  shown: { value: 'TEXT', summary: 'currency: how people write it, such as €', isNewer: true },
   anyway: {
-    summary: 'proposes it although another proposal waits for you, or a ruling is above its entry',
+    summary:
+      'proposes even if another proposal waits for your vote, or a ruling moves more than the disputed entry',
     isNewer: true,
   },
 };
@@ -162,7 +163,8 @@ const printProposed = ({
 ];
 
 export const propose = subcommand({
-  summary: 'proposes the next certificate',
+  summary:
+    'proposes a certificate; WHAT begins with member, members, currency, checkpoint, grant, ruling, stewards or replace',
   usage: 'WHAT',
   restMax: 3,
   words: noticeWords,

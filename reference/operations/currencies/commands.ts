@@ -17,10 +17,10 @@ const one = {
 
 export const currencies = choice({
   name: 'currencies',
-  summary: 'the currencies of the network, and which of them this node follows',
+  summary: 'lists the currencies of the network',
   verbs: {
     '': question({
-      summary: 'all of them',
+      summary: 'lists the currencies of the network',
       method: 'currency.list',
       print: (list) => [
         ...table(
@@ -45,7 +45,7 @@ export const currencies = choice({
     }),
     leave: question({
       ...one,
-      summary: 'hides a currency, and takes no new entries if the stewards added it',
+      summary: 'hides a currency; if the stewards added it, stops storing its entries',
       method: 'currency.leave',
       print: (currency) => [
         `this node does not follow ${written(currency)}; ${

@@ -35,7 +35,7 @@ const follows =
   };
 
 export const currencyMethods = {
-  'currency.list': method('every currency of the network', none, (node) =>
+  'currency.list': method('lists the currencies of the network', none, (node) =>
     ok(node.currencies().map(viewOf)),
   ),
   'currency.follow': change('follows a currency from now on', one, follows(true)),

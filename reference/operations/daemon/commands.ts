@@ -30,23 +30,27 @@ import { checkPeers, TRANSPORTS } from './transports.ts';
 const startWords: Vocabulary = {
   port: {
     value: 'N',
-    summary: 'port, of UDP for QUIC, of TCP for WebTransport; 0 lets the system choose',
+    summary: 'the port for peers: UDP for QUIC, TCP for WebTransport; 0 is any free port',
     byDefault: '0',
   },
-  host: { value: 'ADDRESS', summary: 'address to listen at', byDefault: '0.0.0.0' },
+  host: { value: 'ADDRESS', summary: 'the address to listen at', byDefault: '0.0.0.0' },
   control: {
     value: 'N',
-    summary: 'TCP port of the control server on 127.0.0.1; 0 lets the system choose',
+    summary: 'the TCP port of the control server on 127.0.0.1; 0 is any free port',
     byDefault: '0',
   },
-  transport: { value: TRANSPORTS.join('|'), summary: 'what links go over', byDefault: 'quic' },
+  transport: {
+    value: TRANSPORTS.join('|'),
+    summary: 'the transport of all links',
+    byDefault: 'quic',
+  },
   peers: {
     value: 'HOST:PORT,...',
-    summary: 'whom to dial besides those that mDNS finds; over WebTransport HOST:PORT/HASH',
+    summary: 'peers to dial in addition to those that mDNS finds; HOST:PORT/HASH for WebTransport',
   },
-  interface: { value: 'ADDRESS', summary: 'IPv4 address of the interface for mDNS' },
-  alone: { summary: 'no mDNS: neither announce nor browse' },
-  verbose: { summary: 'log every refusal and every dial, as JSON on standard error' },
+  interface: { value: 'ADDRESS', summary: 'the IPv4 address of the interface for mDNS' },
+  alone: { summary: 'turns mDNS off' },
+  verbose: { summary: 'logs every refusal and every dial, as JSON on standard error' },
 };
 
 /** Every setting of a node is a word of `start`. */

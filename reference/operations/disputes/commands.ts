@@ -9,11 +9,11 @@ import { currencyWord, question, show, subcommand, type Older } from '../subcomm
 import { unitText } from '../units.ts';
 
 export const dispute = question({
-  summary: 'says that an entry which names you is wrong',
+  summary: 'objects to an entry that names your account',
   usage: 'ENTRY reason TEXT',
   restMin: 1,
   restMax: 1,
-  words: { reason: { value: 'TEXT', summary: 'what is wrong with it' } },
+  words: { reason: { value: 'TEXT', summary: 'why the entry is wrong' } },
   method: 'ledger.dispute',
   params({ values, rest }) {
     const reason = values.get('reason');
@@ -89,8 +89,8 @@ const print = (all: readonly Filed[], currency: string | undefined): readonly st
 };
 
 export const disputes = subcommand({
-  summary: 'every dispute and what was given back',
-  words: { currency: { ...currencyWord['currency']!, byDefault: 'all' } },
+  summary: 'lists the disputes and their refunds',
+  words: { currency: { ...currencyWord['currency']!, byDefault: 'all; with "json", the first' } },
   async run(home, spoken) {
     const { values } = spoken;
     const currency = values.get('currency');
@@ -108,13 +108,13 @@ export const disputes = subcommand({
 });
 
 export const refund = question({
-  summary: 'gives back what an entry gave you',
+  summary: 'pays back the amount that an entry gave you',
   usage: 'ENTRY',
   restMin: 1,
   restMax: 1,
   words: {
-    memo: { value: 'TEXT', summary: 'what to say with it' },
-    anyway: { summary: 'also if the stewards have decided about the entry', isNewer: true },
+    memo: { value: 'TEXT', summary: 'a text for the refund' },
+    anyway: { summary: 'pays back even if the stewards have ruled on the entry', isNewer: true },
   },
   method: 'ledger.refund',
   params: ({ values, rest: [entry = ''] }) => ({
@@ -129,7 +129,7 @@ export const refund = question({
 });
 
 export const freeze = question({
-  summary: 'stops your account: somebody else has a copy of your key',
+  summary: 'stops your account, if your key was stolen',
   usage: 'account',
   restMax: 1,
   method: 'ledger.freeze',

@@ -177,12 +177,12 @@ const freeze = async (node: Node) => {
 };
 
 export const disputeMethods = {
-  'ledger.freeze': change('stops the own account: somebody else has its key', none, freeze),
+  'ledger.freeze': change('stops the account of this node, if its key was stolen', none, freeze),
   'ledger.dispute': change(
     'files a dispute about an entry that names this account',
     objection,
     file,
   ),
-  'ledger.disputes': method('every dispute and what was given back', where, list),
-  'ledger.refund': change('gives back what an entry gave', giving, refund),
+  'ledger.disputes': method('lists the disputes and their refunds', where, list),
+  'ledger.refund': change('pays back the amount that an entry gave this account', giving, refund),
 };

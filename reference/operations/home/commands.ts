@@ -9,21 +9,29 @@ import { show, subcommand } from '../subcommand.ts';
 import type { Founded, Joined } from './membership.ts';
 
 const sealedWord: Vocabulary = {
-  sealed: { summary: 'asks for a passphrase and seals the new key with it' },
+  sealed: { summary: 'encrypts the new key with a passphrase' },
 };
 
 const foundingWords: Vocabulary = {
-  name: { value: 'NAME', summary: 'what you are called in it' },
+  name: { value: 'NAME', summary: 'your name in the cooperative', byDefault: 'founder' },
   members: {
     value: 'NAME=DID,...|FILE',
-    summary: 'who else belongs to it; in a FILE, one a line',
+    summary: 'the other members; a FILE has one in each line',
   },
-  stewards: { value: 'NAME,...', summary: 'members who certify', byDefault: 'you' },
-  quorum: { value: 'N', summary: 'stewards that decide', byDefault: 'the fewest that are safe' },
-  currency: { value: 'NAME,...', summary: 'its currencies: hours,€', byDefault: 'hours' },
+  stewards: {
+    value: 'NAME,...',
+    summary: 'the members who vote on certificates',
+    byDefault: 'you',
+  },
+  quorum: { value: 'N', summary: 'votes for a certificate', byDefault: 'the fewest that are safe' },
+  currency: { value: 'NAME,...', summary: 'the currencies, such as hours,€', byDefault: 'hours' },
   decimals: { value: 'N,...', summary: 'digits after the point', byDefault: '2' },
-  baseline: { value: 'AMOUNT,...', summary: 'what each member may owe at first', byDefault: '100' },
-  cap: { value: 'AMOUNT,...', summary: 'what a member may owe at most', byDefault: '1000' },
+  baseline: {
+    value: 'AMOUNT,...',
+    summary: 'the credit limit of a member at the start',
+    byDefault: '100',
+  },
+  cap: { value: 'AMOUNT,...', summary: 'the highest credit limit of a member', byDefault: '1000' },
 };
 
 /** What a steward types for somebody who joined later. */
@@ -55,9 +63,9 @@ const printFounded = ({ spelled = [], unnamed = [], ...made }: Founded): readonl
 };
 
 export const init = subcommand({
-  summary: 'makes a key, and with "network" founds a cooperative',
+  summary: 'makes a key, and can found a cooperative',
   words: {
-    network: { value: 'NAME', summary: 'founds a network of that name' },
+    network: { value: 'NAME', summary: 'founds a cooperative with this name' },
     ...foundingWords,
     ...sealedWord,
   },
@@ -90,7 +98,7 @@ const printJoined = ({ isMember, ...joined }: Joined): readonly string[] => [
 
 export const join = subcommand({
   usage: 'FILE',
-  summary: 'makes a key and joins the network of a network.json',
+  summary: 'joins a cooperative with its network.json',
   restMin: 1,
   restMax: 1,
   words: sealedWord,

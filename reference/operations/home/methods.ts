@@ -26,11 +26,13 @@ const claim = async (node: Node, { anyway }: { readonly anyway: boolean }) => {
 };
 
 export const homeMethods = {
-  'home.status': method('whether records are missing, and why nothing is signed', none, (node) =>
-    ok(homeView(node)),
+  'home.status': method(
+    'shows whether records are missing, and whether the node signs',
+    none,
+    (node) => ok(homeView(node)),
   ),
   'home.claim': change(
-    'the owner says that this home goes on signing, with what it holds',
+    'lets a copied or damaged data directory sign again',
     z.strictObject({ anyway: z.boolean().default(false) }),
     claim,
   ),

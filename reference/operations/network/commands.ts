@@ -55,7 +55,7 @@ const printStatus = ({
 ];
 
 export const status = question({
-  summary: 'who, where, how many, and what was refused',
+  summary: 'shows DID, address, counts and refusals',
   method: 'network.status',
   print: printStatus,
 });
@@ -94,7 +94,7 @@ const noLinkLines = (status: Status, home: Home): readonly string[] => {
 };
 
 export const peers = subcommand({
-  summary: 'open links, and what is known of nodes without one',
+  summary: 'lists open links, and dials that failed',
   async run(home, spoken) {
     const links = await ask(home, 'network.peers', {}, true);
     if (!links.ok || spoken.values.has('json')) return show(links, spoken);
@@ -163,7 +163,7 @@ export const dial = subcommand({
   usage: 'HOST:PORT',
   restMin: 1,
   restMax: 1,
-  words: { forget: { summary: 'no longer dials it; an open link stays' } },
+  words: { forget: { summary: 'stops dialling the address; an open link stays open' } },
   async run(home, spoken) {
     const [address = ''] = spoken.rest;
     const forget = spoken.values.has('forget');
@@ -181,7 +181,7 @@ const cutOff = ({ cut }: { readonly cut: readonly string[] }): string[] => [
 
 export const fault = choice({
   name: 'fault',
-  summary: 'cuts the links with some peers, for demonstrations',
+  summary: 'cuts links, for a demonstration',
   verbs: {
     cut: question({
       summary: 'cuts the links with these peers',
@@ -194,7 +194,7 @@ export const fault = choice({
       print: cutOff,
     }),
     heal: question({
-      summary: 'ends every cut',
+      summary: 'allows all links again',
       onlyRunning: true,
       method: 'network.fault',
       params: () => ({ heal: true }),

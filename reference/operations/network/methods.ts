@@ -104,11 +104,15 @@ const dial = (node: Node, { address, forget = false }: z.infer<typeof toDial>) =
 };
 
 export const networkMethods = {
-  'network.status': method('who, where, how many', none, status),
-  'network.peers': method('open links', none, peers),
+  'network.status': method(
+    'shows the DID, the addresses and the counts of this node',
+    none,
+    status,
+  ),
+  'network.peers': method('lists the open links', none, peers),
   'network.dial': change('dials an address until it answers', toDial, dial),
   'network.fault': change(
-    'cuts the links with some peers, or heals all cuts: for demonstrations',
+    'cuts the links with some peers or allows all links again, for a demonstration',
     cuts,
     fault,
   ),

@@ -20,7 +20,7 @@ const print = ({ accounts, idle = [], sum, others = [], ...unit }: Balances): re
 ];
 
 export const balances = subcommand({
-  summary: 'every account and the sum',
+  summary: 'lists the balance and limit of each account',
   usage: '[CURRENCY]',
   restMax: 1,
   words: sheetWords,

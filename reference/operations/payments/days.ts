@@ -4,7 +4,7 @@ import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
 
 export const periodWords: Vocabulary = {
   from: { value: 'DAY', summary: 'the first day, such as 2026-12-01 (UTC)', isNewer: true },
-  to: { value: 'DAY', summary: 'the last day', isNewer: true },
+  to: { value: 'DAY', summary: 'the last day, which is included', isNewer: true },
 };
 
 const DAY_MS = 86_400_000;

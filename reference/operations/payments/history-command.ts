@@ -198,17 +198,21 @@ const run = async (home: Home, spoken: Spoken): Promise<number> => {
 };
 
 export const history = subcommand({
-  summary: 'who paid whom: your entries, oldest first, or those of WHO',
+  summary: 'lists the payments of WHO, by default yours',
   usage: '[WHO]',
   restMax: 1,
   words: {
-    all: { summary: 'those of everybody' },
+    all: { summary: 'lists the payments of all accounts' },
     ...periodWords,
     ...sheetWords,
-    csv: { summary: 'a table for a spreadsheet: of everybody, or of WHO' },
+    csv: { summary: 'prints CSV, by default of all accounts and currencies' },
     ...currencyWord,
-    after: { value: 'ID', summary: 'begins after that entry' },
-    limit: { value: 'N', summary: 'entries', byDefault: String(HISTORY_ROWS_MAX) },
+    after: { value: 'ID', summary: 'begins after this entry' },
+    limit: {
+      value: 'N',
+      summary: 'the largest number of entries',
+      byDefault: String(HISTORY_ROWS_MAX),
+    },
   },
   run,
 });

@@ -38,9 +38,13 @@ const balancesIn = (node: Node, asked: InCurrency) => {
 };
 
 export const paymentMethods = {
-  'ledger.pay': change('acknowledges a debt: pays whoever provided a service', payment, pay),
-  'ledger.pay.check': method('what a list of payments would do', paymentList, checkList),
-  'ledger.balance': method('every account', inCurrency, balancesIn),
-  'ledger.history': method('entries that name an account, oldest first', page, history),
-  'ledger.journal': method('who paid whom, of everybody or in a period', period, journal),
+  'ledger.pay': change('pays an account for a service', payment, pay),
+  'ledger.pay.check': method('checks a list of payments, and pays nothing', paymentList, checkList),
+  'ledger.balance': method('lists the balance and limit of each account', inCurrency, balancesIn),
+  'ledger.history': method('lists the entries of one account, oldest first', page, history),
+  'ledger.journal': method(
+    'lists entries and rulings, also of all accounts or of a period',
+    period,
+    journal,
+  ),
 };

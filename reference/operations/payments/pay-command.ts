@@ -25,20 +25,21 @@ const print = ({
 const USAGE = 'TO AMOUNT [CURRENCY]';
 
 export const pay = subcommand({
-  summary: 'acknowledges a debt: you received a service from TO',
+  summary: 'pays TO for a service: your balance falls',
   usage: USAGE,
   restMax: 3,
   words: {
-    memo: { value: 'TEXT', summary: 'what it was for' },
-    refunds: { value: 'ID', summary: 'the entry that it gives back, to answer a dispute' },
+    memo: { value: 'TEXT', summary: 'the purpose of the payment' },
+    refunds: { value: 'ID', summary: 'marks the payment as a refund of this entry' },
     from: {
       value: 'FILE',
-      summary: 'a list of payments instead, as a spreadsheet saves it',
+      summary: 'pays the list in this CSV file, in place of TO AMOUNT',
       isNewer: true,
     },
-    dry: { summary: 'shows what the list would do, and pays nothing', isNewer: true },
+    dry: { summary: 'shows the payments of the list, and pays nothing', isNewer: true },
     anyway: {
-      summary: 'pays a key that was replaced or is nearly a known one, or a list again',
+      summary:
+        'pays a replaced key, a DID that is very similar to a known DID, or a list a second time',
       isNewer: true,
     },
   },

@@ -9,9 +9,9 @@ import { refuseLasting, writeExport } from '../books/target.ts';
 import { show } from '../subcommand.ts';
 
 export const sheetWords: Vocabulary = {
-  csv: { summary: 'a table for a spreadsheet' },
-  semicolon: { summary: 'the same with ";" and 10,50: for German, French and other spreadsheets' },
-  file: { value: 'FILE', summary: 'writes the table there' },
+  csv: { summary: 'prints CSV, for a spreadsheet' },
+  semicolon: { summary: 'prints CSV with ";" and 10,50, as in German or French' },
+  file: { value: 'FILE', summary: 'writes the CSV to this file' },
 };
 
 /** Whether a table was asked for. Throws Fault `usage` where JSON was, too. */

@@ -14,21 +14,21 @@ import { readAll, readLines } from '../read-input.ts';
 import type { Result } from './layers.ts';
 
 const commands = {
-  canon: { summary: 'the canonical bytes of a JSON value (RFC 8785)' },
-  hash: { summary: 'SHA-256 of the canonical bytes; the id of a record' },
-  did: { summary: 'the DID of {"publicKey"} or {"seed"}, or the key of a DID' },
+  canon: { summary: 'prints a value as canonical text (RFC 8785)' },
+  hash: { summary: 'prints the SHA-256 and record id of a value' },
+  did: { summary: 'converts {"publicKey"}, {"seed"} or {"did"} to a DID and its public key' },
   sign: { summary: 'signs {"seed","message"} or {"seed","record"}' },
   verify: { summary: 'checks {"publicKey"|"did","message","signature"} or a record' },
   conflict: { summary: 'checks {"records":[one,other]} as the proof of a fork' },
-  validate: { summary: 'verdicts and balances of {"genesis","records"}' },
+  validate: { summary: 'judges {"genesis","records"}, and prints verdicts and balances' },
 };
 type Name = keyof typeof commands;
 type Plumb = (input: Uint8Array) => Result;
 
 /** Words that every plumbing command knows. */
 const vocabulary: Vocabulary = {
-  lines: { summary: 'one value a line in, one answer a line out' },
-  json: { summary: 'the answer as an object, for canon too' },
+  lines: { summary: 'reads one value per line, and prints one answer per line' },
+  json: { summary: 'makes "canon" print an object, as the others do' },
 };
 
 /** Loaded when there is something to do: it needs every layer, and the help needs none. */

@@ -56,16 +56,16 @@ const printConflicts = (proofs: ResultOf<'ledger.conflicts'>): readonly string[]
 
 export const ledger = choice({
   name: 'ledger',
-  summary: 'what became of the last entries; forks and their proofs',
+  summary: 'shows the last merge, or all forks',
   words: currencyWord,
   verbs: {
     'merge-report': question({
-      summary: 'what became of the last entries that came',
+      summary: 'reports on the last batch of new entries',
       method: 'ledger.merge.report',
       print: printReport,
     }),
     conflicts: question({
-      summary: 'every fork, with the two signed records that prove it',
+      summary: 'lists each fork, with two records as its proof',
       method: 'ledger.conflicts',
       params: ({ values }) => ({ currency: values.get('currency') }),
       print: printConflicts,
@@ -83,10 +83,10 @@ const byId = {
 
 export const quarantine = choice({
   name: 'quarantine',
-  summary: 'what was refused or displaced, and is kept for you',
+  summary: 'manages refused and displaced records',
   verbs: {
     list: question({
-      summary: 'all of it, newest first',
+      summary: 'lists all items, newest first',
       method: 'ledger.quarantine.list',
       print: ({ items, count, itemsMax }) => [
         ...(count === 0 ? [] : itemTable(items)),
@@ -95,7 +95,7 @@ export const quarantine = choice({
     }),
     get: question({
       ...byId,
-      summary: 'one item, with what was claimed',
+      summary: 'shows one item with its record',
       method: 'ledger.quarantine.get',
       print: (item) =>
         pairs({
@@ -106,18 +106,18 @@ export const quarantine = choice({
     }),
     release: question({
       ...byId,
-      summary: 'judges an item again, and takes it out if it counts now',
+      summary: 'judges an item again; removes it if it counts',
       method: 'ledger.quarantine.release',
       print: ({ released }) => [`record ${released} counts: it left the quarantine`],
     }),
     drop: question({
       ...byId,
-      summary: 'takes an item out; the ledger does not change',
+      summary: 'removes an item; the ledger does not change',
       method: 'ledger.quarantine.drop',
       print: ({ key }) => [`${short(key)} left the quarantine; the ledger is as it was`],
     }),
     purge: question({
-      summary: 'takes out what has expired',
+      summary: 'removes the expired items',
       method: 'ledger.quarantine.purge',
       print: ({ purged }) => [`${counted(purged, 'item', 'items')} had expired`],
     }),

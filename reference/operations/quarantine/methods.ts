@@ -70,29 +70,25 @@ const drop = async (node: Node, { id }: ById) => {
 };
 
 export const quarantineMethods = {
-  'ledger.merge.report': method(
-    'what became of the entries of the last step that brought news',
-    none,
-    report,
-  ),
+  'ledger.merge.report': method('reports on the last batch of new entries', none, report),
   'ledger.conflicts': method(
-    'every fork, with the two signed records that prove it',
+    'lists each fork, with two records as its proof',
     inCurrency,
     conflicts,
   ),
   'ledger.quarantine.list': method(
-    'what was refused or displaced, newest first, without the claims',
+    'lists the items in quarantine, newest first, without their records',
     none,
     list,
   ),
-  'ledger.quarantine.get': method('one item with its claim', byId, get),
+  'ledger.quarantine.get': method('shows one item with its record', byId, get),
   'ledger.quarantine.release': change(
-    'judges an item again; it leaves the quarantine if it counts by now',
+    'judges an item again, and removes it if it counts now',
     byId,
     release,
   ),
-  'ledger.quarantine.drop': change('takes an item out; the ledger does not change', byId, drop),
-  'ledger.quarantine.purge': change('takes out what has expired', none, async (node) =>
+  'ledger.quarantine.drop': change('removes an item; the ledger does not change', byId, drop),
+  'ledger.quarantine.purge': change('removes the expired items', none, async (node) =>
     ok({ purged: await node.quarantine.purge() }),
   ),
 };

@@ -27,7 +27,7 @@ const controlOf = async (home: Home): Promise<Control> => {
 };
 
 export const page = subcommand({
-  summary: 'the address of the live page, for a browser on this machine',
+  summary: 'prints the local address of the live page',
   async run(home, spoken) {
     const control = await controlOf(home);
     const port = portOf(control);
@@ -66,6 +66,6 @@ const runWatch = async (home: Home, spoken: Spoken): Promise<number> => {
 };
 
 export const watch = subcommand({
-  summary: 'prints what happens on the running node until Ctrl-C',
+  summary: 'prints the events of the node until Ctrl-C',
   run: runWatch,
 });

@@ -12,15 +12,15 @@ const extentOf = ({ topics, subscriptions, clocks }: Extent): string =>
 
 export const snapshot = choice({
   name: 'snapshot',
-  summary: 'saves topics, subscriptions and clocks now, or checks what was saved',
+  summary: 'saves or checks the snapshot',
   verbs: {
     save: question({
-      summary: 'saves them now',
+      summary: 'saves topics, subscriptions and clocks now',
       method: 'snapshot.save',
       print: (extent) => [`saved: ${extentOf(extent)}`],
     }),
     verify: question({
-      summary: 'checks both generations of what was saved',
+      summary: 'checks both generations of the snapshot',
       method: 'snapshot.verify',
       print: (generations) =>
         (['current', 'previous'] as const).map((name) => {

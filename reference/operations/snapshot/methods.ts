@@ -40,6 +40,6 @@ const verify = async (node: Node) => {
 };
 
 export const snapshotMethods = {
-  'snapshot.save': change('saves what is coordinated with others, now', none, save),
-  'snapshot.verify': method('reads both generations and checks every byte', none, verify),
+  'snapshot.save': change('saves topics, subscriptions and clocks now', none, save),
+  'snapshot.verify': method('checks both generations of the snapshot', none, verify),
 };

@@ -5,7 +5,7 @@ import type { ResultOf } from '../methods.ts';
 import { question, show, subcommand } from '../subcommand.ts';
 
 export const stats = question({
-  summary: 'what was counted since the start',
+  summary: 'shows the network counters since the start',
   onlyRunning: true,
   method: 'network.stats',
   print({ counters }) {
@@ -33,8 +33,8 @@ const printSpans = (spans: ResultOf<'node.spans'>): readonly string[] => {
 };
 
 export const spans = subcommand({
-  summary: 'the last pieces of work: when, how long, how they ended',
-  words: { otlp: { summary: 'as OTLP in JSON, for an OpenTelemetry collector; implies json' } },
+  summary: 'lists recent operations and their durations',
+  words: { otlp: { summary: 'prints OTLP JSON for OpenTelemetry; implies "json"' } },
   async run(home, spoken) {
     const otlp = spoken.values.has('otlp');
     const answer = await ask(home, 'node.spans', { otlp }, true);

@@ -42,9 +42,13 @@ const spans = (node: Node, { otlp }: { readonly otlp: boolean }) => {
 };
 
 export const telemetryMethods = {
-  'network.stats': method('links, messages and bytes since the start', none, stats),
+  'network.stats': method(
+    'shows the counters of links, messages and bytes since the start',
+    none,
+    stats,
+  ),
   'node.spans': method(
-    'the last pieces of work of each kind: when, how long, how they ended',
+    'lists recent operations of each kind, with time, duration and result',
     z.strictObject({ otlp: z.boolean().default(false) }),
     spans,
   ),

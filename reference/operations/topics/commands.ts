@@ -66,7 +66,7 @@ const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly str
 
 /** People also see who invites them; a script asks for that by itself. */
 export const topics = subcommand({
-  summary: 'what is held of each topic',
+  summary: 'lists the topics and counts their records',
   async run(home, spoken) {
     const node = openNode(home);
     try {
@@ -82,7 +82,7 @@ export const topics = subcommand({
 });
 
 export const invitations = question({
-  summary: 'private topics that others opened for you',
+  summary: 'lists private topics that you are invited to',
   onlyRunning: true,
   method: 'gossip.invitations',
   print: printInvitations,
@@ -94,17 +94,25 @@ export const open = question({
   restMin: 1,
   restMax: 1,
   words: {
-    for: { value: 'WHO,...', summary: 'only these may publish and read; everybody by default' },
-    trusted: { value: 'CLASS', summary: `only who is trusted so far: ${TRUST_CLASSES.join(', ')}` },
-    by: { value: 'WHO', summary: 'the private topic that WHO opened for you' },
-    public: { summary: 'the public topic, even if you are invited to a private one' },
-    local: { summary: 'never leaves this node' },
+    for: {
+      value: 'WHO,...',
+      summary: 'makes it private: only you and these people publish and read',
+    },
+    trusted: {
+      value: 'CLASS',
+      summary: `admits only peers of this class or a higher class: ${TRUST_CLASSES.join(', ')}`,
+    },
+    by: { value: 'WHO', summary: 'joins the private topic that WHO opened for you' },
+    public: {
+      summary: 'opens the public topic, even if you are invited to a private topic of this name',
+    },
+    local: { summary: 'sends its records to no peer' },
     records: {
       value: 'N',
-      summary: 'remembered at most',
+      summary: 'keeps at most N records',
       byDefault: String(RETENTION_DEFAULT.recordsMax),
     },
-    days: { value: 'N', summary: 'remembered for so long', byDefault: String(DAYS) },
+    days: { value: 'N', summary: 'keeps a record for N days', byDefault: String(DAYS) },
   },
   onlyRunning: true,
   method: 'gossip.open',
@@ -139,7 +147,7 @@ export const open = question({
 });
 
 export const close = question({
-  summary: 'closes a topic here',
+  summary: 'closes a topic on this node',
   usage: 'TOPIC',
   restMin: 1,
   restMax: 1,
@@ -150,7 +158,7 @@ export const close = question({
 });
 
 export const publish = question({
-  summary: 'says something in an open topic',
+  summary: 'publishes a text in an open topic',
   usage: 'TOPIC TEXT',
   restMin: 2,
   restMax: 2,
@@ -161,11 +169,13 @@ export const publish = question({
 });
 
 export const read = question({
-  summary: 'what is remembered of an open topic, causes first',
+  summary: 'lists the texts of a topic, in causal order',
   usage: 'TOPIC',
   restMin: 1,
   restMax: 1,
-  words: { limit: { value: 'N', summary: 'the last so many', byDefault: String(NOTES_MAX) } },
+  words: {
+    limit: { value: 'N', summary: 'lists only the last N texts', byDefault: String(NOTES_MAX) },
+  },
   onlyRunning: true,
   method: 'gossip.said',
   params: (spoken) => ({

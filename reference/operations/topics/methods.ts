@@ -236,10 +236,10 @@ const digest = (node: Node, asked: OfTopic) => {
 };
 
 export const topicMethods = {
-  'gossip.topics': method('what is held of each topic', none, (node) =>
+  'gossip.topics': method('lists the topics and counts their records', none, (node) =>
     ok(node.topics().map((each) => view(node, each))),
   ),
-  'gossip.invitations': method('private topics that others opened for you', none, (node) =>
+  'gossip.invitations': method('lists private topics that this node is invited to', none, (node) =>
     ok(
       node.invitations().map(({ name, opener, readers }) => ({
         topic: name,
@@ -248,18 +248,22 @@ export const topicMethods = {
       })),
     ),
   ),
-  'gossip.open': change('opens a topic that is no ledger', wish, open),
-  'gossip.close': change('closes it, here', ofTopic, close),
-  'gossip.publish': change('says something in an open topic', note, publish),
+  'gossip.open': change('opens a topic that is not a ledger', wish, open),
+  'gossip.close': change('closes a topic on this node', ofTopic, close),
+  'gossip.publish': change('publishes a text in an open topic', note, publish),
   'gossip.said': method(
-    'what is remembered of a topic that is no ledger, causes first',
+    'lists the records of an open topic, in causal order',
     z.strictObject({ topic, limit: z.int().min(1).max(NOTES_MAX).default(NOTES_MAX) }),
     said,
   ),
   'gossip.digest': method(
-    'what a digest of a topic says: clock, count and fingerprint',
+    'shows the digest of a topic: clock, count and fingerprint',
     ofTopic,
     digest,
   ),
-  'gossip.heads': method('records that nobody names yet', ofTopic, heads),
+  'gossip.heads': method(
+    'lists the heads of a topic: records that no other record names',
+    ofTopic,
+    heads,
+  ),
 };

@@ -65,11 +65,11 @@ const scoreOf = (text: string): number => {
 
 export const trust = choice({
   name: 'trust',
-  summary: 'whom this node trusts and why; says how far it trusts somebody',
+  summary: 'lists or sets how far this node trusts peers',
   verbs: {
     '': question({ summary: 'everybody', method: 'trust.list', print: printList }),
     of: question({
-      summary: 'one person, with everything that speaks for them',
+      summary: 'shows the score of WHO, and its reasons',
       usage: 'WHO',
       restMin: 1,
       restMax: 1,
@@ -78,14 +78,14 @@ export const trust = choice({
       print: (found) => found.flatMap(printOne),
     }),
     set: question({
-      summary: 'says how far this node trusts somebody',
+      summary: 'sets your trust in WHO, from 0 to 1',
       usage: 'WHO SCORE',
       restMin: 2,
       restMax: 2,
       words: {
         days: {
           value: 'N',
-          summary: 'until what is said expires',
+          summary: 'the score of "set" expires after N days',
           byDefault: String(ATTESTATION_DAYS_DEFAULT),
         },
       },

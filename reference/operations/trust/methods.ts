@@ -67,12 +67,12 @@ const attest = async (node: Node, asked: z.infer<typeof statement>) => {
 
 export const trustMethods = {
   'trust.list': method(
-    'whom this node trusts, how far and why; of one person, whoever it is',
+    'lists scores and their reasons: of all trusted peers, or of any one person',
     z.strictObject({ who: person.optional() }),
     list,
   ),
   'trust.attest': change(
-    'says how far this node trusts somebody, from 0 to 1, for so many days',
+    'sets the trust in a person, from 0 to 1, for a number of days',
     statement,
     attest,
   ),
