@@ -151,11 +151,11 @@ const play = async (stage: Cast): Promise<void> => {
 
 const help = (): string =>
   [
-    'npm run demo [WORDS]: three nodes in three processes trade over QUIC, part and agree again.',
+    'npm run demo [WORDS]: three nodes in three processes trade, lose links and agree again.',
     '',
     ...describeWords(vocabulary),
     '',
-    'Ends by itself within seconds and leaves nothing behind. Exit code 0: all of it happened.',
+    'Ends within seconds and removes its files. Exit code 0: every step succeeded.',
   ].join('\n');
 
 /** Runs the command; gives its exit code. */

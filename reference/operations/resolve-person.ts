@@ -88,7 +88,9 @@ export const resolvePerson = (text: string, register: Register): Outcome<Did, Pe
   if (plain !== undefined) return accepted(genesis.names[plain]!);
   const meant = similarTo(typed, known) ?? meantBy(text, names);
   const isSpelled = isUnlinked && plainName(text) !== typed;
-  const later = isSpelled ? '. Real spellings may come with the first link' : '';
+  const later = isSpelled
+    ? '. The real spelling may arrive when this node first links with a peer'
+    : '';
   return refused(
     'person_unknown',
     `expected a name (${someOf(names) || 'no names in this network'}) or a whole DID, got ${asTyped(text)}${meant === undefined ? '' : `. Did you mean ${meant}?`}${later}`,

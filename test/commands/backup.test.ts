@@ -154,7 +154,7 @@ describe('a backup of a stopped node', () => {
     expect((await say('alice', 'backup', backup)).out).toMatch(/can sign as its owner/);
     const key = join(at('alice'), 'key.json');
     const before = readFileSync(key);
-    const words = /is there already and is no backup: choose another name/;
+    const words = /exists and is not a backup: choose another name/;
     expect(await say('alice', 'backup', key)).toEqual(refusal(64, 'usage', words));
     expect(await say('alice', 'backup', root)).toEqual(refusal(64, 'usage', words));
     expect(readFileSync(key)).toEqual(before);
@@ -215,10 +215,14 @@ describe('a restore', () => {
         /checksum/,
       ],
       'with more': [() => `${text()}["a","b"]\n`, 'backup_damaged', /follows its end/],
-      'of a file that no home has': [() => text().replace('"key.json"', '"../key.json"'), 'backup_damaged', /nothing that a home has/], // prettier-ignore
+      'of a file that no home has': [() => text().replace('"key.json"', '"../key.json"'), 'backup_damaged', /not a part of a data directory/], // prettier-ignore
       'of a newer version': [() => text().replace('backup/1', 'backup/2'), 'backup_newer', /version 2, this program knows 1: update/], // prettier-ignore
-      'which is an export': [() => wanted.export, 'backup_damaged', /is no backup: .*node import/],
-      'which is a letter': [() => 'Dear Anna,\n', 'backup_damaged', /is no backup/],
+      'which is an export': [
+        () => wanted.export,
+        'backup_damaged',
+        /is not a backup: .*node import/,
+      ],
+      'which is a letter': [() => 'Dear Anna,\n', 'backup_damaged', /is not a backup/],
       'which is empty': [() => '', 'backup_damaged', /cut off/],
     };
   it.each(Object.entries(spoilt))(

@@ -97,7 +97,7 @@ describe('a newcomer', () => {
     });
     expect((await ask('dana', 'pay', 'anna', '15', 'hours')).code).toBe(0);
     expect((await ask('dana', 'pay', 'ben', '5', 'hours')).code).toBe(0);
-    expect(await ask('dana', 'pay', 'anna', '1', 'hours')).toEqual(refusal(1, 'over_limit', /would stand at -21.00; you may owe 20.00/)); // prettier-ignore
+    expect(await ask('dana', 'pay', 'anna', '1', 'hours')).toEqual(refusal(1, 'over_limit', /would be -21.00; you may owe 20.00/)); // prettier-ignore
     await until('the payments to reach anna', async () => (await balanceOf('anna', 'ben')) && true);
     // The beginning of a DID is enough for whoever is a member, however that came about.
     const { entries } = resultOf<{ entries: { certificate: string | null }[] }>(await ask('anna', 'history', dana.slice(0, 24), 'json')); // prettier-ignore

@@ -45,7 +45,7 @@ describe.skipIf(process.platform === 'win32')('in the place of', () => {
 
   it.each(Object.entries(inTheWay))('control.json %s says what to do', async (_, put) => {
     put(reset('control.json'));
-    const words = /control\.json cannot be read \(.*\): take it away; if the node runs, stop it/;
+    const words = /control\.json cannot be read \(.*\): delete it; if the node runs, stop it/;
     expect(await inProcess('watch', 'data', home)).toEqual(refusal(1, 'node_not_running', words));
     // A question that the store can answer is answered.
     expect((await inProcess('status', 'data', home)).code).toBe(0);
@@ -150,7 +150,8 @@ describe('a stranger at the address of control.json', () => {
     }
   };
 
-  const words = /does not know the token of control\.json: if the node runs, stop it and start it/;
+  const words =
+    /does not accept the token of control\.json: if the node runs, stop it and start it/;
 
   it.each(Object.entries(answers))('%s is not asked, and the store is', async (_, answer) => {
     expect(await against(answer, 'watch')).toEqual(refusal(1, 'node_not_running', words));

@@ -317,7 +317,7 @@ describe('two nodes', () => {
         ['pay', 'bob', '200'],
         1,
         'over_limit',
-        /you stand at 9\.50 hours and would stand at -190\.50; you may owe 100\.\d\d at most/,
+        /your balance is 9\.50 hours and would be -190\.50; you may owe 100\.\d\d at most/,
       ],
       [['pay', 'alice', '1'], 1, 'person_self', /"alice" is this node itself/],
       [['pay', 'zoe', '1'], 1, 'person_unknown', /a name \(alice, bob\) or a whole DID, got "zoe"/],
@@ -332,16 +332,16 @@ describe('two nodes', () => {
       [['history', 'after', 'zz'], 1, 'params_invalid', /after: expected an id or its beginning/],
       [['pay', '', '1'], 1, 'params_invalid', /to: expected a name or a DID/],
       [['publish', 'ledger:hours', 'x'], 1, 'topic_reserved', /ledger:hours takes no notes/],
-      [['publish', 'a:b', ''], 1, 'params_invalid', /text: expected something to say/],
+      [['publish', 'a:b', ''], 1, 'params_invalid', /text: expected a text that is not empty/],
       [['open', ''], 1, 'params_invalid', /topic: expected a topic, such as garden:plans/],
       [['open', 'a:b', 'trusted', 'nope'], 64, 'usage', /trusted: expected Isolated or Known/],
       [['open', 'a:b', 'by', 'zoe'], 1, 'person_unknown', /got "zoe"/],
       [['open', 'a:b', 'by', 'bob'], 1, 'invitation_unknown', /bob has not opened a:b for you/],
-      [['open', 'a:b', 'by', 'bob', 'public'], 1, 'params_invalid', /for bob to say/],
-      [['open', 'a:b', 'for', 'bob', 'public'], 1, 'params_invalid', /"public" alone/],
+      [['open', 'a:b', 'by', 'bob', 'public'], 1, 'params_invalid', /only bob decides/],
+      [['open', 'a:b', 'for', 'bob', 'public'], 1, 'params_invalid', /"public" without/],
       [['open', 'A:b'], 1, 'topic_malformed', /small letters before the colon.*got A:b/],
-      [['read', 'a:b'], 1, 'topic_unknown', /a:b is not open here: say "open a:b"/],
-      [['publish', 'a:b', 'x'], 1, 'topic_unknown', /a:b is not open here: say "open a:b"/],
+      [['read', 'a:b'], 1, 'topic_unknown', /a:b is not open here: type "open a:b"/],
+      [['publish', 'a:b', 'x'], 1, 'topic_unknown', /a:b is not open here: type "open a:b"/],
       [['close', 'a:b'], 1, 'topic_unknown', /a:b is not open here\n/],
       [['open', `a:${'b'.repeat(33)}`], 1, 'topic_malformed', /more than 32 characters/],
       [['dispute', 'ab', 'reason', ''], 1, 'params_invalid', /reason: expected what is wrong/],
@@ -512,7 +512,7 @@ describe('two nodes', () => {
     writeFileSync(path, JSON.stringify({ ...control, address: `127.0.0.1:${port}` }));
     const ran = await inProcess('pay', 'alice', '1', 'data', b);
     expect(ran).toEqual(
-      refusal(1, 'node_unreachable', /may be done or not; look before you ask again/),
+      refusal(1, 'node_unreachable', /may be done or not; check before you repeat it/),
     );
     dying.close();
     writeFileSync(path, good);
@@ -849,7 +849,7 @@ describe('a home', () => {
       run(status, { env: { MURMURATION_PASSPHRASE_FILE: join(root, 'nowhere') } }),
     ]);
     expect(none).toEqual(
-      refusal(1, 'passphrase_wrong', /is sealed: say it in MURMURATION_PASSPHRASE, or/),
+      refusal(1, 'passphrase_wrong', /is sealed: put its passphrase in MURMURATION_PASSPHRASE, or/),
     );
     expect(wrong).toEqual(refusal(1, 'passphrase_wrong', /this is not the passphrase of the key/));
     expect(missing).toEqual(refusal(1, 'key_unreadable', /the passphrase file .*nowhere: ENOENT/));
@@ -873,7 +873,7 @@ describe('a home', () => {
     const first = await ask<{ network: string }>(...words);
     expect(await ask(...words)).toEqual({ ...first, created: false });
     const again = await inProcess('init', 'network', 'twice', 'data', home);
-    expect(again).toEqual(refusal(1, 'network_other', /a node belongs to one network for good/));
+    expect(again).toEqual(refusal(1, 'network_other', /a node can never change its network/));
     expect(await ask(...words)).toMatchObject({ network: first.network });
   });
 
@@ -881,7 +881,7 @@ describe('a home', () => {
     [['network', ''], /network: expected a name of 1 to 64 characters/],
     [['network', 'NAME'], /network: type the name of your cooperative in place of NAME/],
     [['network', 'x'.repeat(65)], /network: expected a name of 1 to 64/],
-    [['name', 'alice'], /"name" is for founding a network: say "network NAME" too/],
+    [['name', 'alice'], /"name" is for founding a network: add "network NAME"/],
     [['network', 'x', 'name', 'b:b'], /name: expected letters, digits/],
     [['network', 'x', 'name', '7'], /name: expected a name with a letter/],
     [['network', 'x', 'members', 'bob'], /members: expected name=did:key:.*, got bob/],
@@ -912,12 +912,12 @@ describe('a home', () => {
       refusal(1, 'network_invalid', /kind/),
     );
     expect(await inProcess('join', join(root, 'no'), 'data', home)).toEqual(
-      refusal(1, 'network_missing', /ENOENT.*Expected the network\.json of who founded/),
+      refusal(1, 'network_missing', /ENOENT.*Expected the network\.json of the founder/),
     );
     expect(existsSync(home)).toBe(false);
     await ask('join', join(good, 'network.json'), 'data', home);
     const second = await inProcess('join', join(other, 'network.json'), 'data', home);
-    expect(second).toEqual(refusal(1, 'network_other', /one network for good/));
+    expect(second).toEqual(refusal(1, 'network_other', /never change its network/));
   });
 });
 

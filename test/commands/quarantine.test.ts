@@ -102,7 +102,7 @@ describe('npm run node ledger', () => {
     expect(atFirst).toEqual([
       'nothing was merged yet\n',
       '0 items in quarantine, room for 1000\n',
-      'nobody signed two records after one\n',
+      'no forks: nobody signed two records after the same record\n',
       'nobody disputes anything\n',
     ]);
   });
@@ -269,7 +269,7 @@ describe('npm run node dispute', () => {
       /no accepted entry 0{64} stands/,
     ],
     [['dispute', 'abcdef', 'reason', 'x'], 1, 'entry_unknown', /there is no entry abcdef/],
-    [['dispute', 'abcdef'], 64, 'usage', /say what is wrong/],
+    [['dispute', 'abcdef'], 64, 'usage', /the reason is missing/],
     [['dispute'], 64, 'usage', /expected: npm run node dispute ENTRY reason TEXT/],
     [['refund', 'abcdef'], 1, 'entry_unknown', /there is no entry abcdef/],
     [['pay', 'bob', '1', 'refunds', 'abcdef'], 1, 'entry_unknown', /there is no entry abcdef/],

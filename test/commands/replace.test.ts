@@ -38,7 +38,7 @@ describe('council propose replace', () => {
     expect(code).toBe(0);
     expect(out).toMatch(/ben goes on under the key did:key:/);
     expect(out).toMatch(/name, balance and credit belong to the new key now/);
-    expect(out).toMatch(/nobody can close the old key: whoever finds it can spend 152\.50 hours once more/); // prettier-ignore
+    expect(out).toMatch(/nobody can close the old key: a person who finds it can spend 152\.50 hours once more/); // prettier-ignore
     const { accounts } = resultOf<{ accounts: object[] }>(await ask('balances', 'json'));
     expect(accounts).toContainEqual({ name: 'ben', did: by, balance: '+50.00', limit: '102.50' });
     expect(accounts).toContainEqual({ name: 'ben (replaced)', did: old, balance: '0.00', limit: '152.50' }); // prettier-ignore

@@ -57,7 +57,7 @@ describe('trust', () => {
     ]);
     const { out } = await trust();
     expect(out.split('\n')[1]).toBe(
-      `bob    0.6  Partner  said here, since the genesis  1 good   ${BOB}`,
+      `bob    0.6  Partner  own score, since the genesis  1 good   ${BOB}`,
     );
   });
 
@@ -73,7 +73,7 @@ describe('trust', () => {
       ),
     ]);
     expect((await trust('of', 'bob')).out).toBe(
-      `bob  ${BOB}\nscore 0.8, Federated; conduct 1 good\nsaid here: 0.8, until ${expires} UTC\nnobody we trust vouches\n`,
+      `bob  ${BOB}\nscore 0.8, Federated; conduct 1 good\nown score: 0.8, until ${expires} UTC\nno trusted peer vouches\n`,
     );
   });
 

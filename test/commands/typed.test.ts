@@ -95,7 +95,9 @@ test('before the first link, a real name finds the one that network.json spells,
   };
   expect(['jörg', 'Jorg', "Zoë O'Brien"].map((text) => find(text))).toEqual([anna, anna, eve]);
   for (const text of ['Þor', '李', 'J0rg']) expect(find(text)).toMatch(/expected a name/);
-  expect(find('李')).toMatch(/Real spellings may come with the first link$/);
+  expect(find('李')).toMatch(
+    /The real spelling may arrive when this node first links with a peer$/,
+  );
   expect(find('Jörg', false)).toMatch(/Did you mean Jorg\?$/);
 });
 

@@ -97,7 +97,7 @@ it('people read that a node speaks another transport, and no command that cannot
   for (let times = 0; times < 3; times++) node.unlike(did, address);
   expect(events.filter(({ event }) => event === 'foreign')).toHaveLength(1);
   const asked = await inProcess('peers', 'data', home.directory);
-  expect(asked.out).toContain('bob at 10.0.0.7 speaks WebTransport, and this node speaks QUIC');
+  expect(asked.out).toContain('bob at 10.0.0.7 uses WebTransport, and this node uses QUIC');
   expect(asked.out).not.toMatch(/npm run node (?:dial|join)/);
 });
 

@@ -88,8 +88,8 @@ describe('an address to dial', () => {
     ['127.0.0.1:7001', '127.0.0.1:7001', /this node itself/],
     [`${lan!.address}:7001`, quic, /this node itself/],
     ['[::1]:7001', '[::]:7001', /this node itself/],
-    ['10.0.0.7:7001', web, /host:port\/hash, because this node speaks WebTransport/],
-    [`10.0.0.7:7001/${hash}`, quic, /because this node speaks QUIC/],
+    ['10.0.0.7:7001', web, /host:port\/hash, because this node uses WebTransport/],
+    [`10.0.0.7:7001/${hash}`, quic, /because this node uses QUIC/],
   ])('%s is refused at a node that listens at %s', (address, own, reason) => {
     expect(whyHopeless(address, own)).toMatch(reason);
   });

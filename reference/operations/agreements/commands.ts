@@ -25,7 +25,7 @@ const readDocument = async (file: string): Promise<Json> => {
     warnOfOddText(file, bytes.toString(), 'contract');
     return parsed.value;
   }
-  throw new Fault('usage', `${file} is no JSON that everybody reads alike: ${parsed.reason}`);
+  throw new Fault('usage', `${file} is not strict JSON: ${parsed.reason}`);
 };
 
 const view = ({ id, name, participants, currency, rules }: Contract) => ({

@@ -80,7 +80,7 @@ const targetOf = async (file: string): Promise<Target> => {
   const there = await stat(path).catch(() => undefined);
   const older = there?.isFile() ? await headerOf(path) : undefined;
   if (!there || older || (there.isFile() && there.size === 0)) return { path, older };
-  throw new Fault('usage', `${file} is there already and is no backup: choose another name`);
+  throw new Fault('usage', `${file} exists and is not a backup: choose another name`);
 };
 
 /** Whether acknowledged records are missing here. A stopped node with a sealed key is not asked: it would need the passphrase. */

@@ -12,7 +12,7 @@ const aboutKey = ({ key, file }: Made, { directory }: Home): readonly string[] =
   key === 'sealed'
     ? ['The key in it is sealed: without its passphrase nobody can use it.']
     : [
-        'The key in it is plain: whoever has this file can sign as its owner.',
+        'The key in it is plain: anybody with this file can sign as its owner.',
         `To seal it with a passphrase: npm run node backup ${quoted(file)} sealed data ${quoted(directory)}`,
       ];
 
@@ -48,9 +48,9 @@ export const restore = subcommand({
     const { restore: unpack } = await import('./restore.ts');
     return show(accepted(await unpack(home, spoken.rest[0]!)), spoken, (made) => [
       ...pairs(made),
-      'Only one copy of a home may run: stop the node in the old place for good.',
+      'Only one copy of a data directory may run: stop the old node, and never start it again.',
       `next: npm run node start data ${quoted(made.directory)}`,
-      'It signs again as soon as a peer has said what this copy misses.',
+      'The restored node signs again after it has compared its records with a peer.',
     ]);
   },
 });

@@ -82,15 +82,19 @@ export const packBackup = (
 };
 
 const damaged = (path: string, why: string, cause?: unknown): Fault =>
-  new Fault('backup_damaged', `${path} is no whole backup: ${why}. Take another copy of it`, {
-    cause,
-  });
+  new Fault(
+    'backup_damaged',
+    `${path} is not a complete backup: ${why}. Use another copy of the file`,
+    {
+      cause,
+    },
+  );
 
 const parse = (path: string, line: Buffer): unknown => {
   try {
     return JSON.parse(line.toString('utf8'));
   } catch (error) {
-    throw damaged(path, 'a line is no JSON', error);
+    throw damaged(path, 'a line is not JSON', error);
   }
 };
 
@@ -108,7 +112,7 @@ const readHeader = (path: string, line: Buffer): Header => {
   if (!found) {
     throw new Fault(
       'backup_damaged',
-      `${path} is no backup: it does not begin as "npm run node backup" begins one. Name another file or copy; an export is for "npm run node import FILE"`,
+      `${path} is not a backup: its first line is not the header of a backup. Name another file or copy; an export is for "npm run node import FILE"`,
     );
   }
   const { kind, ...header } = found;
@@ -151,7 +155,7 @@ export const readBackup = async (
       const end = endSchema.safeParse(value);
       if (end.success) {
         isClosed = end.data.lines === count && end.data.sha256 === hash.digest('hex');
-        if (!isClosed) throw damaged(path, 'its checksum does not fit');
+        if (!isClosed) throw damaged(path, 'its checksum is wrong');
         continue;
       }
       hash.update(line).update('\n');
@@ -161,7 +165,7 @@ export const readBackup = async (
         continue;
       }
       const item = z.union([entrySchema, fileSchema]).safeParse(value);
-      if (!item.success) throw damaged(path, `line ${count} is nothing that a home has`);
+      if (!item.success) throw damaged(path, `line ${count} is not a part of a data directory`);
       await take(item.data);
     }
   } catch (error) {

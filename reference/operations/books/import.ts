@@ -39,7 +39,7 @@ interface Outsider {
 type Offered = ResultOf<'ledger.import'>;
 
 const OLDER_NODE =
-  'the running node is older than this command and cannot say what it took: stop it, start it again, and import again';
+  'the running node is older than this command and cannot report which records it stored: stop it, start it again, and import again';
 
 /** Missing records that an answer names. */
 const LACKING_MAX = 100;

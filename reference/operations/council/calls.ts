@@ -38,6 +38,6 @@ export const createCalls = (node: Node): (() => readonly string[]) => {
 export const voteWanted = (node: Node): Refused<'vote_wanted'> | undefined => {
   const [first] = waitingHere(node);
   if (!first) return undefined;
-  const otherwise = splitBy(node) ? '' : '. To propose yours all the same, add "anyway"';
+  const otherwise = splitBy(node) ? '' : '. To make your own proposal, add "anyway"';
   return refused('vote_wanted', `${proposes(node, first)}. A proposal of your own uses up your vote. To vote for this one: "${wayToVote(first)}"${otherwise}`); // prettier-ignore
 };

@@ -84,7 +84,7 @@ export const verifyCertificates = (
     }
     if (chain.certificates(index)[0]?.proposal.id !== (proposal as { readonly id?: unknown }).id) {
       const { stewards: inOffice, quorum: needed } = chain.office;
-      return refused('certificate_unproven', chain.obstacle ?? `certificate ${index + 1} does not follow, or has not the votes of ${needed} of ${inOffice.length} stewards`); // prettier-ignore
+      return refused('certificate_unproven', chain.obstacle ?? `certificate ${index + 1} does not follow the one before it, or lacks the votes of ${needed} of ${inOffice.length} stewards`); // prettier-ignore
     }
   }
   const { office } = chain;

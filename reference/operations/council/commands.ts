@@ -25,7 +25,7 @@ const isByHand = ({ abstention }: Proposal): boolean =>
 
 const hindranceLine = ({ number, missing, reason }: NonNullable<Status['hindrance']>): string =>
   missing === 0
-    ? `REFUSED: certificate ${number}: ${reason}. Its stewards signed it; this node's own fold disagrees`
+    ? `REFUSED: certificate ${number}: ${reason}. The stewards signed it, but this node computes another result`
     : `certificate ${number} ${reason}`;
 
 const STEPS: { readonly [Step in Replacement['step']]: string } = {
@@ -97,7 +97,7 @@ const printStatus = (
       : []),
     ...(council.evidence.length > 0
       ? [
-          'said two things for one number:',
+          'signed two different records for one number:',
           ...table(
             ['steward', 'number', 'kind', 'proof'],
             council.evidence.map(({ steward, number, kind, records }) => [
@@ -145,7 +145,7 @@ const printProven = ({ certificates, stewards, quorum }: Proven): readonly strin
       )
     : []),
   `${counted(certificates.length, 'certificate', 'certificates')}: every signature, link and quorum; ${quorum} of ${stewards.length} stewards decide now`,
-  'whether the roots are those of the entries, "npm run node verify" says of a node that holds them',
+  'to check the roots against the entries, type "npm run node verify" on a node that holds the entries',
 ];
 
 /** Needs neither a node nor its store: the founding document is enough. */

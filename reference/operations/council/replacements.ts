@@ -78,7 +78,7 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
       ...elsewhere(node, stewards.length === 1),
       ...(amount === ''
         ? []
-        : [`nobody can close the old key: whoever finds it can spend ${amount} once more`]),
+        : [`nobody can close the old key: a person who finds it can spend ${amount} once more`]),
       ...(stewards.includes(old)
         ? ['the old key is still a steward: "npm run node council propose stewards WHO,... quorum N" names the new one'] // prettier-ignore
         : []),

@@ -88,7 +88,7 @@ const printStarted = (
   search: Search,
 ): readonly string[] => [
   `${did} runs in ${network}`,
-  `listening at ${addresses.join(' and ')} (${transport}), asked at ${control ?? ''}`,
+  `listening at ${addresses.join(' and ')} (${transport}), control server at ${control ?? ''}`,
   searchLine(search),
   ...(search.reason === undefined || isOffline(address, addresses)
     ? []

@@ -20,7 +20,7 @@ export const dispute = question({
     if (reason === undefined) {
       throw new Fault(
         'usage',
-        'dispute: say what is wrong: npm run node dispute ENTRY reason TEXT',
+        'dispute: the reason is missing: npm run node dispute ENTRY reason TEXT',
       );
     }
     return { entry: rest[0]!, reason };

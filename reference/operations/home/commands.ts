@@ -73,7 +73,7 @@ export const init = subcommand({
     const { values } = spoken;
     const idle = Object.keys(foundingWords).find((word) => values.has(word));
     if (!values.has('network') && idle !== undefined) {
-      throw new Fault('usage', `"${idle}" is for founding a network: say "network NAME" too`);
+      throw new Fault('usage', `"${idle}" is for founding a network: add "network NAME"`);
     }
     // Copied from a message as it stands there, it would be the name for good.
     if (values.get('network') === 'NAME') {
@@ -128,7 +128,7 @@ export const claim = subcommand({
     }
     return show(answer, spoken, ({ claimed }) => [
       claimed
-        ? 'this directory goes on signing, with what it holds'
+        ? 'this directory signs again, with the records that it holds'
         : 'nothing is missing, and this directory signs already: there is nothing to claim',
     ]);
   },

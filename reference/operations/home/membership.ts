@@ -82,7 +82,7 @@ export const join = async (home: Home, file: string, sealed: boolean): Promise<J
   const bytes = await readNamedText(file, CONTENT_BYTES_MAX).catch((error: unknown) => {
     throw new Fault(
       'network_missing',
-      `${file}: ${messageOf(error)}. Expected the network.json of who founded the network`,
+      `${file}: ${messageOf(error)}. Expected the network.json of the founder`,
     );
   });
   const network = networkIn(file, bytes);

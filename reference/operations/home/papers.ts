@@ -88,7 +88,10 @@ const readSealed = async (home: Home): Promise<Uint8Array> => {
   const typed = await askSecret(`passphrase of the key in ${home.keyPath}: `);
   if (typed !== undefined) return readKeyFile(home.keyPath, { passphrase: typed });
   const ways = 'MURMURATION_PASSPHRASE, or in the file that MURMURATION_PASSPHRASE_FILE names';
-  throw new Fault('passphrase_wrong', `the key in ${home.keyPath} is sealed: say it in ${ways}`);
+  throw new Fault(
+    'passphrase_wrong',
+    `the key in ${home.keyPath} is sealed: put its passphrase in ${ways}`,
+  );
 };
 
 /**
@@ -190,7 +193,7 @@ export const parseNetwork = (path: string, bytes: Uint8Array): Network => {
   if (fault !== undefined) {
     throw new Fault(
       'network_invalid',
-      `${path}: ${fault}. Ask whoever founded it for a good copy, sent as an attachment`,
+      `${path}: ${fault}. Ask the founder for a good copy, sent as an attachment`,
     );
   }
   try {
@@ -244,7 +247,7 @@ export const writeNetwork = async (home: Home, genesis: Genesis): Promise<Networ
   if (existing !== undefined) {
     throw new Fault(
       'network_other',
-      `${home.networkPath} holds something already; a node belongs to one network for good. Use another data directory`,
+      `${home.networkPath} holds something already, and a node can never change its network. Use another data directory`,
     );
   }
   await makeDirectory(home);

@@ -37,6 +37,6 @@ export const whyHopeless = (address: string, own: string | undefined): string | 
   }
   if (hasHash === (certificate !== undefined)) return undefined;
   return hasHash
-    ? `expected ${form}, because this node speaks WebTransport. "npm run node status" prints it there`
-    : `expected ${form}, because this node speaks QUIC. An address with a hash is one of WebTransport: start both nodes with the same transport`;
+    ? `expected ${form}, because this node uses WebTransport. "npm run node status" prints it there`
+    : `expected ${form}, because this node uses QUIC. An address with a hash is one of WebTransport: start both nodes with the same transport`;
 };

@@ -25,7 +25,7 @@ export type ForeignView = ReturnType<typeof foreignView>;
 /** Only an address over WebTransport has a certificate. */
 const unlikeLine = (peer: string, { host, certificate }: HostPort): string => {
   const [theirs, ours] = certificate ? ['WebTransport', 'QUIC'] : ['QUIC', 'WebTransport'];
-  return `${peer} at ${host} speaks ${theirs}, and this node speaks ${ours}: start both with one transport`;
+  return `${peer} at ${host} uses ${theirs}, and this node uses ${ours}: start both with one transport`;
 };
 
 export const foreignLine = ({ peer, proven, address, network }: ForeignView): string =>
@@ -113,7 +113,7 @@ export const joiningLines = (
       ? []
       : [
           `  If ${theySay} that you are a member there, join that one.`,
-          '  "Nodes that do not link" in manual.md has the commands.',
+          '  The commands: "Nodes that do not link" in modules/manual/running.md',
         ]),
   ];
 };
@@ -140,7 +140,7 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, NOBODY_THERE],
   [/ENOTFOUND/, 'no such name'],
   [/EAI_AGAIN/, 'the name cannot be looked up'],
-  [/ENETUNREACH|EHOSTUNREACH/, 'this computer has no way there'],
+  [/ENETUNREACH|EHOSTUNREACH/, 'this computer has no route to it'],
   [/^no answer from/, NO_ANSWER],
 ];
 

@@ -91,7 +91,11 @@ const toDial = z.strictObject({
 const dial = (node: Node, { address, forget = false }: z.infer<typeof toDial>) => {
   if (forget) {
     const isKnown = node.dials().some((each) => each.address === address);
-    if (!isKnown) return refused('address_unknown', `nobody gave ${address} to dial`);
+    if (!isKnown)
+      return refused(
+        'address_unknown',
+        `${address} is not among the addresses that this node dials`,
+      );
     node.lose(undefined, address);
     return ok({ forgotten: address });
   }

@@ -33,7 +33,7 @@ const noteOf = ({ kind, status, standing, author, refunds, disputed, estimate }:
     status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
     status === 'accepted' &&
       standing !== 'stands' &&
-      `does not count: ${author} signed two entries as one number`,
+      `does not count: ${author} signed two entries with the same number`,
     typeof estimate === 'number' && 'date estimated',
   ]
     .filter((each) => typeof each === 'string')

@@ -112,5 +112,5 @@ export const overLimit = (
   const isNamed = Object.values(node.network.genesis.names).includes(node.did);
   const wish = isNamed ? `grant ${node.did} ${currency.name}` : `member ${node.did} name NAME`;
   const way = limit === 0n ? `. Ask a steward to type "npm run node council propose ${wish}"` : '';
-  return `you stand at ${now} ${unitText(unitOf(currency))} and would stand at ${after}; you may owe ${formatAmount(limit, decimals)} at most${way}`;
+  return `your balance is ${now} ${unitText(unitOf(currency))} and would be ${after}; you may owe ${formatAmount(limit, decimals)} at most${way}`;
 };

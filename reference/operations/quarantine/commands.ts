@@ -39,7 +39,7 @@ const printReport = (report: ResultOf<'ledger.merge.report'>): readonly string[]
 };
 
 const printConflicts = (proofs: ResultOf<'ledger.conflicts'>): readonly string[] => {
-  if (proofs.length === 0) return ['nobody signed two records after one'];
+  if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
   const lines = proofs.map(({ author, topic, previous, records, decided }) => {
     const after = previous === null ? 'the start' : short(previous);
     const state = decided === null ? 'undecided' : `the stewards decided for ${short(decided)}`;

@@ -30,8 +30,8 @@ interface Change {
 
 const doubt = (isBegun: boolean): string =>
   isBegun
-    ? 'what was asked may be done or not: look before you ask again'
-    : 'what was asked was not begun';
+    ? 'the request may be done or not: check before you repeat it'
+    : 'the request was not begun';
 
 export interface ChangesOptions {
   readonly createMailbox: CreateMailbox;

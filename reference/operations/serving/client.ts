@@ -60,7 +60,7 @@ export const readControl = async (path: string): Promise<Control | undefined> =>
     if (error.code === 'ENOENT') return undefined;
     throw new Fault(
       'node_not_running',
-      `${path} cannot be read (${messageOf(error)}): take it away; if the node runs, stop it and start it again`,
+      `${path} cannot be read (${messageOf(error)}): delete it; if the node runs, stop it and start it again`,
     );
   });
   if (text === undefined) return undefined;
@@ -91,7 +91,7 @@ const isStranger = (status = 0): boolean => [401, 403, 404, 405].includes(status
 
 /** Another program, or our own node and a control.json that is not its own: both end alike. */
 const strangerAt = (address: string): string =>
-  `who answers at ${address} does not know the token of control.json: if the node runs, stop it and start it again`;
+  `the server at ${address} does not accept the token of control.json: if the node runs, stop it and start it again`;
 
 /** A response of the node itself: who else answers at its address, or nobody, is a Fault `node_not_running`. */
 const reach = async (
@@ -184,7 +184,7 @@ export const readMetrics = async (control: Control): Promise<string> =>
 const silent = (address: string, cause: unknown): Fault =>
   new Fault(
     'node_unreachable',
-    `the node at ${address} fell silent (${messageOf((cause as Error).cause ?? cause)}): what it was asked may be done or not; look before you ask again`,
+    `the node at ${address} stopped answering (${messageOf((cause as Error).cause ?? cause)}): the request may be done or not; check before you repeat it`,
     { cause },
   );
 

@@ -91,7 +91,7 @@ export const startControl = async (
     },
     'GET /events': (request, response) => {
       if (stream.serve(request, response)) return;
-      reply(response, 503, { error: `${STREAMS_MAX} watchers are enough` });
+      reply(response, 503, { error: `at most ${STREAMS_MAX} watchers at a time` });
     },
     'GET /store': async (_request, response) => {
       if (!store || isStoreRead) {

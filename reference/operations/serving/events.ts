@@ -112,7 +112,7 @@ export const eventLine = (event: EventView): string | undefined => {
     case 'certified':
       return `certificate ${event.number} (${event.kind}) is accepted`;
     case 'equivocated':
-      return `${event.steward} said two things for certificate ${event.number}`;
+      return `${event.steward} signed two different records for certificate ${event.number}`;
     case 'signing':
       return event.status === null
         ? event.reason

@@ -139,7 +139,7 @@ export const open = question({
     };
   },
   print: ({ topic, access, scope, opener }) => [
-    `${topic} is open here, for: ${scope === 'local' ? 'this node alone' : access}`,
+    `${topic} is open here, for: ${scope === 'local' ? 'this node only' : access}`,
     ...(opener === undefined
       ? []
       : [`opened by ${opener}; each of them joins with "npm run node open ${topic}"`]),
@@ -165,7 +165,7 @@ export const publish = question({
   onlyRunning: true,
   method: 'gossip.publish',
   params: ({ rest: [topic = '', text = ''] }) => ({ topic, text }),
-  print: ({ topic, id }) => [`said in ${topic}: record ${short(id)}`],
+  print: ({ topic, id }) => [`published in ${topic}: record ${short(id)}`],
 });
 
 export const read = question({
@@ -185,7 +185,7 @@ export const read = question({
   print: ({ said }) =>
     said.length > 0
       ? table(
-          ['time (UTC)', 'author', 'number', 'what was said'],
+          ['time (UTC)', 'author', 'number', 'text'],
           said.map(({ timestamp, author, sequence, text }) => [
             time(timestamp),
             author,
@@ -193,5 +193,5 @@ export const read = question({
             text,
           ]),
         )
-      : ['nothing is remembered here'],
+      : ['this node has no record of this topic'],
 });

@@ -68,11 +68,11 @@ const notOpened = (
   const offers = offersOf(node, name);
   switch (refusal.status) {
     case 'topic_ambiguous':
-      return refused(refusal.status, `${refusal.reason}: say ${offers}, or "open ${name} public"`);
+      return refused(refusal.status, `${refusal.reason}: type ${offers}, or "open ${name} public"`);
     case 'topic_exists':
       return offers === ''
         ? refusal
-        : refused(refusal.status, `${refusal.reason}. For the private one say ${offers}`);
+        : refused(refusal.status, `${refusal.reason}. For the private topic, type ${offers}`);
     case 'invitation_unknown':
       return refused(
         refusal.status,
@@ -122,14 +122,17 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
   if (refusal) return refusal;
   const { allowed, minTrust, scope, records, days, by } = asked;
   if (allowed !== undefined && minTrust !== undefined) {
-    return refused('params_invalid', 'a topic is for the named ones or for the trusted, not both');
+    return refused('params_invalid', 'a topic has a list of readers or a lowest class, not both');
   }
   const isByRule = allowed !== undefined || minTrust !== undefined || scope === 'local';
   if (by !== undefined && (isByRule || asked.public)) {
-    return refused('params_invalid', `who reads the topic of ${by} is for ${by} to say`);
+    return refused('params_invalid', `only ${by} decides who reads the topic of ${by}`);
   }
   if (asked.public && isByRule) {
-    return refused('params_invalid', 'a public topic is for everybody: say "public" alone');
+    return refused(
+      'params_invalid',
+      'a public topic is for everybody: type "public" without "for", "trusted" and "local"',
+    );
   }
   const opener = by === undefined ? undefined : who(node, by);
   if (opener?.ok === false) return opener;
@@ -162,7 +165,7 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
 const unknown = (node: Node, name: Topic): Refused<'topic_unknown'> =>
   refused(
     'topic_unknown',
-    `${name} is not open here: say ${offersOf(node, name) || `"open ${name}"`}`,
+    `${name} is not open here: type ${offersOf(node, name) || `"open ${name}"`}`,
   );
 
 const close = async (node: Node, asked: OfTopic) => {
@@ -180,7 +183,7 @@ const note = z.strictObject({
   topic,
   text: z
     .string()
-    .min(1, 'expected something to say')
+    .min(1, 'expected a text that is not empty')
     .refine((text) => Buffer.byteLength(text) <= NOTE_BYTES_MAX, `at most ${NOTE_BYTES_MAX} bytes`)
     .refine((text) => !/\p{Surrogate}/u.test(text), 'half of a surrogate pair has no UTF-8'),
 });

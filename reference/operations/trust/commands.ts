@@ -14,7 +14,7 @@ const until = (expiresAt: number | null | undefined): string =>
 
 /** How a score comes about, in a few words: what this node says itself, else the best voucher. */
 const why = ({ direct, vouchers: [best, ...others], score }: Trusted): string => {
-  if (direct && direct.score >= score) return `said here, ${until(direct.expiresAt)}`;
+  if (direct && direct.score >= score) return `own score, ${until(direct.expiresAt)}`;
   if (!best) return 'nobody vouches';
   const more = others.length > 0 ? ` and ${others.length} more` : '';
   return `vouched by ${best.by}${more}, ${until(best.expiresAt)}`;
@@ -47,11 +47,11 @@ const printOne = ({
 }: Trusted): readonly string[] => [
   `${name}  ${did}`,
   `score ${score}, ${trustClass}; conduct ${conductText(conduct)}`,
-  direct ? `said here: ${direct.score}, ${until(direct.expiresAt)}` : 'nothing said here',
+  direct ? `own score: ${direct.score}, ${until(direct.expiresAt)}` : 'no own score',
   ...vouchers.map(
     (each) => `${each.by} says ${each.score}, ${until(each.expiresAt)}: worth ${each.worth} here`,
   ),
-  ...(vouchers.length > 0 ? [] : ['nobody we trust vouches']),
+  ...(vouchers.length > 0 ? [] : ['no trusted peer vouches']),
   ...(direct || vouchers.length > 0 || trustClass === 'Isolated'
     ? []
     : ['a member: Known by the credit it was granted']),

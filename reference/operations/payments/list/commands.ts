@@ -34,9 +34,11 @@ const refuseLines = (
 ): number => {
   const lines = wrong.map(({ index, reason }) => `line ${listed[index]!.line}: ${reason}`);
   if (lines.some((line) => line.includes('"anyway"'))) {
-    lines.push('the word "anyway" for one line stands in the file, in a column of that name');
+    lines.push(
+      'to confirm one line, add a column "anyway" to the file, and write "yes" in that line',
+    );
   }
-  const summary = `nothing is paid: ${counted(wrong.length, 'line', 'lines')} of ${file} cannot be`;
+  const summary = `nothing is paid: ${counted(wrong.length, 'line', 'lines')} of ${file} cannot be paid`;
   if (spoken.values.has('json')) {
     return show(refused('list_wrong', [summary, ...lines].join('; ')), spoken);
   }
@@ -112,7 +114,7 @@ export const payList = async (home: Home, spoken: Spoken): Promise<number> => {
   const file = values.get('from') ?? '';
   const stray = rest[0] ?? ['memo', 'refunds'].find((word) => values.has(word));
   if (stray !== undefined) {
-    throw new Fault('usage', `pay from ${file}: "${stray}" belongs into the file, as a column`);
+    throw new Fault('usage', `pay from ${file}: "${stray}" belongs in the file, as a column`);
   }
   const read = await readList(file);
   if (!read.ok) return show(read, spoken);

@@ -75,7 +75,7 @@ const paymentsIn = (text: string): readonly Listed[] => {
       // In a file with commas, an amount such as 10,50 becomes two cells.
       const stray = filled.find(([column]) => column === '');
       if (stray) {
-        throw new Error(`line ${info.lines}: ${asTyped(stray[1])} stands in a column without a name. If it is a part of the amount, type a point: 10.50`); // prettier-ignore
+        throw new Error(`line ${info.lines}: ${asTyped(stray[1])} is in a column without a name. If it is a part of the amount, type a point: 10.50`); // prettier-ignore
       }
       const cells = filled.map(([column, cell]) => [column, valueOf(column, cell)]);
       return { line: info.lines, cells: Object.fromEntries(cells) };
