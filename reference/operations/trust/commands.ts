@@ -65,7 +65,7 @@ const scoreOf = (text: string): number => {
 
 export const trust = choice({
   name: 'trust',
-  summary: 'lists or sets how far this node trusts peers',
+  summary: 'shows how far this node trusts each peer',
   verbs: {
     '': question({ summary: 'everybody', method: 'trust.list', print: printList }),
     of: question({

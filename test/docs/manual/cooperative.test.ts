@@ -1,0 +1,91 @@
+/** The page on members and payments agrees with the code, and its examples are real. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { COUNCIL_GRANTS_MAX } from '#contracts/certificates.ts';
+import { NAME_LENGTH_MAX } from '#reference/names/names.ts';
+import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
+import { createSigner } from '#reference/records/signer.ts';
+import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
+import { textOf } from '#test/support/text.ts';
+import { codesIn, pageOf, rowsUnder, sectionOf } from './page.ts';
+
+afterAll(cleanUp);
+
+const prose = pageOf('cooperative').replace(/\s+/g, ' ');
+
+/** A number that its module does not export. */
+const constantOf = (path: string, name: string): string | undefined =>
+  new RegExp(`^const ${name} = (\\d+);`, 'm').exec(textOf(`reference/${path}`))?.[1];
+
+it.each([
+  `at most ${NAME_LENGTH_MAX} characters`,
+  `at most ${COUNCIL_GRANTS_MAX} members`,
+  `up to ${CLOCKS_DIFFER_MS_MAX / 60_000} minutes`,
+  `| up to ${constantOf('node/founding-trust.ts', 'MUTUAL_MEMBERS_MAX')} |`,
+  `in the last ${constantOf('operations/payments/list/commands.ts', 'DAYS')} days`,
+])('has the number of the code in "%s"', (words) => {
+  expect(prose).toContain(words);
+});
+
+/** The indented blocks under a heading, each as its lines. */
+const blocksUnder = (heading: string): string[][] =>
+  (sectionOf('cooperative', heading).match(/^(?: {4}.*\n)+/gm) ?? []).map((block) =>
+    block
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.slice(4)),
+  );
+
+describe('in a new cooperative', () => {
+  const root = temporary();
+  const didOf = (seed: number): string => createSigner(Buffer.alloc(32, seed)).did;
+
+  const type = (line: string, who = 'alice') => {
+    const words = line
+      .trim()
+      .replace(/^npm run node /, '')
+      .split(' ');
+    const typed = words.map((word) => (word.endsWith('.csv') ? join(root, word) : word));
+    return inProcess(...typed, 'data', join(root, who));
+  };
+  const expectShown = async ([command = '', ...lines]: readonly string[], who?: string) =>
+    expect(await type(command, who)).toEqual({ code: 0, err: '', out: `${lines.join('\n')}\n` });
+
+  beforeAll(async () => {
+    writeFileSync(join(root, 'members.csv'), `name,did\nbob,${didOf(1)}\nJörg,${didOf(2)}\n`);
+    expect(await type(blocksUnder('Found a cooperative')[0]![0]!)).toMatchObject({ code: 0 });
+  });
+
+  it('the list is paid as shown', async () => {
+    const [list = [], shown = []] = blocksUnder('Pay a list');
+    writeFileSync(join(root, 'list.csv'), list.join('\n'));
+    await expectShown(shown);
+  });
+
+  it('the currencies are listed as shown', async () => {
+    await type('init network other', 'other');
+    await type('council propose currency €', 'other');
+    await expectShown(blocksUnder('Currencies')[0]!, 'other');
+  });
+
+  it('names are found as the page says', async () => {
+    for (const name of ['JÖRG', 'Jorg'])
+      expect((await type(`pay ${name} 1`)).out).toMatch(/^you owe Jörg/);
+    expect((await type('pay b0b 1')).err).toMatch(/^person_unknown: .*Did you mean bob\?/);
+  });
+
+  it('every export works, and has the columns of the page', async () => {
+    const listed = rowsUnder('cooperative', 'Export a month').flatMap(([, typed = '']) =>
+      codesIn(typed),
+    );
+    for (const line of [blocksUnder('Export a month')[0]![0]!, ...listed]) {
+      expect([line, await type(line)]).toMatchObject([line, { code: 0 }]);
+    }
+    for (const [command = '', columns = ''] of rowsUnder('cooperative', 'Reconcile the accounts')) {
+      await type(`${codesIn(command)[0]} file table.csv`);
+      const [first = ''] = readFileSync(join(root, 'table.csv'), 'utf8').split('\n');
+      expect(first.trim().split(',')).toEqual(columns.split(', '));
+    }
+  });
+});
