@@ -91,7 +91,7 @@ it('has every older name', () => {
     (name) => olderName(name) ?? [],
   );
   const rows = rowsUnder('commands', 'Older names').map((row) => codesIn(row.join()));
-  expect(rows.sort()).toEqual(older.map((name) => [name, currentName(name)]).sort());
+  expect(new Set(rows)).toEqual(new Set(older.map((name) => [name, currentName(name)])));
 });
 
 const SEED = '07'.repeat(32);

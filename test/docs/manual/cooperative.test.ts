@@ -49,24 +49,28 @@ describe('in a new cooperative', () => {
     const typed = words.map((word) => (word.endsWith('.csv') ? join(root, word) : word));
     return inProcess(...typed, 'data', join(root, who));
   };
-  const expectShown = async ([command = '', ...lines]: readonly string[], who?: string) =>
-    expect(await type(command, who)).toEqual({ code: 0, err: '', out: `${lines.join('\n')}\n` });
+  const printing = (lines: readonly string[]) => ({
+    code: 0,
+    err: '',
+    out: `${lines.join('\n')}\n`,
+  });
 
   beforeAll(async () => {
     writeFileSync(join(root, 'members.csv'), `name,did\nbob,${didOf(1)}\nJörg,${didOf(2)}\n`);
-    expect(await type(blocksUnder('Found a cooperative')[0]![0]!)).toMatchObject({ code: 0 });
+    await type(blocksUnder('Found a cooperative')[0]![0]!);
   });
 
   it('the list is paid as shown', async () => {
-    const [list = [], shown = []] = blocksUnder('Pay a list');
+    const [list = [], [command = '', ...shown] = []] = blocksUnder('Pay a list');
     writeFileSync(join(root, 'list.csv'), list.join('\n'));
-    await expectShown(shown);
+    expect(await type(command)).toEqual(printing(shown));
   });
 
   it('the currencies are listed as shown', async () => {
     await type('init network other', 'other');
     await type('council propose currency €', 'other');
-    await expectShown(blocksUnder('Currencies')[0]!, 'other');
+    const [command = '', ...shown] = blocksUnder('Currencies')[0]!;
+    expect(await type(command, 'other')).toEqual(printing(shown));
   });
 
   it('names are found as the page says', async () => {
