@@ -213,8 +213,9 @@ trust
 trust of bob
 trust set bob 0.9
 open garden:plans for bob
-publish garden:plans beans
-read garden:plans
+open garden:notes local
+publish garden:notes beans
+read garden:notes
 topics
 close garden:plans
 invitations
@@ -296,13 +297,15 @@ describe('with real commands', () => {
       layers: referenceLayers,
       settings: readSettings(),
       listen: '127.0.0.1:0',
-      peers: [{ address: result.address, did: undefined }],
+      peers: [],
       multicast: undefined,
       logLevel: 'error',
     });
     try {
       places.set('BOB', bob.address);
       await ask('bob', 'open garden:tools for alice');
+      // A new link brings the invitation at once.
+      await ask('bob', `dial ${result.address}`);
       await until(
         'an invitation',
         async () => (await ask<readonly Json[]>('alice', 'invitations'))[0],
