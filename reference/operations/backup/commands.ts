@@ -12,7 +12,7 @@ const aboutKey = ({ key, file }: Made, { directory }: Home): readonly string[] =
   key === 'sealed'
     ? ['The key in it is sealed: without its passphrase nobody can use it.']
     : [
-        'The key in it is plain: whoever has this file can sign as its owner.',
+        'The key in it is plain: anybody with this file can sign as its owner.',
         `To seal it with a passphrase: npm run node backup ${quoted(file)} sealed data ${quoted(directory)}`,
       ];
 
@@ -21,11 +21,11 @@ const TAKEN_BY_GIT =
 
 export const backup = subcommand({
   usage: 'FILE',
-  summary: 'copies this home and its key into one file',
+  summary: 'copies the data directory and key into a file',
   restMin: 1,
   restMax: 1,
   words: {
-    sealed: { summary: 'asks for a passphrase and seals the key in the backup with it' },
+    sealed: { summary: 'encrypts the key in the backup with a passphrase' },
   },
   async run(home, spoken) {
     const { backup: copy } = await import('./backup.ts');
@@ -41,16 +41,16 @@ export const backup = subcommand({
 
 export const restore = subcommand({
   usage: 'FILE',
-  summary: 'makes a home from a backup, in a new directory',
+  summary: 'makes a new data directory from a backup',
   restMin: 1,
   restMax: 1,
   async run(home, spoken) {
     const { restore: unpack } = await import('./restore.ts');
     return show(accepted(await unpack(home, spoken.rest[0]!)), spoken, (made) => [
       ...pairs(made),
-      'Only one copy of a home may run: stop the node in the old place for good.',
+      'Only one copy of a data directory may run: stop the old node, and never start it again.',
       `next: npm run node start data ${quoted(made.directory)}`,
-      'It signs again as soon as a peer has said what this copy misses.',
+      'The restored node signs again after it has compared its records with a peer.',
     ]);
   },
 });

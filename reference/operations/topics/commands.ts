@@ -66,7 +66,7 @@ const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly str
 
 /** People also see who invites them; a script asks for that by itself. */
 export const topics = subcommand({
-  summary: 'what is held of each topic',
+  summary: 'lists the topics and counts their records',
   async run(home, spoken) {
     const node = openNode(home);
     try {
@@ -82,7 +82,7 @@ export const topics = subcommand({
 });
 
 export const invitations = question({
-  summary: 'private topics that others opened for you',
+  summary: 'lists private topics that you are invited to',
   onlyRunning: true,
   method: 'gossip.invitations',
   print: printInvitations,
@@ -94,17 +94,25 @@ export const open = question({
   restMin: 1,
   restMax: 1,
   words: {
-    for: { value: 'WHO,...', summary: 'only these may publish and read; everybody by default' },
-    trusted: { value: 'CLASS', summary: `only who is trusted so far: ${TRUST_CLASSES.join(', ')}` },
-    by: { value: 'WHO', summary: 'the private topic that WHO opened for you' },
-    public: { summary: 'the public topic, even if you are invited to a private one' },
-    local: { summary: 'never leaves this node' },
+    for: {
+      value: 'WHO,...',
+      summary: 'makes it private: only you and these people publish and read',
+    },
+    trusted: {
+      value: 'CLASS',
+      summary: `admits only peers of this class or a higher class: ${TRUST_CLASSES.join(', ')}`,
+    },
+    by: { value: 'WHO', summary: 'joins the private topic that WHO opened for you' },
+    public: {
+      summary: 'opens the public topic, even if you are invited to a private topic of this name',
+    },
+    local: { summary: 'sends its records to no peer' },
     records: {
       value: 'N',
-      summary: 'remembered at most',
+      summary: 'keeps at most N records',
       byDefault: String(RETENTION_DEFAULT.recordsMax),
     },
-    days: { value: 'N', summary: 'remembered for so long', byDefault: String(DAYS) },
+    days: { value: 'N', summary: 'keeps a record for N days', byDefault: String(DAYS) },
   },
   onlyRunning: true,
   method: 'gossip.open',
@@ -131,7 +139,7 @@ export const open = question({
     };
   },
   print: ({ topic, access, scope, opener }) => [
-    `${topic} is open here, for: ${scope === 'local' ? 'this node alone' : access}`,
+    `${topic} is open here, for: ${scope === 'local' ? 'this node only' : access}`,
     ...(opener === undefined
       ? []
       : [`opened by ${opener}; each of them joins with "npm run node open ${topic}"`]),
@@ -139,7 +147,7 @@ export const open = question({
 });
 
 export const close = question({
-  summary: 'closes a topic here',
+  summary: 'closes a topic on this node',
   usage: 'TOPIC',
   restMin: 1,
   restMax: 1,
@@ -150,22 +158,24 @@ export const close = question({
 });
 
 export const publish = question({
-  summary: 'says something in an open topic',
+  summary: 'publishes a text in an open topic',
   usage: 'TOPIC TEXT',
   restMin: 2,
   restMax: 2,
   onlyRunning: true,
   method: 'gossip.publish',
   params: ({ rest: [topic = '', text = ''] }) => ({ topic, text }),
-  print: ({ topic, id }) => [`said in ${topic}: record ${short(id)}`],
+  print: ({ topic, id }) => [`published in ${topic}: record ${short(id)}`],
 });
 
 export const read = question({
-  summary: 'what is remembered of an open topic, causes first',
+  summary: 'lists the texts of a topic, in causal order',
   usage: 'TOPIC',
   restMin: 1,
   restMax: 1,
-  words: { limit: { value: 'N', summary: 'the last so many', byDefault: String(NOTES_MAX) } },
+  words: {
+    limit: { value: 'N', summary: 'lists only the last N texts', byDefault: String(NOTES_MAX) },
+  },
   onlyRunning: true,
   method: 'gossip.said',
   params: (spoken) => ({
@@ -175,7 +185,7 @@ export const read = question({
   print: ({ said }) =>
     said.length > 0
       ? table(
-          ['time (UTC)', 'author', 'number', 'what was said'],
+          ['time (UTC)', 'author', 'number', 'text'],
           said.map(({ timestamp, author, sequence, text }) => [
             time(timestamp),
             author,
@@ -183,5 +193,5 @@ export const read = question({
             text,
           ]),
         )
-      : ['nothing is remembered here'],
+      : ['this node has no record of this topic'],
 });

@@ -68,11 +68,11 @@ const notOpened = (
   const offers = offersOf(node, name);
   switch (refusal.status) {
     case 'topic_ambiguous':
-      return refused(refusal.status, `${refusal.reason}: say ${offers}, or "open ${name} public"`);
+      return refused(refusal.status, `${refusal.reason}: type ${offers}, or "open ${name} public"`);
     case 'topic_exists':
       return offers === ''
         ? refusal
-        : refused(refusal.status, `${refusal.reason}. For the private one say ${offers}`);
+        : refused(refusal.status, `${refusal.reason}. For the private topic, type ${offers}`);
     case 'invitation_unknown':
       return refused(
         refusal.status,
@@ -122,14 +122,17 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
   if (refusal) return refusal;
   const { allowed, minTrust, scope, records, days, by } = asked;
   if (allowed !== undefined && minTrust !== undefined) {
-    return refused('params_invalid', 'a topic is for the named ones or for the trusted, not both');
+    return refused('params_invalid', 'a topic has a list of readers or a lowest class, not both');
   }
   const isByRule = allowed !== undefined || minTrust !== undefined || scope === 'local';
   if (by !== undefined && (isByRule || asked.public)) {
-    return refused('params_invalid', `who reads the topic of ${by} is for ${by} to say`);
+    return refused('params_invalid', `only ${by} decides who reads the topic of ${by}`);
   }
   if (asked.public && isByRule) {
-    return refused('params_invalid', 'a public topic is for everybody: say "public" alone');
+    return refused(
+      'params_invalid',
+      'a public topic is for everybody: type "public" without "for", "trusted" and "local"',
+    );
   }
   const opener = by === undefined ? undefined : who(node, by);
   if (opener?.ok === false) return opener;
@@ -162,7 +165,7 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
 const unknown = (node: Node, name: Topic): Refused<'topic_unknown'> =>
   refused(
     'topic_unknown',
-    `${name} is not open here: say ${offersOf(node, name) || `"open ${name}"`}`,
+    `${name} is not open here: type ${offersOf(node, name) || `"open ${name}"`}`,
   );
 
 const close = async (node: Node, asked: OfTopic) => {
@@ -180,7 +183,7 @@ const note = z.strictObject({
   topic,
   text: z
     .string()
-    .min(1, 'expected something to say')
+    .min(1, 'expected a text that is not empty')
     .refine((text) => Buffer.byteLength(text) <= NOTE_BYTES_MAX, `at most ${NOTE_BYTES_MAX} bytes`)
     .refine((text) => !/\p{Surrogate}/u.test(text), 'half of a surrogate pair has no UTF-8'),
 });
@@ -236,10 +239,10 @@ const digest = (node: Node, asked: OfTopic) => {
 };
 
 export const topicMethods = {
-  'gossip.topics': method('what is held of each topic', none, (node) =>
+  'gossip.topics': method('lists the topics and counts their records', none, (node) =>
     ok(node.topics().map((each) => view(node, each))),
   ),
-  'gossip.invitations': method('private topics that others opened for you', none, (node) =>
+  'gossip.invitations': method('lists private topics that this node is invited to', none, (node) =>
     ok(
       node.invitations().map(({ name, opener, readers }) => ({
         topic: name,
@@ -248,18 +251,22 @@ export const topicMethods = {
       })),
     ),
   ),
-  'gossip.open': change('opens a topic that is no ledger', wish, open),
-  'gossip.close': change('closes it, here', ofTopic, close),
-  'gossip.publish': change('says something in an open topic', note, publish),
+  'gossip.open': change('opens a topic that is not a ledger', wish, open),
+  'gossip.close': change('closes a topic on this node', ofTopic, close),
+  'gossip.publish': change('publishes a text in an open topic', note, publish),
   'gossip.said': method(
-    'what is remembered of a topic that is no ledger, causes first',
+    'lists the records of an open topic, in causal order',
     z.strictObject({ topic, limit: z.int().min(1).max(NOTES_MAX).default(NOTES_MAX) }),
     said,
   ),
   'gossip.digest': method(
-    'what a digest of a topic says: clock, count and fingerprint',
+    'shows the digest of a topic: clock, count and fingerprint',
     ofTopic,
     digest,
   ),
-  'gossip.heads': method('records that nobody names yet', ofTopic, heads),
+  'gossip.heads': method(
+    'lists the heads of a topic: records that no other record names',
+    ofTopic,
+    heads,
+  ),
 };

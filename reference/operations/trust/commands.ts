@@ -14,7 +14,7 @@ const until = (expiresAt: number | null | undefined): string =>
 
 /** How a score comes about, in a few words: what this node says itself, else the best voucher. */
 const why = ({ direct, vouchers: [best, ...others], score }: Trusted): string => {
-  if (direct && direct.score >= score) return `said here, ${until(direct.expiresAt)}`;
+  if (direct && direct.score >= score) return `own score, ${until(direct.expiresAt)}`;
   if (!best) return 'nobody vouches';
   const more = others.length > 0 ? ` and ${others.length} more` : '';
   return `vouched by ${best.by}${more}, ${until(best.expiresAt)}`;
@@ -47,11 +47,11 @@ const printOne = ({
 }: Trusted): readonly string[] => [
   `${name}  ${did}`,
   `score ${score}, ${trustClass}; conduct ${conductText(conduct)}`,
-  direct ? `said here: ${direct.score}, ${until(direct.expiresAt)}` : 'nothing said here',
+  direct ? `own score: ${direct.score}, ${until(direct.expiresAt)}` : 'no own score',
   ...vouchers.map(
     (each) => `${each.by} says ${each.score}, ${until(each.expiresAt)}: worth ${each.worth} here`,
   ),
-  ...(vouchers.length > 0 ? [] : ['nobody we trust vouches']),
+  ...(vouchers.length > 0 ? [] : ['no trusted peer vouches']),
   ...(direct || vouchers.length > 0 || trustClass === 'Isolated'
     ? []
     : ['a member: Known by the credit it was granted']),
@@ -65,11 +65,11 @@ const scoreOf = (text: string): number => {
 
 export const trust = choice({
   name: 'trust',
-  summary: 'whom this node trusts and why; says how far it trusts somebody',
+  summary: 'shows how far this node trusts each peer',
   verbs: {
     '': question({ summary: 'everybody', method: 'trust.list', print: printList }),
     of: question({
-      summary: 'one person, with everything that speaks for them',
+      summary: 'shows the score of WHO, and its reasons',
       usage: 'WHO',
       restMin: 1,
       restMax: 1,
@@ -78,14 +78,14 @@ export const trust = choice({
       print: (found) => found.flatMap(printOne),
     }),
     set: question({
-      summary: 'says how far this node trusts somebody',
+      summary: 'sets your trust in WHO, from 0 to 1',
       usage: 'WHO SCORE',
       restMin: 2,
       restMax: 2,
       words: {
         days: {
           value: 'N',
-          summary: 'until what is said expires',
+          summary: 'the score of "set" expires after N days',
           byDefault: String(ATTESTATION_DAYS_DEFAULT),
         },
       },
