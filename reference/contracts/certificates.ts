@@ -238,7 +238,7 @@ export interface ReplacementView extends Replacement {
   readonly step: ReplacementStep;
 }
 
-/** Why a proposal was not signed, in order of precedence. */
+/** Why a proposal was not signed. The first five are checked first, in this order. */
 export const PROPOSE_STATUSES = [
   /** This network cannot certify anything: it has no stewards, or its quorum is unsafe. */
   'council_impossible',
@@ -262,7 +262,7 @@ export const PROPOSE_STATUSES = [
 /** One of `PROPOSE_STATUSES`. */
 export type ProposeStatus = (typeof PROPOSE_STATUSES)[number];
 
-/** Why a vote was not signed, in order of precedence. */
+/** Why a vote was not signed. The first five are checked first, in this order. */
 export const VOTE_STATUSES = [
   'council_impossible',
   'not_a_steward',

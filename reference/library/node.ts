@@ -49,7 +49,7 @@ export interface NodeOptions extends KeyOptions {
    * TCP port of 127.0.0.1, and requires a token that only your user can read. Default: false.
    */
   readonly control?: boolean | undefined;
-  /** Settings by name, such as `{ digestIntervalMs: 1_000 }`. See `modules/manual/settings-and-limits.md`. */
+  /** Settings by name, such as `{ linksMax: 32 }`. See `modules/manual/settings-and-limits.md`. */
   readonly settings?: { readonly [name: string]: number } | undefined;
   /** Called with each warning, as a line of JSON. By default, warnings are dropped. */
   readonly log?: ((line: string) => void) | undefined;

@@ -108,7 +108,9 @@ describe('the new key', () => {
 describe('freeze', () => {
   it('asks for the word that confirms it, and stops the account', async () => {
     expect(await ask('freeze')).toEqual(refusal(64, 'usage', /npm run node freeze account/));
-    expect((await ask('freeze', 'account')).out).toMatch(/nothing that this key signs counts/);
+    expect((await ask('freeze', 'account')).out).toMatch(
+      /^the account is stopped.*\n.*a thief can still make one payment count/,
+    );
     expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /signed two records with the same number/)); // prettier-ignore
   });
 });

@@ -34,7 +34,7 @@ const runExport = async (home: Home, spoken: Spoken): Promise<number> => {
   }
   await writeExport(file, text);
   return show(accepted({ file, records: answer.value.length }), spoken, (written) => [
-    `${written.records} records to ${written.file}`,
+    `${counted(written.records, 'record', 'records')} to ${written.file}`,
   ]);
 };
 

@@ -141,11 +141,12 @@ export const freeze = question({
     );
   },
   print: ({ frozen, peers, notIn = [] }: Older<ResultOf<'ledger.freeze'>, 'notIn'>) => [
-    `nothing that this key signs counts from now on; told to ${counted(peers, 'peer', 'peers')}`,
+    `the account is stopped; told to ${counted(peers, 'peer', 'peers')}`,
     ...notIn.map(
       (currency) =>
         `except in ${currency}, which this node does not follow. To stop the account there too: "npm run node currencies follow ${currency}", then "npm run node freeze account"`,
     ),
+    'with a copy of the key, a thief can still make one payment count, but only stewards can settle it',
     `make a new key with "npm run node init data DIR" and ask a steward: npm run node council propose replace ${frozen} by NEW`,
   ],
 });

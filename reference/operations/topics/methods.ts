@@ -1,5 +1,6 @@
 /** Topics in a node: what is held of each, and what is said in those that are no ledger. */
 import * as z from 'zod';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { messageOf } from '#contracts/faults.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import { CLOCK_COMPONENTS_MAX } from '#contracts/messages.ts';
@@ -212,7 +213,8 @@ const said = (node: Node, asked: OfTopic & { readonly limit: number }) => {
   const known = node.topics().find((each) => each.topic === asked.topic);
   if (!known) return unknown(node, asked.topic);
   if (known.retention === undefined) {
-    return refused('topic_reserved', `${asked.topic} is a ledger: ask for its history`);
+    const command = asked.topic === COUNCIL_TOPIC ? 'council status' : 'history';
+    return refused('topic_reserved', `${asked.topic} has no notes: type "npm run node ${command}"`);
   }
   const records = node.said(asked.topic).slice(-asked.limit);
   return ok({ topic: asked.topic, said: records.map((record) => saying(node, record)) });
