@@ -20,12 +20,14 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
+import { FORMATS } from '#labs/class/formats/formats.ts';
 import { readRequest } from '#labs/commands/request.ts';
 import { readStep, type Name, type Step } from '#labs/world/step.ts';
 import { linesOf } from '#labs/world/words.ts';
 import { play } from '#labs/world/world.ts';
 import { launch, within } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
+import { MANUAL_PAGES } from './pages.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 
@@ -34,7 +36,7 @@ const chapters = (await readdir(new URL('modules/', ROOT)))
   .map((name) => `modules/${name}`)
   .sort();
 const labPages = LABS.map(({ name }) => `labs/${name}/README.md`);
-const pages = ['README.md', ...chapters, ...labPages];
+const pages = ['README.md', 'manual.md', ...MANUAL_PAGES, ...chapters, ...labPages];
 
 const FOLDERS = ['labs', 'modules', 'reference', 'solutions', 'test'];
 const filesIn = async (folder: string): Promise<string[]> => {
@@ -138,7 +140,8 @@ const commandsIn = (text: string): string[] => {
 
 /** What is wrong with a command. */
 const wrongWith = (command: string, scripts: ReadonlySet<string>): string | undefined => {
-  const [script = '', ...words] = command.split(' ').slice(2);
+  const [script, ...words] = command.replace(' -s', '').split(' ').slice(2);
+  if (script === undefined) return undefined;
   if (!scripts.has(script)) return `${command}: no such script`;
   if (script !== 'lab' || words.includes('LAB')) return undefined;
   try {
@@ -264,7 +267,7 @@ describe.each(pages)('%s', async (page) => {
     const isThere = (path: string): boolean =>
       everyFile.some((file) => file === path || (!path.includes('/') && file.endsWith(`/${path}`)));
     expect(links.filter((path) => !everyFile.includes(path))).toEqual([]);
-    expect(named.filter((path) => !isThere(path))).toEqual([]);
+    expect(named.filter((path) => !isThere(path) && path !== FORMATS.markdown.file)).toEqual([]);
   });
 
   it('links to headings that are there', () => {

@@ -1,6 +1,6 @@
 /** `npm run grade cohort`: grades a class. */
 import path from 'node:path';
-import { printJson } from '#reference/terminal/envelope.ts';
+import { isEnvelopeOpen, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, hanging, listed } from '../../commands/desk/layout.ts';
@@ -51,16 +51,13 @@ const progressLine = ({ grade, done, total, leftMs }: Progress): string => {
 };
 
 const marksOf = (out: string, graded: Awaited<ReturnType<typeof gradeAll>>) => ({
-  ok: true,
-  result: {
-    report: path.join(out, 'index.html'),
-    students: graded.map(({ grade: { student, points, pointsMax, complete } }) => ({
-      student,
-      points,
-      pointsMax,
-      complete,
-    })),
-  },
+  report: path.join(out, 'index.html'),
+  students: graded.map(({ grade: { student, points, pointsMax, complete } }) => ({
+    student,
+    points,
+    pointsMax,
+    complete,
+  })),
 });
 
 const run: Command['run'] = async (spoken, desk) => {
@@ -88,7 +85,8 @@ const run: Command['run'] = async (spoken, desk) => {
     strays: owners.strays,
     withSemicolon,
   });
-  if (request.json) printJson(marksOf(out, students), desk.say, 2);
+  const result = marksOf(out, students);
+  if (request.json) printJson(isEnvelopeOpen() ? result : { ok: true, result }, desk.say, 2);
   else desk.say('', `     open      ${shown(desk.places, path.join(out, 'index.html'))}`);
   return EXIT.ok;
 };

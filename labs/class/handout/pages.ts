@@ -1,8 +1,8 @@
 /** Pages of the kit without the passages that only a kit with solutions has a use for. */
 import { posix } from 'node:path';
 
-/** Whole sections, by their headings. */
-const SECTIONS = ['Grading a class'];
+/** The heading of the section that lists the commands for teachers. */
+const FOR_TEACHERS = 'Grading a class';
 
 const LINK = /\]\(([^):#]+)(?:#[^)]*)?\)/g;
 
@@ -22,8 +22,8 @@ export const replaceSection = (page: string, heading: string, text: string): str
   page.replace(sectionOf(page, heading), () => text);
 
 /**
- * The page as students get it. It leaves out these sections, and each paragraph, list item and table row with a link to what
- * students do not have.
+ * The page as students get it. It leaves out the section for teachers, and each paragraph, list item and table row with a
+ * link to what students do not have.
  *
  * @param path from the root of the kit
  * @param isThere whether students have the file or folder of that path
@@ -31,7 +31,7 @@ export const replaceSection = (page: string, heading: string, text: string): str
 export const pageFor = (path: string, text: string, isThere: (path: string) => boolean): string => {
   const isRight = (part: string): boolean =>
     [...part.matchAll(LINK)].every(([, to = '']) => isThere(posix.join(posix.dirname(path), to)));
-  const paragraphs = SECTIONS.reduce((rest, name) => replaceSection(rest, name, ''), text)
+  const paragraphs = replaceSection(text, FOR_TEACHERS, '')
     .split('\n\n')
     .map((paragraph) => paragraph.split(PARTS).filter(isRight).join('').trimEnd());
   return `${paragraphs.filter((paragraph) => paragraph !== '').join('\n\n')}\n`;

@@ -124,7 +124,7 @@ const catchCanary = async (name: string, options: ManyOptions, pool: Pool, tally
     return;
   }
   tally.caught.set(name, undefined);
-  if (!isEnvelopeOpen()) console.log(chalk.red(`  ${missedText(name)}`));
+  (json ? console.error : console.log)(chalk.red(`  ${missedText(name)}`));
 };
 
 const runCanaries = async (options: ManyOptions, pool: Pool, tally: Tally): Promise<void> => {

@@ -42,6 +42,7 @@ import { EVIDENCE_STATUSES } from '#reference/swarm/evidence.ts';
 import { STATE_STATUSES } from '#reference/swarm/state.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { nodeOf, startCluster, run } from '#test/support/clusters.ts';
+import { ENVELOPE_STATUSES } from '#reference/terminal/envelope.ts';
 import { textOf } from '#test/support/text.ts';
 import { codesIn, hasTables, pageOf, rowsUnder, sectionOf, tablesIn, type Row } from './page.ts';
 import { scanSources, wordsAt } from './statuses.ts';
@@ -52,6 +53,7 @@ type Lists = { readonly [name: string]: Words };
 /** The lists that each section has, in their order. */
 const IN_ORDER: { readonly [heading: string]: Lists } = {
   Entries: { LEDGER_STATUSES },
+  'Results of lab, sim and swarm': { ENVELOPE_STATUSES },
   'The node signs nothing': { HOME_STATUSES },
   'Checking the snapshot': { SNAPSHOT_STATUSES },
   'Opening a topic': { TOPIC_OPEN_STATUSES },

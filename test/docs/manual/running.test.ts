@@ -27,8 +27,7 @@ it.each([
 
 it('names the components in their order', () => {
   const source = textOf('reference/operations/daemon/components.ts');
-  const [, all = ''] = /all: \[(.*?)\]/s.exec(source) ?? [];
-  const names = all.match(/\w+/g)?.join(', ');
+  const names = source.match(/(?<=createComponent\(\{\s+name: ')\w+/g)?.join(', ');
   expect(page).toContain(`in reverse: ${names}.`);
 });
 

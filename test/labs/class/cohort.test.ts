@@ -78,7 +78,7 @@ test('only what has changed is graded again', async () => {
   expect(err).toContain('3 results of an earlier run did not change');
   const { result } = JSON.parse(json) as { result: { students: readonly object[] } };
   expect(result.students[0]).toMatchObject({ student: 'Anna Kovács', points: 0, pointsMax: 100 });
-  expect(envelopeIn(await cohort(submissions, out, 'envelope')).result).toEqual(JSON.parse(json));
+  expect(envelopeIn(await cohort(submissions, out, 'envelope'))).toEqual(JSON.parse(json));
 });
 
 test.each([
