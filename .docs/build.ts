@@ -15,6 +15,7 @@ import { entryPoints, introduce, undocumentedIn } from './api.ts';
 import { frontPage, linksOf, readContents } from './contents.ts';
 import { blocksOf, draw } from './diagrams.ts';
 import { extendMarkdown, type Markdown } from './markdown.ts';
+import { say } from './say.ts';
 import { defineTheme } from './theme.ts';
 
 process.chdir(`${import.meta.dirname}/..`);
@@ -82,7 +83,7 @@ const broken = validationWarningCount + lostHeadings + leftOut.length;
 const undrawn = process.env['CI'] === undefined ? 0 : blocks - drawings.size;
 if (app.logger.hasErrors() || broken + undrawn > 0) process.exitCode = 1;
 
-console.log(
+say(
   `${written} pages, ${drawings.size} of ${blocks} diagrams drawn, ` +
     `${broken} broken links, ${undocumented} undocumented exports: site/index.html`,
 );

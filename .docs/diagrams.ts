@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { renderMermaid } from '@mermaid-js/mermaid-cli';
 import puppeteer from 'puppeteer';
 import type { Page } from './contents.ts';
+import { say } from './say.ts';
 
 const BROWSERS = [
   process.env['PUPPETEER_EXECUTABLE_PATH'],
@@ -43,7 +44,7 @@ const openBrowser = async () => {
   const executablePath = BROWSERS.find((path) => path !== undefined && existsSync(path));
   const fix = 'apt-get install chromium, or set PUPPETEER_EXECUTABLE_PATH';
   if (executablePath === undefined) {
-    console.log(`no browser found, diagrams stay code: ${fix}`);
+    say(`no browser found, diagrams stay code: ${fix}`);
     return undefined;
   }
   // Chromium refuses to run as root inside its sandbox; what it draws here is our own.
@@ -51,7 +52,7 @@ const openBrowser = async () => {
   try {
     return await puppeteer.launch({ executablePath, args });
   } catch (error) {
-    console.log(`${executablePath} does not start (${String(error).split('\n')[0]}): ${fix}`);
+    say(`${executablePath} does not start (${String(error).split('\n')[0]}): ${fix}`);
     return undefined;
   }
 };
@@ -65,11 +66,13 @@ export const draw = async (pages: readonly Page[]): Promise<Map<string, string>>
     const options = { mermaidConfig: MERMAID, svgId: `diagram-${drawings.size + 1}` };
     try {
       const { data } = await renderMermaid(browser, block, 'svg', options);
-      drawings.set(block, `<figure class="diagram">${Buffer.from(data).toString()}</figure>`);
+      const svg = Buffer.from(data).toString();
+      const [, width] = /max-width: ([\d.]+px)/.exec(svg) ?? [];
+      drawings.set(block, `<figure class="diagram" style="--width: ${width}">${svg}</figure>`);
     } catch (error) {
       const [type = 'diagram'] = block.split('\n', 1);
       const reason = String(error).split('\n').slice(0, 3).join('\n');
-      console.log(`${path}: the ${type} cannot be drawn: ${reason}`);
+      say(`${path}: the ${type} cannot be drawn: ${reason}`);
       process.exitCode = 1;
     }
   }

@@ -51,7 +51,7 @@ export const defineTheme = ({ renderer }: Application, parts: readonly Part[]): 
 
   renderer.hooks.on('content.end', (context) => {
     const here = pageOf(context.page.model);
-    const link = (rel: string, label: string, step: number): JSX.Element | undefined => {
+    const link = (rel: string, label: string, step: number): JSX.Children => {
       const page = here && pages[pages.indexOf(here) + step];
       if (!page) return undefined;
       const href = context.relativeURL(page.url);

@@ -1,0 +1,2 @@
+/** Prints a line about the build. */
+export const say = (line: string): void => void process.stdout.write(`${line}\n`);
