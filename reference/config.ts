@@ -125,7 +125,7 @@ export const settingsSchema = z.strictObject({
   }),
   councilVotes: number('', 1, 0, 1, {
     reason:
-      "1: a steward's node proposes and votes for correct checkpoints by itself. 0: only a person does.",
+      "1: a steward's node votes for correct checkpoints, and takes the steps after a notice, by itself. 0: only a person does.",
   }),
   councilTurnMs: number('ms', 10_000, 100, 3_600_000, {
     reason:

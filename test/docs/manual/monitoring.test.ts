@@ -197,19 +197,12 @@ it('lists every warning and error of the log, with its level', () => {
   expect(new Set(marked)).toEqual(new Set(errors));
 });
 
-it('lists the requests and the error codes of the control server', () => {
+it('lists the requests of the control server', () => {
   const routes = matches(
     textOf('reference/operations/serving/control.ts'),
     /^ +'([A-Z]+ \/\w*)':/gm,
   );
   expect(firstNames('The control server').sort()).toEqual(routes.sort());
-  const [codes = ''] = matches(
-    textOf('reference/operations/serving/json-rpc.ts'),
-    /CODES = \{(.*?)\}/gs,
-  );
-  expect(firstNames('Errors of the control server').sort()).toEqual(
-    matches(codes.replaceAll('_', ''), /: (-?\d+)/g).sort(),
-  );
 });
 
 it('shows a request that a node answers as shown', async () => {

@@ -35,8 +35,7 @@ it('quotes what the node prints about nodes that do not link', () => {
   const source = textOf('reference/operations/network/link-advice.ts');
   const quoted = namesUnder('running', 'Nodes that do not link');
   expect(quoted).toHaveLength(5);
-  const isPrinted = (words: string): boolean => source.includes(words.replace('WebTransport', ''));
-  expect(quoted.filter((words) => !isPrinted(words))).toEqual([]);
+  expect(quoted.filter((words) => !source.includes(words))).toEqual([]);
 });
 
 it('starts a service with files that are there', () => {
