@@ -101,9 +101,9 @@ it('lists every key of the store', () => {
 it('names only statuses, events and versions that the code has', () => {
   const sources = sourcesOf('contracts', 'contract-language', 'host', 'node', 'operations');
   const names = codesIn(pageOf(PAGE)).filter((name) => /^[a-z]+(_[a-z]+)+$|^icn\//.test(name));
-  const quoted = [...names.map((name) => `'${name}'`), 'this node signs again'];
+  const quoted = [...names.map((name) => `'${name}'`), 'this node signs nothing for now'];
   expect(quoted.filter((text) => !sources.includes(text))).toEqual([]);
-  expect(pageOf(PAGE)).toContain('`this node signs again`');
+  expect(pageOf(PAGE)).toContain('`this node signs nothing for now`');
 });
 
 describe('with real data directories', () => {
