@@ -66,7 +66,7 @@ const help = (): string =>
     'Nemeses (faults around the nodes):',
     ...listed(NEMESES),
     '',
-    'Canaries (bugs that are planted in nodes):',
+    'Canaries (planted bugs):',
     ...listed(canaries),
     '',
     'Exit codes:',
