@@ -21,9 +21,9 @@ const own = (root: string, name: string): string =>
 const firstPage = (root: string, page: string, { class: name, due, labs }: ClassFile): string => {
   const section = own(root, 'get-it.md')
     .replace('CLASS', () => name.replaceAll(/[\\`*_<[\]]/g, '\\$&'))
-    .replace('DUE', due === undefined ? '' : `Your work is due on **${dueInUtc(due)}**.`)
-    .replace('COUNTED', labs ? `Marks come from **lab ${listed(labs)}**.` : '');
-  return replaceSection(page, 'Get it', section);
+    .replace(' DUE', due === undefined ? '' : ` Your work is due on **${dueInUtc(due)}**.`)
+    .replace(' COUNTED', labs ? ` Marks come from **lab ${listed(labs)}**.` : '');
+  return replaceSection(page, 'Get it', `${section}\n`);
 };
 
 /**

@@ -101,6 +101,7 @@ describe('a handout', () => {
     expect(read('class.json')).toBe(readFileSync(join(clone, 'class.json'), 'utf8'));
     expect(JSON.parse(read('class.json'))).toMatchObject({ due: '2027-03-01T23:59:00Z' });
     expect(read('README.md')).toContain('**Monday, 1 March 2027 at 23:59 UTC**');
+    expect(read('README.md')).toContain('    git push\n\n## ');
   });
 
   it('speaks of nothing that students do not have', () => {
