@@ -340,6 +340,8 @@ describe('two nodes', () => {
       [['open', 'A:b'], 1, 'topic_malformed', /got A:b.*After the colon, capital letters/],
       [['open', 'a:b', 'by', 'bob', 'public'], 1, 'params_invalid', /only bob decides/],
       [['open', 'a:b', 'for', 'bob', 'public'], 1, 'params_invalid', /"public" without/],
+      [['read', 'ledger:hours'], 1, 'topic_reserved', /type "npm run node history/],
+      [['read', 'stewards:certificates'], 1, 'topic_reserved', /npm run node council status/],
       [['read', 'a:b'], 1, 'topic_unknown', /a:b is not open here: type "open a:b"/],
       [['publish', 'a:b', 'x'], 1, 'topic_unknown', /a:b is not open here: type "open a:b"/],
       [['close', 'a:b'], 1, 'topic_unknown', /a:b is not open here\n/],
