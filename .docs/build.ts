@@ -44,7 +44,7 @@ const app = await Application.bootstrap({
   router: 'kit',
   theme: 'kit',
   customCss: '.docs/site.css',
-  ignoredHighlightLanguages: ['mermaid', 'promql'],
+  ignoredHighlightLanguages: ['mermaid'],
   validation: { invalidLink: true, invalidPath: true, notDocumented: false, notExported: false },
   markdownItLoader: (markdown: Markdown) => extendMarkdown(markdown, drawings),
 });

@@ -4,10 +4,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
 import { groups, subcommands } from '#reference/commands/node.ts';
-import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
-import { startDaemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import type { Founded } from '#reference/operations/home/membership.ts';
 import { methods, type ResultOf } from '#reference/operations/methods.ts';
 import { currentName, olderName } from '#reference/operations/old-names.ts';
@@ -31,6 +27,7 @@ import {
   wordsOf,
   type Row,
 } from './page.ts';
+import { startHere } from './worked.ts';
 
 afterAll(cleanUp);
 
@@ -292,15 +289,7 @@ describe('with real commands', () => {
     const [first] = await alice.said(/^.*\n/);
     const { result } = JSON.parse(first) as { readonly result: { readonly address: string } };
     note('start', result);
-    const bob = await startDaemon({
-      home: homeAt(join(root, 'bob')),
-      layers: referenceLayers,
-      settings: readSettings(),
-      listen: '127.0.0.1:0',
-      peers: [],
-      multicast: undefined,
-      logLevel: 'error',
-    });
+    const bob = await startHere(join(root, 'bob'));
     try {
       places.set('BOB', bob.address);
       await ask('bob', 'open garden:tools for alice');

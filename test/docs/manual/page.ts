@@ -63,8 +63,8 @@ export const table = (headings: Row, rows: readonly Row[]): string =>
     .join('\n')
     .replaceAll('|  |', '| |');
 
-export const list = (statuses: readonly string[]): string =>
-  statuses.map((status, index) => `${index + 1}. ${code(status)}`).join('\n');
+export const fenced = (language: string, ...lines: readonly string[]): string =>
+  [`\`\`\`${language}`, ...lines, '```'].join('\n');
 
 /** The words of a command, as its help explains them. */
 export const wordsOf = (words: Vocabulary): string =>

@@ -50,6 +50,7 @@ import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/setting
 import { textOf } from '#test/support/text.ts';
 import {
   codesIn,
+  fenced,
   hasTables,
   namesUnder,
   pageOf,
@@ -278,8 +279,6 @@ const notices = {
   decision: { currency: 'eur', decision: checkpoint },
 };
 
-const fenced = (language: string, ...lines: readonly string[]): string =>
-  [`\`\`\`${language}`, ...lines, '```'].join('\n');
 const json = (value: unknown): string => fenced('json', JSON.stringify(value, null, 2));
 const labelled = (values: { readonly [label: string]: string | number }): string => {
   const width = Math.max(...Object.keys(values).map(({ length }) => length)) + 2;

@@ -13,13 +13,12 @@ import { createSigner } from '#reference/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
-import { codesIn, hasTables, namesUnder, pageOf, rowsUnder, sectionOf } from './page.ts';
+import { codesIn, fenced, hasTables, namesUnder, pageOf, rowsUnder, sectionOf } from './page.ts';
 
 const PAGE = 'storage';
 const SEED = Buffer.alloc(32, 1);
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
-const fenced = (text: string): string => `\`\`\`text\n${text}\n\`\`\``;
 /** The names of the fields in a JSON text, or in a pattern of one. */
 const namesIn = (text: string): string[] =>
   [...text.matchAll(/"(\w+)":/g)].map(([, name]) => name!);
@@ -43,7 +42,10 @@ const header = { magic: 'murmuration/snapshot', version: 1, length: body.length 
 const sha256 = hash(`${JSON.stringify(header)}\n${body}`);
 const snapshot = `${JSON.stringify({ ...header, sha256 })}\n${body}`;
 
-hasTables(PAGE, { 'plain key': () => fenced(plainKey), snapshot: () => fenced(snapshot) });
+hasTables(PAGE, {
+  'plain key': () => fenced('text', plainKey),
+  snapshot: () => fenced('text', snapshot),
+});
 
 describe('the key file', () => {
   it('is plain as shown', async () => {

@@ -26,6 +26,18 @@ const wordsIn = (command: string): string[] =>
 /** The first id in a text. */
 export const idIn = (text: string): string => /\b[0-9a-f]{16}/.exec(text)![0];
 
+/** Starts a node in this process, on the loopback interface and without mDNS. */
+export const startHere = (directory: string, peers: readonly Daemon[] = []): Promise<Daemon> =>
+  startDaemon({
+    home: homeAt(directory),
+    layers: referenceLayers,
+    settings: readSettings(),
+    listen: '127.0.0.1:0',
+    peers: peers.map(({ address }) => ({ address, did: undefined })),
+    multicast: undefined,
+    logLevel: 'error',
+  });
+
 export interface Cooperative {
   readonly dids: { readonly [Who in Name]: string };
   /** Runs a command for a member. */
@@ -38,7 +50,7 @@ export interface Cooperative {
   block(): string;
   /** Gives the records of one stopped node to another. */
   carry(from: Name, to: Name): Promise<void>;
-  /** Starts a node on the loopback interface, without mDNS. It dials those that run already. */
+  /** Starts a node. It dials those that run already. */
   start(who: Name): Promise<Daemon>;
   /** Stops all nodes, and removes their directories. */
   close(): Promise<void>;
@@ -110,15 +122,7 @@ export const found = async (stewards = 'alice'): Promise<Cooperative> => {
       await must(to, `import "${file}"`);
     },
     async start(who) {
-      const daemon = await startDaemon({
-        home: homeAt(of(who).directory),
-        layers: referenceLayers,
-        settings: readSettings(),
-        listen: '127.0.0.1:0',
-        peers: daemons.map(({ address }) => ({ address, did: undefined })),
-        multicast: undefined,
-        logLevel: 'error',
-      });
+      const daemon = await startHere(of(who).directory, daemons);
       daemons.push(daemon);
       return daemon;
     },
