@@ -9,10 +9,16 @@
 import type { Json } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { AUTHORS, TOPIC, foundCooperative, signEntries, type Cooperative } from './cooperative.ts';
+import {
+  AUTHORS,
+  TOPIC,
+  foundCooperative,
+  signEntries,
+  type Cooperative,
+} from '#test/support/cooperative.ts';
 import { exponentOf, median, timed, timedAsync } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
-import { commitDurably, openNode, openStore, withFolder } from './rig.ts';
+import { commitDurably, openNode, openStore, withFolder } from '#test/support/rig.ts';
 
 /** Where the total time is read; the last of them is the size of the run. */
 const SIZES = [1_000, 3_162, 10_000, 31_623, 100_000];

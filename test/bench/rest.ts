@@ -12,7 +12,7 @@ import { createActor, NODE_ALONE, type Actor } from '#reference/commands/actor.t
 import { foundTogether, introduce } from '#reference/commands/stage.ts';
 import { median } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
-import { withFolder } from './rig.ts';
+import { withFolder } from '#test/support/rig.ts';
 import { controlOf, scrape, valueIn, type Sample } from './scrape.ts';
 
 const NAMES = ['alice', 'bob', 'charlie'];

@@ -10,7 +10,7 @@ import { runDaemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { eventLine, eventView } from '#reference/operations/serving/events.ts';
 import { referenceLayers } from '#reference/layers.ts';
-import { CURRENCY } from './cooperative.ts';
+import { CURRENCY } from '#test/support/cooperative.ts';
 import { sink } from './measure.ts';
 import { BEGIN } from './soak.ts';
 

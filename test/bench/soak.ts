@@ -14,7 +14,7 @@ import { foundTogether, introduce } from '#reference/commands/stage.ts';
 import type { Control } from '#reference/operations/serving/client.ts';
 import { median, slopeOf } from './measure.ts';
 import type { Bench, BenchOptions, Figure } from './report.ts';
-import { withFolder } from './rig.ts';
+import { withFolder } from '#test/support/rig.ts';
 import { controlOf, scrape, valueIn, type Sample } from './scrape.ts';
 
 /** Tells a node that it is time to pay. */

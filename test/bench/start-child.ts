@@ -1,7 +1,7 @@
 /** The process that `start` measures: `node FOLDER` opens a node there, `read FOLDER` only reads. */
-import { AUTHORS, foundCooperative } from './cooperative.ts';
+import { AUTHORS, foundCooperative } from '#test/support/cooperative.ts';
 import { sink, timedAsync } from './measure.ts';
-import { openNode, openStore } from './rig.ts';
+import { openNode, openStore } from '#test/support/rig.ts';
 
 /** What the process says on its way out. */
 export interface Started {

@@ -8,11 +8,17 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import { AUTHORS, TOPIC, foundCooperative, signEntries, type Cooperative } from './cooperative.ts';
+import {
+  AUTHORS,
+  TOPIC,
+  foundCooperative,
+  signEntries,
+  type Cooperative,
+} from '#test/support/cooperative.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { median } from './measure.ts';
 import type { Bench } from './report.ts';
-import { openNode, withFolder } from './rig.ts';
+import { openNode, withFolder } from '#test/support/rig.ts';
 import type { Started } from './start-child.ts';
 
 const REPETITIONS = 5;

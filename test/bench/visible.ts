@@ -15,10 +15,10 @@ import type { Node } from '#contracts/node.ts';
 import { encodeDid } from '#reference/records/did.ts';
 import { createQuicTransport } from '#reference/transport/quic/quic.ts';
 import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/herald.ts';
-import { CURRENCY, TOPIC, foundCooperative, type Cooperative } from './cooperative.ts';
+import { CURRENCY, TOPIC, foundCooperative, type Cooperative } from '#test/support/cooperative.ts';
 import { median, quantile, timed, timedAsync } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
-import { commitDurably, openNode, openStore, withFolder } from './rig.ts';
+import { commitDurably, openNode, openStore, withFolder } from '#test/support/rig.ts';
 
 /** A node is up for days: what it does is compiled by then. */
 const WARM_UP = 500;

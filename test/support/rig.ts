@@ -1,5 +1,5 @@
 /**
- * Real nodes for benchmarks: a LevelDB in a fresh folder, QUIC on loopback or no network at all, the
+ * Real nodes for benchmarks and tests: a LevelDB in a fresh folder, QUIC on loopback or no network at all, the
  * reference's layers and default settings. The store in between remembers what it was told to write,
  * so that a limit can write the very same.
  */
