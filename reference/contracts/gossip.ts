@@ -13,6 +13,7 @@ import type { Effect } from './effects.ts';
 import type { Did, Json, RecordId, Topic } from './identifiers.ts';
 import type { Knowledge, Tip } from './knowledge.ts';
 import type { TopicMessage } from './messages.ts';
+import type { Packing } from './packing.ts';
 import type { Records, SignedRecord } from './records.ts';
 import type { Reconciliation } from './reconciliation.ts';
 import type { Retention } from './topics.ts';
@@ -74,6 +75,9 @@ export interface Gossip {
    * before the node stopped.
    */
   restore(record: SignedRecord, depth?: number): void;
+
+  /** Stores and reads back the links of the held records. Without it, `restore` gets every record at start. */
+  readonly packing?: Packing;
 
   /** In a topic with a retention: restores a mark that `marks` returned before the stop. Call it before `restore`. */
   restoreMark?(mark: ChainMark): void;

@@ -28,6 +28,7 @@ import type { Certified } from './certificates.ts';
 import type { Genesis } from './genesis.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { Outcome } from './outcome.ts';
+import type { Packing } from './packing.ts';
 import type { SignedRecord } from './records.ts';
 
 /** The statuses of a verdict, in order of precedence. A record gets the first status that applies. */
@@ -196,6 +197,9 @@ export interface Ledger {
 
   /** Removes a surplus child of a fork (see the effect `forget`). No other record names it, so no verdict changes. */
   forget(id: RecordId): void;
+
+  /** Stores and reads back the judged records. A ledger without it gets every record again at start. */
+  readonly packing?: Packing;
 
   /**
    * Registers a certificate of any kind that has reached its quorum. From now on, records may name it. Records that

@@ -20,7 +20,7 @@
  *   state.ts          what is remembered: topic-log.ts what is held, waiting.ts what is not whole yet,
  *                     wants.ts asked for by id, pulls.ts asked for by run, peers.ts who is here
  *   window.ts         topics that forget: gaps, old age; window-log.ts and window-chains.ts in place of
- *                     topic-log.ts; graph.ts is what both logs share
+ *                     topic-log.ts, and graph.ts in place of its log-rows.ts
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -122,6 +122,8 @@ export const create: CreateGossip = (options) => {
     // --- At start ---------------------------------------------------------------------------------
 
     ...(window && { restoreMark: window.restoreMark, marks: window.marks }),
+
+    ...(log.packing && { packing: log.packing }),
 
     restore(record, depth) {
       const { certificate } = record;

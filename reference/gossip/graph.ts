@@ -1,12 +1,12 @@
 /**
- * The graph of the records in a log: what each one names, and which held records name it.
+ * The graph of the records in a log that forgets: what each one names, and which held records name it.
  *
- * Where a topic forgets, a link may lead to a record that is not held. Who names it is kept all the same, so
- * that a record that comes late has its place. The graph keeps links, not bodies: about a third of a kilobyte a
- * record. Bodies stay in the store.
+ * A link may lead to a record that is not held. Who names it is kept all the same, so that a record that comes late
+ * has its place. The graph keeps links, not bodies: about a third of a kilobyte a record. Bodies stay in the store.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Tip } from '#contracts/knowledge.ts';
 import { linksOf } from '#contracts/records.ts';
 import { ofRecord } from './vector-clock.ts';
 
@@ -27,12 +27,31 @@ export const depthAbove = (links: readonly LogEntry[], least = 0): number =>
   links.reduce((deepest, { depth }) => Math.max(deepest, depth + 1), least);
 
 /** By sequence, then id: the order of tips. */
-export const bySequence = (left: LogEntry, right: LogEntry): number =>
+export const bySequence = (left: Tip, right: Tip): number =>
   left.sequence - right.sequence || (left.id < right.id ? -1 : 1);
 
 /** By depth, then id: the causal order. */
 const byDepth = (left: LogEntry, right: LogEntry): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : 1);
+
+/** The clock of a record, from what is held of its past. */
+export const clockOf = (
+  id: RecordId,
+  entryOf: (id: RecordId) => LogEntry | undefined,
+): VectorClock | undefined => {
+  const start = entryOf(id);
+  if (!start) return undefined;
+  // Walks the whole past: asked by people and by lessons, never on the way of a record.
+  const seen = new Set<RecordId>([id]);
+  const counts = new Map<Did, number>();
+  for (const each of seen) {
+    const entry = entryOf(each);
+    if (!entry) continue;
+    counts.set(entry.author, Math.max(entry.sequence, counts.get(entry.author) ?? 0));
+    for (const link of linksOf(entry)) seen.add(link);
+  }
+  return ofRecord(start.author, start.sequence, [counts satisfies VectorClock]);
+};
 
 export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
   const entries = new Map<RecordId, Entry>();
@@ -91,21 +110,7 @@ export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
       }
     },
 
-    /** The clock of a record, from what is held of its past. */
-    clockOf(id: RecordId): VectorClock | undefined {
-      const start = entries.get(id);
-      if (!start) return undefined;
-      // Walks the whole past: asked by people and by lessons, never on the way of a record.
-      const seen = new Set<RecordId>([id]);
-      const counts = new Map<Did, number>();
-      for (const each of seen) {
-        const entry = entries.get(each);
-        if (!entry) continue;
-        counts.set(entry.author, Math.max(entry.sequence, counts.get(entry.author) ?? 0));
-        for (const link of linksOf(entry)) seen.add(link);
-      }
-      return ofRecord(start.author, start.sequence, [counts satisfies VectorClock]);
-    },
+    clockOf: (id: RecordId) => clockOf(id, (each) => entries.get(each)),
   };
 };
 

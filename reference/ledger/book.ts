@@ -9,14 +9,24 @@
  */
 import type { Conflict, Cut, LedgerChange, Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
-import { createChain, meet, tipsOf } from './chain.ts';
+import { childrenOf, createChain, meet, pathTo, tipsOf } from './chain.ts';
+import { countsAt } from './held.ts';
 import { standingPlace } from './sight.ts';
-import type { Account, Book, Chain, Net, Place, State } from './state.ts';
+import {
+  ROOT,
+  type Account,
+  type Book,
+  type Chain,
+  type Net,
+  type Place,
+  type Rows,
+  type State,
+} from './state.ts';
 
 /** What one call has changed so far. */
 export interface Changes {
   readonly verdicts: { readonly id: RecordId; readonly verdict: Verdict }[];
-  readonly displaced: Set<RecordId>;
+  readonly displaced: Set<Place>;
   /** The balance before the call of each account touched. */
   readonly before: Map<Account, bigint>;
 }
@@ -38,7 +48,9 @@ const openBook = ({ books }: State, topic: Topic): Book => {
   return book;
 };
 
-const openAccount = (book: Book, topic: Topic, did: Did): Account => {
+/** This account, opened if need be. */
+export const openAccount = (state: State, topic: Topic, did: Did): Account => {
+  const book = openBook(state, topic);
   let account = book.accounts.get(did);
   if (!account) {
     const balances = { balance: 0n, mentions: 0, ruled: 0n, rulings: 0 };
@@ -53,10 +65,8 @@ export const openNets = (
   state: State,
   topic: Topic,
   nets: ReadonlyMap<Did, bigint>,
-): readonly Net[] => {
-  const book = openBook(state, topic);
-  return [...nets].map(([did, amount]) => ({ account: openAccount(book, topic, did), amount }));
-};
+): readonly Net[] =>
+  [...nets].map(([did, amount]) => ({ account: openAccount(state, topic, did), amount }));
 
 /** The chain of this author, begun if need be. */
 export const openChain = (state: State, topic: Topic, author: Did): Chain => {
@@ -79,39 +89,30 @@ const count = (counts: readonly Net[], times: 1 | -1, changes: Changes): void =>
 };
 
 /** Who moves and moves back within one call was not displaced. */
-const turn = (displaced: Set<RecordId>, id: RecordId): void => {
-  if (!displaced.delete(id)) displaced.add(id);
+const turn = (displaced: Set<Place>, place: Place): void => {
+  if (!displaced.delete(place)) displaced.add(place);
 };
 
 /** A place does not stand any more: takes back what it moved. */
-export const moveOut = ({ id, counts }: Place, changes: Changes): void => {
-  count(counts, -1, changes);
-  turn(changes.displaced, id);
+export const moveOut = (rows: Rows, place: Place, changes: Changes): void => {
+  count(countsAt(rows, place), -1, changes);
+  turn(changes.displaced, place);
 };
 
 /** A place stands from now on: enters what it moves. */
-export const moveIn = ({ id, counts }: Place, changes: Changes): void => {
-  count(counts, 1, changes);
-  turn(changes.displaced, id);
+export const moveIn = (rows: Rows, place: Place, changes: Changes): void => {
+  count(countsAt(rows, place), 1, changes);
+  turn(changes.displaced, place);
 };
 
 /** Moves the end of what stands of a chain to where `sighting` says. */
-export const restand = (
-  places: readonly Place[],
-  chain: Chain,
-  sighting: number,
-  changes: Changes,
-): void => {
-  const from = standingPlace(places, chain.sighting) ?? chain.root;
-  const to = standingPlace(places, sighting) ?? chain.root;
-  const meeting = meet(from, to);
+export const restand = (rows: Rows, chain: Chain, sighting: number, changes: Changes): void => {
+  const from = standingPlace(chain.sighting);
+  const to = standingPlace(sighting);
+  const meeting = meet(rows, from, to);
   chain.sighting = sighting;
-  for (let place: Place | null = from; place && place !== meeting; place = place.previous) {
-    moveOut(place, changes);
-  }
-  for (let place: Place | null = to; place && place !== meeting; place = place.previous) {
-    moveIn(place, changes);
-  }
+  for (const place of pathTo(rows, from, meeting)) moveOut(rows, place, changes);
+  for (const place of pathTo(rows, to, meeting)) moveIn(rows, place, changes);
 };
 
 /** Enters the lines of a ruling: they count whatever stands. */
@@ -122,12 +123,12 @@ export const rule = (nets: readonly Net[], changes: Changes): void => {
 };
 
 /** What the call answers. Records that it decided itself were not there before: they moved nowhere. */
-export const summarise = ({ verdicts, displaced, before }: Changes): LedgerChange => {
-  for (const { id } of verdicts) displaced.delete(id);
+export const summarise = (rows: Rows, { verdicts, displaced, before }: Changes): LedgerChange => {
+  for (const { id } of verdicts) displaced.delete(rows.ids.rowOf(id) ?? ROOT);
   const balances = [...before].filter(([{ balance }, earlier]) => balance !== earlier);
   return {
     verdicts,
-    displaced: [...displaced].sort(),
+    displaced: idsOf(rows, displaced),
     balances: balances.map(([{ topic, did, balance }]) => ({ topic, account: did, balance })),
   };
 };
@@ -144,24 +145,23 @@ export const balancesIn = (book: Book): ReadonlyMap<Did, bigint> =>
   );
 
 /** Every chain up to a given end, or to where it is settled, and what all of them come to. */
-export const cutOf = (topics: ReadonlyMap<Topic, Book>, ends: ReadonlyMap<Chain, Place>): Cut => {
+export const cutOf = ({ rows, books }: State, ends: ReadonlyMap<Chain, Place>): Cut => {
   const ids: RecordId[] = [];
   const balances: Cut['balances'][number][] = [];
-  for (const topic of [...topics.keys()].sort()) {
-    const { accounts, chains } = topics.get(topic)!;
+  for (const topic of [...books.keys()].sort()) {
+    const { accounts, chains } = books.get(topic)!;
     const totals = new Map<Account, bigint>();
     const add = (account: Account, amount: bigint): void =>
       void totals.set(account, (totals.get(account) ?? 0n) + amount);
     for (const account of accounts.values()) if (account.rulings > 0) add(account, account.ruled);
     for (const chain of chains.values()) {
-      const end = ends.get(chain) ?? chain.settled;
-      for (let place = end ?? null; place && place !== chain.root; place = place.previous) {
-        ids.push(place.id);
-        for (const { account, amount } of place.counts) add(account, amount);
+      for (const place of pathTo(rows, ends.get(chain) ?? chain.settled)) {
+        ids.push(rows.ids.at(place));
+        for (const { account, amount } of countsAt(rows, place)) add(account, amount);
       }
     }
-    const rows = [...totals].sort(([left], [right]) => byName(left.did, right.did));
-    balances.push(...rows.map(([{ did }, balance]) => ({ topic, account: did, balance })));
+    const sorted = [...totals].sort(([left], [right]) => byName(left.did, right.did));
+    balances.push(...sorted.map(([{ did }, balance]) => ({ topic, account: did, balance })));
   }
   return { ids: ids.sort(), balances };
 };
@@ -173,24 +173,30 @@ const chainsIn = (book: Book, authors?: Iterable<Did>): Chain[] =>
     .filter((chain) => tipsOf(chain).length > 0)
     .sort((left, right) => byName(left.author, right.author));
 
-const idsOf = (places: Iterable<Place>): RecordId[] => [...places].map(({ id }) => id).sort();
+const idsOf = ({ ids }: Rows, places: Iterable<Place>): RecordId[] =>
+  Array.from(places, (place) => ids.at(place)).sort();
 
 /** The ends of every chain, or of those of some authors, by author. */
 export const tipsIn = (
+  rows: Rows,
   book: Book,
   authors?: ReadonlySet<Did>,
 ): ReadonlyMap<Did, readonly RecordId[]> =>
-  new Map(chainsIn(book, authors).map((chain) => [chain.author, idsOf(tipsOf(chain))]));
+  new Map(chainsIn(book, authors).map((chain) => [chain.author, idsOf(rows, tipsOf(chain))]));
 
-/** Every fork, or those of some authors, by author, then by the place it left; a root's id is empty, so it comes first. */
-export const conflictsIn = (book: Book, authors?: ReadonlySet<Did>): readonly Conflict[] =>
-  chainsIn(book, authors).flatMap(({ topic, author, root, forks }) =>
-    [...forks]
-      .sort((left, right) => byName(left.id, right.id))
+/** Every fork, or those of some authors, by author, then by the place it left, the root first. */
+export const conflictsIn = (
+  rows: Rows,
+  book: Book,
+  authors?: ReadonlySet<Did>,
+): readonly Conflict[] =>
+  chainsIn(book, authors).flatMap((chain) =>
+    [...chain.forks]
       .map((fork) => ({
-        topic,
-        author,
-        previous: fork === root ? null : fork.id,
-        children: idsOf(fork.children),
-      })),
+        topic: chain.topic,
+        author: chain.author,
+        previous: fork === ROOT ? null : rows.ids.at(fork),
+        children: idsOf(rows, childrenOf(rows, chain, fork)),
+      }))
+      .sort((left, right) => byName(left.previous ?? '', right.previous ?? '')),
   );

@@ -10,123 +10,135 @@
  * Rejected: walking `previous` step by step, which makes the thousandth record a thousand times as
  * dear as the first; skip pointers in every record, which make the honest pay for the forgers.
  */
-import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import type { Branch, Chain, Held, Place } from './state.ts';
-
-/** Shared by all that nothing follows. */
-const NO_PLACES: readonly Place[] = [];
+import type { Held } from './held.ts';
+import { ROOT, type Branch, type Chain, type Place, type Rows } from './state.ts';
 
 /** A chain without records. `index` is its column in every sight. */
 export const createChain = (index: number, topic: Topic, author: Did): Chain => {
-  const branch: Branch = { from: 0, fork: null, places: [] };
-  const beginning = { index: 0, id: '' as RecordId, sequence: 0, previous: null, spent: 0n };
-  const chain: Chain = {
+  // The trunk and its chain name each other, so one of them gets the other afterwards.
+  const trunk = {
+    chain: undefined as unknown as Chain,
+    from: 0,
+    fork: ROOT,
+    parent: null,
+    places: [ROOT],
+  };
+  trunk.chain = {
     index,
     topic,
     author,
-    // The root and its chain name each other; the getter ties the knot.
-    root: {
-      ...beginning,
-      children: NO_PLACES,
-      counts: [],
-      branch,
-      get chain() {
-        return chain;
-      },
-    },
-    branches: new Set([branch]),
+    trunk,
+    sides: new Map(),
     forks: new Set(),
     sighting: 0,
     chosen: undefined,
-    settled: undefined,
+    settled: ROOT,
   };
-  branch.places.push(chain.root);
-  return chain;
+  return trunk.chain;
 };
 
 /** Whether a record follows this one in its author's chain, or begins the chain where there is none. */
 export const isLinked = (record: SignedRecord, previous: Held | undefined): boolean => {
   if (record.previous === null) return record.sequence === 1;
-  const place: Place | undefined = previous?.place;
   return (
-    place !== undefined &&
-    place.chain.author === record.author &&
-    place.chain.topic === record.topic &&
-    place.sequence + 1 === record.sequence
+    previous?.chain?.author === record.author &&
+    previous.chain.topic === record.topic &&
+    previous.sequence + 1 === record.sequence
   );
 };
 
 /** The place of this sequence on the path that ends in `place`; the sequence is not beyond it. */
-export const placeAt = (place: Place, sequence: number): Place => {
-  let { branch } = place;
-  // The branch of the root starts at 0, so a branch that starts later has a fork.
-  while (sequence < branch.from) branch = branch.fork!.branch;
+export const placeAt = (rows: Rows, place: Place, sequence: number): Place => {
+  if (sequence === 0) return ROOT;
+  let branch = rows.branches[place]!;
+  // The trunk starts at 0, so a branch that starts later has a parent.
+  while (sequence < branch.from) branch = branch.parent!;
   return branch.places[sequence - branch.from]!;
 };
 
 /** The last place that both paths share; the root at the least. Both are of one chain. */
-export const meet = (one: Place, other: Place): Place => {
-  let [left, right] = [one, other];
-  while (left.branch !== right.branch) {
+export const meet = (rows: Rows, one: Place, other: Place): Place => {
+  let left = one;
+  let right = other;
+  while (left !== ROOT && right !== ROOT && rows.branches[left] !== rows.branches[right]) {
     // The branch that starts later cannot hold what they share: step down to where it left.
-    if (left.branch.from >= right.branch.from) left = left.branch.fork!;
-    else right = right.branch.fork!;
+    const [ofLeft, ofRight] = [rows.branches[left]!, rows.branches[right]!];
+    if (ofLeft.from >= ofRight.from) left = ofLeft.fork;
+    else right = ofRight.fork;
   }
-  return left.sequence <= right.sequence ? left : right;
+  return rows.sequences.at(left) <= rows.sequences.at(right) ? left : right;
 };
 
 /** Whether `place` is on the path that ends in `end`. */
-export const leadsTo = (place: Place, end: Place): boolean =>
-  place.sequence <= end.sequence && placeAt(end, place.sequence) === place;
+export const leadsTo = (rows: Rows, place: Place, end: Place): boolean => {
+  const sequence = rows.sequences.at(place);
+  return sequence <= rows.sequences.at(end) && placeAt(rows, end, sequence) === place;
+};
+
+/** The places from this one back to `before`, which is on its path and is not among them. */
+export const pathTo = (rows: Rows, end: Place, before: Place = ROOT): Place[] => {
+  const path: Place[] = [];
+  for (let place = end; place !== before; place = rows.previous.at(place)) path.push(place);
+  return path;
+};
+
+/** Every branch of a chain, the trunk first. */
+export const branchesOf = ({ trunk, sides }: Chain): Branch[] => [
+  trunk,
+  ...[...sides.values()].flat(),
+];
 
 /** The ends of a chain: the places that nothing follows, the root aside. */
-export const tipsOf = ({ branches, root }: Chain): Place[] =>
-  [...branches]
+export const tipsOf = (chain: Chain): Place[] =>
+  branchesOf(chain)
     .map(({ places }) => places.at(-1)!)
-    .filter((place) => place.children.length === 0 && place !== root);
+    .filter((place) => place !== ROOT && !chain.sides.has(place));
 
-/** What a new place brings; the rest follows from where it is put. */
-export type Sprout = Pick<Place, 'index' | 'id' | 'counts' | 'spent'>;
+/** The places that follow this one. */
+export const childrenOf = (rows: Rows, chain: Chain, place: Place): Place[] => {
+  const { from, places } = rows.branches[place] ?? chain.trunk;
+  const next = rows.sequences.at(place) + 1 - from;
+  const sides = chain.sides.get(place) ?? [];
+  return [...places.slice(next, next + 1), ...sides.map((side) => side.places[0]!)];
+};
 
-/** Puts a record after `previous`: on its branch if it is the end of it, else on a new one. */
-export const grow = (previous: Place, { index, id, counts, spent }: Sprout): Place => {
-  const { chain } = previous;
-  const sequence = previous.sequence + 1;
-  const forks = previous.children.length > 0;
-  const branch = forks ? { from: sequence, fork: previous, places: [] } : previous.branch;
-  const place: Place = {
-    index,
-    id,
-    sequence,
-    previous,
+/** Puts a row after `previous`: on its branch if nothing follows it yet, else on a new one. Gives the branch. */
+export const grow = (rows: Rows, chain: Chain, previous: Place, place: Place): Branch => {
+  const parent = rows.branches[previous] ?? chain.trunk;
+  if (parent.places.at(-1) === previous && !chain.sides.has(previous)) {
+    parent.places.push(place);
+    return parent;
+  }
+  const branch = {
     chain,
-    branch,
-    children: NO_PLACES,
-    counts,
-    spent,
+    from: rows.sequences.at(previous) + 1,
+    fork: previous,
+    parent,
+    places: [place],
   };
-  if (forks) chain.forks.add(previous);
-  chain.branches.add(branch);
-  branch.places.push(place);
-  // Not push: it would reserve room for seventeen where one child is the rule.
-  previous.children = previous.children.concat(place);
-  return place;
+  chain.sides.set(previous, [...(chain.sides.get(previous) ?? []), branch]);
+  chain.forks.add(previous);
+  return branch;
 };
 
 /** Takes away a place without children. */
-export const prune = (place: Place): void => {
-  const { chain, branch, previous } = place;
-  if (!previous || place.children.length > 0) throw new Error(`ledger: ${place.id} carries others`);
-  branch.places.pop();
-  if (branch.places.length === 0) chain.branches.delete(branch);
-  previous.children = previous.children.filter((child) => child !== place);
-  if (previous.children.length < 2) chain.forks.delete(previous);
+export const prune = (rows: Rows, chain: Chain, place: Place): void => {
+  if (childrenOf(rows, chain, place).length > 0) {
+    throw new Error(`ledger: ${rows.ids.at(place)} carries others`);
+  }
+  const previous = rows.previous.at(place);
+  rows.branches[place]!.places.pop();
+  const sides = chain.sides.get(previous)?.filter(({ places }) => places.length > 0) ?? [];
+  if (sides.length > 0) chain.sides.set(previous, sides);
+  else chain.sides.delete(previous);
+  if (childrenOf(rows, chain, previous).length < 2) chain.forks.delete(previous);
 };
 
 /** A place and all that rests on it, each after the one it rests on. */
-export const withDescendants = (place: Place): Place[] => {
+export const withDescendants = (rows: Rows, chain: Chain, place: Place): Place[] => {
   const places = [place];
-  for (const each of places) places.push(...each.children);
+  for (const each of places) places.push(...childrenOf(rows, chain, each));
   return places;
 };

@@ -8,37 +8,30 @@
  */
 import type { StandingRule } from '#contracts/ledger.ts';
 import { moveOut, moveIn, restand, type Changes } from './book.ts';
-import { leadsTo } from './chain.ts';
+import { branchesOf, leadsTo, pathTo } from './chain.ts';
 import { standingPlace } from './sight.ts';
-import type { Chain, Place } from './state.ts';
+import { ROOT, type Chain, type Place, type Rows } from './state.ts';
 
-/** The places up to this one; the root moves nothing, and is none of them. */
-const pathTo = (end: Place | undefined): ReadonlySet<Place> => {
-  const path = new Set<Place>();
-  for (let place = end; place?.previous; place = place.previous) path.add(place);
-  return path;
-};
-
-const chosenOf = (rule: StandingRule, { branches, root, settled }: Chain): Set<Place> => {
-  const isSettled = (place: Place): boolean => settled !== undefined && leadsTo(place, settled);
-  const open = [...branches]
+const chosenOf = (rule: StandingRule, rows: Rows, chain: Chain): Set<Place> => {
+  const isSettled = (place: Place): boolean => leadsTo(rows, place, chain.settled);
+  const open = branchesOf(chain)
     .flatMap(({ places }) => places)
-    .filter((place) => place !== root)
-    .filter((place) => !settled || isSettled(place) || leadsTo(settled, place))
-    .sort((left, right) => left.index - right.index);
-  const ids = rule(open.map(({ id }) => id));
-  return new Set(open.filter((place) => isSettled(place) || ids.has(place.id)));
+    .filter((place) => place !== ROOT)
+    .filter((place) => isSettled(place) || leadsTo(rows, chain.settled, place))
+    .sort((left, right) => left - right);
+  const ids = rule(open.map((place) => rows.ids.at(place)));
+  return new Set(open.filter((place) => isSettled(place) || ids.has(rows.ids.at(place))));
 };
 
 /** Does what `restand` does, by this rule. */
 export const restandBy =
   (rule: StandingRule): typeof restand =>
-  (places, chain, sighting, changes: Changes) => {
-    if (!chain.chosen && chain.forks.size === 0) return restand(places, chain, sighting, changes);
-    const before = chain.chosen ?? pathTo(standingPlace(places, chain.sighting));
+  (rows, chain, sighting, changes: Changes) => {
+    if (!chain.chosen && chain.forks.size === 0) return restand(rows, chain, sighting, changes);
+    const before = chain.chosen ?? new Set(pathTo(rows, standingPlace(chain.sighting)));
     chain.sighting = sighting;
-    chain.chosen = chain.forks.size > 0 ? chosenOf(rule, chain) : undefined;
-    const after = chain.chosen ?? pathTo(standingPlace(places, sighting));
-    for (const place of before) if (!after.has(place)) moveOut(place, changes);
-    for (const place of after) if (!before.has(place)) moveIn(place, changes);
+    chain.chosen = chain.forks.size > 0 ? chosenOf(rule, rows, chain) : undefined;
+    const after = chain.chosen ?? new Set(pathTo(rows, standingPlace(sighting)));
+    for (const place of before) if (!after.has(place)) moveOut(rows, place, changes);
+    for (const place of after) if (!before.has(place)) moveIn(rows, place, changes);
   };

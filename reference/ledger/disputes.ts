@@ -9,22 +9,40 @@ import type { Dispute } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { meaningOf } from '#contracts/objections.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
-import type { Held } from './state.ts';
+import { heldOf, type Held } from './held.ts';
+import type { Rows } from './state.ts';
 
 /** The entry that a dispute is about; undefined for every other record. */
 export const disputedBy = ({ kind, body }: SignedRecord): RecordId | undefined =>
   kind === 'icn/dispute/1' ? (body as DisputeBody).entry : undefined;
 
-/** The entry that an entry gives back. */
-const refundedBy = ({ body }: SignedRecord): RecordId | undefined =>
-  'refunds' in body ? body.refunds : undefined;
+/** What a dispute says, or which entry a refund gives back. */
+export type Remark = Filing | { readonly refunds: RecordId };
+
+type Filing = {
+  readonly filer: Did;
+  readonly topic: Topic;
+  /** The entry that its body names. */
+  readonly about: RecordId;
+  /** The entry that it means: mostly the same. */
+  readonly meant: RecordId;
+};
+
+/** Undefined for a record of neither kind. */
+export const remarkOf = (record: SignedRecord): Remark | undefined => {
+  const { author: filer, topic, body } = record;
+  const about = disputedBy(record);
+  if (about !== undefined)
+    return { filer, topic, about, meant: meaningOf(body as DisputeBody).entry };
+  return 'refunds' in body && body.refunds !== undefined ? { refunds: body.refunds } : undefined;
+};
 
 const netIn = ({ nets }: Held, did: Did): bigint | undefined =>
   nets.find(({ account }) => account.did === did)?.amount;
 
 /** The author of an entry and every account that it names. */
 const isParty = (entry: Held, did: Did): boolean =>
-  entry.place?.chain.author === did || netIn(entry, did) !== undefined;
+  entry.chain?.author === did || netIn(entry, did) !== undefined;
 
 const isAccepted = ({ verdict }: Held): boolean => verdict.status === 'accepted';
 
@@ -42,31 +60,23 @@ export const faultOfDispute = (
   return isParty(entry, author) ? undefined : `${author} is no party of entry ${about}`;
 };
 
-interface Filed {
+interface Filed extends Filing {
   readonly held: Held;
-  readonly filer: Did;
-  readonly topic: Topic;
-  /** The entry that its body names. */
-  readonly about: RecordId;
-  /** The entry that it means: mostly the same. */
-  readonly meant: RecordId;
 }
 
 const byTime = (left: Filed, right: Filed): number =>
   left.held.timestamp - right.held.timestamp || (left.held.id < right.held.id ? -1 : 1);
 
 /** Disputes and refunds by what they are about. */
-export const createDisputes = (
-  held: ReadonlyMap<RecordId, Held>,
-  stands: (entry: Held) => boolean,
-) => {
+export const createDisputes = (rows: Rows, stands: (entry: Held) => boolean) => {
+  const remarks = new Map<RecordId, Remark>();
   const filed = new Map<RecordId, Filed>();
-  const refunds = new Map<RecordId, Set<Held>>();
+  const refunds = new Map<RecordId, Set<RecordId>>();
   const ruled = new Set<RecordId>();
 
   /** Whether an entry gives the filer something back for another, and counts. */
   const gives = (refund: Held, entry: Held, { filer, topic }: Filed): boolean => {
-    const chain = refund.place?.chain;
+    const chain = refund.chain;
     if (chain?.topic !== topic || chain.author === filer || !isParty(entry, chain.author)) {
       return false;
     }
@@ -75,9 +85,9 @@ export const createDisputes = (
 
   /** The entry that is meant, if its filer could dispute it; else the one that the body names. */
   const subjectOf = ({ meant, about, topic, filer }: Filed): RecordId => {
-    const entry = held.get(meant);
+    const entry = heldOf(rows, meant);
     const isFit =
-      entry?.place?.chain.topic === topic &&
+      entry?.chain?.topic === topic &&
       entry.nets.length > 0 &&
       isAccepted(entry) &&
       isParty(entry, filer);
@@ -88,9 +98,9 @@ export const createDisputes = (
     const { filer, topic } = dispute;
     const { id } = dispute.held;
     const about = subjectOf(dispute);
-    const entry = held.get(about);
+    const entry = heldOf(rows, about);
     const taken = -((entry && netIn(entry, filer)) ?? 0n);
-    const naming = entry ? [...(refunds.get(about) ?? [])] : [];
+    const naming = entry ? [...(refunds.get(about) ?? [])].map((each) => heldOf(rows, each)!) : [];
     const counting = naming.filter((refund) => entry && gives(refund, entry, dispute));
     const due = taken > 0n ? taken : 1n;
     const returned = counting.reduce((sum, refund) => sum + (netIn(refund, filer) ?? 0n), 0n);
@@ -102,23 +112,20 @@ export const createDisputes = (
   };
 
   return {
-    /** Notes a record that has its verdict, if it is one of either kind. */
-    note(record: SignedRecord, entry: Held): void {
-      const about = disputedBy(record);
-      const { author: filer, topic } = record;
-      if (about !== undefined) {
-        const meant = meaningOf(record.body as DisputeBody).entry;
-        filed.set(entry.id, { held: entry, filer, topic, about, meant });
-      }
-      const refunded = refundedBy(record);
-      if (refunded === undefined) return;
-      refunds.set(refunded, (refunds.get(refunded) ?? new Set()).add(entry));
+    /** What each dispute and each refund says. */
+    remarks: remarks as ReadonlyMap<RecordId, Remark>,
+    /** Notes a record that has its verdict. */
+    note(id: RecordId, remark: Remark): void {
+      remarks.set(id, remark);
+      if ('filer' in remark) filed.set(id, { ...remark, held: heldOf(rows, id)! });
+      else refunds.set(remark.refunds, (refunds.get(remark.refunds) ?? new Set()).add(id));
     },
     /** Takes a record back. */
-    forget(entry: Held): void {
-      filed.delete(entry.id);
+    forget(id: RecordId): void {
+      remarks.delete(id);
+      filed.delete(id);
       for (const [about, group] of refunds) {
-        if (group.delete(entry) && group.size === 0) refunds.delete(about);
+        if (group.delete(id) && group.size === 0) refunds.delete(about);
       }
     },
     /** The council has decided it; it may come later. */
@@ -131,3 +138,4 @@ export const createDisputes = (
         .map(viewOf),
   };
 };
+export type Disputes = ReturnType<typeof createDisputes>;

@@ -10,9 +10,10 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { disputedBy, faultOfDispute } from './disputes.ts';
 import { formOf, type Form } from './form.ts';
+import { heldOf, type Held } from './held.ts';
 import { gainsOf } from './receipts.ts';
 import { joinSights, showsStanding } from './sight.ts';
-import type { Chain, Held, Place, State } from './state.ts';
+import { ROOT, type Chain, type Place, type State } from './state.ts';
 
 /** What the judge is told of one record. */
 export interface Evidence {
@@ -49,13 +50,14 @@ const UNSEEN: Past = { sight: new Int32Array(0), seen: 0 };
 
 /** Gathers the evidence about a record. */
 export const evidenceOf = (state: State, record: SignedRecord, isKnown = false): Evidence => {
-  const { held } = state;
+  const { rows } = state;
   const { topic, author } = record;
   const missing = missingOf(state, record);
-  const previous = record.previous === null ? undefined : held.get(record.previous);
+  const previous = record.previous === null ? undefined : heldOf(rows, record.previous);
   const past = missing === undefined ? pastOf(state, record) : UNSEEN;
   const { sight, seen } = past;
   const sightingOf = ({ index }: Chain): number => sight[index] ?? 0;
+  const end = previous?.chain ? previous.row : ROOT;
   return {
     record,
     form: formOf(record),
@@ -66,39 +68,38 @@ export const evidenceOf = (state: State, record: SignedRecord, isKnown = false):
     objection() {
       const about = disputedBy(record);
       if (about === undefined || missing !== undefined) return undefined;
-      const stoodThen = ({ place }: Held): boolean =>
-        place?.chain.topic === topic && showsStanding(state.places, sightingOf(place.chain), place);
-      return faultOfDispute(author, about, held.get(about), stoodThen);
+      const stoodThen = ({ chain, row }: Held): boolean =>
+        chain?.topic === topic && showsStanding(rows, sightingOf(chain), row);
+      return faultOfDispute(author, about, heldOf(rows, about), stoodThen);
     },
-    credit: () =>
-      creditAfter(state, { topic, account: author, end: previous?.place, seen, sightingOf }),
+    credit: () => creditAfter(state, { topic, account: author, end, seen, sightingOf }),
   };
 };
 
 /** What a record lacks to be judged: an ancestor, or the certificate that it names. */
-export const missingOf = ({ held, limits }: State, record: SignedRecord): RecordId | undefined => {
-  const link = linksOf(record).find((id) => !held.has(id));
+export const missingOf = ({ rows, limits }: State, record: SignedRecord): RecordId | undefined => {
+  const link = linksOf(record).find((id) => !rows.ids.has(id));
   const { certificate } = record;
   if (link !== undefined || certificate === undefined) return link;
   return limits.numberOf(certificate) === undefined ? certificate : undefined;
 };
 
 /** What the links and the certificate of a record show together. */
-const pastOf = ({ held, places, chainsCount, limits }: State, record: SignedRecord): Past => {
-  const links = linksOf(record).map((id) => held.get(id)!);
-  const sights = links.map(({ sight }) => sight);
+const pastOf = ({ rows, chainsCount, limits }: State, record: SignedRecord): Past => {
+  const links = linksOf(record).map((id) => rows.ids.rowOf(id)!);
+  const sights = links.map((link) => rows.sights.at(link));
   const { certificate } = record;
   let seen = (certificate !== undefined && limits.numberOf(certificate)) || 0;
-  for (const link of links) seen = Math.max(seen, link.seen);
-  return { sight: joinSights(places, sights, chainsCount + 1), seen };
+  for (const link of links) seen = Math.max(seen, rows.seen.at(link));
+  return { sight: joinSights(rows, sights, chainsCount + 1), seen };
 };
 
 /** Whose credit is asked for, and from where it is seen. */
 interface CreditQuestion {
   readonly topic: Topic;
   readonly account: Did;
-  /** The last record of its own chain; undefined before the first. */
-  readonly end: Place | undefined;
+  /** The last record of its own chain; the root before the first. */
+  readonly end: Place;
   /** Number of the newest certificate seen. */
   readonly seen: number;
   /** How far the chains of the others are seen. */
@@ -107,13 +108,13 @@ interface CreditQuestion {
 
 /** What an account finds for its next record: what others gave it, less what it spent, and how much it may owe. */
 export const creditAfter = (
-  { books, places, limits }: State,
+  { books, rows, limits }: State,
   { topic, account, end, seen, sightingOf }: CreditQuestion,
 ): Found => {
-  const provided = gainsOf(books.get(topic)?.accounts.get(account), places, sightingOf);
-  const sequence = (end?.sequence ?? 0) + 1;
+  const provided = gainsOf(rows, books.get(topic)?.accounts.get(account), sightingOf);
+  const sequence = rows.sequences.at(end) + 1;
   return {
-    balance: (end?.spent ?? 0n) + provided,
+    balance: BigInt(rows.spent[end]!) + provided,
     limit: limits.limitOf({ topic, account, sequence, seen, provided }),
     provided,
   };

@@ -9,6 +9,7 @@ import { AMOUNT_MAX, type LedgerStatus, type Verdict } from '#contracts/ledger.t
 import { isLinked } from './chain.ts';
 import { disputedBy } from './disputes.ts';
 import type { Evidence } from './evidence.ts';
+import { ACCEPTED } from './held.ts';
 
 /** The verdict of a record: the first status that applies, in the order of LEDGER_STATUSES. */
 export const judge = (evidence: Evidence): Verdict =>
@@ -23,9 +24,6 @@ export const judge = (evidence: Evidence): Verdict =>
   refusal('timestamp_conflict', datedTooEarly(evidence)) ??
   refusal('over_limit', owesTooMuch(evidence)) ??
   ACCEPTED;
-
-/** One verdict for all that is well: there are no numbers to tell, and a string each would add up. */
-const ACCEPTED: Verdict = { status: 'accepted', reason: 'within every rule' };
 
 const refusal = (status: LedgerStatus, reason: string | undefined): Verdict | undefined =>
   reason === undefined ? undefined : { status, reason };

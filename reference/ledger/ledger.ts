@@ -19,15 +19,15 @@
  *     settlement.ts   what stands in every later state, because the council has certified it
  *     disputes.ts     what somebody objects to, and what was given back
  *
- * Measured on two busy shared cores, Node 20.20, 10 authors, two lines and 3 parents a record, the best
- * of six runs: 5 to 7 microseconds an `add` from 8,000 to 100,000 records, and 0.8 kB a record. With 100
- * authors and 10 parents: 17 to 20 microseconds, 1.2 kB. The cost follows authors and parents only.
+ * A record is a row of columns (state.ts, held.ts). Rows can be stored, and read back without a second judgement
+ * (packing.ts). The cost of an `add` follows the numbers of authors and parents only.
  *
  * A verdict is given once and never revised: it depends on the past alone. Standing and balances follow
  * the set of what is held. Nobody else's verdict changes when a fork comes to light (no cascade).
  */
 import type { CreateLedger } from '#contracts/ledger.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Packing } from '#contracts/packing.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
 import {
@@ -44,18 +44,17 @@ import {
   type Changes,
 } from './book.ts';
 import { restandBy } from './choosing.ts';
-import { createDisputes } from './disputes.ts';
+import { createDisputes, remarkOf } from './disputes.ts';
 import { creditAfter, evidenceOf, missingOf } from './evidence.ts';
+import { heldOf, verdictAt, type Held } from './held.ts';
 import { referenceJudge, type Judge } from './judgement.ts';
 import { createLimits } from './limits.ts';
+import { packRows, unpackRows } from './packing.ts';
 import { takeIn, takeOut } from './placing.ts';
 import { createSettlement } from './settlement.ts';
 import { showsStanding, standingPlace } from './sight.ts';
-import { createState, type Book, type Held } from './state.ts';
+import { createState, ROOT, type Book, type Row } from './state.ts';
 import { createWaiting } from './waiting.ts';
-
-const byTime = (left: Held, right: Held): number =>
-  left.timestamp - right.timestamp || (left.id < right.id ? -1 : 1);
 
 /** Makes ledgers that decide as this judge does. Lab 05 puts the code of a learner here. */
 export const ledgerWith =
@@ -63,14 +62,14 @@ export const ledgerWith =
   ({ genesis, standing }) => {
     const limits = createLimits(genesis);
     const state = createState(limits);
-    const { held, books, places } = state;
+    const { rows, books } = state;
+    const { ids, timestamps } = rows;
     const waiting = createWaiting((record) => missingOf(state, record));
-    const settlement = createSettlement(places);
+    const settlement = createSettlement(rows);
     const restand = standing ? restandBy(standing) : restandByPath;
-    const standsNow = ({ place }: Held): boolean =>
-      place !== undefined &&
-      (place.chain.chosen?.has(place) ?? showsStanding(places, place.chain.sighting, place));
-    const disputes = createDisputes(held, standsNow);
+    const standsNow = ({ chain, row }: Held): boolean =>
+      chain !== undefined && (chain.chosen?.has(row) ?? showsStanding(rows, chain.sighting, row));
+    const disputes = createDisputes(rows, standsNow);
 
     // --- A record comes, and may go ---------------------------------------------------------------
 
@@ -86,10 +85,11 @@ export const ledgerWith =
         waiting.add(record, evidence.missing);
         return [];
       }
-      const entry = takeIn(state, evidence, verdict);
-      const { place } = entry;
-      if (place) restand(places, place.chain, settlement.seen(place), changes);
-      disputes.note(record, entry);
+      const row = takeIn(state, evidence, verdict);
+      const chain = rows.branches[row]?.chain;
+      if (chain) restand(rows, chain, settlement.seen(chain, row, id), changes);
+      const remark = remarkOf(record);
+      if (remark) disputes.note(id, remark);
       return waiting.release(id);
     };
 
@@ -99,31 +99,42 @@ export const ledgerWith =
       for (const record of queue) queue.push(...decide(record, changes));
     };
 
-    const isKnown = (id: RecordId): boolean => held.has(id) || waiting.get(id) !== undefined;
+    const isKnown = (id: RecordId): boolean => ids.has(id) || waiting.get(id) !== undefined;
 
     const forget = (id: RecordId): void => {
-      const entry = held.get(id);
+      const entry = heldOf(rows, id);
       if (waiting.remove(id) || !entry) return;
-      const gone = takeOut(state, entry);
-      for (const each of gone) disputes.forget(each);
-      if (!entry.place) return;
-      const { chain } = entry.place;
-      settlement.unsettle(chain, held);
+      const { chain, row } = entry;
+      for (const gone of takeOut(rows, row)) disputes.forget(gone);
+      if (!chain) return;
+      settlement.unsettle(chain);
       // By the rule of this ledger a surplus child never stood, so nothing moves. If one did, the books stay right.
-      restand(places, chain, settlement.sightOf(chain), createChanges());
-      for (const { place } of gone) if (place) places[place.index] = chain.root;
+      restand(rows, chain, settlement.sightOf(chain), createChanges());
+    };
+
+    /** Only the verdicts of the reference are stored. Another judge has to see every record. */
+    const packing: Packing = {
+      pack: (packed) => packRows(rows, disputes, packed),
+      unpack(packed) {
+        for (const chain of unpackRows(state, disputes, packed)) {
+          restand(rows, chain, settlement.sightOf(chain), createChanges());
+        }
+      },
     };
 
     // --- The council decides ----------------------------------------------------------------------
 
     /** A checkpoint names this record, held or not. */
     const settle = (id: RecordId, changes: Changes): void => {
-      const place = held.get(id)?.place;
-      const sighting = settlement.name(id, place);
-      if (place) restand(places, place.chain, sighting, changes);
+      const entry = heldOf(rows, id);
+      const sighting = settlement.name(id, entry);
+      if (entry?.chain) restand(rows, entry.chain, sighting, changes);
     };
 
     // --- The interface of the layer ---------------------------------------------------------------
+
+    const byTime = (left: Row, right: Row): number =>
+      timestamps.at(left) - timestamps.at(right) || (ids.at(left) < ids.at(right) ? -1 : 1);
 
     const bookOf = (topic: Topic): Book => books.get(topic) ?? EMPTY_BOOK;
 
@@ -131,20 +142,23 @@ export const ledgerWith =
       add(record) {
         const changes = createChanges();
         decideAll([record], changes);
-        return summarise(changes);
+        return summarise(rows, changes);
       },
       judge: (record) => judge(evidenceOf(state, record, isKnown(record.id))),
       forget,
+      ...(add === referenceJudge.add && { packing }),
 
       learn(certificate) {
         const changes = createChanges();
         limits.learn(certificate);
         decideAll(waiting.release(certificate.id), changes);
-        return summarise(changes);
+        return summarise(rows, changes);
       },
       certificateFor(topic, author, links) {
         const newest = limits.newestFor(topic, author);
-        const isSeen = links.some((id) => (held.get(id)?.seen ?? 0) >= (newest?.number ?? 0));
+        const isSeen = links.some(
+          (id) => rows.seen.at(ids.rowOf(id) ?? ROOT) >= (newest?.number ?? 0),
+        );
         return isSeen ? undefined : newest?.id;
       },
       certify({ decision }) {
@@ -155,39 +169,41 @@ export const ledgerWith =
           rule(openNets(state, decision.topic, netsOf(decision.accounts)), changes);
           disputes.rule(decision.dispute);
         }
-        return summarise(changes);
+        return summarise(rows, changes);
       },
-      isSettled: (id) => settlement.isSettled(held.get(id)?.place),
+      isSettled: (id) => settlement.isSettled(heldOf(rows, id)),
       cut(heads) {
-        const ends = settlement.endsAt(heads, held);
-        return ends.ok ? accepted(cutOf(books, ends.value)) : ends;
+        const ends = settlement.endsAt(heads);
+        return ends.ok ? accepted(cutOf(state, ends.value)) : ends;
       },
 
       verdict(id) {
         const waiter = waiting.get(id);
-        return waiter ? judge(evidenceOf(state, waiter)) : held.get(id)?.verdict;
+        if (waiter) return judge(evidenceOf(state, waiter));
+        const row = ids.rowOf(id);
+        return row === undefined ? undefined : verdictAt(rows, row);
       },
       standing(id) {
-        const entry = held.get(id);
-        if (!entry?.place) return entry && 'unlinked';
+        const entry = heldOf(rows, id);
+        if (!entry?.chain) return entry && 'unlinked';
         return standsNow(entry) ? 'stands' : 'fork';
       },
       balance: (topic, account) => bookOf(topic).accounts.get(account)?.balance ?? 0n,
       balances: (topic) => balancesIn(bookOf(topic)),
       credit(topic, account) {
         const chain = bookOf(topic).chains.get(account);
-        const end = chain && standingPlace(places, chain.sighting);
+        const end = standingPlace(chain?.sighting ?? 0);
         const sightingOf = settlement.unsettledSightOf;
         const question = { topic, account, end, seen: limits.newest, sightingOf };
         const { balance, limit } = creditAfter(state, question);
         return { balance, limit };
       },
-      tips: (topic, authors) => tipsIn(bookOf(topic), authors),
-      conflicts: (topic, authors) => conflictsIn(bookOf(topic), authors),
+      tips: (topic, authors) => tipsIn(rows, bookOf(topic), authors),
+      conflicts: (topic, authors) => conflictsIn(rows, bookOf(topic), authors),
       disputes: disputes.in,
       history(topic, account) {
         const named = bookOf(topic).accounts.get(account)?.named ?? [];
-        return named.toSorted(byTime).map(({ id }) => id);
+        return named.toSorted(byTime).map((row) => ids.at(row));
       },
     };
   };

@@ -11,7 +11,15 @@
  * remembering each author's gains from record to record (as fast, and one more thing to keep true).
  */
 import { standingPlace } from './sight.ts';
-import type { Account, Chain, Place, Receipts } from './state.ts';
+import {
+  plus,
+  type Amount,
+  type Account,
+  type Chain,
+  type Place,
+  type Receipts,
+  type Rows,
+} from './state.ts';
 
 /** How many of the ascending sequences are at or below `sequence`. */
 const countUpTo = ({ sequences }: Receipts, sequence: number): number => {
@@ -27,45 +35,49 @@ const countUpTo = ({ sequences }: Receipts, sequence: number): number => {
 };
 
 /** What the path that ends in `place` gave the account, in minor units. */
-const receivedUpTo = (account: Account, place: Place): bigint => {
-  let { branch, sequence } = place;
-  for (;;) {
+const receivedUpTo = (rows: Rows, account: Account, place: Place): Amount => {
+  let sequence = rows.sequences.at(place);
+  for (let branch = rows.branches[place] ?? null; branch; branch = branch.parent) {
     const receipts = account.receipts.get(branch);
     const count = receipts ? countUpTo(receipts, sequence) : 0;
     if (receipts && count > 0) return receipts.totals[count - 1]!;
-    if (!branch.fork) return 0n;
-    ({ branch, sequence } = branch.fork);
+    sequence = branch.from - 1;
   }
+  return 0;
 };
 
 /** Writes down what the last place of a branch gives the account. */
-export const noteReceipt = (account: Account, place: Place, amount: bigint): void => {
-  const total = receivedUpTo(account, place) + amount;
-  let receipts = account.receipts.get(place.branch);
-  if (!receipts) account.receipts.set(place.branch, (receipts = { sequences: [], totals: [] }));
-  receipts.sequences.push(place.sequence);
+export const noteReceipt = (rows: Rows, account: Account, place: Place, amount: Amount): void => {
+  const branch = rows.branches[place]!;
+  const total = plus(receivedUpTo(rows, account, place), amount);
+  let receipts = account.receipts.get(branch);
+  if (!receipts) {
+    account.receipts.set(branch, (receipts = { sequences: [], totals: [] }));
+    account.payers.add(branch.chain);
+  }
+  receipts.sequences.push(rows.sequences.at(place));
   receipts.totals.push(total);
-  account.payers.add(place.chain);
 };
 
 /** Takes back what `noteReceipt` wrote last for this branch. */
-export const dropReceipt = (account: Account, place: Place): void => {
-  const receipts = account.receipts.get(place.branch);
+export const dropReceipt = (rows: Rows, account: Account, place: Place): void => {
+  const branch = rows.branches[place]!;
+  const receipts = account.receipts.get(branch);
   receipts?.sequences.pop();
   receipts?.totals.pop();
-  if (receipts?.sequences.length === 0) account.receipts.delete(place.branch);
+  if (receipts?.sequences.length === 0) account.receipts.delete(branch);
 };
 
 /** What others gave the account, as far as `sightingOf` shows their chains. */
 export const gainsOf = (
+  rows: Rows,
   account: Account | undefined,
-  places: readonly Place[],
   sightingOf: (chain: Chain) => number,
 ): bigint => {
-  let gains = 0n;
-  for (const chain of account?.payers ?? []) {
-    const end = standingPlace(places, sightingOf(chain));
-    if (account && end) gains += receivedUpTo(account, end);
+  if (!account) return 0n;
+  let gains: Amount = 0;
+  for (const chain of account.payers) {
+    gains = plus(gains, receivedUpTo(rows, account, standingPlace(sightingOf(chain))));
   }
-  return gains;
+  return BigInt(gains);
 };

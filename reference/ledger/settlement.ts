@@ -15,33 +15,32 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { CutStatus } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { leadsTo, tipsOf } from './chain.ts';
+import { heldOf, type Held } from './held.ts';
 import { join } from './sight.ts';
-import type { Chain, Held, Place } from './state.ts';
+import { ROOT, type Chain, type Place, type Rows } from './state.ts';
 
-export const createSettlement = (places: readonly Place[]) => {
+export const createSettlement = (rows: Rows) => {
+  const { ids, sequences } = rows;
   const named = new Set<RecordId>();
 
-  const passes = ({ settled }: Chain, place: Place): boolean =>
-    settled === undefined || leadsTo(settled, place);
+  const passes = ({ settled }: Chain, place: Place): boolean => leadsTo(rows, settled, place);
 
   /** How far a chain stands, by all that is held of it. */
   const sightOf = (chain: Chain): number => {
-    let sighting = chain.settled?.index ?? 0;
+    let sighting = chain.settled;
     for (const tip of tipsOf(chain)) {
-      if (passes(chain, tip)) sighting = join(places, sighting, tip.index);
+      if (passes(chain, tip)) sighting = join(rows, sighting, tip);
     }
     return sighting;
   };
 
   /** Whether a named place is further than what is settled; of two as far the smaller id. */
-  const isFurther = ({ chain: { settled }, sequence, id }: Place): boolean =>
-    settled === undefined ||
-    sequence > settled.sequence ||
-    (sequence === settled.sequence && id < settled.id);
+  const isFurther = (place: Place, settled: Place): boolean =>
+    sequences.at(place) > sequences.at(settled) ||
+    (sequences.at(place) === sequences.at(settled) && ids.at(place) < ids.at(settled));
 
-  const settleAt = (place: Place): number => {
-    const { chain } = place;
-    if (isFurther(place)) chain.settled = place;
+  const settleAt = (chain: Chain, place: Place): number => {
+    if (isFurther(place, chain.settled)) chain.settled = place;
     return sightOf(chain);
   };
 
@@ -49,47 +48,44 @@ export const createSettlement = (places: readonly Place[]) => {
     sightOf,
     /** The same as a record would see it that knows of no certificate: no verdict depends on one. */
     unsettledSightOf: (chain: Chain): number =>
-      chain.settled === undefined || chain.forks.size === 0
+      chain.settled === ROOT || chain.forks.size === 0
         ? chain.sighting
-        : tipsOf(chain).reduce((sighting, tip) => join(places, sighting, tip.index), 0),
-    /** How far its chain stands, now that this place is the last that came. */
-    seen(place: Place): number {
-      const { chain, id, index } = place;
-      if (named.has(id)) return settleAt(place);
-      return passes(chain, place) ? join(places, chain.sighting, index) : chain.sighting;
+        : tipsOf(chain).reduce((sighting, tip) => join(rows, sighting, tip), 0),
+    /** How far a chain stands, now that this place is the last that came. */
+    seen(chain: Chain, place: Place, id: RecordId): number {
+      if (named.has(id)) return settleAt(chain, place);
+      return passes(chain, place) ? join(rows, chain.sighting, place) : chain.sighting;
     },
     /** A checkpoint names this record, which may come later; gives how far its chain stands then. */
-    name(id: RecordId, place: Place | undefined): number {
+    name(id: RecordId, held: Held | undefined): number {
       named.add(id);
-      return place ? settleAt(place) : 0;
+      return held?.chain ? settleAt(held.chain, held.row) : 0;
     },
-    isSettled: (place: Place | undefined): boolean =>
-      place?.chain.settled !== undefined && leadsTo(place, place.chain.settled),
+    isSettled: (held: Held | undefined): boolean =>
+      held?.chain !== undefined && leadsTo(rows, held.row, held.chain.settled),
     /** Where each chain would end, were these heads settled. */
-    endsAt(
-      heads: readonly RecordId[],
-      held: ReadonlyMap<RecordId, Held>,
-    ): Outcome<ReadonlyMap<Chain, Place>, CutStatus> {
+    endsAt(heads: readonly RecordId[]): Outcome<ReadonlyMap<Chain, Place>, CutStatus> {
       const ends = new Map<Chain, Place>();
       for (const id of heads) {
-        const entry = held.get(id);
-        if (!entry) return refused('head_unknown', `${id} is not held`);
-        const { place } = entry;
-        if (!place || place === place.chain.settled || !passes(place.chain, place)) {
+        const held = heldOf(rows, id);
+        if (!held) return refused('head_unknown', `${id} is not held`);
+        const { chain, row } = held;
+        if (!chain || row === chain.settled || !passes(chain, row)) {
           return refused('head_not_ahead', `${id} does not go beyond what is settled of its chain`);
         }
-        if (ends.has(place.chain)) {
+        if (ends.has(chain)) {
           return refused('head_twice', `two heads, ${id} the second, are of one chain`);
         }
-        ends.set(place.chain, place);
+        ends.set(chain, row);
       }
       return accepted(ends);
     },
     /** Places of a chain were taken out: settled is what was named and is left. */
-    unsettle(chain: Chain, held: ReadonlyMap<RecordId, Held>): void {
-      let place: Place | null | undefined = chain.settled;
-      while (place && !(held.has(place.id) && named.has(place.id))) place = place.previous;
-      chain.settled = place ?? undefined;
+    unsettle(chain: Chain): void {
+      const isLeft = (place: Place): boolean => ids.isHeld(place) && named.has(ids.at(place));
+      while (chain.settled !== ROOT && !isLeft(chain.settled)) {
+        chain.settled = rows.previous.at(chain.settled);
+      }
     },
   };
 };

@@ -22,47 +22,40 @@
  * an author forks often); folding each past anew (as test/oracle/ledger does: the cost grows with the history).
  */
 import { leadsTo, meet, placeAt } from './chain.ts';
-import type { Place } from './state.ts';
+import type { Place, Rows } from './state.ts';
 
-/** The place that ends the path, or undefined where nothing was seen. */
-export const standingPlace = (places: readonly Place[], sighting: number): Place | undefined =>
-  sighting === 0 ? undefined : places[Math.abs(sighting)];
+/** The place that ends the path; the root where nothing was seen. */
+export const standingPlace = (sighting: number): Place => Math.abs(sighting);
 
 /** Whether a place stands by this sighting of its chain. */
-export const showsStanding = (
-  places: readonly Place[],
-  sighting: number,
-  place: Place,
-): boolean => {
-  const end = standingPlace(places, sighting);
-  return end !== undefined && leadsTo(place, end);
-};
+export const showsStanding = (rows: Rows, sighting: number, place: Place): boolean =>
+  leadsTo(rows, place, standingPlace(sighting));
 
 /** What two sets show of one chain together. */
-export const join = (places: readonly Place[], one: number, other: number): number => {
+export const join = (rows: Rows, one: number, other: number): number => {
   if (one === other || other === 0) return one;
   if (one === 0) return other;
-  const left = places[Math.abs(one)]!;
-  const right = places[Math.abs(other)]!;
-  const meeting = meet(left, right);
+  const left = standingPlace(one);
+  const right = standingPlace(other);
+  const meeting = meet(rows, left, right);
   // One path continues the other, unless a fork had ended the shorter one.
   if (meeting === left) return one < 0 ? one : other;
   if (meeting === right) return other < 0 ? other : one;
-  const leftChild = placeAt(left, meeting.sequence + 1);
-  const rightChild = placeAt(right, meeting.sequence + 1);
-  return -(leftChild.id < rightChild.id ? leftChild : rightChild).index;
+  const leftChild = placeAt(rows, left, rows.sequences.at(meeting) + 1);
+  const rightChild = placeAt(rows, right, rows.sequences.at(meeting) + 1);
+  return -(rows.ids.at(leftChild) < rows.ids.at(rightChild) ? leftChild : rightChild);
 };
 
 /** What several sets show together, in `width` columns; none of them is wider. */
 export const joinSights = (
-  places: readonly Place[],
+  rows: Rows,
   sights: readonly Int32Array[],
   width: number,
 ): Int32Array => {
   const joined = new Int32Array(width);
   for (const sight of sights) {
     for (let index = 0; index < sight.length; index += 1) {
-      joined[index] = join(places, joined[index]!, sight[index]!);
+      joined[index] = join(rows, joined[index]!, sight[index]!);
     }
   }
   return joined;

@@ -2,49 +2,96 @@
  * What a ledger keeps in memory: the data that the functions of the other files work on.
  *
  * Bodies stay in the record store. Of a record the ledger keeps what a descendant may ask of it: where
- * it is in its author's chain, what it moves, and how far its author could see.
+ * it is in its author's chain, what it moves, and how far its author could see. That is one row of some
+ * columns (columns.ts), so a record is known here by a number.
  */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import { Column, Lists } from '#reference/columns/columns.ts';
+import { Ids } from '#reference/columns/ids.ts';
 import type { Limits } from './limits.ts';
 
 /** The records of one ledger, what they come to, and what limits them. */
 export interface State {
-  readonly held: Map<RecordId, Held>;
+  readonly rows: Rows;
   readonly books: Map<Topic, Book>;
-  /** Every place by its index. Row 0 is nobody's, so that 0 in a sight can mean nothing seen. */
-  readonly places: Place[];
   /** Chains of all topics: how many columns a sight may have. */
   chainsCount: number;
   readonly limits: Limits;
 }
 
-/** Nothing is held yet. */
+/** The number of a held record: its ancestors are all held, and it has its verdict. From 1, in order of arrival. */
+export type Row = number;
+/** The row of a linked record, as a place in its author's chain; or ROOT. */
+export type Place = Row;
+/** The place before the first record of every chain: sequence 0. In a sight it means nothing seen. */
+export const ROOT: Place = 0;
+/** In `Rows.previous`: the record has no place in a chain. */
+export const UNLINKED = -1;
+
+/** Minor units. A number where that is exact, because a bigint takes four times the memory. */
+export type Amount = number | bigint;
+
+export const compact = (amount: bigint): Amount => {
+  const number = Number(amount);
+  return Number.isSafeInteger(number) ? number : amount;
+};
+
+/** The exact sum. */
+export const plus = (one: Amount, other: Amount): Amount =>
+  typeof one === 'number' && typeof other === 'number' && Number.isSafeInteger(one + other)
+    ? one + other
+    : compact(BigInt(one) + BigInt(other));
+
+/** The held records. */
+export interface Rows {
+  readonly ids: Ids<RecordId>;
+  readonly timestamps: Column<Float64Array>;
+  /** Those that are not ACCEPTED. */
+  readonly verdicts: Map<Row, Verdict>;
+  /** The place that it follows, or UNLINKED. */
+  readonly previous: Column<Int32Array>;
+  /** Its past and itself, chain by chain (see sight.ts). */
+  readonly sights: Lists;
+  /** Number of the newest certificate that it or a record in its past names; 0 without one. */
+  readonly seen: Column<Int32Array>;
+  /** What it says of each account it names, counted or not. Both lists begin at `netStarts` of its row. */
+  readonly netAccounts: Account[];
+  readonly netAmounts: Amount[];
+  readonly netStarts: Column<Int32Array>;
+
+  // What follows from the columns above (placing.ts).
+  /** Undefined: unlinked. */
+  readonly branches: (Branch | undefined)[];
+  readonly sequences: Column<Int32Array>;
+  /** The author's own net over the accepted records up to and including this one; never positive. */
+  readonly spent: Amount[];
+}
+
+/** Nothing is held yet. Row 0 is that of ROOT. */
 export const createState = (limits: Limits): State => {
-  const places: Place[] = [];
-  places.length = 1;
-  return { held: new Map(), books: new Map(), places, chainsCount: 0, limits };
+  const rows: Rows = {
+    ids: new Ids(),
+    timestamps: new Column(Float64Array, [0]),
+    verdicts: new Map(),
+    previous: new Column(Int32Array, [UNLINKED]),
+    sights: new Lists(),
+    seen: new Column(Int32Array, [0]),
+    netAccounts: [],
+    netAmounts: [],
+    netStarts: new Column(Int32Array, [0, 0]),
+    branches: [undefined],
+    sequences: new Column(Int32Array, [0]),
+    spent: [0],
+  };
+  rows.sights.push([]);
+  return { rows, books: new Map(), chainsCount: 0, limits };
 };
 
 /** Accounts and chains of one topic. */
 export interface Book {
   readonly accounts: Map<Did, Account>;
   readonly chains: Map<Did, Chain>;
-}
-
-/** A record whose ancestors are all held, and which has its verdict. */
-export interface Held {
-  readonly id: RecordId;
-  readonly timestamp: number;
-  readonly verdict: Verdict;
-  /** What it says of each account it names, counted or not. */
-  readonly nets: readonly Net[];
-  /** Its past and itself, chain by chain (see sight.ts). */
-  readonly sight: Int32Array;
-  /** Number of the newest certificate that it or a record in its past names; 0 without one. */
-  readonly seen: number;
-  /** Undefined: unlinked. */
-  readonly place: Place | undefined;
 }
 
 /** Debits minus credits of one account in one record, in minor units. */
@@ -64,7 +111,7 @@ export interface Account {
   ruled: bigint;
   rulings: number;
   /** Records that name it, counted or not, in order of arrival. */
-  named: Held[];
+  named: Row[];
   /** What it was given by others (see receipts.ts). */
   readonly payers: Set<Chain>;
   readonly receipts: Map<Branch, Receipts>;
@@ -73,7 +120,7 @@ export interface Account {
 /** What an account was given along one branch: at which sequences, and how much in all by then. */
 export interface Receipts {
   readonly sequences: number[];
-  readonly totals: bigint[];
+  readonly totals: Amount[];
 }
 
 /** The records of one author in one topic: a path if the author is honest, a tree if not. */
@@ -82,44 +129,27 @@ export interface Chain {
   readonly index: number;
   readonly topic: Topic;
   readonly author: Did;
-  /** Before the first record: sequence 0. */
-  readonly root: Place;
-  /** Every branch that has places, the root's first. */
-  readonly branches: Set<Branch>;
+  /** The branch that begins with ROOT. */
+  readonly trunk: Branch;
+  /** The other branches, by the place that they left, in order of arrival. */
+  readonly sides: Map<Place, readonly Branch[]>;
   /** Places with two children or more. */
   readonly forks: Set<Place>;
   /** How far it stands, all that is held considered (see sight.ts). */
   sighting: number;
   /** What stands of it once it is forked, by a rule that was given (see choosing.ts); undefined without one. */
   chosen: ReadonlySet<Place> | undefined;
-  /** How far it stands for ever (see settlement.ts); undefined where nothing is settled. */
-  settled: Place | undefined;
-}
-
-/** A linked record as a place in its author's chain. */
-export interface Place {
-  /** Its row among all places, from 1; 0 for a root. */
-  readonly index: number;
-  /** Empty for a root. */
-  readonly id: RecordId;
-  readonly sequence: number;
-  /** Null for a root. */
-  readonly previous: Place | null;
-  readonly chain: Chain;
-  readonly branch: Branch;
-  /** Linked records that follow it, in order of arrival. */
-  children: readonly Place[];
-  /** What it moves if it stands: nothing unless it was accepted. */
-  readonly counts: readonly Net[];
-  /** The author's own net over the accepted records up to and including this one; never positive. */
-  readonly spent: bigint;
+  /** How far it stands for ever (see settlement.ts); ROOT where nothing is settled. */
+  settled: Place;
 }
 
 /** A run of places, each the first-arrived child of the one before. */
 export interface Branch {
+  readonly chain: Chain;
   /** The sequence of its first place. */
   readonly from: number;
-  /** The place it left; null for the branch of the root. */
-  readonly fork: Place | null;
+  /** The place that it left, and the branch of that place; ROOT and null for the trunk. */
+  readonly fork: Place;
+  readonly parent: Branch | null;
   readonly places: Place[];
 }

@@ -11,7 +11,7 @@ import { createRecordOf, TOPIC } from './records.ts';
 
 export const createPast = (): Past => {
   const state = createState(createLimits(NO_GRANTS));
-  const { held, books, places } = state;
+  const { rows, books } = state;
   const recordOf = createRecordOf();
   return {
     keep(entry, counts) {
@@ -20,11 +20,11 @@ export const createPast = (): Past => {
     },
     balance(links, name) {
       const account = name as Did;
-      const sights = links.map((id) => held.get(id as RecordId)!.sight);
-      const sight = joinSights(places, sights, state.chainsCount + 1);
+      const sights = links.map((id) => rows.sights.at(rows.ids.rowOf(id as RecordId)!));
+      const sight = joinSights(rows, sights, state.chainsCount + 1);
       const sightingOf = ({ index }: { readonly index: number }): number => sight[index] ?? 0;
       const chain = books.get(TOPIC)?.chains.get(account);
-      const end = chain && standingPlace(places, sightingOf(chain));
+      const end = standingPlace(chain ? sightingOf(chain) : 0);
       return creditAfter(state, { topic: TOPIC, account, end, seen: 0, sightingOf }).balance;
     },
   };
