@@ -24,9 +24,10 @@ export interface DurableStore {
   get(key: string): string | undefined;
   /**
    * The committed pairs whose key begins with `prefix`, in key order, as they were when the loop began. Use it at start
-   * and for backups. It is asynchronous because LevelDB has no synchronous iterator.
+   * and for backups. It is asynchronous because LevelDB has no synchronous iterator. A store may leave out the keys
+   * before `from`.
    */
-  load(prefix: string): AsyncIterable<readonly [key: string, value: string]>;
+  load(prefix: string, from?: string): AsyncIterable<readonly [key: string, value: string]>;
   /**
    * Commits the writes atomically, in the order of the calls. Calls `done` when the writes are durable. If they cannot
    * be made durable, `done` gets an error, and no later write is committed.

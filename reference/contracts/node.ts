@@ -361,6 +361,10 @@ export interface Node extends NodeCurrencies {
 
   /** Whether the data directory has lost records, and whether the node signs. */
   home(): HomeView;
+  /** Whether the start skipped older records that are not checked yet. So long, `home` may not show a loss. */
+  isChecking(): boolean;
+  /** Waits for that check. False if it found damage: the node has then ended, and its next start reads all records. */
+  check(): Promise<boolean>;
   /**
    * Lets the node sign again from this data directory. The node stops waiting for missing records, and ignores other
    * copies of the directory. If another copy also signs, the account forks. Resolves when the decision is durable.

@@ -63,9 +63,9 @@ const fillContract = (level: ClassicLevel): DurableStore => {
         throw readingFault(cause);
       }
     },
-    async *load(prefix) {
+    async *load(prefix, from = prefix) {
       try {
-        for await (const entry of level.iterator({ gte: prefix })) {
+        for await (const entry of level.iterator({ gte: from })) {
           if (!entry[0].startsWith(prefix)) return;
           yield entry;
         }

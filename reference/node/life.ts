@@ -18,7 +18,7 @@ export interface Life extends Pick<Node, 'start' | 'stop'> {
 
 export const createLife = (
   { host, notes }: NodeOptions,
-  { performer, telling }: Output,
+  { performer, telling, pointKeeper }: Output,
   { clocks, ownChain, steward }: Own,
   { topicPeers, privateTopics, keeper }: Topics,
   peering: Peering,
@@ -38,6 +38,7 @@ export const createLife = (
   /** Ends everything that runs by itself. Called if the store fails, and when the node stops. */
   const end = (): void => {
     reviewing?.();
+    pointKeeper.stop();
     ownChain.stop();
     steward.stop();
     performer.stop();

@@ -1,21 +1,24 @@
 /**
  * Memory: what a node knew when it stopped, read back from its store.
  *
- * Every record enters gossip, ledger and council again. Peers can bring back records of topics that forget, so damage
- * there is logged and repaired. Damage in the ledger keeps the node from starting (`durable/restore.ts`).
+ * Gossip, ledger and council resume from a stored point, or every record enters them again. Peers can bring back records
+ * of topics that forget, so damage there is logged and repaired. Damage in the ledger keeps the node from starting
+ * (`durable/restore.ts`).
  */
+import { messageOf } from '#contracts/faults.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Write } from '#contracts/host.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { SHARED_NAME_MAX } from '#contracts/topics.ts';
 import { claimStore } from './durable/claim.ts';
+import { DROP_POINT, hasPoint, resumeFromPoint, type Point } from './durable/point.ts';
 import { restore } from './durable/restore.ts';
 import { addedAmong, readUnfollowed } from './currencies/following.ts';
 import type { NodeOptions } from './options.ts';
 import { restoreQuarantine } from './operator/quarantine.ts';
 import { createAttestations, type Attestations } from './own/attestations.ts';
-import type { Stack } from './stack.ts';
+import { createStack, type Stack } from './stack.ts';
 import { createAddedLedgers, type AddedLedgers } from './currencies/added-ledgers.ts';
 import { openedBefore } from './topics/policies.ts';
 import { createShelf, type Shelf } from './topics/private/shelf.ts';
@@ -33,16 +36,41 @@ export interface Memory {
   readonly addedLedgers: AddedLedgers;
   /** Writes for the first commit, which repair the store. */
   readonly repairs: readonly Write[];
+  /** The point from which the layers resumed. Undefined if all records were read. */
+  readonly point: Point | undefined;
 }
 
-/** Rejects with a Fault if the store cannot be read, is of another network, or contradicts itself. */
+/**
+ * Makes the layers, and fills them. Rejects with a Fault if the store cannot be read, is of another network, or
+ * contradicts itself.
+ */
 export const remember = async (
+  options: NodeOptions,
+): Promise<{ readonly stack: Stack; readonly memory: Memory }> => {
+  const { host, network, signer } = options;
+  const claim = claimStore(host.store, network.id, signer.did);
+  const filled = async (isResuming: boolean, repairs: readonly Write[]) => {
+    const stack = createStack(options);
+    const memory = await fill(options, stack, isResuming);
+    return { stack, memory: { ...memory, repairs: [...repairs, ...memory.repairs] } };
+  };
+  if (!hasPoint(host.store)) return filled(false, claim);
+  try {
+    return await filled(true, claim);
+  } catch (error) {
+    // If the store is at fault and not the point, the second try says so.
+    host.log('info', 'point_unused', { reason: messageOf(error) });
+    return filled(false, [...claim, DROP_POINT]);
+  }
+};
+
+const fill = async (
   { host, network, signer, coordination }: NodeOptions,
   stack: Stack,
+  isResuming: boolean,
 ): Promise<Memory> => {
   const self = signer.did;
   const { content, records, store, policies, ledger, council, trust, quarantine } = stack;
-  const claim = claimStore(host.store, network.id, self);
 
   const shelf = createShelf({ self, host, content, network: network.id, records, trust });
   await shelf.load();
@@ -55,7 +83,10 @@ export const remember = async (
 
   const restoring = host.telemetry.span('node.restore');
   council.resume(store.acceptedCount());
-  const { aside, repairs, ...damage } = await restore(store, gossips, ledger, council);
+  const resumed = isResuming
+    ? resumeFromPoint({ content, gossips, ledger }, host.store)
+    : undefined;
+  const { aside, repairs, ...damage } = await restore(store, gossips, ledger, council, resumed);
   if (damage.damaged > 0 || damage.failure !== undefined) {
     host.log('warn', 'remembered_damaged', damage);
   }
@@ -80,6 +111,7 @@ export const remember = async (
     aside: [...aside, ...left],
     unfollowed,
     addedLedgers,
-    repairs: [...claim, ...repairs, ...cleaning],
+    repairs: [...repairs, ...cleaning],
+    point: resumed?.point,
   };
 };

@@ -1,7 +1,7 @@
 /**
  * The node: layers that decide, and around them a store, links to peers, and an operator who asks.
  *
- * `createNode` makes a node in eight stages. Each stage gets the ones above it. The host and the layers are arguments:
+ * `createNode` makes a node in stages. Each stage gets the ones above it. The host and the layers are arguments:
  * the simulator passes another host, and a learner passes a layer of a lab.
  *
  * One payment, from `npm run node pay` on Bob's node to a balance on Alice's:
@@ -42,7 +42,6 @@ import { createQuestions } from './operator/questions.ts';
 import type { NodeOptions } from './options.ts';
 import { createOwn } from './own/own.ts';
 import { createPeers } from './peers/peers.ts';
-import { createStack } from './stack.ts';
 import { createTopics } from './topics/topics.ts';
 import { createOutput } from './output.ts';
 
@@ -53,10 +52,8 @@ export const createNode = async (given: NodeOptions): Promise<Node> => {
   const metered = { store: metering.store(given.host.store) };
   const options = { ...given, host: Object.assign(Object.create(given.host) as Host, metered) };
 
-  // The layers. Each gets the layers that it needs.
-  const stack = createStack(options);
-  // What they knew when this node stopped, read from the store.
-  const memory = await remember(options, stack);
+  // The layers, each with the layers that it needs, and what they knew when this node stopped.
+  const { stack, memory } = await remember(options);
   // Performs what the layers decide: first the store, then the network.
   const output = createOutput(options, stack, memory, metering);
   // Signs records with the key of this node.
@@ -124,6 +121,7 @@ export const createNode = async (given: NodeOptions): Promise<Node> => {
     },
     start(listen, known) {
       own.guard.begin();
+      output.pointKeeper.begin();
       return life.start(listen, known);
     },
     stop: life.stop,
@@ -132,6 +130,8 @@ export const createNode = async (given: NodeOptions): Promise<Node> => {
     council: own.steward,
     freeze: own.freeze,
     home: own.guard.view,
+    isChecking: output.pointKeeper.isChecking,
+    check: output.pointKeeper.check,
     claim: own.guard.claim,
     trust: (peer) => attestations.view(peer),
     trusted: () => trust.trusted().map((peer) => attestations.view(peer)),

@@ -21,4 +21,6 @@ export interface NodeOptions {
   readonly snapshots?: SnapshotStore;
   /** Notes next to the store. Without them, a node does not notice lost records or a copied directory. */
   readonly notes?: HomeNotes;
+  /** The resume point moves when so many records have arrived after it. Default: one page (`durable/point.ts`). */
+  readonly pointRecordsMin?: number;
 }

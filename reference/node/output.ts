@@ -3,6 +3,7 @@
  *
  *   durable/performer.ts      effects become writes, messages and timers
  *   durable/acknowledging.ts  notes each commit outside of the store too
+ *   durable/point-keeper.ts   stores what makes the next start quick, and checks what this start skipped
  *   peers/sending.ts          messages become frames for linked peers
  *   peers/deeds.ts            what a peer did wrong is reported to the trust layer
  *   operator/telling.ts       events go to watchers, counters and the log
@@ -11,6 +12,8 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Verdict } from '#contracts/ledger.ts';
 import { createAcknowledging, type Acknowledging } from './durable/acknowledging.ts';
 import { createPerformer, type Performer } from './durable/performer.ts';
+import { PAGE_RECORDS } from './durable/point.ts';
+import { createPointKeeper, type PointKeeper } from './durable/point-keeper.ts';
 import type { Memory } from './memory.ts';
 import type { Metering } from './operator/metering.ts';
 import { createTelling, type Telling } from './operator/telling.ts';
@@ -34,12 +37,13 @@ export interface Output {
   readonly allowances: Allowances;
   readonly sending: Sending;
   readonly performer: Performer;
+  readonly pointKeeper: PointKeeper;
 }
 
 export const createOutput = (
-  { host, signer, notes }: NodeOptions,
+  { host, signer, notes, pointRecordsMin = PAGE_RECORDS }: NodeOptions,
   stack: Stack,
-  { gossips, attestations, repairs }: Memory,
+  { gossips, attestations, repairs, point }: Memory,
   metering: Metering,
 ): Output => {
   const { store, ledger, trust } = stack;
@@ -73,6 +77,27 @@ export const createOutput = (
       tell({ event: 'failed', reason: error.message });
     },
   });
+  const pointKeeper = createPointKeeper({
+    ...stack,
+    self: signer.did,
+    host,
+    gossips,
+    point,
+    recordsMin: pointRecordsMin,
+    write: performer.write,
+    telling,
+  });
   const peers = (): readonly Did[] => [...sessions.keys()].sort();
-  return { sessions, peers, home, metering, deeds, telling, allowances, sending, performer };
+  return {
+    sessions,
+    peers,
+    home,
+    metering,
+    deeds,
+    telling,
+    allowances,
+    sending,
+    performer,
+    pointKeeper,
+  };
 };

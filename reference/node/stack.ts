@@ -76,6 +76,7 @@ export const createStack = (options: NodeOptions): Stack => {
     isDurable,
     isAdded: (topic) => isLedger(topic) && !founding.includes(topic),
     open: records.open,
+    openUnsigned: unsigned.open,
     ...(noted && { noted }),
     ...(coordination && { ownTips: coordination.ownTips }),
   });

@@ -78,6 +78,16 @@ type Ask = <Name extends MethodName>(
   onlyRunning?: boolean,
 ) => Promise<Answer<ResultOf<Name>>>;
 
+/** Methods that report or repair a loss. They wait for the check of the records that a quick start skipped. */
+const NEED_ALL_RECORDS: ReadonlySet<MethodName> = new Set([
+  'network.status',
+  'home.status',
+  'home.claim',
+  'ledger.verify',
+  'ledger.export',
+  'ledger.import',
+]);
+
 /** A node that can be asked several things. */
 export interface OpenNode {
   readonly ask: Ask;
@@ -89,6 +99,10 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
   let offline: Node | undefined;
   const askStore: Ask = async (method, params) => {
     offline ??= await openStoreOf(home);
+    if (NEED_ALL_RECORDS.has(method) && !(await offline.check())) {
+      await offline.stop();
+      offline = await openStoreOf(home);
+    }
     const { runMethod } = await import('./methods.ts');
     const node = offline;
     const said = await wait(async () => runMethod(node, method, params));

@@ -42,6 +42,7 @@ const vocabulary: Vocabulary = {
     summary:
       'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000',
   },
+  million: { summary: 'merge with 1 000 000 entries' },
   minutes: { value: 'N', summary: 'how long soak runs', byDefault: '3' },
   json: { summary: 'one line of JSON a benchmark' },
 };
@@ -89,6 +90,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
         await load()
       ).run({
         full: spoken.values.has('full'),
+        million: spoken.values.has('million'),
         minutes: wholeNumber(spoken, 'minutes', 3, [1, 1_440]),
       });
       if (spoken.values.has('json')) console.log(JSON.stringify(reportAsJson(report)));

@@ -30,6 +30,8 @@ export interface Report {
 export interface BenchOptions {
   /** A larger size than the everyday one. */
   readonly full: boolean;
+  /** A million records. */
+  readonly million: boolean;
   /** How long `soak` soaks. */
   readonly minutes: number;
 }

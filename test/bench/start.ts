@@ -3,33 +3,50 @@
  *
  * A process of its own opens the node, so that nothing else is in its memory. The limit reads the same
  * store to its end and parses every record, in another process, and keeps nothing.
+ *
+ * A node starts from its resume point, and checks the older records afterwards. Both times are measured.
  */
 import { execFile } from 'node:child_process';
+import { mkdir } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import {
   AUTHORS,
   TOPIC,
+  entriesOf,
   foundCooperative,
-  signEntries,
   type Cooperative,
 } from '#test/support/cooperative.ts';
+import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { median } from './measure.ts';
 import type { Bench } from './report.ts';
 import { openNode, withFolder } from '#test/support/rig.ts';
 import type { Started } from './start-child.ts';
 
-const REPETITIONS = 5;
+const REPETITIONS = 3;
 const run = promisify(execFile);
 
+/** As a running node stores them. Their signatures are good, so nobody waits for that check here. */
 const fill = async (cooperative: Cooperative, folder: string, count: number): Promise<void> => {
-  const { node } = await openNode({ cooperative, member: 0, folder });
-  const entries = signEntries(cooperative, count);
-  for (let at = 0; at < count; at += BATCH_MAX) {
-    await node.imported(TOPIC, entries.slice(at, at + BATCH_MAX) as unknown as Json[]);
+  await mkdir(folder);
+  const more = { notes: await openAcknowledged(folder), verify: () => true };
+  const { node, store } = await openNode({
+    cooperative,
+    member: 0,
+    folder: `${folder}/store`,
+    more,
+  });
+  const batch: unknown[] = [];
+  for (const entry of entriesOf(cooperative, count)) {
+    if (batch.push(entry) < BATCH_MAX) continue;
+    await node.imported(TOPIC, batch.splice(0) as Json[]);
+    store.taken();
   }
+  await node.imported(TOPIC, batch as Json[]);
+  // Its own entries came from outside, so the node doubts that it has them all.
+  await node.claim();
   await node.stop();
 };
 
@@ -41,9 +58,9 @@ const inChild = async (what: 'node' | 'read', folder: string): Promise<Started> 
 };
 
 export const start: Bench = {
-  summary: 'a node back from its store, and its memory a record; the word full takes 100 000',
-  async run({ full }) {
-    const count = full ? 100_000 : 10_000;
+  summary: 'a node back from its store, and its memory a record; also full and million',
+  async run({ full, million }) {
+    const count = million ? 1_000_000 : full ? 100_000 : 10_000;
     return withFolder(async (folder) => {
       const cooperative = foundCooperative(AUTHORS);
       await fill(cooperative, `${folder}/full`, count);
@@ -57,21 +74,43 @@ export const start: Bench = {
       }
       const of = (runs: readonly Started[], name: keyof Started): number =>
         median(runs.map((each) => each[name]));
-      const heapEach = (of(nodes, 'heapBytes') - empty.heapBytes) / count;
-      const residentEach = (of(nodes, 'residentBytes') - empty.residentBytes) / count;
+      const each = (name: keyof Started): number => (of(nodes, name) - empty[name]) / count;
+      const isLarge = full || million;
       return {
         name: 'start',
         about: [
           `a node with ${count} stored records by ${AUTHORS} authors, each start a process of its own; medians of ${REPETITIONS}`,
           'time: from opening the store to a node that answers; without loading programs',
+          'checked: from the same moment until the own records (a tenth), and until all records are checked',
           'memory: above that of a node with an empty store, after a collection of garbage',
+          'files: pages of the store that the system keeps mapped, and takes back when it needs them (Linux)',
           'limit: read the same store to its end and parse each record',
         ],
         figures: [
-          { name: 'start', value: of(nodes, 'tookMs'), unit: 'ms', limit: of(reads, 'tookMs') },
+          {
+            name: 'start',
+            value: of(nodes, 'tookMs'),
+            unit: 'ms',
+            limit: of(reads, 'tookMs'),
+            valueMax: million ? 3_000 : 1_000,
+          },
           { name: 'start, a record', value: of(nodes, 'tookMs') / count, unit: 'ms' },
-          { name: 'heap a record', value: heapEach, unit: 'bytes' },
-          { name: 'resident memory a record', value: residentEach, unit: 'bytes' },
+          { name: 'own records checked, paid', value: of(nodes, 'paidMs'), unit: 'ms' },
+          { name: 'all records checked', value: of(nodes, 'checkedMs'), unit: 'ms' },
+          { name: 'heap a record', value: each('heapBytes'), unit: 'bytes' },
+          {
+            name: 'resident a record, started',
+            value: each('startedBytes'),
+            unit: 'bytes',
+            ...(isLarge && { valueMax: 800 }),
+          },
+          {
+            name: 'resident a record, checked',
+            value: each('residentBytes'),
+            unit: 'bytes',
+            ...(isLarge && { valueMax: 800 }),
+          },
+          { name: 'of that, files', value: each('fileBytes'), unit: 'bytes' },
           { name: 'resident memory, empty node', value: empty.residentBytes, unit: 'bytes' },
         ],
       };

@@ -80,15 +80,16 @@ const START_MS = 1_767_225_600_000;
  * Entries by all members in turn, each a payment to another member, causes first. Each names its
  * author's last and the entry that was new `CONCURRENT` entries ago, so that there are always as many heads.
  */
-export const signEntries = (cooperative: Cooperative, count: number): SignedRecord[] => {
+export function* entriesOf(cooperative: Cooperative, count: number): Generator<SignedRecord> {
   const { members, network, records } = cooperative;
-  const entries: SignedRecord[] = [];
+  /** The entries that a later one may name, newest last. */
+  const recent: SignedRecord[] = [];
   for (let index = 0; index < count; index++) {
     const author = members[index % members.length]!.signer;
     const round = Math.floor(index / members.length);
     const payee =
       members[(index + 1 + (round % (members.length - 1))) % members.length]!.signer.did;
-    const heard = entries[index - CONCURRENT];
+    const heard = recent.at(-CONCURRENT);
     const parents: RecordId[] = heard && heard.author !== author.did ? [heard.id] : [];
     const draft = {
       kind: 'icn/entry/1' as const,
@@ -96,7 +97,7 @@ export const signEntries = (cooperative: Cooperative, count: number): SignedReco
       topic: TOPIC,
       author: author.did,
       sequence: round + 1,
-      previous: entries[index - members.length]?.id ?? null,
+      previous: recent.at(-members.length)?.id ?? null,
       parents,
       timestamp: START_MS + index * 1_000,
       body: {
@@ -107,7 +108,13 @@ export const signEntries = (cooperative: Cooperative, count: number): SignedReco
         memo: `entry ${index}: an hour and a half in the garden`,
       },
     };
-    entries.push(records.sign(draft, author));
+    const entry = records.sign(draft, author);
+    if (recent.push(entry) > members.length + CONCURRENT) recent.shift();
+    yield entry;
   }
-  return entries;
-};
+}
+
+/** The same entries in a list. */
+export const signEntries = (cooperative: Cooperative, count: number): SignedRecord[] => [
+  ...entriesOf(cooperative, count),
+];

@@ -14,6 +14,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { referenceLayers } from '#reference/layers.ts';
 import type { Node } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
+import type { NodeOptions } from '#reference/node/options.ts';
 import type { Cooperative } from './cooperative.ts';
 
 /** Runs `work` with a fresh folder and removes it afterwards, however that went. */
@@ -71,6 +72,8 @@ export interface RigOptions {
   readonly member: number;
   readonly folder: string;
   readonly transport?: Transport;
+  /** More options of the node, such as its notes. */
+  readonly more?: Partial<NodeOptions>;
 }
 
 /** Opens a node on the store in a folder; nothing is started yet. */
@@ -86,6 +89,7 @@ export const openNode = async (
     signer: cooperative.members[member]!.signer,
     layers: referenceLayers,
     settings: readSettings(),
+    ...options.more,
   });
   return { node, store };
 };

@@ -96,6 +96,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     },
     judge: (record) => of(record.topic).judge(record),
     forget: (id) => having(id).forget(id),
+    ...(founding.packing && { packing: founding.packing }),
     learn(certificate) {
       learned.push(certificate);
       const changes = [...added.values()].map((each) =>

@@ -7,14 +7,21 @@
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { readBack, type ReadBack, type Source, type Visit } from './reading-back.ts';
+import {
+  arrivalKey,
+  holds,
+  readBack,
+  type ReadBack,
+  type Source,
+  type Visit,
+} from './reading-back.ts';
 import { NOTHING_YET, withArrival, withoutEnd, type OwnEnd, type Tally } from './tally.ts';
 
-const ARRIVAL_DIGITS = 12;
-
 export interface Archive {
-  /** At start: visits every record in the order of arrival. */
-  load(visit: Visit): Promise<Omit<ReadBack, 'tally'>>;
+  /** At start: visits every record in the order of arrival, except the first ones, whose tally is `skipped`. */
+  load(visit: Visit, skipped?: Tally): Promise<Omit<ReadBack, 'tally'>>;
+  /** Whether the arrivals of a tally are all there, and unchanged. Reads each of them. */
+  holds(tally: Tally): Promise<boolean>;
   /** The tally of all records, uncommitted ones included. */
   tally(): Tally;
   /** Goes on without the missing records. The ends of the own chain are these, or undefined if there is none. */
@@ -29,8 +36,8 @@ export interface Archive {
 /** The part of a store under a prefix, as if it were all of it. */
 const partOf = (store: DurableStore, prefix: string): Source['store'] => ({
   get: (key) => store.get(`${prefix}${key}`),
-  async *load(under) {
-    for await (const [key, value] of store.load(`${prefix}${under}`)) {
+  async *load(under, from = under) {
+    for await (const [key, value] of store.load(`${prefix}${under}`, `${prefix}${from}`)) {
       yield [key.slice(prefix.length), value];
     }
   },
@@ -51,13 +58,17 @@ export const createArchive = (
     writes.map(({ key, value }) => ({ key: `${prefix}${key}`, value }));
 
   return {
-    async load(visit) {
-      const { tally: counted, ...found } = await readBack({ ...source, store }, visit);
+    async load(visit, skipped) {
+      const { tally: counted, ...found } = await readBack(
+        { ...source, store, ...(skipped && { skipped }) },
+        visit,
+      );
       tally = counted;
       nextArrival = tally.arrival + 1;
       for (const { id } of found.aside) aside.add(id);
       return { ...found, repairs: placed(found.repairs) };
     },
+    holds: (wanted) => holds({ ...source, store }, wanted),
     tally: () => tally,
     accept(ends) {
       const own = new Map(tally.own);
@@ -74,7 +85,7 @@ export const createArchive = (
       tally = withArrival(tally, { arrival, digest: content.hash(text), record }, owner);
       return placed([
         { key: `record/${id}`, value: text },
-        { key: `arrival/${String(arrival).padStart(ARRIVAL_DIGITS, '0')}`, value: id },
+        { key: arrivalKey(arrival), value: id },
         ...(aside.delete(id) ? [{ key: `aside/${id}`, value: undefined }] : []),
       ]);
     },

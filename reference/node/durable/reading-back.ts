@@ -1,5 +1,6 @@
 /**
- * Reading back: at start, every record of the store is visited in the order of arrival, causes first.
+ * Reading back: at start, every record of the store is visited in the order of arrival, causes first. If the
+ * node resumes from a point (`point.ts`), only the records after that point are.
  *
  * The store may hold less than was noted outside of it (`tally.ts`). Then it has lost something. Each record is opened
  * again, because it may be damaged. A record whose ancestors are lost is set aside: it enters its topic again later, as
@@ -37,29 +38,40 @@ export interface Source {
   readonly open: Records['open'];
   /** What was noted outside of the store. */
   readonly noted?: Tally;
+  /** The tally of the first arrivals, if these are not to be read. */
+  readonly skipped?: Tally;
 }
 
+const ARRIVALS = 'arrival/';
+const ARRIVAL_DIGITS = 12;
+
+export const arrivalKey = (arrival: number): string =>
+  `${ARRIVALS}${String(arrival).padStart(ARRIVAL_DIGITS, '0')}`;
+
 export const readBack = async (source: Source, visit: Visit): Promise<ReadBack> => {
-  const { noted } = source;
+  const { noted, skipped } = source;
   const isWhole = noted === undefined || (await holds(source, noted));
+  if (skipped && !isWhole) throw new Error('with it, the store does not hold what was noted');
   const read = isWhole ? readWhole : salvage;
-  return { isWhole, ...(await read(source, noted ?? NOTHING_YET, visit)) };
+  return { isWhole, ...(await read(source, noted ?? skipped ?? NOTHING_YET, visit)) };
 };
 
 /** Every arrival, with the text of its record if that is still there. */
-async function* arrivalsIn({ store, content }: Source) {
-  for await (const [key, value] of store.load('arrival/')) {
+async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: Source) {
+  const from = arrivalKey(skipped.arrival + 1);
+  for await (const [key, value] of store.load(ARRIVALS, from)) {
+    if (key < from) continue;
     const id = value as RecordId;
     const text = store.get(`record/${id}`);
     // A record that was given up leaves its arrival behind, and has a second one if it is taken again.
     const digest = text === undefined ? store.get(`forgotten/${id}`) : content.hash(text);
-    yield { key, arrival: Number(key.slice('arrival/'.length)), id, text, digest };
+    yield { key, arrival: Number(key.slice(ARRIVALS.length)), id, text, digest };
   }
 }
 
 /** Whether the store holds everything that was noted. */
-const holds = async (source: Source, noted: Tally): Promise<boolean> => {
-  let there = NOTHING_YET;
+export const holds = async (source: Source, noted: Tally): Promise<boolean> => {
+  let there = source.skipped ?? NOTHING_YET;
   for await (const { arrival, digest } of arrivalsIn(source)) {
     if (arrival > noted.arrival) break;
     if (digest !== undefined) {
@@ -70,7 +82,11 @@ const holds = async (source: Source, noted: Tally): Promise<boolean> => {
 };
 
 /** A stored text as the record of that id; undefined for anything else. */
-const genuine = ({ content, open }: Source, id: RecordId, text = ''): SignedRecord | undefined => {
+export const genuine = (
+  { content, open }: Pick<Source, 'content' | 'open'>,
+  id: RecordId,
+  text = '',
+): SignedRecord | undefined => {
   const parsed = content.parse(new TextEncoder().encode(text));
   const opened = parsed.ok ? open(parsed.value) : parsed;
   return opened.ok && opened.value.id === id ? opened.value : undefined;

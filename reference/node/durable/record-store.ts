@@ -9,6 +9,7 @@
  *   added/record/ID ...       the same four for the currencies that the stewards added (archive.ts)
  *   balance/TOPIC/ACCOUNT     minor units. A check on the founding ledger, and never the source of a balance
  *   heads/TOPIC               ids that no record names yet. The same check for the links
+ *   point, point/NUMBER       what was computed from the older records, for a quick start (point.ts)
  *   council/accepted          how many certificates this node accepted
  *   own/TOPIC                 the end of the own chain in a topic that forgets, so that no number is signed twice
  *   said/ID, left/TOPIC/AUTHOR  what topics that forget still have (recent-records.ts)
@@ -24,7 +25,15 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { OwnTip } from '#contracts/snapshot.ts';
 import { createArchive, type Archive } from './archive.ts';
-import { entriesUnder, valueOf, type Found, type Source, type Visit } from './reading-back.ts';
+import type { Arrivals, Resumed } from './point.ts';
+import {
+  entriesUnder,
+  genuine,
+  valueOf,
+  type Found,
+  type Source,
+  type Visit,
+} from './reading-back.ts';
 import { createRecentRecords, type Recalled } from './recent-records.ts';
 import type { OwnEnd, Tallies, Tally } from './tally.ts';
 
@@ -36,9 +45,17 @@ const ACCEPTED = 'council/accepted';
 export interface RecordStore {
   /**
    * At start: visits every stored record in the order of arrival, causes first. Those of added currencies wait for
-   * `entries`. Gives what else is stored, for a check of the result.
+   * `entries`. Gives what else is stored, for a check of the result. Of the records before a resume point,
+   * it visits only those that no layer has packed.
    */
-  load(visit: Visit): Promise<Noted>;
+  load(visit: Visit, resumed?: Resumed): Promise<Noted>;
+  /** The records that were visited or kept since the last answer; undefined while they are fewer than `countMin`. */
+  arrivals(countMin: number): Arrivals | undefined;
+  /**
+   * Whether the arrivals of a resume point are all there, and unchanged. Reads each of them. Until they are
+   * known to be, `read` and `stored` give a record only if its text still has its id.
+   */
+  holds(tally: Tally): Promise<boolean>;
   /** The stored entries of an added currency, in the order of arrival. */
   entries(topic: Topic): readonly SignedRecord[];
   /** The ledger of an added currency was closed. Its entries stay here, in this order. */
@@ -109,6 +126,8 @@ export interface RecordStoreOptions extends Omit<Source, 'noted' | 'store'> {
   readonly store: DurableStore;
   /** What was noted outside of the store. */
   readonly noted?: Tallies;
+  /** As `open`, without the check of the signature. */
+  readonly openUnsigned: Source['open'];
   /** Whether a topic keeps all its records. */
   readonly isDurable: (topic: Topic) => boolean;
   /** Whether a topic is the ledger of a currency that the stewards added. */
@@ -118,7 +137,7 @@ export interface RecordStoreOptions extends Omit<Source, 'noted' | 'store'> {
 }
 
 export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
-  const { store, content, owner, isDurable, isAdded, noted, ...source } = options;
+  const { store, content, owner, isDurable, isAdded, noted, openUnsigned, ...source } = options;
   /** Written and perhaps not durable yet. */
   const uncommitted = new Map<RecordId, SignedRecord>();
   const cache = new Map<RecordId, SignedRecord>();
@@ -131,6 +150,15 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
   const archiveOf = (topic: Topic): Archive => (isAdded(topic) ? added : founding);
   /** Entries of added currencies whose ledgers are closed. */
   const closed = new Map<Topic, RecordId[]>();
+
+  /** False while the records before a resume point are not checked. */
+  let isChecked = true;
+  let arrivals: Arrivals = { ids: [], topics: [] };
+
+  const arrived = ({ id, topic }: SignedRecord): void => {
+    arrivals.ids.push(id);
+    arrivals.topics.push(topic);
+  };
 
   /** Notes the end of the own chain; false where a longer one is noted already. */
   const noteOwn = (topic: Topic, tip: OwnTip): boolean => {
@@ -158,12 +186,23 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     const underWay = recent.get(id) ?? uncommitted.get(id);
     if (underWay) return underWay;
     const text = founding.text(id) ?? added.text(id);
+    if (!isChecked) return genuine({ content, open: openUnsigned }, id, text);
     return text === undefined ? undefined : valueOf<SignedRecord>(`record/${id}`, text);
   };
 
   return {
-    async load(visit) {
-      const found = await founding.load(visit);
+    async load(visit, resumed) {
+      isChecked = resumed === undefined;
+      for (const id of resumed?.others ?? []) {
+        const record = stored(id);
+        if (!record) throw new Error(`record ${id} is damaged or missing`);
+        visit(record, true);
+      }
+      const found = await founding.load((record, isWhole) => {
+        const isTaken = visit(record, isWhole);
+        if (isTaken) arrived(record);
+        return isTaken;
+      }, resumed?.point.tally);
       const { aside, repairs } = await added.load(({ topic, id }) => {
         const ids = closed.get(topic) ?? [];
         closed.set(topic, ids);
@@ -181,6 +220,16 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
         heads: new Map(await entriesUnder(store, 'heads/')),
         ...(await recent.load()),
       };
+    },
+    arrivals(countMin) {
+      const taken = arrivals;
+      if (taken.ids.length < countMin) return undefined;
+      arrivals = { ids: [], topics: [] };
+      return taken;
+    },
+    async holds(tally) {
+      isChecked = await founding.holds(tally);
+      return isChecked;
     },
     entries(topic) {
       const ids = closed.get(topic) ?? [];
@@ -210,6 +259,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     keep(record, depth) {
       if (!isDurable(record.topic)) return [recent.keep(record, depth), ...seen(record)];
       uncommitted.set(record.id, record);
+      if (!isAdded(record.topic)) arrived(record);
       return archiveOf(record.topic).add(record, canonical(content, record));
     },
     seen,

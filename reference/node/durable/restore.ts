@@ -3,6 +3,8 @@
  *
  * They do so in the order of arrival, as on the day when they came. Then balances and heads are compared with those
  * that were committed with the records. Each step was one commit, so only damage can make them differ.
+ *
+ * With a resume point (`point.ts`), gossip and ledger begin with what it has, and only the later records enter.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -10,6 +12,7 @@ import type { Gossip } from '#contracts/gossip.ts';
 import type { Write } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
+import type { Resumed } from './point.ts';
 import { accountIn, balanceKey, headsText, type Noted, type RecordStore } from './record-store.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
@@ -58,6 +61,7 @@ export const restore = async (
   gossips: Gossips,
   ledger: Ledger,
   council: Pick<CouncilLayer, 'add' | 'entryAdded'>,
+  resumed?: Resumed,
 ): Promise<Restored> => {
   const noted = await store.load((record, isWhole) => {
     try {
@@ -71,7 +75,7 @@ export const restore = async (
       council.entryAdded(record.id);
     } else council.add(record);
     return true;
-  });
+  }, resumed);
   const misfits = noted.damaged.map((key): Write => ({ key, value: undefined }));
   for (const [topic, gossip] of gossips) {
     if (!isDurable(topic)) misfits.push(...recall(store, topic, gossip));

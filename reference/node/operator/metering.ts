@@ -151,7 +151,7 @@ export const createMetering = (
 
     store: (store) => ({
       get: (key) => store.get(key),
-      load: (prefix) => store.load(prefix),
+      load: (prefix, from) => store.load(prefix, from),
       close: () => store.close(),
       commit(writes, done) {
         if (writes.length === 0) {

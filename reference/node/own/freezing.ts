@@ -10,6 +10,7 @@ import type { Json, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { Records, SignedRecord, Signer } from '#contracts/records.ts';
+import type { PointKeeper } from '../durable/point-keeper.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
 import { movingNothing } from './contest.ts';
@@ -25,6 +26,7 @@ export interface FreezingOptions {
   readonly gossips: Gossips;
   readonly ledger: Pick<Ledger, 'tips' | 'standing'>;
   readonly read: Read;
+  readonly whenOwnChecked: PointKeeper['whenOwnChecked'];
   /** Resolves when the effects are durable and said. */
   readonly performed: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
 }
@@ -48,6 +50,7 @@ export const createFreezing = (options: FreezingOptions): Node['freeze'] => {
   };
 
   return async () => {
+    await new Promise<void>(options.whenOwnChecked);
     for (const topic of [...gossips.keys()].filter(isLedger)) {
       const claims = twins(topic) as unknown as readonly Json[];
       const effects = gossipOf(gossips, topic).import(host.monotonic(), claims);

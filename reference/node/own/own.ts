@@ -47,7 +47,7 @@ export const createOwn = (
   { host, network, signer, settings }: NodeOptions,
   stack: Stack,
   { gossips, attestations }: Memory,
-  { home, performer, peers, sending, telling }: Output,
+  { home, performer, peers, sending, telling, pointKeeper }: Output,
 ): Own => {
   const { ledger, council, store, trust } = stack;
   const self = signer.did;
@@ -71,7 +71,8 @@ export const createOwn = (
     isAsking: guard.isAsking,
   });
   const author = createAuthor({ ...given, ownTip: store.ownTip });
-  const publish = createPublisher(ownChain, guard, performer.perform);
+  const { whenOwnChecked } = pointKeeper;
+  const publish = createPublisher(whenOwnChecked, ownChain, guard, performer.perform);
   const contests = createContests(author, publish, ledger, self, council.succession.keysOf);
   const steward = createSteward({
     ...given,
@@ -90,7 +91,7 @@ export const createOwn = (
     author,
     publish,
     statements: createStatements(author, attestations, publish, contests),
-    freeze: createFreezing({ ...given, performed: performer.performed }),
+    freeze: createFreezing({ ...given, whenOwnChecked, performed: performer.performed }),
     steward,
   };
 };

@@ -8,6 +8,7 @@ import type { Authored } from './author.ts';
 import type { Guard } from './guard.ts';
 import type { OwnChain } from './own-chain.ts';
 import type { Performer } from '../durable/performer.ts';
+import type { PointKeeper } from '../durable/point-keeper.ts';
 
 /** Resolves when the record is durable; rejects with a Fault where that cannot be promised any more. */
 export type Publish = <Status extends string>(
@@ -16,7 +17,12 @@ export type Publish = <Status extends string>(
 ) => Promise<Outcome<RecordId, Status | HomeStatus>>;
 
 export const createPublisher =
-  (ownChain: OwnChain, guard: Pick<Guard, 'objection'>, perform: Performer['perform']): Publish =>
+  (
+    whenOwnChecked: PointKeeper['whenOwnChecked'],
+    ownChain: OwnChain,
+    guard: Pick<Guard, 'objection'>,
+    perform: Performer['perform'],
+  ): Publish =>
   (topic, sign) =>
     new Promise((resolve, reject) => {
       const run = (): void => {
@@ -32,5 +38,5 @@ export const createPublisher =
           reject(error);
         }
       };
-      ownChain.whenKnown(topic, run, reject);
+      whenOwnChecked(() => ownChain.whenKnown(topic, run, reject), reject);
     });

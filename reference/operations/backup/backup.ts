@@ -83,14 +83,20 @@ const targetOf = async (file: string): Promise<Target> => {
   throw new Fault('usage', `${file} exists and is not a backup: choose another name`);
 };
 
-/** Whether acknowledged records are missing here. A stopped node with a sealed key is not asked: it would need the passphrase. */
-const missesRecords = async (home: Home, isSealed: boolean): Promise<boolean> => {
+/**
+ * Why an older backup may have records that this one would lack. A stopped node with a sealed key is not asked: it would
+ * need the passphrase.
+ */
+const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undefined> => {
   const node = openNode(home);
   try {
     const status = await node.ask('network.status', {}, isSealed);
-    return status.ok && status.value.home.loss !== null;
+    if (!status.ok) return undefined;
+    const { loss, checking } = status.value.home;
+    if (loss !== null) return 'may have records that are missing here: choose another name';
+    return checking && 'is not replaced while the node checks its older records: try again in a minute, or choose another name'; // prettier-ignore
   } catch {
-    return false;
+    return undefined;
   } finally {
     await node.close();
   }
@@ -122,10 +128,8 @@ export const backup = async (
 ): Promise<Made | undefined> => {
   const seed = await plainSeed(home);
   const target = await targetOf(file);
-  if (target.older && (await missesRecords(home, seed === undefined))) {
-    const reason = `${file} may have records that are missing here: choose another name`;
-    throw new Fault('usage', reason);
-  }
+  const doubt = target.older && (await doubtAbout(home, seed === undefined));
+  if (doubt) throw new Fault('usage', `${file} ${doubt}`);
   // Before the store: what was acknowledged by then is in it.
   const files = await readFiles(home);
   const isSealed = seed === undefined || sealed;

@@ -11,6 +11,7 @@ export const homeView = (node: Node) => {
     signs: objection === undefined,
     objection: objection ? { ...objection } : null,
     loss: loss ? { ...loss } : null,
+    ...(node.isChecking() && { checking: true as const }),
   };
 };
 

@@ -47,6 +47,7 @@ const printStatus = ({
   }),
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
+  ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
   ...(clock ? [clockText(clock)] : []),

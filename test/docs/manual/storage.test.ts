@@ -8,6 +8,7 @@ import { SNAPSHOT_VERSION, type CoordinationState } from '#contracts/snapshot.ts
 import { keyFileText } from '#reference/host/key-file.ts';
 import { referenceLayers as layers } from '#reference/layers.ts';
 import { SAVE_INTERVAL_MS } from '#reference/node/durable/keeper.ts';
+import { POINT_VERSION } from '#reference/node/durable/point.ts';
 import { FILES } from '#reference/operations/backup/format.ts';
 import { createSigner } from '#reference/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
@@ -103,7 +104,11 @@ it('lists every key of the store', () => {
 it('names only statuses, events and versions that the code has', () => {
   const sources = sourcesOf('contracts', 'contract-language', 'host', 'node', 'operations');
   const names = codesIn(pageOf(PAGE)).filter((name) => /^[a-z]+(_[a-z]+)+$|^icn\//.test(name));
-  const quoted = [...names.map((name) => `'${name}'`), 'this node signs nothing for now'];
+  const quoted = [
+    ...names.map((name) => `'${name}'`),
+    'this node signs nothing for now',
+    'this node is still checking its older records',
+  ];
   expect(quoted.filter((text) => !sources.includes(text))).toEqual([]);
   expect(pageOf(PAGE)).toContain('`this node signs nothing for now`');
 });
@@ -211,6 +216,7 @@ describe('with real data directories', () => {
       'key file': field(read('./alice', 'key.json')),
       'founding document': field(read('./alice', 'network.json')),
       store: field(stored().get('format')!, 'version'),
+      'resume point': String(POINT_VERSION),
       snapshot: String(SNAPSHOT_VERSION),
       backup: field(backupLines()[0]!),
       record: field([...stored()].find(([key]) => key.startsWith('record/'))![1]),

@@ -1,0 +1,147 @@
+/**
+ * The resume point: what ledger and gossip have computed from the older records, so that a start need not read them.
+ *
+ *   point/000000 ...   pages: what the layers packed of some arrivals (contracts/packing.ts)
+ *   point              how many pages count, their hash, and the tally of the arrivals that they cover
+ *
+ * A page is written once, so the cost for a record does not grow with the store. The point is only a short cut: if it
+ * does not fit the store in any way, the node reads all records. The records that it covers are checked after the
+ * start (`point-keeper.ts`). Added currencies have no point.
+ */
+import type { Content } from '#contracts/content.ts';
+import type { DurableStore, Write } from '#contracts/host.ts';
+import type { Json, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import { noteOf, tallyOf, type Tally } from './tally.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import { isLedger } from '../topics/policies.ts';
+
+/** Records in a page. A start reads fewer than this one by one. */
+export const PAGE_RECORDS = 4_096;
+
+/** Raise it when a page or a verdict changes. A point of another version is written again from the records. */
+export const POINT_VERSION = 1;
+const HEAD = 'point';
+const PAGES = 'point/';
+const PAGE_DIGITS = 6;
+
+/** The write after which the next start reads all records. */
+export const DROP_POINT: Write = { key: HEAD, value: undefined };
+
+/** The pages so far. */
+export interface Point {
+  readonly pages: number;
+  /** Of the last page's text, with the same hash of the pages before it in front. */
+  readonly sha256: string;
+  readonly tally: Tally;
+}
+
+/** A point from which the layers have resumed. */
+export interface Resumed {
+  readonly point: Point;
+  /** The records of the stewards before it, in order. They have to enter again. */
+  readonly others: readonly RecordId[];
+}
+
+/** Records of the founding currencies and of the stewards, in the order of arrival. Both lists have one length. */
+export interface Arrivals {
+  readonly ids: RecordId[];
+  readonly topics: Topic[];
+}
+
+type Page = {
+  /** The records of the stewards, in order. The council packs nothing. */
+  readonly others: readonly RecordId[];
+  /** Null if the page has no entry. */
+  readonly ledger: Json;
+  readonly logs: { readonly [topic: Topic]: Json };
+};
+
+/** The layers whose state a point has. */
+export interface Packers {
+  readonly content: Pick<Content, 'hash'>;
+  readonly gossips: Gossips;
+  readonly ledger: Pick<Ledger, 'packing'>;
+}
+
+const keyOf = (page: number): string => `${PAGES}${String(page).padStart(PAGE_DIGITS, '0')}`;
+
+const chained = ({ content }: Packers, before: string, page: string): string =>
+  content.hash(before + content.hash(page));
+
+const idsIn = ({ ids, topics }: Arrivals, isWanted: (topic: Topic) => boolean): RecordId[] =>
+  ids.filter((_, index) => isWanted(topics[index]!));
+
+/** Undefined if a layer cannot pack these records. */
+const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefined => {
+  const entries = idsIn(arrivals, isLedger);
+  const packed = entries.length === 0 ? null : ledger.packing?.pack(entries);
+  if (packed === undefined) return undefined;
+  const logs: { [topic: Topic]: Json } = {};
+  for (const topic of [...new Set(arrivals.topics)].filter(isLedger)) {
+    const log = gossipOf(gossips, topic).packing?.pack(idsIn(arrivals, (each) => each === topic));
+    if (log === undefined) return undefined;
+    logs[topic] = log;
+  }
+  return { others: idsIn(arrivals, (topic) => !isLedger(topic)), ledger: packed, logs };
+};
+
+/**
+ * Moves a point over the arrivals after it. `tally` is that of all arrivals. Gives the new point and its writes, or
+ * undefined if a layer cannot pack them.
+ */
+export const advancePoint = (
+  packers: Packers,
+  before: Point | undefined,
+  { ids, topics }: Arrivals,
+  tally: Tally,
+): { readonly point: Point; readonly writes: readonly Write[] } | undefined => {
+  let { pages, sha256 } = before ?? { pages: 0, sha256: '' };
+  const writes: Write[] = [];
+  const count = Math.max(1, Math.floor(ids.length / PAGE_RECORDS));
+  for (let index = 0; index < count; index++) {
+    // The last page takes the rest too.
+    const range = [index * PAGE_RECORDS, index === count - 1 ? ids.length : (index + 1) * PAGE_RECORDS] as const; // prettier-ignore
+    const page = pageOf(packers, { ids: ids.slice(...range), topics: topics.slice(...range) });
+    if (!page) return undefined;
+    const value = JSON.stringify(page);
+    sha256 = chained(packers, sha256, value);
+    writes.push({ key: keyOf(pages++), value });
+  }
+  const head = JSON.stringify({ version: POINT_VERSION, pages, sha256, tally: noteOf(tally) });
+  return { point: { pages, sha256, tally }, writes: [...writes, { key: HEAD, value: head }] };
+};
+
+export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
+  store.get(HEAD) !== undefined;
+
+/** Fills empty layers from the point. Throws if the point cannot be used. The layers are then of no use either. */
+export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get'>): Resumed => {
+  const { gossips, ledger } = packers;
+  const head = JSON.parse(store.get(HEAD)!) as Omit<Point, 'tally'> & {
+    readonly version: number;
+    readonly tally: Json;
+  };
+  if (head.version !== POINT_VERSION)
+    throw new Error(`it has version ${head.version}, not ${POINT_VERSION}`);
+  const others: RecordId[] = [];
+  let sha256 = '';
+  for (let index = 0; index < head.pages; index++) {
+    const text = store.get(keyOf(index));
+    if (text === undefined) throw new Error(`${keyOf(index)} is missing`);
+    sha256 = chained(packers, sha256, text);
+    const page = JSON.parse(text) as Page;
+    if (page.ledger !== null) packingOf(ledger).unpack(page.ledger);
+    for (const [topic, log] of Object.entries(page.logs)) {
+      packingOf(gossipOf(gossips, topic)).unpack(log);
+    }
+    others.push(...page.others);
+  }
+  if (sha256 !== head.sha256) throw new Error('its pages do not match its hash');
+  return { point: { pages: head.pages, sha256, tally: tallyOf(head.tally) }, others };
+};
+
+const packingOf = ({ packing }: Pick<Ledger, 'packing'>): NonNullable<Ledger['packing']> => {
+  if (!packing) throw new Error('a layer of this node cannot unpack');
+  return packing;
+};
