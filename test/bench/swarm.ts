@@ -14,6 +14,7 @@ import { bareLoop } from '#reference/commands/swarm/play.ts';
 import { blake3, sameHash } from '#reference/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, flatOverlay } from '#reference/swarm/engines/draws.ts';
+import { skippingRun } from '#reference/swarm/engines/skipping.ts';
 import { createTree, merkle } from '#reference/swarm/merkle.ts';
 import { compare, exponentOf, timedAsync, timedOnProcessor } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
@@ -38,19 +39,22 @@ interface Spread {
   readonly contacts: number;
 }
 
-const spread = (agents: number, fanOut: number, silentShare: number, verify: boolean): Spread => {
+/** A whole run, with the arrays that the engine fills before its first round. */
+const spread = ({ agents, fanOut, silentShare = 0, verify, skips }: Omit<Kind, 'name'>): Spread => {
   const silent = chosenAgents(agents, Math.floor(silentShare * agents), 1);
-  const run = bulkRun({
-    overlay: flatOverlay(agents),
+  const options = {
     fanOut,
     seed: 1,
     source: 0,
     silent,
     roundsMax: 100,
     ...(verify ? { verify: isRight } : {}),
-  });
+  };
   let contacts = 0;
   const tookMs = timedOnProcessor(() => {
+    const run = skips
+      ? skippingRun({ ...options, agents })
+      : bulkRun({ ...options, overlay: flatOverlay(agents) });
     for (const round of run.rounds()) contacts += round.contacts;
   });
   return { tookMs, contacts };
@@ -62,6 +66,7 @@ interface Kind {
   readonly fanOut: number;
   readonly silentShare?: number;
   readonly verify?: boolean;
+  readonly skips?: boolean;
   readonly timesMax?: number;
 }
 
@@ -70,20 +75,23 @@ const KINDS: readonly Kind[] = [
   { name: '1 000 000 agents, fan-out 3', agents: MILLION, fanOut: 3 },
   { name: 'a third silent, fan-out 3', agents: MILLION, fanOut: 3, silentShare: 1 / 3 },
   { name: 'every acceptance hashed, fan-out 1', agents: MILLION, fanOut: 1, verify: true },
+  { name: 'skipping, fan-out 1', agents: MILLION, fanOut: 1, skips: true, timesMax: 0.5 },
+  { name: 'skipping, fan-out 3', agents: MILLION, fanOut: 3, skips: true },
+  {
+    name: 'skipping, a third silent, fan-out 3',
+    agents: MILLION,
+    fanOut: 3,
+    silentShare: 1 / 3,
+    skips: true,
+  },
 ];
 
-/** Rounds to the end, beside a bare loop of as many contacts. */
-const spreadFigure = ({
-  name,
-  agents,
-  fanOut,
-  silentShare = 0,
-  verify = false,
-  timesMax,
-}: Kind): Figure => {
+/** Rounds to the end, beside a bare loop of as many contacts, the skipped ones too. */
+const spreadFigure = (kind: Kind): Figure => {
+  const { name, agents, timesMax } = kind;
   const [ours, bare]: [number[], number[]] = [[], []];
   for (let repetition = 0; repetition < REPETITIONS; repetition++) {
-    const { tookMs, contacts } = spread(agents, fanOut, silentShare, verify);
+    const { tookMs, contacts } = spread(kind);
     ours.push(tookMs);
     bare.push(timedOnProcessor(() => bareLoop(agents, contacts)));
   }
@@ -107,7 +115,7 @@ interface ContactCost {
 const contactCost = (agents: number): ContactCost => {
   let [tookMs, contacts] = [0, 0];
   while (contacts < MILLION) {
-    const run = spread(agents, 1, 0, false);
+    const run = spread({ agents, fanOut: 1 });
     tookMs += run.tookMs;
     contacts += run.contacts;
   }
@@ -254,6 +262,7 @@ export const swarm: Bench = {
       name: 'swarm',
       about: [
         'push-pull until every correct agent knows, one core, in this process',
+        'the engine is bulk, except in the rows named skipping; their limit has the skipped contacts too',
         'limit: as many random read-modify-writes of a byte, draws included, in turn in this run; it is',
         `the calibration loop too. Processor time, best of ${REPETITIONS} each. A contact grows dearer with the`,
         'size as caches are left, and so does the bare loop. The cold process counts its own work and the',

@@ -38,6 +38,8 @@ describe('a swarm that agrees', () => {
     '10000 seed 1 fanout 3',
     '10000 seed 1 groups 100',
     '1000 seed 1 liars 0.2 verify',
+    '1000 seed 1 engine skipping fanout 2 liars 0.2 verify',
+    '20000 seed 1 engine skipping rule committee liars 0.01',
     '100 seed 1 engine messages',
     '100 seed 1 engine messages rule direct-votes fanout 9',
     '10 seed 1 fanout 3 liars 3 rule relayed-votes',
@@ -65,6 +67,17 @@ describe('a swarm that agrees', () => {
     const { again, traceHash } = await jsonOf(words);
     const replayed = await jsonOf(String(again).replace('npm run swarm ', ''));
     expect(replayed['traceHash']).toBe(traceHash);
+  });
+
+  it('skips only if asked to, and then names the engine, because the seed gives another run', async () => {
+    const [bulk, skipping] = [
+      await jsonOf('1000 seed 1'),
+      await jsonOf('1000 seed 1 engine skipping'),
+    ];
+    expect(bulk['again']).toBe('npm run swarm 1000 fanout 1 engine bulk seed 1');
+    expect(skipping['again']).toBe('npm run swarm 1000 fanout 1 engine skipping seed 1');
+    expect(skipping['traceHash']).not.toBe(bulk['traceHash']);
+    expect(Object.keys(skipping)).toEqual(Object.keys(bulk));
   });
 
   it('stands beside the oracle and the calibration loop', async () => {
@@ -138,6 +151,8 @@ describe('what is refused, with the reason', () => {
     ['1000000 liars 0.29 rule committee', /at most 2000 can be played/],
     ['1000000 engine messages', /at most 2000 agents, got 1000000; .*"rule committee"/],
     ['10 engine bulk rule relayed-votes', /one certified state/],
+    ['10 engine skipping rule relayed-votes', /skipping engine spreads one certified state/],
+    ['100 engine skipping groups 10', /cannot play groups; type "engine bulk"/],
     ['10 engine fast', /expected bulk or messages/],
     ['10 lie forge', /there are no liars/],
     ['10 lie gossip liars 1', /expected silent or forge/],

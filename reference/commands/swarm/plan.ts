@@ -9,7 +9,7 @@ import { quorumOf } from '#reference/swarm/quorum.ts';
 import { envelope } from '../../terminal/envelope.ts';
 import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
 
-export const ENGINES = ['bulk', 'messages'] as const;
+export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];
 
 /** Every word of the command. */
@@ -17,7 +17,8 @@ export const vocabulary: Vocabulary = {
   fanout: { value: 'K', summary: 'agents that each agent contacts in a round', byDefault: '1' },
   engine: {
     value: 'NAME',
-    summary: `${ENGINES.join(' or ')}: bits for each agent, or real signed messages`,
+    summary:
+      'bulk (bits for each agent), messages (real signed messages) or skipping (like bulk, but faster, and without groups)',
     byDefault: 'bulk, or messages if the rule or the lie needs it',
   },
   rule: {
@@ -38,7 +39,7 @@ export const vocabulary: Vocabulary = {
     summary: 'members of each group that also join the next level',
     byDefault: String(AMBASSADORS_DEFAULT),
   },
-  verify: { summary: 'with engine bulk: every agent hashes the state that it accepts' },
+  verify: { summary: 'with engine bulk or skipping: every agent hashes the state that it accepts' },
   seed: { value: 'N', summary: 'the same seed gives the same run', byDefault: 'random' },
   svg: { value: 'FILE', summary: 'writes the chart to a file' },
   json: { summary: 'one line of JSON' },
@@ -147,10 +148,13 @@ const choiceIn = (spoken: Spoken, agents: number, liars: number): Choice => {
   if (lie !== 'silent' && liars === 0) {
     throw refuse(`lie ${lie}: there are no liars; add "liars N"`);
   }
-  if (engine === 'bulk') {
+  if (engine === 'skipping' && spoken.values.has('groups')) {
+    throw refuse('the skipping engine cannot play groups; type "engine bulk"');
+  }
+  if (engine !== 'messages') {
     if (!isCertified || (lie !== 'silent' && asked === undefined)) {
       throw refuse(
-        `the bulk engine spreads one certified state, so its liars can only be silent; for ${asked ?? `lie ${lie}`} type "engine messages"`,
+        `the ${engine} engine spreads one certified state, so its liars can only be silent; for ${asked ?? `lie ${lie}`} type "engine messages"`,
       );
     }
     return { engine, rule: asked, lie };
@@ -217,7 +221,9 @@ export const readPlan = (spoken: Spoken): Plan => {
     );
   }
   if (plan.verify && plan.engine === 'messages') {
-    throw refuse('"verify" is for the bulk engine; with messages everything is verified');
+    throw refuse(
+      '"verify" is for the bulk engine and the skipping engine; with messages everything is verified',
+    );
   }
   return plan;
 };

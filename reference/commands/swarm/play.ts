@@ -1,4 +1,4 @@
-/** Plays a plan: one engine, or the committee's messages and then the bulk engine. */
+/** Plays a plan: one engine, or the committee's messages and then an engine that spreads its certificate. */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber } from '#contracts/swarm.ts';
@@ -19,6 +19,7 @@ import type { MessageOptions } from '#reference/swarm/engines/options.ts';
 import { expectedShares, roundBudget, ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
+import { skippingRun } from '#reference/swarm/engines/skipping.ts';
 import type { Plan } from './plan.ts';
 
 /** A round as it is shown. */
@@ -110,20 +111,23 @@ const spread = async (
   { source, silent, bodyBytes }: Spreading,
   watching: Watching,
 ): Promise<Played> => {
-  const { fanOut, seed } = plan;
+  const { agents, fanOut, seed } = plan;
   const overlay = overlayFor(plan);
   const roundsMax = roundsMaxOf(plan);
   const expected = expectedShares(spreadingOf(plan));
   const about = (plan.groups ? 2 : 1) * expected.length;
-  const run = bulkRun({
-    overlay,
+  const options = {
     fanOut,
     seed,
     source,
     silent,
     roundsMax,
     ...(plan.verify ? { verify: verifier() } : {}),
-  });
+  };
+  const run =
+    plan.engine === 'skipping'
+      ? skippingRun({ ...options, agents })
+      : bulkRun({ ...options, overlay });
   const rounds: PlayedRound[] = [];
   const playing = run.rounds();
   let playMs = 0;

@@ -92,7 +92,9 @@ const figureRows = (
           [
             'a contact',
             `${((playMs / contacts) * 1e6).toFixed(1)} ns`,
-            'simulated on one core, without a network',
+            plan.engine === 'skipping'
+              ? 'on average: most contacts are counted, but not played'
+              : 'simulated on one core, without a network',
           ],
         ]
       : []),

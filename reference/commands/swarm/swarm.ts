@@ -14,6 +14,7 @@ import { describeWords, readWords } from '../../terminal/words.ts';
 
 const EXAMPLES = {
   'npm run swarm 1000000': 'a million agents',
+  'npm run swarm 10000000 engine skipping': 'plays only the contacts that carry the state',
   'npm run swarm 1000000 groups 100': 'more rounds, but few contacts between groups',
   'npm run swarm 1000000 rule committee liars 0.2':
     'a committee decides, and all agents spread its certificate',
@@ -55,7 +56,7 @@ const calibrate = (
   { rounds, interrupted }: Played,
 ): number | undefined => {
   const contacts = rounds.reduce((sum, round) => sum + round.contacts, 0);
-  if (engine !== 'bulk' || contacts === 0 || interrupted) return undefined;
+  if (engine === 'messages' || contacts === 0 || interrupted) return undefined;
   const measured = Math.min(contacts, BARE_CONTACTS_MAX);
   const beganMs = performance.now();
   bareLoop(agents, measured);

@@ -1,6 +1,6 @@
 /**
- * Draws: whom an agent contacts. Both engines take them from here, in the same order, and so tell the
- * same story.
+ * Draws: whom an agent contacts. The bulk engine and the message engine take them from here in the same
+ * order, so they play the same contacts.
  *
  * A round has a stream of its own, named by seed and round. Group by group, `fanOut` times over: every
  * member draws one peer, whether it is silent or not. Levels above follow, each in the order of its
