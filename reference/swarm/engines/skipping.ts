@@ -137,8 +137,10 @@ export const skippingRun = (options: SkippingOptions): BulkRun => {
     waiting -= learners;
   };
 
+  const isOver = (): boolean => waiting === 0 || round >= Math.min(roundsMax, ROUNDS_MAX);
+
   function* rounds(): Generator<BulkRound> {
-    while (waiting > 0 && round < Math.min(roundsMax, ROUNDS_MAX)) {
+    while (!isOver()) {
       round++;
       const stream = { word: streamOf(seed, round) };
       const { transfers, reached } = drawTransfers(stream, options, correct - waiting, waiting);

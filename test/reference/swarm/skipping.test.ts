@@ -89,7 +89,7 @@ describe('the skipping engine beside the bulk engine', () => {
     { agents: 100, fanOut: 1, silent: 0, source: 0, runs: 1_500, observe: figures },
     { agents: 200, fanOut: 3, silent: 66, source: 9, runs: 1_500, observe: figures },
   ])(
-    '$agents agents, fan-out $fanOut, source $source: no difference, but a planted bias is found',
+    '$agents agents, fan-out $fanOut: no difference, but a planted bias is found',
     ({ agents, fanOut, silent, source, runs, observe }) => {
       const options = optionsOf(agents, fanOut, silent, source);
       const sampleOf = (engine: Engine, firstSeed: number): ReturnType<Observer>[] =>
