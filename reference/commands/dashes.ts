@@ -11,15 +11,28 @@ type Environment = { readonly [name: string]: string | undefined };
 
 const VARIABLE = 'npm_config_';
 
-/** Variables that npm gives every script, and some that people set for good in their `.npmrc`. None is a word of ours. */
-export const NO_TRACE: ReadonlySet<string> = new Set(
+/**
+ * Variables that npm gives every script, and some that people set for good in their `.npmrc`. None is a word of ours.
+ * A variable that is missing here makes every start load all commands, which doubles its time.
+ */
+const NO_TRACE: ReadonlySet<string> = new Set(
   `
   cache global_prefix globalconfig init_module local_prefix node_gyp noproxy npm_version prefix user_agent userconfig
   audit ca cafile fund https_proxy loglevel proxy registry save_exact strict_ssl update_notifier yes
+  allow_scripts auth_type build_from_source color engine_strict fetch_retries fetch_timeout foreground_scripts
+  http_proxy ignore_scripts init_author_email init_author_name init_author_url init_license install_strategy
+  legacy_peer_deps maxsockets min_release_age msvs_version nodedir omit omit_lockfile_registry_resolved package_lock
+  prefer_offline progress python save_prefix script_shell
 `
     .trim()
     .split(/\s+/),
 );
+
+/** Whether npm may have made this variable of a word of ours. The setting of a scope, `@name:registry`, is none. */
+export const mayBeFlag = (variable: string): boolean =>
+  variable.startsWith(VARIABLE) &&
+  /^\w+$/.test(variable) &&
+  !NO_TRACE.has(variable.slice(VARIABLE.length));
 
 /** Throws Fault `usage` with the command that was meant, if npm took a flag of this one for itself. */
 export const refuseDashes = async (
@@ -28,10 +41,8 @@ export const refuseDashes = async (
   /** Of a command that is none of `reference/`. */
   ownWords: Vocabulary = {},
 ): Promise<void> => {
-  const isTrace = (name: string): boolean =>
-    name.startsWith(VARIABLE) && !NO_TRACE.has(name.slice(VARIABLE.length));
   // To know every word of every command takes a while, and most commands are typed without dashes.
-  if (!Object.keys(environment).some(isTrace)) return;
+  if (!Object.keys(environment).some(mayBeFlag)) return;
   const words = wordsMeant(typed, environment, [...(await vocabularies()), ownWords]);
   if (words === undefined) return;
   throw new Fault(

@@ -1,7 +1,7 @@
 /** Flags with dashes: what npm does to them, and the command that is shown instead. */
 import { describe, expect, it } from 'vitest';
 import { vocabulary as labWords } from '#labs/commands/request.ts';
-import { NO_TRACE, refuseDashes, vocabularies, wordsMeant } from '#reference/commands/dashes.ts';
+import { mayBeFlag, refuseDashes, vocabularies, wordsMeant } from '#reference/commands/dashes.ts';
 import type { Vocabulary } from '#reference/terminal/words.ts';
 
 /** Those of the labs and the benchmarks are handed in by their own command lines. */
@@ -69,7 +69,7 @@ describe('a flag that npm took', () => {
     for (const [word, { value }] of words) {
       if (word === 'verbose') continue; // npm's own: it makes npm itself talk.
       const variable = word.toLowerCase().replaceAll('-', '_');
-      expect(NO_TRACE).not.toContain(variable);
+      expect(mayBeFlag(`npm_config_${variable}`)).toBe(true);
       const expected = value === undefined ? `demo ${word}` : `demo ${word} x`;
       expect(meant(value === undefined ? 'demo' : 'demo x', { [variable]: 'true' })).toBe(expected);
     }
@@ -78,6 +78,11 @@ describe('a flag that npm took', () => {
   it('is seen where npm made another option of it: nobody signs who said --dry', () => {
     const typed = 'node contract run FILE worked helper=alice';
     expect(meant(typed, { dry_run: 'true' })).toBe(`${typed} dry`);
+  });
+
+  it('is not looked for because of settings in an .npmrc', () => {
+    const settings = ['allow_scripts', 'nodedir', 'ignore_scripts', '@school:registry'];
+    expect(settings.filter((name) => mayBeFlag(`npm_config_${name}`))).toEqual([]);
   });
 
   it('is not seen where there was none', () => {
