@@ -7,6 +7,7 @@ import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
 import { explained, fitted } from '#reference/terminal/fitted.ts';
 import { nearest } from '#reference/terminal/words.ts';
 import { endWithNpm } from '#start/end-with-npm.mjs';
+import { mapStacks } from '#start/stacks.mjs';
 import { enterWorkingFolder } from '#start/working-folder.mjs';
 import { print } from '../naming.ts';
 import { KIT, VERSION } from './address.ts';
@@ -53,7 +54,7 @@ const [name, ...typed] = isAbout ? [rest[0]!, first] : [first, ...rest];
 
 endWithNpm(name);
 enterWorkingFolder();
-process.setSourceMapsEnabled(true);
+mapStacks();
 // Each program reads its own words.
 process.argv.splice(2, Infinity, ...(['grade', 'lab'].includes(name) ? typed : [name, ...typed]));
 if (name === 'lab') {

@@ -68,6 +68,9 @@ const signatureSince = (file, startedMs) =>
 
 const SCRIPT = 'program.mjs';
 
+/** Inputs of a build that are texts, not files. */
+const NO_FILE = /^(?:<program>$|at-first-call:)/;
+
 /**
  * The way to the project's root, as a script in that folder finds it: Node.js tells a script where it
  * really is, whatever links led there.
@@ -110,7 +113,7 @@ const build = async (contents, outdir, toRoot) => {
     stdin: { contents, resolveDir: ROOT, sourcefile: '<program>', loader: 'ts' },
     entryNames: path.parse(SCRIPT).name,
   });
-  const inputs = Object.keys(metafile.inputs).filter((file) => file !== '<program>');
+  const inputs = Object.keys(metafile.inputs).filter((file) => !NO_FILE.test(file));
   const files = [...new Set([...ALWAYS, ...inputs])];
   return {
     outputs: outputFiles,

@@ -42,6 +42,38 @@ const ownPlaces = {
   },
 };
 
+/** Packages that are one function, each with the module that takes its place and loads it at the first need. */
+const AT_FIRST_CALL = new Map([
+  [
+    'string-width',
+    `export default (text, options) =>
+      /^[ -~]*$/.test(text) ? text.length : require('string-width').default(text, options);`,
+  ],
+  ['wrap-ansi', `export default (...given) => require('wrap-ansi').default(...given);`],
+]);
+
+/**
+ * These packages build tables of Unicode when they are loaded: 40 ms of every start, and most commands print only ASCII.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const atFirstCall = {
+  name: 'at first call',
+  setup(build) {
+    // Only esbuild can give `require` a module of ECMAScript on every version of Node.js.
+    if (build.initialOptions.packages === 'external') return;
+    const namespace = 'at-first-call';
+    const filter = new RegExp(`^(${[...AT_FIRST_CALL.keys()].join('|')})$`);
+    build.onResolve({ filter }, ({ path: name, kind }) =>
+      kind === 'import-statement' ? { path: name, namespace } : undefined,
+    );
+    build.onLoad({ filter, namespace }, ({ path: name }) => ({
+      contents: AT_FIRST_CALL.get(name) ?? '',
+      resolveDir: ROOT,
+    }));
+  },
+};
+
 /**
  * The first lines of each script. Packages written for `require` find it there.
  *
@@ -79,6 +111,8 @@ export const scriptOptions = (outdir, toRoot) =>
     legalComments: 'none',
     logLevel: 'silent',
     external: EXTERNAL,
-    plugins: [ownPlaces],
+    // V8 builds the tables of such a literal when it reads the script; `new RegExp` waits until it is called.
+    supported: { 'regexp-set-notation': false },
+    plugins: [ownPlaces, atFirstCall],
     banner: { js: bannerOf(toRoot) },
   });

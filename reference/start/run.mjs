@@ -5,6 +5,7 @@ import { INSTALL } from './typed-in-clone.mjs';
 import { systemAdvice } from './system-errors.mjs';
 import { areOtherVersions, namedFromRoot } from './needs.mjs';
 import { endWithNpm } from './end-with-npm.mjs';
+import { mapStacks } from './stacks.mjs';
 import { enterWorkingFolder } from './working-folder.mjs';
 
 const [named = '', ...typed] = process.argv.slice(2);
@@ -31,7 +32,7 @@ if (words[0] === '--import') {
   console.error('slower: .state/built cannot be written, so each start translates every file');
   await import(words[1] ?? '');
 } else {
-  process.setSourceMapsEnabled(true);
+  mapStacks();
 }
 enterWorkingFolder();
 process.argv.splice(1, Infinity, script, ...typed);
