@@ -25,29 +25,30 @@ export const CLASS_FILE = 'class.json';
 
 const BYTES_MAX = 10_000;
 
-/** Fields of later versions are no mistake. */
-const schema = z.object({
-  schema: z.literal('murmuration/class/1', {
-    error: 'expected "murmuration/class/1"; a newer kit may have written the file',
-  }),
-  class: z
-    .string('expected the name of the class')
-    .trim()
-    .min(1, 'expected the name of the class')
-    .max(100, 'expected at most 100 letters'),
-  seed: z
-    .string('expected 32 hexadecimal digits')
-    .trim()
-    .toLowerCase()
-    .regex(/^[0-9a-f]{32}$/, 'expected 32 hexadecimal digits'),
-  due: z.iso
-    .datetime({
-      offset: true,
-      error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
-    })
-    .optional(),
-  labs: z.array(z.string(), 'expected numbers of labs, such as ["07"]').nonempty().optional(),
-});
+/** Fields of later versions are no mistake. Made only if there is a class file: the first schema costs 20 ms. */
+const createSchema = () =>
+  z.object({
+    schema: z.literal('murmuration/class/1', {
+      error: 'expected "murmuration/class/1"; a newer kit may have written the file',
+    }),
+    class: z
+      .string('expected the name of the class')
+      .trim()
+      .min(1, 'expected the name of the class')
+      .max(100, 'expected at most 100 letters'),
+    seed: z
+      .string('expected 32 hexadecimal digits')
+      .trim()
+      .toLowerCase()
+      .regex(/^[0-9a-f]{32}$/, 'expected 32 hexadecimal digits'),
+    due: z.iso
+      .datetime({
+        offset: true,
+        error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
+      })
+      .optional(),
+    labs: z.array(z.string(), 'expected numbers of labs, such as ["07"]').nonempty().optional(),
+  });
 
 const damaged = (file: string, reason: string): Fault =>
   new Fault('usage', `${file}: ${reason}. Ask your teacher for a good copy`);
@@ -81,7 +82,9 @@ export const readClassFile = (folder: string): ClassFile | undefined => {
   if (status.size > BYTES_MAX) {
     throw damaged(file, `it has ${status.size} bytes; a class file has at most ${BYTES_MAX}`);
   }
-  const { data, error } = schema.safeParse(parse(file, unmarked(readFileSync(path)).toString()));
+  const { data, error } = createSchema().safeParse(
+    parse(file, unmarked(readFileSync(path)).toString()),
+  );
   if (data) {
     const { due, labs, ...rest } = data;
     return { ...rest, ...(due !== undefined && { due }), ...(labs && { labs }) };

@@ -4,7 +4,6 @@ import { printJson } from '#reference/terminal/envelope.ts';
 import { LABS, PHASES, type Lab, type Phase } from '../catalog.ts';
 import type { ClassFile } from '../class/class-file.ts';
 import type { Desk } from './desk/desk.ts';
-import { examine } from './doctor.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from './desk/layout.ts';
 import { shown, type Places } from './desk/places.ts';
 import { classNotes, classOf } from './desk/questions.ts';
@@ -136,7 +135,7 @@ const nextOf = (known: Known): string => {
   return givenUp ? `npm run lab ${givenUp.number} diff` : `npm run lab ${labs.at(-1)!.number} diff`;
 };
 
-const TIME = new Intl.DateTimeFormat('en-GB', {
+const TIME: Intl.DateTimeFormatOptions = {
   weekday: 'short',
   day: 'numeric',
   month: 'short',
@@ -144,7 +143,7 @@ const TIME = new Intl.DateTimeFormat('en-GB', {
   hour: '2-digit',
   minute: '2-digit',
   timeZoneName: 'short',
-});
+};
 
 /** The class, the name in it, and when the work is due: in the time of this computer. */
 const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
@@ -152,7 +151,9 @@ const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
   const facts = [
     name,
     ...(student === undefined ? [] : [`you are ${student}`]),
-    ...(due === undefined ? [] : [`due ${TIME.format(new Date(due))}`]),
+    ...(due === undefined
+      ? []
+      : [`due ${new Intl.DateTimeFormat('en-GB', TIME).format(new Date(due))}`]),
   ];
   return field('class', facts.join('; '));
 };
@@ -161,6 +162,7 @@ const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
 export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<number> => {
   const { places, state, say, paint } = desk;
   const classFile = classOf(desk);
+  const { examine } = await import('./doctor.ts');
   const findings = await examine(places);
   const { labs: remembered, student } = state.read();
   const progressOf = (lab: Lab): Progress => remembered[lab.name] ?? {};

@@ -2,10 +2,10 @@
  * The parts under test as one script: each file's exports by the file's name, and the way back from a
  * stack to the line that somebody wrote.
  */
-import { SourceMap } from 'node:module';
+import { createRequire, SourceMap } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import esbuild from 'esbuild';
+import type * as esbuild from 'esbuild';
 import { createImports, type Reading } from './imports.ts';
 import type { LoadProblem, Where } from './result.ts';
 import { EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
@@ -45,8 +45,12 @@ export interface Bundler {
   readonly dispose: () => Promise<void>;
 }
 
+/** Loaded when the children have been started, and by `require`: `import` takes 25 ms longer to list its exports. */
+const openService = (): typeof esbuild =>
+  createRequire(import.meta.url)('esbuild') as typeof esbuild;
+
 /** Ends the bundler's service, which otherwise waits for more work. */
-export const stop = (): Promise<void> => esbuild.stop();
+export const stop = (): Promise<void> => openService().stop();
 
 const ENTRY = '<parts>';
 
@@ -143,7 +147,7 @@ const optionsOf = (subject: Subject, reading: Reading) => {
 
 export const createBundler = async (subject: Subject): Promise<Bundler> => {
   const reading: Reading = { texts: new Map(), complaints: [] };
-  const context = await esbuild.context(optionsOf(subject, reading));
+  const context = await openService().context(optionsOf(subject, reading));
 
   /** Edits of files that nobody imports apply nowhere. */
   const complaints = () => {

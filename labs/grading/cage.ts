@@ -58,8 +58,6 @@ const tryOut = async (wrapper: readonly string[], ...options: readonly string[])
   }
 };
 
-const OR = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-
 /** Tries out what there is. Once for each run is enough. */
 export const findCage = async (): Promise<Cage> => {
   let wrapper: readonly string[] = [];
@@ -71,7 +69,7 @@ export const findCage = async (): Promise<Cage> => {
   const kept = await tryOut(wrapper, ...options, '--no-warnings', '--eval', PROBE);
   if (!kept?.length) return { words: 'runs in a process of its own', wrapper };
   return {
-    words: `cannot reach ${OR.format(kept)}`,
+    words: `cannot reach ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kept)}`,
     wrapper,
     ...(PERMISSION !== undefined && { permission: PERMISSION }),
   };

@@ -157,7 +157,7 @@ export const startChild = (options: ChildOptions): Child => {
   return {
     say: (request) => say(JSON.stringify(request)),
     async next({ limitMs, isLate }) {
-      await arrival(limitMs);
+      if (lines.length === 0) await arrival(limitMs);
       const line = lines.shift();
       if (lines.length === 0) answers.resume();
       const isOver = line && 'spentMs' in line && !debug && (await isLate(line.spentMs));

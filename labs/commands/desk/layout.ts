@@ -146,7 +146,6 @@ export const nextLine = (command: string): string =>
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
-const LISTED = new Intl.ListFormat('en-GB');
-
 /** `ann, ben and yours`. */
-export const listed = (names: readonly string[]): string => LISTED.format(names);
+export const listed = (names: readonly string[]): string =>
+  new Intl.ListFormat('en-GB').format(names);

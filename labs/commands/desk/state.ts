@@ -87,14 +87,15 @@ const isState = (value: unknown): value is State =>
   Object.values(value['labs']).every(isProgress);
 
 /** `07.2` before `07.10`, on every machine. */
-const inOrder = new Intl.Collator('en', { numeric: true });
+const inOrder = (left: string, right: string): number =>
+  left.localeCompare(right, 'en', { numeric: true });
 
 /** The same value with the names of every object in order. */
 const sorted = (value: unknown): unknown =>
   isRecord(value)
     ? Object.fromEntries(
         Object.keys(value)
-          .sort(inOrder.compare)
+          .sort(inOrder)
           .map((name) => [name, sorted(value[name])]),
       )
     : value;
