@@ -7,6 +7,7 @@ import { besideReference } from './costs.ts';
 import { smallerSchedules, wholePlay, type Schedule } from './draw.ts';
 import { judgeRun, playText, type Demands } from './laws.ts';
 import { recordingOf } from './recording.ts';
+import { remembering } from './remembering.ts';
 import type { Run } from './run.ts';
 import { noteSharing, whySharing } from './sharing.ts';
 import { linesOf } from './words.ts';
@@ -34,6 +35,7 @@ export interface Law {
 
 /** Schedules that the reference plays as well, for its costs: more of them would make every pass slower. */
 const PRICED = 3;
+const playReference = remembering((schedule: Schedule) => play(wholePlay(schedule)));
 
 /** Puts the place beside a finding that names none. */
 export const placedBy =
@@ -80,7 +82,7 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
       recording: (schedule, run) => recordingOf(run, schedule),
       proves(count, runs: readonly Run[], schedules: readonly Schedule[]) {
         if (!isPriced) return proves(count);
-        const reference = schedules.slice(-PRICED).map((schedule) => play(wholePlay(schedule)));
+        const reference = schedules.slice(-PRICED).map(playReference);
         return `${proves(count)}\n${besideReference(runs.slice(-PRICED), reference)}`;
       },
     });

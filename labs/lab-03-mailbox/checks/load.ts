@@ -1,6 +1,7 @@
 /** 03.7: more messages than the handler can do. How many callers are served in time is the learner's decision. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
+import { remembering } from '#labs/world/remembering.ts';
 import { create as referenceCreate } from '#reference/mailbox/core.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
@@ -284,6 +285,8 @@ const drawLoad = (random: Random): Omit<Load, 'seed'> => {
   };
 };
 
+const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
+
 export const loadCheck: Check = check({
   id: '03.7',
   verb: 'implement',
@@ -302,11 +305,11 @@ export const loadCheck: Check = check({
   inputText: loadText,
   proves(count, yours, loads) {
     const [first] = loads;
-    const reference = serve(referenceCreate, first!);
+    const reference = servedByReference(first!);
     const shares = yours.map(({ served }, index) => served / couldServe(loads[index]!));
     const worst = shares.indexOf(Math.min(...shares));
     const percent = (share: number): string => `${Math.min(100, Math.round(100 * share))} %`;
-    const theirs = serve(referenceCreate, loads[worst]!).served / couldServe(loads[worst]!);
+    const theirs = servedByReference(loads[worst]!).served / couldServe(loads[worst]!);
     return [
       `${count} loads. In the first load you serve ${yours[0]!.served} of ${first!.messages} callers`,
       `and tell the others after ${yours[0]!.toldAfterMs} ms`,

@@ -1,6 +1,7 @@
 /** 04.7: one person with many keys. The learner decides whom the limiter forgets. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
+import { remembering } from '#labs/world/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
@@ -97,6 +98,8 @@ const observe = (create: CreateLimiter, crowd: Crowd): number | Answers | Heard 
   }
 };
 
+const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate, flood));
+
 export const crowdCheck: Check = check({
   id: '04.7',
   verb: 'implement',
@@ -135,7 +138,7 @@ export const crowdCheck: Check = check({
     const at = crowds.findIndex(({ kind }) => kind === 'flood');
     const flood = crowds[at] as Flood;
     const yours = observations[at] as Heard;
-    const theirs = playFlood(referenceCreate, flood);
+    const theirs = heardByReference(flood);
     return [
       `${count} crowds. Of Zoe, who has ${flood.keys} keys, you hear ${yours.zoe} of ${FLOOD_MS} messages`,
       `(the reference ${theirs.zoe}), and of newcomers ${yours.newcomers} of ${NEWCOMERS}`,

@@ -38,17 +38,6 @@ interface Node {
   readonly priced?: 'yours' | 'reference';
 }
 
-/** The balances that all decided and accepted entries come to. */
-const rightBalances = (
-  moves: readonly Move[],
-  decidable: ReadonlySet<string>,
-): ReadonlyMap<string, bigint> => {
-  const verdicts = verdictsOf(moves);
-  return balancesOf(
-    entriesOf(moves).filter(({ id }, place) => decidable.has(id) && verdicts[place] === 'accepted'),
-  );
-};
-
 /** The place of an entry that was added to the balances without a reason, if one explains all that is wrong. */
 const suspectOf = (
   moves: readonly Move[],
@@ -103,8 +92,10 @@ const whyNot = (
 
 const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined => {
   const decidable = decidableAfter(moves);
+  const verdicts = verdictsOf(moves);
+  const accepted = entriesOf(moves).filter((_, place) => verdicts[place] === 'accepted');
   for (const [index, { balances = [] }] of steps.entries()) {
-    const right = rightBalances(moves, decidable[index]!);
+    const right = balancesOf(accepted.filter(({ id }) => decidable[index]!.has(id)));
     const seen = new Map(balances);
     const name = [...new Set([...right.keys(), ...seen.keys()])].find(
       (each) => (seen.get(each) ?? '0') !== String(right.get(each) ?? 0n),

@@ -87,9 +87,9 @@ const firstWrong = (moves: readonly Move[], steps: readonly Step[]): Finding | u
   if (odd) return { input, ...odd };
   for (const [index, step] of steps.entries()) {
     const came = entries[step.place]!.id;
+    const trace = () => arrivals(moves, steps, index, 'here');
     for (const [id, verdict] of step.decided) {
       const place = placeOf.get(id);
-      const trace = arrivals(moves, steps, index, 'here');
       if (place === undefined || decided.has(id)) {
         return {
           diagnosis: 'decides-again',
@@ -98,7 +98,7 @@ const firstWrong = (moves: readonly Move[], steps: readonly Step[]): Finding | u
           saw: `${id} ${verdict}, once more`,
           expected: 'one verdict, which it keeps',
           because: 'an entry can come several times, from several neighbours',
-          trace,
+          trace: trace(),
           place: at,
         };
       }
@@ -114,7 +114,7 @@ const firstWrong = (moves: readonly Move[], steps: readonly Step[]): Finding | u
             verdicts[place] === 'accepted' || verdicts[place] === 'over_limit'
               ? `${id} links to ${missing}, so its past is not complete`
               : `others may link to ${id}, and then their past needs ${missing} too`,
-          trace,
+          trace: trace(),
           place: at,
         };
       }
@@ -123,7 +123,7 @@ const firstWrong = (moves: readonly Move[], steps: readonly Step[]): Finding | u
         const words = wordsOfVerdict(moves, place, verdict);
         const cause =
           misfiled(moves, place, step.kept) ?? limitOfAnother(moves, place, step.place, verdict);
-        return { input, ...words, ...cause, trace, place: at };
+        return { input, ...words, ...cause, trace: trace(), place: at };
       }
     }
     const late = [...decidable[index]!].find((id) => !decided.has(id));

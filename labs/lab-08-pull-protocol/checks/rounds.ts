@@ -160,13 +160,19 @@ const priceOf = (name: string, functions: Used): string =>
     SCENES.slice(-PRICED).map((scene) => play(functions, scene)),
   );
 
-/** The lines that are the same for everybody: a process plays them once. */
-let others: readonly string[] | undefined;
-const pricesOfOthers = (): readonly string[] =>
-  (others ??= [
-    priceOf('reference', { ...filter, ...pull }),
-    ...OTHERS.map((bits) => priceOf(`${bits} bits for each id`, { ...pull, fill: fillWith(bits) })),
-  ]);
+/** Plays the answers that a pass shows next to the learner's. */
+export const playOthers = (): readonly string[] => [
+  priceOf('reference', { ...filter, ...pull }),
+  ...OTHERS.map((bits) => priceOf(`${bits} bits for each id`, { ...pull, fill: fillWith(bits) })),
+];
+
+/** The result of `playOthers`, which is the same for everybody and takes longer than all checks. A test compares them. */
+export const PRICES_OF_OTHERS: readonly string[] = [
+  'reference: 1.2 rounds, 6.6 kB; and 1.0 rounds, 5.5 kB',
+  '2 bits for each id: 4.3 rounds, 6.2 kB; and 1.2 rounds, 1.7 kB',
+  '4 bits for each id: 2.4 rounds, 6.7 kB; and 1.0 rounds, 2.8 kB',
+  '16 bits for each id: 1.0 rounds, 11.0 kB; and 1.0 rounds, 11.0 kB',
+];
 
 const limitOf = (scene: Scene): string => {
   const bytesMax = bytesMaxOf(scene);
@@ -180,7 +186,7 @@ const pricesText = (yours: readonly Seen[]): string => {
   return [
     `the price of ${missing.join(' missing entries; and of ')}`,
     lineOf('yours', yours),
-    ...pricesOfOthers(),
+    ...PRICES_OF_OTHERS,
     `limit: ${scenes.map(limitOf).join('; and ')}`,
   ].join('\n');
 };

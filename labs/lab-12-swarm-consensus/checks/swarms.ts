@@ -1,6 +1,7 @@
 /** 12.5 and 12.6: whole swarms, with as many liars as allowed. They are silent, or they sign twice. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { counted } from '#labs/commands/desk/layout.ts';
+import { remembering } from '#labs/world/remembering.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId } from '../given.ts';
@@ -32,6 +33,10 @@ interface Silence {
   /** Honest agents that have not accepted, with the number of votes that each has. */
   readonly undecided: readonly { readonly agent: number; readonly votes: number }[];
 }
+
+const costOfReference = remembering((setting: Setting) =>
+  costOf(playSwarm(setting), setting.agents),
+);
 
 const silenceCheck: Check = check({
   id: '12.5',
@@ -80,7 +85,7 @@ const silenceCheck: Check = check({
   inputText: settingText,
   proves(count, observations, inputs) {
     const [setting] = inputs as readonly [Setting];
-    const reference = costOf(playSwarm(setting), setting.agents);
+    const reference = costOfReference(setting);
     return `${count} swarms; of ${settingText(setting)}: ${costText(observations[0]!.cost)}; the reference needs ${costText(reference)}`;
   },
 });

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { Filter } from '#given/lab-08-pull-protocol';
 import { checkpoint } from '#labs/lab-08-pull-protocol/checkpoint.ts';
 import { drawIds, drawSalt, filterOf } from '#labs/lab-08-pull-protocol/checks/ids.ts';
+import { playOthers, PRICES_OF_OTHERS } from '#labs/lab-08-pull-protocol/checks/rounds.ts';
 import { fill, shape } from '#labs/lab-08-pull-protocol/reference/filter.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
@@ -26,4 +27,8 @@ it('names the salt if the same entries stay hidden, also where 08.8 is run by it
     diagnosis: 'same-entries-hidden',
     place: { file: 'filter.ts', symbol: 'fill' },
   });
+});
+
+it('shows the prices that the other answers have', () => {
+  expect(PRICES_OF_OTHERS).toEqual(playOthers());
 });
