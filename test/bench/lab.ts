@@ -2,113 +2,163 @@
  * `lab`: how long a learner waits for a verdict.
  *
  * Cold, the whole command as it is typed, beside an empty test file under the project's test runner, as it
- * would be typed. In watch, from the moment a file is saved until the last line of the verdict is there.
+ * would be typed. In watch, a mistake is saved and then the solution. The time runs from the second save to the line of
+ * the check that was red, and to the last line of the verdict.
  */
 import { execFile, spawn } from 'node:child_process';
-import { appendFile, cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import type { Edit } from '#labs/grading/subject.ts';
+import { mutantsOf, solutionOf, stubOf } from '#labs/matrix/field.ts';
+import { ROOT } from '#start/built.mjs';
 import { median, timedAsync } from './measure.ts';
-import type { Bench } from './report.ts';
+import type { Bench, Figure } from './report.ts';
 
 const REPETITIONS = 7;
-const SAVES = 7;
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const SOLUTION = join(ROOT, 'solutions', 'lab-07-gossip-sync');
+const REPETITIONS_OF_EACH_LAB = 3;
+/** A person reads, thinks and types between two saves. */
+const PAUSE_MS = 1_500;
+const BARS = { coldTimes: 0.5, saveMs: 200, redMs: 100 };
 const run = promisify(execFile);
 
 /** An empty test, where the runner finds it and nobody else does. */
 const EMPTY = join(ROOT, '.state', 'bench');
 const CONFIG = `export default { test: { root: ${JSON.stringify(EMPTY)}, include: ['*.test.ts'] } };`;
 
-/** Starts a watch of a folder, and gives the time from each save to its verdict. */
-const watched = async (folder: string, file: string): Promise<number[]> => {
-  const words = ['run', 'lab', '07', 'watch', 'of', folder];
+const command = (...words: readonly string[]): Promise<number> =>
+  timedAsync(() => run('npm', ['run', ...words], { cwd: ROOT }).catch(() => {}));
+
+/** Medians of whole commands, which run in turn. */
+const cold = async (lab: Lab, repetitions: number) => {
+  const rounds: (readonly number[])[] = [];
+  for (let repetition = 0; repetition <= repetitions; repetition++) {
+    rounds.push([
+      await command('lab', lab.number, 'of', solutionOf(lab)),
+      await command('lab', lab.number, 'of', stubOf(lab)),
+      await command('test', '--', '--config', join(EMPTY, 'vitest.config.mjs')),
+      await command('no-such-script', '--if-present'),
+    ]);
+  }
+  // The first of each builds what the others find.
+  const of = (place: number): number => median(rounds.slice(1).map((times) => times[place]!));
+  return { solutionMs: of(0), stubMs: of(1), emptyMs: of(2), npmMs: of(3) };
+};
+
+/** Mistakes in the code of a lab, evenly spread over its checks. */
+const mistakesOf = async (lab: Lab, count: number): Promise<(readonly Edit[])[]> => {
+  const all = (await mutantsOf(lab))
+    .map(({ edits }) => edits)
+    .filter((edits) => edits.every(({ file }) => file !== 'answers.ts'));
+  return Array.from(
+    { length: count },
+    (_, index) => all[Math.floor(((index + 0.5) * all.length) / count)]!,
+  );
+};
+
+/** The first line about a check, and the last line of a verdict. */
+const CHECK_LINE = /^\d\d\.\d+ .*\n/m;
+const LAST_LINE = /^ +next .*\n/m;
+
+/** Starts a watch, and gives the times of each save that mends a mistake. */
+const watched = async (lab: Lab, count: number) => {
+  const mistakes = await mistakesOf(lab, count);
+  const folder = mkdtempSync(join(tmpdir(), 'lab-'));
+  cpSync(solutionOf(lab), folder, { recursive: true });
+  const words = ['run', 'lab', lab.number, 'watch', 'of', folder];
   const child = spawn('npm', words, { cwd: ROOT, detached: true });
   let text = '';
-  let wake = (): void => {};
-  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-    text += chunk;
-    wake();
-  });
-  /** Resolves when the last line of a verdict is there. */
-  const verdict = async (): Promise<void> => {
-    while (!/^ +next .*\n/m.test(text)) await new Promise<void>((resolve) => (wake = resolve));
-    text = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+  const until = async (line: RegExp): Promise<void> => {
+    while (!line.test(text)) await once(child.stdout, 'data');
   };
-  await verdict();
-  const times: number[] = [];
-  for (let save = 0; save < SAVES; save++) {
-    // A person reads, thinks and types meanwhile.
-    await new Promise((resolve) => setTimeout(resolve, 1_500));
-    const waiting = verdict();
-    times.push(
-      await timedAsync(async () => {
-        await appendFile(file, `// ${save}\n`);
-        await waiting;
-      }),
-    );
+  /** Writes these files of the solution, with these edits. */
+  const save = async (files: readonly string[], edits: readonly Edit[]) => {
+    await sleep(PAUSE_MS);
+    text = '';
+    const savedAtMs = performance.now();
+    for (const file of new Set(files)) {
+      const right = readFileSync(join(solutionOf(lab), file), 'utf8');
+      const edited = edits
+        .filter((edit) => edit.file === file)
+        .reduce((source, { find, replace }) => source.replace(find, () => replace), right);
+      writeFileSync(join(folder, file), edited);
+    }
+    await until(CHECK_LINE);
+    const redMs = performance.now() - savedAtMs;
+    await until(LAST_LINE);
+    return { redMs, verdictMs: performance.now() - savedAtMs };
+  };
+  try {
+    await until(LAST_LINE);
+    const saves = [];
+    for (const edits of mistakes) {
+      const files = edits.map(({ file }) => file);
+      const mistakeMs = (await save(files, edits)).verdictMs;
+      saves.push({ mistakeMs, ...(await save(files, [])) });
+    }
+    return saves;
+  } finally {
+    // As Ctrl-C does it: to all of them. npm itself hands nothing on.
+    process.kill(-child.pid!, 'SIGINT');
+    await once(child, 'close');
+    rmSync(folder, { recursive: true, force: true });
   }
-  // As Ctrl-C does it: to all of them. npm itself hands nothing on.
-  process.kill(-child.pid!, 'SIGINT');
-  return times;
+};
+
+/** The figures of one lab; `isBrief` leaves out those without a bar. */
+const figuresOf = async (lab: Lab, repetitions: number, isBrief: boolean): Promise<Figure[]> => {
+  const { solutionMs, stubMs, emptyMs, npmMs } = await cold(lab, repetitions);
+  const saves = await watched(lab, repetitions);
+  const verdicts = saves.map(({ verdictMs }) => verdictMs);
+  const reds = saves.map(({ redMs }) => redMs);
+  const barred = [
+    { name: 'verdict, cold', value: solutionMs, limit: emptyMs, timesMax: BARS.coldTimes },
+    { name: 'verdict of the stub', value: stubMs, limit: emptyMs, timesMax: BARS.coldTimes },
+    { name: 'save to verdict', value: median(verdicts), valueMax: BARS.saveMs },
+    { name: 'save to the red check', value: median(reds), valueMax: BARS.redMs },
+  ];
+  const more = [
+    { name: 'slowest save', value: Math.max(...verdicts) },
+    { name: 'slowest red check', value: Math.max(...reds) },
+    { name: 'save of a mistake', value: median(saves.map(({ mistakeMs }) => mistakeMs)) },
+    { name: 'npm without a script', value: npmMs, limit: emptyMs },
+  ];
+  return [...barred, ...(isBrief ? [] : more)].map((figure) => ({
+    ...figure,
+    name: isBrief ? `${lab.number} ${figure.name}` : figure.name,
+    unit: 'ms',
+  }));
 };
 
 export const lab: Bench = {
   summary: 'a verdict of lab 07: the whole command, and from a save in watch',
-  async run() {
-    const folder = await mkdtemp(join(tmpdir(), 'lab-'));
+  async run({ full }) {
+    const labs = full ? LABS : [findLab('07')!];
+    const repetitions = full ? REPETITIONS_OF_EACH_LAB : REPETITIONS;
     try {
-      await cp(SOLUTION, folder, { recursive: true });
-      await mkdir(EMPTY, { recursive: true });
-      await writeFile(
+      mkdirSync(EMPTY, { recursive: true });
+      writeFileSync(
         join(EMPTY, 'empty.test.ts'),
         "import { it } from 'vitest';\nit('is empty', () => {});\n",
       );
-      await writeFile(join(EMPTY, 'vitest.config.mjs'), CONFIG);
-      const graded: number[] = [];
-      const stubs: number[] = [];
-      const empties: number[] = [];
-      const command = (...words: readonly string[]) =>
-        timedAsync(() => run('npm', ['run', ...words], { cwd: ROOT }).catch(() => {}));
-      const config = join(EMPTY, 'vitest.config.mjs');
-      for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
-        const times = [
-          await command('lab', '07', 'of', 'solutions/lab-07-gossip-sync'),
-          await command('lab', '07', 'of', 'labs/lab-07-gossip-sync/stub'),
-          await command('test', '--', '--config', config),
-        ] as const;
-        // The first of each builds what the others find.
-        if (repetition === 0) continue;
-        graded.push(times[0]);
-        stubs.push(times[1]);
-        empties.push(times[2]);
-      }
-      const saves = await watched(folder, join(folder, 'gossip.ts'));
+      writeFileSync(join(EMPTY, 'vitest.config.mjs'), CONFIG);
+      const figures: Figure[] = [];
+      for (const each of labs) figures.push(...(await figuresOf(each, repetitions, full)));
       return {
         name: 'lab',
         about: [
-          `npm run lab 07 with the solution and with the stub, beside npm test of an empty file; medians of ${REPETITIONS}`,
-          `watch: from a save of the solution's gossip.ts to the last line of the verdict; median of ${SAVES}`,
+          `npm run lab ${full ? 'NN' : '07'} with the solution and with the stub, beside npm test of an empty file; medians of ${repetitions}`,
+          `watch: the solution is saved ${PAUSE_MS / 1_000} s after the verdict of a mistake; medians of ${repetitions} different mistakes`,
         ],
-        figures: [
-          {
-            name: 'verdict, cold',
-            value: median(graded),
-            unit: 'ms',
-            limit: median(empties),
-            timesMax: 1,
-          },
-          { name: 'verdict of the stub', value: median(stubs), unit: 'ms', limit: median(empties) },
-          { name: 'save to verdict', value: median(saves), unit: 'ms', valueMax: 300 },
-          { name: 'slowest save', value: Math.max(...saves), unit: 'ms' },
-        ],
+        figures,
       };
     } finally {
-      await rm(folder, { recursive: true, force: true });
-      await rm(EMPTY, { recursive: true, force: true });
+      rmSync(EMPTY, { recursive: true, force: true });
     }
   },
 };
