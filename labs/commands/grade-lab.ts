@@ -10,7 +10,7 @@ import { field } from './desk/layout.ts';
 import { changeNote } from './desk/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from './desk/seed.ts';
 import { signalsHandled } from './desk/signals.ts';
-import type { Grader, Grading, OpenGrader } from './verdict/grader.ts';
+import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
 import { afterPass } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { startTypes, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
@@ -20,7 +20,7 @@ const isPass = ({ checks, problem }: Result): boolean =>
   !problem && checks.length > 0 && checks.every(({ verdict }) => verdict === 'pass');
 
 /** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
-const UNTRIED: readonly Verdict[] = ['blocked', 'environment', 'defect'];
+export const UNTRIED: readonly Verdict[] = ['blocked', 'environment', 'defect'];
 
 /** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
 export const remember = (lab: Lab, result: Result, { state }: Desk): void => {
@@ -68,7 +68,12 @@ export const linesOf = (
 };
 
 /** Grades once; what is missing in the learner's folder is restored first, and the result remembered. */
-export const gradeOnce = async (grader: Grader, grading: Grading, desk: Desk): Promise<Result> => {
+export const gradeOnce = async (
+  grader: Grader,
+  grading: Grading,
+  desk: Desk,
+  watching?: Watching,
+): Promise<Result> => {
   const mine = grading.subject.name === 'mine';
   const restored = mine ? restoreMissing(desk.places, grading.lab) : undefined;
   if (restored !== undefined) desk.note(restored);
@@ -77,16 +82,20 @@ export const gradeOnce = async (grader: Grader, grading: Grading, desk: Desk): P
     if (changed !== undefined) desk.note(changed);
     keepSeed(desk.places.learners(grading.lab), grading.ownSeed, desk.note);
   }
-  const result = await grader.grade();
+  const result = await grader.grade(watching);
   await signalsHandled();
   if (mine && grading.check === undefined) remember(grading.lab, result, desk);
   return result;
 };
 
 /** Starts the compiler beside a result that types may explain. */
-export const typesBeside = ({ lab, subject }: Grading, result: Result): TypeCheck | undefined =>
+export const typesBeside = (
+  { lab, subject }: Grading,
+  result: Result,
+  watching: boolean,
+): TypeCheck | undefined =>
   subject.folder !== undefined && wantsTypes(result)
-    ? startTypes(lab, subject.folder, result)
+    ? startTypes(lab, subject.folder, result, watching)
     : undefined;
 
 /** Grades a lab and prints the verdict, or the result as JSON. The exit code is the result's. */
@@ -108,7 +117,7 @@ export const gradeLab = async (
     const lines = linesOf(grading, result, desk, false);
     // The compiler takes seconds, a verdict half of one: who passed is not kept waiting; `watch` looks.
     const hasPassed = exitCodeOf(result) === EXIT.ok;
-    const types = hasPassed ? undefined : typesBeside(grading, result);
+    const types = hasPassed ? undefined : typesBeside(grading, result, false);
     desk.say(...lines.slice(0, -1));
     const problem = await types?.problem;
     if (problem) desk.say(...typeLines(problem, subject.pathOf, desk.paint));

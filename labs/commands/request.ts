@@ -6,7 +6,7 @@ import { LABS, PHASES, findLab, type Lab, type Phase } from '../catalog.ts';
 
 /** Every word of the command. */
 export const vocabulary: Vocabulary = {
-  watch: { summary: 'grades again at every save' },
+  watch: { summary: 'grades again at every save, the red check first' },
   hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
   case: {
     summary:

@@ -13,6 +13,16 @@ export interface Terms extends Seeds {
   readonly checks?: readonly string[];
   /** Called after each check, in the order in which they end. */
   readonly onCheck?: (result: CheckResult) => void;
+  /** A check to grade before all others. The result of the lab is the same with and without it. */
+  readonly first?: First;
+  /** After it, no further check is begun, and the grading throws its reason. */
+  readonly signal?: AbortSignal;
+}
+
+export interface First {
+  readonly check: string;
+  /** Not called if the code cannot be loaded, or if the check is so slow that it has to wait for its turn. */
+  readonly onResult: (result: CheckResult) => void;
 }
 
 const headOf = ({ id, verb, law, points }: Check) => ({ id, verb, law, pointsMax: points });
@@ -67,6 +77,22 @@ const explain = async (
   };
 };
 
+const lastDrawn = new WeakMap<
+  Check,
+  { readonly key: string; readonly inputs: readonly unknown[] }
+>();
+
+/** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
+const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
+  const draw = drawFor(check, seeds, folder);
+  const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
+  const last = lastDrawn.get(check);
+  if (last?.key === key) return last.inputs;
+  const inputs = check.inputs(draw);
+  lastDrawn.set(check, { key, inputs });
+  return inputs;
+};
+
 /** Grades one check. What the check itself throws is a defect. */
 export const gradeCheck = async (
   loaded: Loaded,
@@ -77,7 +103,7 @@ export const gradeCheck = async (
   if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
     return notPassed(check, 'answers.ts is not there', 'unfinished');
   }
-  const inputs = check.inputs(drawFor(check, terms, loaded.code.subject.base));
+  const inputs = inputsOf(check, terms, loaded.code.subject.base);
   if (inputs.length === 0) throw new Error('it has no inputs');
   let tried = 0;
   let printed: Printed = {};

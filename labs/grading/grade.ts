@@ -11,7 +11,7 @@ import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type Terms } from './check.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
-import { createPatience } from './patience.ts';
+import { beforeTurn, createPatience, type Patience } from './patience.ts';
 import type { CheckResult, LoadProblem, Result } from './result.ts';
 import { EditMismatch, hashOf, type Subject } from './subject.ts';
 import type { Runner } from './runner.ts';
@@ -88,24 +88,41 @@ const gradeAll = async (
       ? gradeCheck(child, check, terms)
       : gradeAmong(child, others, check, terms);
   };
+  const gradeWith = async (child: Loaded, check: Check, patience: Patience) => {
+    child.runner.wait(patience);
+    const attempt = () => gradeOne(child, check).catch((error: unknown) => unable(check, error));
+    const result = await attempt();
+    // Memory may be short for a moment only.
+    return result.verdict === 'environment' ? attempt() : result;
+  };
+  /** undefined: it ran out of time, and only its turn decides how much time it has. */
+  const gradeFirst = async (check: Check): Promise<CheckResult | undefined> => {
+    let hasLooped = false;
+    const patience = beforeTurn(replyMs, () => (hasLooped = true));
+    const result = await gradeWith(children[0]!, check, patience);
+    if (hasLooped) return undefined;
+    terms.first?.onResult(result);
+    return result;
+  };
+  const first = checks.find(({ id }) => id === terms.first?.check);
+  const early = first && (await gradeFirst(first));
+
   const results: CheckResult[] = [];
   // The last ones cost most: begun first, they do not leave one child waiting for the other.
   const queue = [...checks.entries()].reverse().values();
   const nextPatience = createPatience(replyMs);
   const work = async (child: Loaded): Promise<void> => {
     for (const [place, check] of queue) {
+      if (terms.signal?.aborted) return;
       const patience = nextPatience();
-      child.runner.wait(patience);
-      const attempt = () => gradeOne(child, check).catch((error: unknown) => unable(check, error));
-      let result = await attempt();
-      // Memory may be short for a moment only.
-      if (result.verdict === 'environment') result = await attempt();
+      const result = early?.id === check.id ? early : await gradeWith(child, check, patience);
       patience.end();
       results[place] = result;
       terms.onCheck?.(result);
     }
   };
   await Promise.all(children.map(work));
+  terms.signal?.throwIfAborted();
   return results.map((result, place) => waiting(result, checks[place]!, results));
 };
 
@@ -128,7 +145,8 @@ export const createGrader = (target: Target): Grader => {
     const subject = subjectOf(target);
     if (!isProblem(subject)) {
       // First of all: children get ready while the rest is loaded here.
-      await (spare ??= open(subject, terms.checks?.length)).catch(() => {});
+      const runners = await (spare ??= open(subject, terms.checks?.length)).catch(() => []);
+      for (const runner of runners) runner.endRehearsal();
       bundler ??= await createBundler(subject);
     }
     const checkpoint = await lab.checkpoint();
@@ -177,7 +195,7 @@ export const createGrader = (target: Target): Grader => {
         await gradeAll(loaded.children, others, checks, own, terms, target.limits?.replyMs),
       );
     } catch (error) {
-      if (error instanceof EditMismatch) throw error;
+      if (error instanceof EditMismatch || error === terms.signal?.reason) throw error;
       return blame(error);
     }
   };

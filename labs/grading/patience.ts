@@ -53,6 +53,20 @@ export const createPatience = (limitMs: number): (() => Patience) => {
   };
 };
 
+/**
+ * For a check that is graded before its turn: it gets the shortest limit that its turn could give it. If it keeps that
+ * limit, its result is the same as in its turn.
+ */
+export const beforeTurn = (limitMs: number, looped: () => void): Patience => {
+  const shortMs = limitMs * SHARE_AFTER_LOOP;
+  return {
+    limitMs: () => shortMs,
+    isLate: (spentMs) => Promise.resolve(spentMs > shortMs),
+    looped,
+    end() {},
+  };
+};
+
 /** The same limit, whatever happens. */
 export const always = (limitMs: number): Limit => ({
   limitMs: () => limitMs,

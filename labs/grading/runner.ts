@@ -33,8 +33,10 @@ export interface RunnerOptions {
 type Parts = Pick<Load, 'script' | 'filename' | 'others'>;
 
 export interface Runner {
-  /** While there is nothing to do: the kit warms up, so that the next parts are observed sooner. */
+  /** While there is nothing to do: the kit warms up until parts are loaded, so that these are observed sooner. */
   rehearse(): void;
+  /** Frees the core for the bundler. `load` does this too. */
+  endRehearsal(): void;
   /**
    * Loads the parts into the child that waits.
    *
@@ -95,8 +97,18 @@ export const createRunner = (options: RunnerOptions): Runner => {
   startSpare();
   /** Something ran out of time. More of it may follow, so the next child gets ready while this one works. */
   let hasLooped = false;
-  /** The kit's own work takes none of the time that the parts have. */
-  let rehearsal: Promise<Child> | undefined;
+  let isRehearsing = false;
+
+  /** The spare is ready when its rehearsal is over: the kit's own work takes none of the time that the parts have. */
+  const endRehearsal = (): void => {
+    if (!isRehearsing) return;
+    isRehearsing = false;
+    spare = spare?.then((waiting) => {
+      waiting.say({ rehearse: false });
+      return whenReady(waiting);
+    });
+    spare?.catch(() => {});
+  };
 
   const dismiss = () => {
     child?.end();
@@ -115,8 +127,9 @@ export const createRunner = (options: RunnerOptions): Runner => {
 
   /** A child with the parts in it, or what became of loading them. */
   const start = async (): Promise<Child | Reply> => {
-    const started = await (rehearsal ?? spare ?? launch()).finally(() => {
-      [rehearsal, spare] = [undefined, undefined];
+    endRehearsal();
+    const started = await (spare ?? launch()).finally(() => {
+      spare = undefined;
     });
     if (hasLooped) startSpare();
     child = started;
@@ -153,12 +166,11 @@ export const createRunner = (options: RunnerOptions): Runner => {
 
   return {
     rehearse() {
-      rehearsal ??= spare?.then((waiting) => {
-        waiting.say({ rehearse: true });
-        return whenReady(waiting);
-      });
-      rehearsal?.catch(() => {});
+      if (isRehearsing || !spare) return;
+      isRehearsing = true;
+      spare.then((waiting) => waiting.say({ rehearse: true })).catch(() => {});
     },
+    endRehearsal,
     async load(script) {
       parts = script;
       const started = await start();

@@ -33,9 +33,12 @@ export const LIMITS: Limits = {
   printedCharactersMax: 2_000,
 };
 
-/** Before the first request, from whoever has time: run the kit's own code until it is fast, and say that it is. */
+/**
+ * Before the first request. `true`: the child runs the kit's own code, which makes that code fast. `false`: it stops
+ * after the current input, and answers `ready`.
+ */
 export interface Rehearsal {
-  readonly rehearse: true;
+  readonly rehearse: boolean;
 }
 
 /** Code under test: a script that evaluates to a function of `require`, which gives the parts. */

@@ -104,6 +104,15 @@ const checkLines = (
   });
 };
 
+/** The verdict of the check that was red before a save. It stands above the report. */
+export const firstLines = ({ id, verdict, law, finding }: CheckResult, paint: Paint): string[] => {
+  const lead = `${id} ${verdict === 'pass' ? 'passes now' : 'is still red'}  `;
+  const words = verdict === 'fail' ? (finding?.headline ?? law) : law;
+  return paintLead(hanging(lead, words, 1), lead.length, (text) =>
+    paintVerdict(verdict, text, paint),
+  );
+};
+
 const BAD_MARK = '  >  ';
 
 /** As exact as the times are: `0.2`, or `0.20` beside `1.25`. */

@@ -1,6 +1,7 @@
 /** Grading as the commands need it: opened once, asked as often as somebody saves. */
 import { createHash } from 'node:crypto';
 import type { Lab } from '../../catalog.ts';
+import type { Terms } from '../../grading/check.ts';
 import type { Written } from '../../grading/others.ts';
 import type { Result } from '../../grading/result.ts';
 import type { Subject } from '../desk/places.ts';
@@ -23,8 +24,11 @@ export interface Grading {
   readonly others?: readonly Written[];
 }
 
+/** What `watch` adds to one grading. */
+export type Watching = Pick<Terms, 'first' | 'signal'>;
+
 export interface Grader {
-  grade(): Promise<Result>;
+  grade(watching?: Watching): Promise<Result>;
   /** Uses the time until the next save. */
   prepare(): void;
   close(): Promise<void>;

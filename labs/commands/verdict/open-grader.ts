@@ -22,8 +22,9 @@ export const openGrader: OpenGrader = async (grading) => {
     others,
     ...sourceOf(subject),
   });
+  const terms = { seed, ownSeed, ...(check !== undefined && { checks: [check] }) };
   return {
-    grade: () => grader.grade({ seed, ownSeed, ...(check !== undefined && { checks: [check] }) }),
+    grade: (watching) => grader.grade({ ...terms, ...watching }),
     prepare: grader.prepare,
     close: grader.close,
   };

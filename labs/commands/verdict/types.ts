@@ -4,6 +4,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { wordsToRun } from '#start/built.mjs';
 import type { Lab } from '../../catalog.ts';
@@ -42,8 +43,22 @@ export const wantsTypes = ({ problem, checks }: Result): boolean => {
   return isAny || checks.every(({ verdict }) => verdict === 'pass');
 };
 
+/** In `watch`, the children of the next verdict get ready at the same time, and need the cores more. */
+const stepBack = ({ pid }: ChildProcess): void => {
+  try {
+    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  } catch {
+    // It has ended already, or has a lower priority.
+  }
+};
+
 /** Starts the compiler over the learner's files in that folder. After a failure, over the file that is shown with it. */
-export const startTypes = ({ files: all }: Lab, folder: string, { checks }: Result): TypeCheck => {
+export const startTypes = (
+  { files: all }: Lab,
+  folder: string,
+  { checks }: Result,
+  isInBackground = false,
+): TypeCheck => {
   const shown = checks.find(({ verdict }) => verdict === 'fail')?.where?.file;
   const files = (shown !== undefined && all.includes(shown) ? [shown] : all).filter((file) =>
     existsSync(join(folder, file)),
@@ -66,6 +81,7 @@ export const startTypes = ({ files: all }: Lab, folder: string, { checks }: Resu
         stdio: ['ignore', 'pipe', 'ignore'],
       });
       child = compiler;
+      if (isInBackground) stepBack(compiler);
       let text = '';
       compiler.stdout.setEncoding('utf8').on('data', (piece: string) => (text += piece));
       compiler.on('error', () => resolve(undefined));

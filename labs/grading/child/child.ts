@@ -109,15 +109,21 @@ interface Job {
   readonly waits?: boolean;
 }
 
-/** Runs what the checks run, on the reference: a process that waits gets fast meanwhile. */
-const rehearse = ({ checks, reference }: Checkpoint): void => {
+/** V8 optimises a function only after many calls: the third run of lab 07 takes half the time of the first. */
+const REHEARSALS = 2;
+
+/** Runs what the checks run, on the reference, one input a step: a process that waits gets fast meanwhile. */
+function* rehearsalOf({ checks, reference }: Checkpoint): Generator<void, void> {
   const random = createRandom('rehearsal');
-  for (const check of checks.filter(({ verb }) => verb === 'implement')) {
-    for (const input of check.inputs({ random, own: random })) {
-      JSON.stringify(check.observe(reference, input));
+  for (let round = 0; round < REHEARSALS; round++) {
+    for (const check of checks.filter(({ verb }) => verb === 'implement')) {
+      for (const input of check.inputs({ random, own: random })) {
+        JSON.stringify(check.observe(reference, input));
+        yield;
+      }
     }
   }
-};
+}
 
 /**
  * Serves requests until the grading process closes the channel. `adapters` are those of the labs that may be
@@ -189,6 +195,15 @@ export const serve = (
     enqueue(jobs);
   };
 
+  const rehearsal = rehearsalOf(checkpoint);
+  const rehearse = (): void => {
+    if (!rehearsal.next().done) setImmediate(rehearse);
+  };
+  const endRehearsal = (): void => {
+    rehearsal.return();
+    say('{"kind":"ready"}');
+  };
+
   const receive = (line: string) => {
     if (nonce === '') {
       nonce = line;
@@ -197,8 +212,8 @@ export const serve = (
     } else if (load === undefined) {
       const request = JSON.parse(line) as Load | Rehearsal;
       if ('rehearse' in request) {
-        rehearse(checkpoint);
-        say('{"kind":"ready"}');
+        if (request.rehearse) rehearse();
+        else endRehearsal();
         return;
       }
       limits = request.limits;

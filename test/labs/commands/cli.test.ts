@@ -286,8 +286,10 @@ describe('watch', () => {
     await watching.said(/FAIL {2}\S+clock\.ts/);
     writeFileSync(clock(), whole);
     await watching.said(/PASS[^]*FAIL[^]*PASS/);
-    writeFileSync(clock(), whole.replace('export const merge', 'export const mergd'));
+    writeFileSync(clock(), whole.replace('Math.max', 'Math.min'));
     await watching.said(/PASS[^]*FAIL[^]*PASS[^]*FAIL/);
+    writeFileSync(clock(), whole);
+    await watching.said(/Ctrl-C ends it\n07\.1 passes now .*\nlab 07 [^]*PASS/);
     const files = readdirSync(folder());
     const children = childrenOf(watching.child.pid!);
     pressCtrlC(watching);
