@@ -24,7 +24,7 @@ export const createAntiEntropy = (
   voice: Voice,
   { takeClaims }: Intake,
 ) => {
-  const { log, waiting, window, peers, pulls, some, chosen, salt } = state;
+  const { log, waiting, window, peers, feeders, pulls, some, chosen, salt } = state;
   const { announce, sayDigest, ask, openPull, pull, quicken } = voice;
 
   const receiveDigest = (now: number, peer: Did, digest: Digest): Effect[] => {
@@ -37,6 +37,7 @@ export const createAntiEntropy = (
     peers.of(peer).claim = digest;
     const { behind, ahead, hidden, offer, refused } = reconciliation.compare(log, digest);
     const effects = behind || hidden || window ? pull(now, [peer], hidden) : [];
+    effects.push(...feeders.read(peer, digest.nonce));
     if (ahead) effects.push(...sayDigest(now, [peer]));
     if (offer.length > 0) {
       const ids = some(offer, BATCH_MAX);
@@ -59,6 +60,8 @@ export const createAntiEntropy = (
     // What fills a gap shows in no clock: others who lack it would never ask.
     const filling = taken.filter(({ author, sequence }) => sequence <= (before?.get(author) ?? 0));
     effects.push(...announce(chosen(peer), filling));
+    const newest = answer.truncated ? undefined : taken.at(-1);
+    if (newest) effects.push(...feeders.fetched(peer, newest.id));
     const closed = answer.done && pulls.close();
     return closed ? [...effects, ...pulled(now, closed, answer)] : effects;
   };
@@ -115,7 +118,7 @@ export const createAntiEntropy = (
   /** A peer is gone, and a pull from it with it. */
   const left = (now: number, peer: Did): Effect[] => {
     peers.remove(peer);
-    return pulls.left(peer) ? pullElsewhere(now) : [];
+    return [...feeders.changed(), ...(pulls.left(peer) ? pullElsewhere(now) : [])];
   };
 
   const pullElsewhere = (now: number): Effect[] => [...pull(now, peers.all()), ...ask(now)];

@@ -13,6 +13,7 @@
  *
  *   gossip.ts         what comes in, and which part answers
  *   push.ts           news by peers, and what they answer by id
+ *   feeders.ts        which peers we ask for pushes, if we have many
  *   anti-entropy.ts   two nodes compare what they hold, and pull what is missing
  *   service.ts        what peers ask of us
  *   voice.ts          what we say of our own accord; pacing.ts how often
@@ -38,7 +39,7 @@ const nextTick: Effect = { effect: 'schedule', timer: 'window', delayMs: WINDOW_
 export const create: CreateGossip = (options) => {
   const { self, topic } = options;
   const state = createState(options);
-  const { log, waiting, window, cadence, peers, wants, chosen } = state;
+  const { log, waiting, window, cadence, peers, feeders, wants, chosen, audience } = state;
   const voice = createVoice(options, state);
   const { announce, sayDigest, ask, askAgain } = voice;
   const intake = createIntake(options, state, voice);
@@ -88,6 +89,8 @@ export const create: CreateGossip = (options) => {
           return ask(now);
         case 'pull':
           return antiEntropy.expirePull(now);
+        case 'feeders':
+          return feeders.review((peer) => sayDigest(now, [peer]));
         case 'window':
           return [...tickWindow(now), nextTick];
         default:
@@ -97,7 +100,7 @@ export const create: CreateGossip = (options) => {
 
     publish(now, record) {
       const { effects, taken } = takeOwn(record);
-      return [...effects, ...announce(chosen(), taken), ...ask(now)];
+      return [...effects, ...announce(audience(self, taken), taken), ...ask(now)];
     },
 
     import(now, claims) {
@@ -109,12 +112,12 @@ export const create: CreateGossip = (options) => {
     certified(now, certificate) {
       const { effects, taken } = takeFreed([certificate]);
       if (effects.length === 0) return [];
-      return [...effects, ...announce(chosen(), taken), ...ask(now)];
+      return [...effects, ...announce(audience(self, taken), taken), ...ask(now)];
     },
 
     joined(now, peer) {
       peers.of(peer).joined = true;
-      return sayDigest(now, [peer]);
+      return [...sayDigest(now, [peer]), ...feeders.changed()];
     },
 
     left: antiEntropy.left,

@@ -7,11 +7,21 @@ import type { GossipSettings } from '#contracts/gossip.ts';
 import type { Pull as Question, Summary } from '#contracts/reconciliation.ts';
 import { createBucket, type Bucket } from './pacing.ts';
 
+/** What a node asks of one peer: every record, random pushes in the first two hops only, or random pushes. */
+export const WISHES = ['push-all', 'push-few', 'push-any'] as const;
+export type Wish = (typeof WISHES)[number];
+
 export interface Peer {
   /** It wants to hear of the topic. */
   joined: boolean;
   /** Its last digest: a claim, and a reason to ask. */
   claim: Summary | undefined;
+  /** Which pushes its last digest asked for (`feeders.ts`). Earlier versions send no wish. */
+  wish: Wish | undefined;
+  /** Which pushes our last digest asked it for. */
+  told: Wish | undefined;
+  /** Its place in the choice of our feeders, once it was a candidate. */
+  rank: number | undefined;
   /** It asked us to come again no earlier. */
   restsUntil: number;
   /** What we were asking when it did, if a clock would not lead to it again. */
@@ -39,6 +49,9 @@ export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
       const peer = {
         joined: false,
         claim: undefined,
+        wish: undefined,
+        told: undefined,
+        rank: undefined,
         restsUntil: -Infinity,
         paused: undefined,
         gaps: undefined,
@@ -62,3 +75,4 @@ export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
     joined: (): readonly Did[] => [...peers].filter(([, { joined }]) => joined).map(([did]) => did),
   };
 };
+export type Peers = ReturnType<typeof createPeers>;

@@ -13,10 +13,12 @@ import type { Voice } from './voice.ts';
 const WAITING_FEW = 16;
 
 export const createPush = (state: State, voice: Voice, { takeClaims }: Intake) => {
-  const { log, waiting, wants, pulls, chosen } = state;
+  const { log, waiting, wants, pulls, feeders, audience } = state;
   const { announce, sayDigest, ask, pull } = voice;
 
-  const receiveAnnounce = (now: number, peer: Did, { records, ids }: Announce): Effect[] => {
+  const receiveAnnounce = (now: number, peer: Did, message: Announce): Effect[] => {
+    const { records, ids } = message;
+    feeders.announced(peer, message);
     const taking = takeClaims(records, peer);
     for (const id of ids) if (!isHere(id)) wants.add(id, peer);
     return passOn(now, peer, taking);
@@ -30,7 +32,11 @@ export const createPush = (state: State, voice: Voice, { takeClaims }: Intake) =
     // Of several who were asked all but the first come too late: what is here by now is no offence.
     const isUnsolicited = ids.some((id) => !isAsked(id) && !(id !== undefined && isHere(id)));
     for (const id of missing) wants.lacks(id, peer);
+    const ancestor = ids.find((id) => id !== undefined && waiting.awaits(id));
     const taking = takeClaims(asked, peer);
+    if (ancestor !== undefined && log.has(ancestor)) {
+      taking.effects.push(...feeders.fetched(peer, ancestor));
+    }
     if (isUnsolicited) {
       taking.effects.push({ effect: 'log', event: 'response_unsolicited', peer });
     }
@@ -41,7 +47,7 @@ export const createPush = (state: State, voice: Voice, { takeClaims }: Intake) =
 
   /** What was new here is told to a few others; mostly nothing was. What is missing is asked for. */
   const passOn = (now: number, peer: Did, { effects, taken }: Taking): Effect[] => {
-    const told = taken.length === 0 ? [] : announce(chosen(peer), taken);
+    const told = announce(audience(peer, taken), taken);
     return [...effects, ...told, ...askOrCompare(now, peer)];
   };
 

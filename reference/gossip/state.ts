@@ -4,6 +4,8 @@
  */
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { createFeeders } from './feeders.ts';
 import { createCadence } from './pacing.ts';
 import { createPeers } from './peers.ts';
 import { createPulls } from './pulls.ts';
@@ -38,6 +40,24 @@ export const createState = (options: GossipOptions) => {
       'base64url',
     );
 
+  /** A few of those who joined. */
+  const chosen = (except?: Did): readonly Did[] => {
+    const joined = peers.joined();
+    const others = joined.filter((did) => did !== except);
+    return some(others, fanOut(joined.length + 1));
+  };
+
+  /** The peers that get a push of records that came from `source`: those that we feed, and a few random ones. */
+  const audience = (source: Did, records: readonly SignedRecord[]): readonly Did[] => {
+    if (records.length === 0) return [];
+    const wishOf = (did: Did) => peers.of(did).wish;
+    const fed = peers.joined().filter((did) => did !== source && wishOf(did) === 'push-all');
+    // The first two hops are few messages, and they decide the delay. So they ignore `push-few`.
+    const isEarly = records.some(({ author }) => author === source);
+    const drawn = chosen(source).filter((did) => isEarly || wishOf(did) !== 'push-few');
+    return [...new Set([...fed, ...drawn])];
+  };
+
   return {
     log: windowLog ?? createLog(topic, reconciliation.index?.()),
     /** In a topic that forgets. */
@@ -46,15 +66,12 @@ export const createState = (options: GossipOptions) => {
     /** How often we speak. */
     cadence: createCadence(settings, random),
     peers,
+    feeders: createFeeders(peers, random),
     wants: createWants(settings.requestRetryMs),
     pulls: createPulls(settings.pullTimeoutMs),
     some,
-    /** A few of those who joined. */
-    chosen(except?: Did): readonly Did[] {
-      const joined = peers.joined();
-      const others = joined.filter((did) => did !== except);
-      return some(others, fanOut(joined.length + 1));
-    },
+    chosen,
+    audience,
     /** 16 random bytes. */
     nonce: (): string => randomText(16),
     /** 8 random bytes. */

@@ -1,7 +1,7 @@
 /**
  * The voice of gossip: everything it says of its own accord, and to whom.
  *
- * News goes to a few peers chosen anew each time (Announce), what we hold is said now and then
+ * News goes to a few peers (Announce), what we hold is said now and then
  * (Digest), what we lack is asked for by run (PullRequest) or by id (Request). Nothing here changes
  * what is held.
  */
@@ -25,7 +25,7 @@ export const asksNothing = ({ ranges, filter, claims }: Question): boolean =>
 
 export const createVoice = (options: GossipOptions, state: State) => {
   const { topic, reconciliation, settings } = options;
-  const { log, waiting, window, cadence, peers, wants, pulls, nonce, salt } = state;
+  const { log, waiting, window, cadence, peers, feeders, wants, pulls, nonce, salt } = state;
 
   /** Announces records: whole while they are small, by id beyond. */
   const announce = (to: readonly Did[], fresh: readonly SignedRecord[]): Effect[] => {
@@ -49,7 +49,7 @@ export const createVoice = (options: GossipOptions, state: State) => {
         const message: Digest = {
           type: 'digest',
           ...reconciliation.summarise(log, { salt: salt(), claim: peers.of(peer).claim }),
-          nonce: nonce(),
+          nonce: feeders.stamp(peer, nonce()),
         };
         return { effect: 'send', peer, message };
       });

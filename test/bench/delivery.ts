@@ -8,7 +8,7 @@
  */
 import { createRandom } from '#reference/sim/random.ts';
 import { installGossipsub, runGossipsub, type Delivered, type Load } from './gossipsub.ts';
-import { median } from './measure.ts';
+import { median, quantile } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 import { spreadingMs, watchSpreading, type Spreading } from './spreading.ts';
 
@@ -20,6 +20,8 @@ const LOADS: readonly (readonly [nodes: number, entries: number])[] = [
 ];
 /** The whole takes ten minutes at most: what gossipsub has not measured by then is left out, and said. */
 const WHOLE_MS_MAX = 540_000;
+/** The target at 200 nodes: messages an entry and receiver. */
+const MESSAGES_MAX = 4;
 const EVERY_MS = 100;
 const TAIL_MS = 3_000;
 /** Links of a node on average; ten nodes have nine each. */
@@ -50,6 +52,7 @@ const figuresOf = (
 ): Figure[] => {
   const others = nodes - 1;
   const hops = ours.arrivals.filter(({ by }) => by !== 'publish').map((each) => each.hops);
+  const spansMs = spreadingMs(ours.arrivals);
   const figure = (
     name: string,
     unit: Figure['unit'],
@@ -73,12 +76,15 @@ const figuresOf = (
     figure('hops, most', 'hops', Math.max(...hops), (each) =>
       each.hops.reduce((a, b) => Math.max(a, b), 0),
     ),
-    figure(
-      'messages an entry and receiver',
-      '',
-      ours.messages / entries / others,
-      (each) => each.messages / entries / others,
-    ),
+    {
+      ...figure(
+        'messages an entry and receiver',
+        '',
+        ours.messages / entries / others,
+        (each) => each.messages / entries / others,
+      ),
+      ...(nodes === 200 && { valueMax: MESSAGES_MAX }),
+    },
     figure(
       'copies an entry and receiver',
       '',
@@ -98,7 +104,8 @@ const figuresOf = (
       (each) => beside(each.bytes, each.copies) / entries / others,
     ),
     figure('entries that came everywhere', '', everywhere(nodes, ours), (each) => each.everywhere),
-    only('to everywhere, median, virtual time', median(spreadingMs(ours.arrivals))),
+    only('to everywhere, median, virtual time', median(spansMs)),
+    only('the same, 99th percentile', quantile(spansMs, 0.99)),
     ...(theirs ? [only('gossipsub to everywhere, median, real time', median(theirs.spansMs))] : []),
   ];
 };
