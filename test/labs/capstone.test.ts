@@ -19,7 +19,7 @@ import {
   type Ran,
   type Started,
 } from '#test/support/command.ts';
-import { everyDay, inLongRun } from '#test/support/depth.ts';
+import { everyDay, inLongRun, NO_LONGER_FORM } from '#test/support/depth.ts';
 
 afterAll(cleanUp);
 
@@ -70,7 +70,7 @@ const folderWith = (name: string, edits: readonly Edit[]): string => {
   return root;
 };
 
-describe('the solutions', () => {
+describe('the solutions', NO_LONGER_FORM, () => {
   it('pass all stages together, and each layer has done something', async () => {
     const { code, out } = await capstone('of solution seed a');
     expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
@@ -106,7 +106,7 @@ describe('one layer with a fault among solutions', () => {
     },
   );
 
-  it('is named if only a simulated week shows it', async () => {
+  it('is named if only a simulated week shows it', NO_LONGER_FORM, async () => {
     const name = 'lab-05-mini-ledger';
     const edit = {
       file: 'ledger.ts',
@@ -162,7 +162,7 @@ describe('one layer with a fault among solutions', () => {
   });
 });
 
-describe('Ctrl-C', () => {
+describe('Ctrl-C', NO_LONGER_FORM, () => {
   it('ends every process and removes every folder', async () => {
     const folder = temporary();
     const started = start('with frames of solution seed a', { TMPDIR: folder }, true);

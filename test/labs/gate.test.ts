@@ -14,7 +14,7 @@ import { createStateFile } from '#labs/commands/desk/state.ts';
 import { grade } from '#labs/grading/grade.ts';
 import type { Result } from '#labs/grading/result.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
-import { everyDay } from '#test/support/depth.ts';
+import { everyDay, NO_LONGER_FORM } from '#test/support/depth.ts';
 
 let home: string;
 beforeEach(() => {
@@ -89,7 +89,7 @@ const edit = (file: string, find: string, replace: string): void => {
   writeFileSync(path, text.replace(find, replace));
 };
 
-describe('a gate that is passed', () => {
+describe('a gate that is passed', NO_LONGER_FORM, () => {
   it('runs both layers of phase 1 in one node, and the map remembers it', async () => {
     const { code, out } = await lab('gate 1');
     expect(out).toContain('yours runs your content and frames; ann and ben run the reference\n');

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cleanUp, launch, within, type Ran } from '#test/support/command.ts';
-import { inLongRun } from '#test/support/depth.ts';
+import { inLongRun, NO_LONGER_FORM } from '#test/support/depth.ts';
 import { copyKit } from './small-lab/kit.ts';
 
 const LAB = 'lab-90-who-lacks';
@@ -48,7 +48,7 @@ describe('a lab that was added', () => {
     );
   });
 
-  it('passes with its solution and with its reference', async () => {
+  it('passes with its solution and with its reference', NO_LONGER_FORM, async () => {
     for (const subject of ['solution', 'reference']) {
       const { code, out } = await lab(`90 of ${subject}`);
       expect(out).toMatch(/\nPASS {2}\d checks\n/);
@@ -56,7 +56,7 @@ describe('a lab that was added', () => {
     }
   });
 
-  it('says of a mutant what is wrong and where', async () => {
+  it('says of a mutant what is wrong and where', NO_LONGER_FORM, async () => {
     mkdirSync(join(root, 'wrong'));
     cpSync(join(root, SOLUTION, 'lacking.ts'), join(root, 'wrong/lacking.ts'));
     cpSync(join(root, SOLUTION, 'answers.ts'), join(root, 'wrong/answers.ts'));
@@ -70,7 +70,7 @@ describe('a lab that was added', () => {
     expect(compared.code).toBe(1);
   });
 
-  it('has hints, questions and a comparison', async () => {
+  it('has hints, questions and a comparison', NO_LONGER_FORM, async () => {
     expect((await lab('90 hint')).out).toContain('hint 1/3  Look at one author.\n');
     expect((await lab('90 case')).out).toMatch(/You hold \d entries of ann\./);
     const { code, out } = await lab('90 versus of solution');
@@ -130,7 +130,7 @@ describe('a story of many agents', () => {
     });
   });
 
-  it('is all there is if no node has such a layer', async () => {
+  it('is all there is if no node has such a layer', NO_LONGER_FORM, async () => {
     const row = "layer: 'reconciliation',\n    tier: 'Reader'";
     edit('labs/catalog.ts', row, row.replace('reconciliation', 'hierarchy'));
     const { code, out } = await lab('90 graft of solution');
@@ -166,7 +166,7 @@ describe('with mine', () => {
     });
   });
 
-  it('is blocked by one that is at fault, and names its line', async () => {
+  it('is blocked by one that is at fault, and names its line', NO_LONGER_FORM, async () => {
     edit(`labs/mine/${LAB}/lacking.ts`, '[...claimed]', '[...claimed].slice(1)');
     const { code, out } = await lab('07 with mine');
     expect(out).toMatch(/\n07\.4 +pass .*\n[^]*\n07\.7 +blocked /);

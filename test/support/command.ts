@@ -6,8 +6,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +14,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, vi } from 'vitest';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { node } from '#reference/commands/node.ts';
+import { cleanups } from './cleanups.ts';
 import { DEADLINE_MS } from './deadline.ts';
+
+export { cleanUp, temporary } from './cleanups.ts';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** What `npm run node ...`, `demo` and `sim` start, for `node`; the command's own word comes next. */
@@ -28,20 +30,6 @@ export interface Ran {
   readonly out: string;
   readonly err: string;
 }
-
-const cleanups: (() => void)[] = [];
-
-/** Kills what still runs and removes what was made; for `afterAll`. */
-export const cleanUp = (): void => {
-  for (const cleanup of cleanups.splice(0).reverse()) cleanup();
-};
-
-/** A directory of its own, removed by `cleanUp`, also while a child that was killed is on its way out. */
-export const temporary = (): string => {
-  const directory = mkdtempSync(join(tmpdir(), 'murmuration-test-'));
-  cleanups.push(() => rmSync(directory, { recursive: true, force: true, maxRetries: 10 }));
-  return directory;
-};
 
 /** The environment without npm's variables and ours; nothing is coloured. */
 export const environment = (more: { readonly [name: string]: string } = {}): NodeJS.ProcessEnv => ({
@@ -103,9 +91,9 @@ export const launch = (
   child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
   const kill = (): void => void child.kill('SIGKILL');
-  cleanups.push(kill);
+  cleanups.add(kill);
   const ended = once(child, 'close').then(([code, signal]): Ran => {
-    cleanups.splice(cleanups.indexOf(kill), 1);
+    cleanups.delete(kill);
     const number = constants.signals[signal as NodeJS.Signals];
     return { code: (code as number | null) ?? 128 + number, out, err };
   });

@@ -1,0 +1,18 @@
+/** Imported names become constants where that changes nothing but the speed. */
+import { expect, it } from 'vitest';
+import { withConstants } from './plain-imports.ts';
+
+it('makes constants on the line of the import', () => {
+  const code = '/** A; b. */\nimport { a, b as c } from "./d.ts";\nc(a);\n';
+  expect(withConstants(code, () => true)).toBe(
+    '/** A; b. */\nimport { a as $a, b as $c } from "./d.ts"; const a = $a, c = $c;\nc(a);\n',
+  );
+});
+
+it.each([
+  ['from a package', 'import { a } from "node:fs";\n'],
+  ['from a module with a variable', 'import { a } from "./variable.ts";\n'],
+  ['in a text', 'const program = `\nimport { a } from "./d.ts";\n`;\n'],
+])('does not change an import %s', (_, code) => {
+  expect(withConstants(code, (from) => from !== './variable.ts')).toBe(code);
+});
