@@ -4,11 +4,12 @@ import { common } from './test/support/vitest/common.ts';
 import { startingWith } from './test/support/vitest/order.ts';
 
 /**
- * Files that get a process of their own: they replace modules or the terminal, or they open real networks. All other
- * files share processes, because a new one needs about a second to load and compile the same modules again.
+ * Files that get a process of their own: they replace modules or the terminal, leave or count listeners of the process,
+ * or open real networks. All other files share processes, because a new one loads and compiles the same modules again.
  */
 const ALONE = [
-  'test/commands/prompt.test.ts',
+  'test/commands/{node,prompt}.test.ts',
+  'test/labs/grading/runner.test.ts',
   'test/library/{node,reconciliation-cost}.test.ts',
   'test/network/**/*.test.ts',
 ];
@@ -19,6 +20,8 @@ export default mergeConfig(
     test: {
       // Two cores are what CI has. Many tests wait for a network or a child, so a third process has room.
       maxWorkers: 3,
+      // Most code here runs too briefly to repay the compiler for inlining: this saves a tenth of the processor time.
+      execArgv: ['--no-turbo-inlining'],
       // The longest file keeps both cores busy while the files of the project `alone` wait for networks.
       sequence: { sequencer: startingWith(['test/labs/capstone.test.ts']) },
       projects: [

@@ -1,7 +1,7 @@
 /**
  * A plugin that turns the names which a module imports from the project into constants of that module.
  *
- * Without it, vitest calls a getter at each use of an imported name: simulations then take a fifth more processor time.
+ * Without it, vitest calls a getter at each use of an imported name. In simulations, that is a sixth of the processor time.
  * The constants have the right values because the linter allows no cycle of imports. Every line keeps its number.
  */
 import { readFileSync } from 'node:fs';
