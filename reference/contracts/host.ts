@@ -5,6 +5,7 @@
  * The real host and the simulated host implement the same interface, so the node cannot tell them apart.
  */
 import type { Did } from './identifiers.ts';
+import type { CheckAhead } from './records.ts';
 import type { Telemetry } from './telemetry.ts';
 import type { Transport } from './transport.ts';
 
@@ -57,6 +58,8 @@ export interface Host {
   readonly store: DurableStore;
   readonly transport: Transport;
   readonly telemetry: Telemetry;
+  /** Checks signatures on other cores. The simulated host has none, and neither has a machine with one core. */
+  readonly checkAhead?: CheckAhead | undefined;
   log(level: LogLevel, event: string, fields?: { readonly [name: string]: unknown }): void;
 }
 

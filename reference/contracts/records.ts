@@ -119,6 +119,12 @@ export interface Records {
   open(value: Json): Outcome<SignedRecord, RecordStatus>;
 
   /**
+   * Runs `work`, which is expected to open these claims in this order, and returns its result. Meanwhile the layer may
+   * have their signatures checked on other cores. No result of `open` changes. A layer need not have this method.
+   */
+  expecting?<Result>(claims: readonly Json[], work: () => Result): Result;
+
+  /**
    * Whether a signature is valid. Every node uses the same rules: RFC 8032 with the cofactor, only canonical encodings
    * of points, and no key of small order. False if the DID does not encode a key.
    */
@@ -142,6 +148,27 @@ export interface Records {
   checkHello(transcript: HelloTranscript, signature: string): boolean;
 }
 
+/** The arguments of one call of `verify` of `node:crypto`. */
+export interface SignatureCheck {
+  /** An Ed25519 public key as a `KeyObject`. */
+  readonly key: object;
+  /** The signed bytes are the UTF-8 of this text. */
+  readonly message: string;
+  /** In base64url. */
+  readonly signature: string;
+}
+
+/** Checks that have begun on other cores. */
+export interface Checking {
+  /** Whether the check with this index has passed. If the result is undefined, the caller must run the check itself. */
+  answer(index: number): boolean | undefined;
+  /** Drops the checks that have not begun. */
+  cancel(): void;
+}
+
+/** Begins these checks on other cores, in this order. */
+export type CheckAhead = (checks: readonly SignatureCheck[]) => Checking;
+
 /** The dependencies of layer 6, and the network whose records it accepts. */
 export interface RecordsOptions {
   readonly content: Content;
@@ -151,6 +178,8 @@ export interface RecordsOptions {
    * one cache of results among all its nodes.
    */
   readonly verify?: Records['verify'];
+  /** For `expecting`. By default every signature is checked when `open` needs it. */
+  readonly checkAhead?: CheckAhead | undefined;
 }
 
 /** Makes layer 6. */

@@ -258,12 +258,24 @@ export const createAdmission = (records: Records, trust: Trust, rooms: Rooms) =>
       : refuse('ancestors_missing', `it names ${lacked}, which is not held`);
   };
 
+  const isKnown = (claim: Json): boolean => {
+    const id = claimedId(claim);
+    return id !== undefined && (log.has(id) || waiting.has(id));
+  };
+
+  /** Runs `work`, which offers these claims. Other cores may check the signatures of the new ones meanwhile. */
+  const expecting = (claims: readonly Json[], work: () => void): void => {
+    if (records.expecting)
+      records.expecting(
+        claims.filter((claim) => !isKnown(claim)),
+        work,
+      );
+    else work();
+  };
+
   /** Takes a claim that came from anywhere. */
   const offer = (claim: Json): Admission => {
-    const id = claimedId(claim);
-    if (id !== undefined && (log.has(id) || waiting.has(id))) {
-      return refuse('record_duplicate', `${id} is here already`);
-    }
+    if (isKnown(claim)) return refuse('record_duplicate', `${claimedId(claim)} is here already`);
     const opened = records.open(claim);
     if (!opened.ok) return refuse(EVENTS[opened.status], opened.reason);
     const record = opened.value;
@@ -277,5 +289,5 @@ export const createAdmission = (records: Records, trust: Trust, rooms: Rooms) =>
   const free = (id: RecordId): readonly Admission[] =>
     waiting.arrived(id).map((record) => admit(record));
 
-  return { admitOwn, offer, free };
+  return { admitOwn, expecting, offer, free };
 };

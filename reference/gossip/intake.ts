@@ -34,14 +34,16 @@ export const createIntake = (options: GossipOptions, state: State, { quicken }: 
   /** Offers claims to the door, one by one, and notes what is missing as wanted from `source`. */
   const takeClaims = (claims: readonly Json[], source: Did): Taking => {
     const taking: Taking = { effects: [], taken: [] };
-    for (const claim of claims) {
-      const outcome = admission.offer(claim);
-      follow(outcome, source, taking, claim);
-      if (outcome.status === 'refused' && HOPELESS.has(outcome.event)) {
-        if (outcome.event === 'record_behind') freeFrom(claim, source, taking);
-        forgetWant(claim);
+    admission.expecting(claims, () => {
+      for (const claim of claims) {
+        const outcome = admission.offer(claim);
+        follow(outcome, source, taking, claim);
+        if (outcome.status === 'refused' && HOPELESS.has(outcome.event)) {
+          if (outcome.event === 'record_behind') freeFrom(claim, source, taking);
+          forgetWant(claim);
+        }
       }
-    }
+    });
     return finish(taking);
   };
 

@@ -1,5 +1,5 @@
 /**
- * The real world of a node: the wall clock, the system's randomness, timers and a log.
+ * The real world of a node: the wall clock, the system's randomness, timers, a log, and other cores for signatures.
  *
  * Timers alone do not keep the process alive: listeners and links do, and a node without them has
  * nothing to wait for. `halt` cancels all of them, so that a stopped node leaves nothing behind.
@@ -16,6 +16,7 @@ import type { DurableStore, Host, LogLevel } from '#contracts/host.ts';
 import { noTelemetry, type Telemetry } from '#contracts/telemetry.ts';
 import type { Transport } from '#contracts/transport.ts';
 import { createLogRate } from './log-rate.ts';
+import { signatureThreads } from './signature-threads.ts';
 
 /** Where lines of the log go. */
 export interface LogSink {
@@ -63,6 +64,7 @@ export const createHost = (options: HostOptions): RealHost => {
     store,
     transport,
     telemetry,
+    checkAhead: signatureThreads,
     now: () => Date.now(),
     monotonic: () => performance.now(),
     random: createRandomDraw(),

@@ -64,7 +64,11 @@ export const createStack = (options: NodeOptions): Stack => {
 
   const content = layers.content();
   const frames = layers.frames({ content });
-  const records = layers.records({ content, network: network.id, ...(verify && { verify }) });
+  const records = layers.records({
+    content,
+    network: network.id,
+    ...(verify ? { verify } : { checkAhead: host.checkAhead }),
+  });
   const unsigned = layers.records({ content, network: network.id, verify: () => true });
   const isDid = (text: string): boolean => records.publicKey(text).ok;
   const noted = notedBefore(options.notes);

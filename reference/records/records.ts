@@ -4,34 +4,45 @@
  *
  * A claim is judged from cheap to dear: its shape, its network, its id, and only then the
  * signature, which costs eight times all of that together (110 us, and 1 ms where it is refused).
+ * The signatures of a batch may be checked ahead on other cores (`expected.ts`).
  */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
-import type { CreateRecords, Records } from '#contracts/records.ts';
+import type { CreateRecords } from '#contracts/records.ts';
 import { encodeDid } from './did.ts';
+import { createExpected } from './expected.ts';
 import { helloMessage } from './hello.ts';
 import { createKeyring } from './keyring.ts';
 import { createReadShape } from './shape.ts';
-import { decodeSignature, encodeSignature, isSignature } from './signature.ts';
+import { decodeSignature, encodeSignature, isSignature, recordText } from './signature.ts';
 
-/** In front of every id that is signed: a signature of a record is a signature of nothing else. */
-const RECORD_PURPOSE = 'icn/v1/record:';
+// Both remember only results of pure functions, so all nodes of a process share them.
+const keyring = createKeyring();
+const readShape = createReadShape((text) => keyring(text).ok);
 
 /** The reference implementation of layer 6. */
-export const create: CreateRecords = ({ content, network, verify: given }) => {
-  const keyring = createKeyring();
-  const readShape = createReadShape((text) => keyring(text).ok);
+export const create: CreateRecords = ({ content, network, verify: given, checkAhead }) => {
+  const expected = createExpected(keyring, checkAhead);
 
-  const verify: Records['verify'] =
-    given ??
-    ((did, message, signature) => {
-      const key = keyring(did);
-      return key.ok && isSignature(key.value, message, signature);
-    });
+  const verify = (
+    did: Did,
+    message: Uint8Array,
+    signature: Uint8Array,
+    fastAnswer?: boolean,
+  ): boolean => {
+    if (given) return given(did, message, signature);
+    const key = keyring(did);
+    return key.ok && isSignature(key.value, message, signature, fastAnswer);
+  };
 
-  const verifyText = (did: Did, message: Uint8Array, text: string): boolean => {
+  const verifyText = (
+    did: Did,
+    message: Uint8Array,
+    text: string,
+    fastAnswer?: boolean,
+  ): boolean => {
     const signature = decodeSignature(text);
-    return signature !== undefined && verify(did, message, signature);
+    return signature !== undefined && verify(did, message, signature, fastAnswer);
   };
 
   return {
@@ -61,7 +72,8 @@ export const create: CreateRecords = ({ content, network, verify: given }) => {
       if (name.value !== record.id) {
         return refused('id_mismatch', `expected ${name.value}, came ${record.id}`);
       }
-      if (!verifyText(record.author, recordMessage(record.id), record.signature)) {
+      const fastAnswer = expected.answer(record);
+      if (!verifyText(record.author, recordMessage(record.id), record.signature, fastAnswer)) {
         return refused(
           'signature_invalid',
           `expected a signature of ${record.author} over ${record.id}`,
@@ -70,7 +82,9 @@ export const create: CreateRecords = ({ content, network, verify: given }) => {
       return accepted(record);
     },
 
-    verify,
+    expecting: expected.during,
+
+    verify: (did, message, signature) => verify(did, message, signature),
 
     proveHello({ mine, theirs, binding }, signer) {
       if (signer.did !== mine.did) {
@@ -88,5 +102,4 @@ export const create: CreateRecords = ({ content, network, verify: given }) => {
   };
 };
 
-const recordMessage = (id: RecordId): Uint8Array =>
-  new TextEncoder().encode(`${RECORD_PURPOSE}${id}`);
+const recordMessage = (id: RecordId): Uint8Array => Buffer.from(recordText(id));

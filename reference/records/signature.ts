@@ -32,20 +32,27 @@ export const createVerifyingKey = (publicKey: Uint8Array): VerifyingKey => {
   };
 };
 
-/** Whether `signature` is one of `message` by `key`. Anything of another length is no signature. */
+/**
+ * Whether `signature` is one of `message` by `key`. Anything of another length is no signature. `fastAnswer` is OpenSSL's
+ * answer for the same three, if the caller has it already.
+ */
 export const isSignature = (
   key: VerifyingKey,
   message: Uint8Array,
   signature: Uint8Array,
+  fastAnswer?: boolean,
 ): boolean => {
   if (signature.length !== SIGNATURE_BYTES) return false;
   const agreed =
     key.isOrdinary &&
     isOrdinaryPoint(signature.subarray(0, POINT_BYTES)) &&
     littleEndian(signature.subarray(POINT_BYTES)) < GROUP_ORDER;
-  if (agreed && verifyFast(null, message, key.prepared(), signature)) return true;
+  if (agreed && (fastAnswer ?? verifyFast(null, message, key.prepared(), signature))) return true;
   return verifyStrict(signature, message, key.publicKey, { zip215: false });
 };
+
+/** The text that the author of a record signs. With this prefix, a signature of a record is a signature of nothing else. */
+export const recordText = (id: string): string => `icn/v1/record:${id}`;
 
 /** A signature as text: base64url without padding. */
 export const encodeSignature = (signature: Uint8Array): string =>

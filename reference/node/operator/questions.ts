@@ -45,6 +45,9 @@ export type Questions = Pick<
   | 'verify'
 >;
 
+/** Records that `verify` opens at once. The node does nothing else for that time, about 10 ms. */
+const REOPENED_MAX = 128;
+
 /** Verdict and standing of a record, as text. */
 const stateIn = (ledger: Ledger, id: RecordId): string =>
   `${ledger.verdict(id)?.status ?? 'unknown'}, ${ledger.standing(id) ?? 'nowhere'}, ${ledger.isSettled(id) ? 'settled' : 'provisional'}`;
@@ -88,6 +91,19 @@ export const createQuestions = (options: QuestionsOptions): Questions => {
       throw new Fault('store_inconsistent', `record ${id} is in the index, but not in the store`);
     return record;
   };
+
+  /** Reads stored records and opens them again, in batches, so that other cores can check signatures too. */
+  function* reopened(
+    ids: readonly RecordId[],
+  ): Generator<readonly [RecordId, ReturnType<Records['open']>]> {
+    for (let first = 0; first < ids.length; first += REOPENED_MAX) {
+      const batch = ids.slice(first, first + REOPENED_MAX);
+      const claims = batch.map((id) => asJson(read(id, options.store.stored)));
+      const open = () =>
+        claims.map((claim, index) => [batch[index]!, records.open(claim)] as const);
+      yield* records.expecting?.(claims, open) ?? open();
+    }
+  }
 
   const chronicle = createChronicles({ knowledge, read, latestNow: options.latestNow });
 
@@ -140,8 +156,7 @@ export const createQuestions = (options: QuestionsOptions): Questions => {
       const durable = [...gossips].filter(([topic]) => isDurable(topic));
       const isLate = ([topic]: (typeof durable)[number]): number => Number(topic !== COUNCIL_TOPIC);
       for (const [topic, gossip] of durable.sort((a, b) => isLate(a) - isLate(b))) {
-        for (const id of gossip.knowledge.ordered()) {
-          const opened = records.open(asJson(read(id, options.store.stored)));
+        for (const [id, opened] of reopened(gossip.knowledge.ordered())) {
           if (!opened.ok) problems.push(`${id}: ${opened.status}: ${opened.reason}`);
           else if (isLedger(topic)) {
             fresh.add(opened.value);

@@ -1,0 +1,68 @@
+/**
+ * Expected signatures: the claims of a batch that `open` will get next. The host checks them ahead on other cores.
+ *
+ * An answer is only OpenSSL's, and `signature.ts` still decides. It counts for exactly the author, id and signature that
+ * were checked. Nothing is remembered after the batch.
+ */
+import type { Json } from '#contracts/identifiers.ts';
+import type { CheckAhead, SignatureCheck, SignedRecord } from '#contracts/records.ts';
+import type { Keyring } from './keyring.ts';
+import { recordText, SIGNATURE_PATTERN } from './signature.ts';
+
+/** Smaller batches are checked on the main thread: the start of a thread costs as much as 300 checks. */
+export const EXPECTED_MIN = 32;
+const ID_CHARACTERS = 64;
+
+type Signed = Pick<SignedRecord, 'author' | 'id' | 'signature'>;
+
+export interface Expected {
+  /** See `Records.expecting`. */
+  during<Result>(claims: readonly Json[], work: () => Result): Result;
+  /** OpenSSL's answer for the signature of a record; undefined if there is none. */
+  answer(record: Signed): boolean | undefined;
+}
+
+/** Whether a claim has the three fields that a check needs. Nothing else is known about its shape. */
+const isSigned = (claim: unknown): claim is Signed => {
+  const { author, id, signature } = Object(claim) as { readonly [key: string]: unknown };
+  if (typeof author !== 'string' || typeof id !== 'string') return false;
+  if (typeof signature !== 'string') return false;
+  return id.length === ID_CHARACTERS && SIGNATURE_PATTERN.test(signature);
+};
+
+const noAnswer: Expected['answer'] = () => undefined;
+
+export const createExpected = (keyring: Keyring, checkAhead: CheckAhead | undefined): Expected => {
+  let answer = noAnswer;
+
+  return {
+    answer: (record) => answer(record),
+    during(claims, work) {
+      if (!checkAhead || claims.length < EXPECTED_MIN) return work();
+      const checks: SignatureCheck[] = [];
+      const byId = new Map<string, Omit<Signed, 'id'> & { readonly index: number }>();
+      for (const claim of claims) {
+        if (!isSigned(claim) || byId.has(claim.id)) continue;
+        const { author, id, signature } = claim;
+        const key = keyring(author);
+        if (!key.ok || !key.value.isOrdinary) continue;
+        byId.set(id, { author, signature, index: checks.length });
+        checks.push({ key: key.value.prepared(), message: recordText(id), signature });
+      }
+      if (checks.length < EXPECTED_MIN) return work();
+
+      const checking = checkAhead(checks);
+      answer = ({ author, id, signature }) => {
+        const checked = byId.get(id);
+        const isSame = checked?.author === author && checked.signature === signature;
+        return isSame ? checking.answer(checked.index) : undefined;
+      };
+      try {
+        return work();
+      } finally {
+        answer = noAnswer;
+        checking.cancel();
+      }
+    },
+  };
+};
