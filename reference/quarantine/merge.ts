@@ -186,9 +186,17 @@ export const createBatch = <Result>(
       const decided = new Map(
         [...given].filter(([id]) => ledger.standing(id) !== undefined),
       ) as ReadonlyMap<RecordId, Given>;
-      const lists = { accepted, discarded, quarantined, pending, displaced: earlier };
-      const facts = { ...lists, tips: tipsOf(decided), conflicts: conflictsIn(decided) };
-      return finish(now, { facts: { ...facts, timestamp: now }, items });
+      const facts: MergeFacts = {
+        accepted,
+        discarded,
+        quarantined,
+        pending,
+        displaced: earlier,
+        tips: tipsOf(decided),
+        conflicts: conflictsIn(decided),
+        timestamp: now,
+      };
+      return finish(now, { facts, items });
     },
   };
 };

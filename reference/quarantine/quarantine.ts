@@ -35,7 +35,6 @@ const LIMITS: QuarantineLimits = {
 
 /** The facts, with the two methods of a decision. */
 const decisionOf = (facts: MergeFacts): MergeDecision => ({
-  ...facts,
   hasIssues: () =>
     [facts.quarantined, facts.conflicts, facts.displaced].some(({ length }) => length > 0),
   totalProcessed: () =>
@@ -43,6 +42,7 @@ const decisionOf = (facts: MergeFacts): MergeDecision => ({
       (sum, { length }) => sum + length,
       0,
     ),
+  ...facts, // Last, because Node 20 is slow to add fields after a spread.
 });
 
 /** Whether a batch brought something new that does not have to wait. */

@@ -338,3 +338,17 @@ describe('names', () => {
     expect(statusOf(content.id(new Map() as never))).toBe('value_unrepresentable');
   });
 });
+
+test('keys are in the order of `sort`, whether an object has few or many', () => {
+  const keys = fc.uniqueArray(fc.string({ unit: 'grapheme', maxLength: 3 }), {
+    maxLength: 40,
+    size: 'max',
+  });
+  fc.assert(
+    fc.property(keys, (names) => {
+      const text = content.canonicalize(Object.fromEntries(names.map((name) => [name, 0])));
+      const fields = names.toSorted().map((name) => `${JSON.stringify(name)}:0`);
+      expect(text).toEqual({ ok: true, value: `{${fields.join()}}` });
+    }),
+  );
+});
