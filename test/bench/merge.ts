@@ -2,10 +2,11 @@
  * `merge`: how long a node takes to open, judge, fold and store entries that come in batches.
  *
  * The limit does what no node can leave out: the same writes, batch by batch, in a store of its own,
- * and one check of each signature. Batches alternate, one by the node and one bare, so that both have
+ * and one check of each signature on one core. Batches alternate, one by the node and one bare, so that both have
  * the same weather. Whether the cost of an entry stays flat is read off the total time after 1 000,
  * 3 162, 10 000 ... entries: the exponent is 1 where it does.
  */
+import { availableParallelism } from 'node:os';
 import type { Json } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -13,7 +14,7 @@ import {
   AUTHORS,
   TOPIC,
   foundCooperative,
-  signEntries,
+  entriesOf,
   type Cooperative,
 } from '#test/support/cooperative.ts';
 import { exponentOf, median, timed, timedAsync } from './measure.ts';
@@ -21,22 +22,31 @@ import type { Bench, Figure } from './report.ts';
 import { commitDurably, openNode, openStore, withFolder } from '#test/support/rig.ts';
 
 /** Where the total time is read; the last of them is the size of the run. */
-const SIZES = [1_000, 3_162, 10_000, 31_623, 100_000];
-const QUICK_MAX = 10_000;
+const SIZES = [1_000, 3_162, 10_000, 31_623, 100_000, 316_228, 1_000_000];
+/** The bar, if the node has a second core for signatures. */
+const TIMES_MAX = 0.7;
 /** A flat cost a record has exponent 1; this leaves room for a tree or two that grows as log n. */
 const EXPONENT_MAX = 1.1;
 
 interface Spent {
   /** Milliseconds until as many entries as in SIZES were merged. */
   readonly nodeMs: number[];
+  /** The processor time of all threads of the node. */
+  readonly processorMs: number[];
   readonly writesMs: number[];
   readonly checksMs: number[];
 }
 
-const batchesOf = (entries: readonly SignedRecord[]): SignedRecord[][] =>
-  Array.from({ length: Math.ceil(entries.length / BATCH_MAX) }, (_, index) =>
-    entries.slice(index * BATCH_MAX, (index + 1) * BATCH_MAX),
-  );
+/** Each batch is signed when it is needed, so that only the node holds a million entries. */
+function* batchesOf(cooperative: Cooperative, count: number): Generator<SignedRecord[]> {
+  let batch: SignedRecord[] = [];
+  for (const entry of entriesOf(cooperative, count)) {
+    if (batch.push(entry) < BATCH_MAX) continue;
+    yield batch;
+    batch = [];
+  }
+  if (batch.length > 0) yield batch;
+}
 
 /** Entries as they would come out of a frame: nobody shares objects with whoever made them. */
 const claimsOf = (batch: readonly SignedRecord[]): Json[] =>
@@ -54,16 +64,19 @@ const check = ({ records }: Cooperative, batch: readonly SignedRecord[]): void =
 };
 
 /** One run over all entries, from an empty store. */
-const mergeOnce = (cooperative: Cooperative, entries: readonly SignedRecord[]): Promise<Spent> =>
+const mergeOnce = (cooperative: Cooperative, count: number): Promise<Spent> =>
   withFolder(async (folder) => {
     const { node, store } = await openNode({ cooperative, member: 0, folder: `${folder}/node` });
     const bare = await openStore(`${folder}/bare`);
-    const spent: Spent = { nodeMs: [], writesMs: [], checksMs: [] };
-    let [nodeMs, writesMs, checksMs, merged] = [0, 0, 0, 0];
+    const spent: Spent = { nodeMs: [], processorMs: [], writesMs: [], checksMs: [] };
+    let [nodeMs, processorMs, writesMs, checksMs, merged] = [0, 0, 0, 0, 0];
     store.taken();
-    for (const batch of batchesOf(entries)) {
+    for (const batch of batchesOf(cooperative, count)) {
       const claims = claimsOf(batch);
+      const before = process.cpuUsage();
       nodeMs += await timedAsync(() => node.imported(TOPIC, claims));
+      const { user, system } = process.cpuUsage(before);
+      processorMs += (user + system) / 1_000;
       const commits = store.taken();
       checksMs += timed(() => check(cooperative, batch));
       writesMs += await timedAsync(async () => {
@@ -72,11 +85,12 @@ const mergeOnce = (cooperative: Cooperative, entries: readonly SignedRecord[]): 
       merged += batch.length;
       if (merged < SIZES[spent.nodeMs.length]!) continue;
       spent.nodeMs.push(nodeMs);
+      spent.processorMs.push(processorMs);
       spent.writesMs.push(writesMs);
       spent.checksMs.push(checksMs);
     }
     const held = node.knowledge(TOPIC).count;
-    if (held !== entries.length) throw new Error(`${held} of ${entries.length} entries are held`);
+    if (held !== count) throw new Error(`${held} of ${count} entries are held`);
     await Promise.all([node.stop(), bare.close()]);
     return spent;
   });
@@ -88,14 +102,26 @@ const figuresOf = (runs: readonly Spent[], sizes: readonly number[]): Figure[] =
     median(runs.map(({ writesMs, checksMs }) => writesMs[index]! + checksMs[index]!));
   const last = sizes.length - 1;
   const total = sizes[last]!;
+  const late = total - sizes[last - 1]!;
   return [
     ...sizes.map((size, index): Figure => ({
       name: `the first ${size} entries, each`,
       value: at('nodeMs', index) / size,
       unit: 'ms',
       limit: limitAt(index) / size,
-      ...(index === last ? { timesMax: 1.5 } : {}),
+      ...(index === last && availableParallelism() > 1 ? { timesMax: TIMES_MAX } : {}),
     })),
+    {
+      name: `the last ${late} entries, each`,
+      value: (at('nodeMs', last) - at('nodeMs', last - 1)) / late,
+      unit: 'ms',
+      limit: (limitAt(last) - limitAt(last - 1)) / late,
+    },
+    {
+      name: 'processor time on all cores, each',
+      value: at('processorMs', last) / total,
+      unit: 'ms',
+    },
     { name: 'limit: store writes, each', value: at('writesMs', last) / total, unit: 'ms' },
     { name: 'limit: signature check, each', value: at('checksMs', last) / total, unit: 'ms' },
     {
@@ -109,22 +135,22 @@ const figuresOf = (runs: readonly Spent[], sizes: readonly number[]): Figure[] =
 };
 
 export const merge: Bench = {
-  summary: 'valid entries merged in batches into a real store; the word full takes 100 000',
-  async run({ full }) {
-    const sizes = SIZES.filter((size) => full || size <= QUICK_MAX);
-    const repetitions = full ? 3 : 5;
+  summary:
+    'valid entries merged in batches into a real store; full takes 100 000, million 1 000 000',
+  async run({ full, million }) {
+    const [total, repetitions] = million ? [1_000_000, 1] : full ? [100_000, 3] : [10_000, 5];
+    const sizes = SIZES.filter((size) => size <= total);
     const cooperative = foundCooperative(AUTHORS);
-    const entries = signEntries(cooperative, sizes.at(-1)!);
-    await mergeOnce(cooperative, entries.slice(0, SIZES[1])); // Compiled by now.
+    await mergeOnce(cooperative, SIZES[1]!); // Compiled by now.
     const runs: Spent[] = [];
     for (let count = 0; count < repetitions; count++)
-      runs.push(await mergeOnce(cooperative, entries));
+      runs.push(await mergeOnce(cooperative, total));
     return {
       name: 'merge',
       about: [
-        `${entries.length} entries by ${AUTHORS} authors, in batches of ${BATCH_MAX}, a durable commit each; medians of ${repetitions} runs`,
-        'through imported(): shape, id, signature, links, verdict, balances, one commit',
-        'limit, after each batch: one check of each signature, and the same writes in a bare store',
+        `${total} entries by ${AUTHORS} authors, in batches of ${BATCH_MAX}, a durable commit each; ${million ? 'one run' : `medians of ${repetitions} runs`}`,
+        `through imported(): shape, id, signature, links, verdict, balances, one commit; cores: ${availableParallelism()}`,
+        'limit, after each batch: one check of each signature on one core, and the same writes in a bare store',
       ],
       figures: figuresOf(runs, sizes),
     };

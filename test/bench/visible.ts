@@ -121,7 +121,7 @@ const figuresOf = (seen: readonly number[], parts: readonly Parts[]): Figure[] =
       value: median(seen),
       unit: 'ms',
       limit: median(limits),
-      timesMax: 1.5,
+      timesMax: 1.3,
     },
     {
       name: 'visible, 10th percentile',
