@@ -42,7 +42,7 @@ const vocabulary: Vocabulary = {
     summary:
       'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000, lab with every lab',
   },
-  million: { summary: 'merge with 1 000 000 entries' },
+  million: { summary: 'merge and start with 1 000 000 entries' },
   minutes: { value: 'N', summary: 'how long soak runs', byDefault: '3' },
   json: { summary: 'one line of JSON a benchmark' },
 };
