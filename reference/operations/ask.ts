@@ -105,7 +105,13 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
     }
     const { runMethod } = await import('./methods.ts');
     const node = offline;
-    const said = await wait(async () => runMethod(node, method, params));
+    const said = await wait(async () => runMethod(node, method, params)).catch(
+      async (error: unknown) => {
+        // The method has met a damaged record that the start had skipped.
+        if (!hasCode(error, 'store_inconsistent') || (await node.check())) throw error;
+        throw new Fault(error.code, `${error.message}. Type the command again. It then reads all records, and reports what is lost`); // prettier-ignore
+      },
+    );
     const { loss } = node.home();
     // The answer itself may look complete; only that of `status` names the loss.
     if (loss && said.ok && method !== 'network.status')

@@ -269,6 +269,17 @@ describe.each([
     await node.stop();
   });
 
+  it('a command that meets it says what to do, and that helps', async () => {
+    const { directory, own } = await withPoint();
+    await change(directory, damage(own));
+    const history = () => inProcess('history', 'alice', 'data', directory);
+    expect((await history()).err).toMatch(/Type the command again/);
+    expect(await history()).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('records_missing'),
+    });
+  });
+
   it('verify says that records are missing', async () => {
     const { directory, others } = await withPoint();
     await change(directory, damage(others));

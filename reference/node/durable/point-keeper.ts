@@ -93,7 +93,7 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
   const fail = async (cause: unknown): Promise<never> => {
     if (isStopped) throw new Fault('node_not_running', 'the node has stopped');
     canMove = false;
-    const reason = `the store has lost something: ${messageOf(cause)}. Start the node again. It then reads all records, and peers send the lost ones`;
+    const reason = `the store has lost something: ${messageOf(cause)}. Start the node again, or repeat the command. It then reads all records. Peers can send the lost ones`;
     await write([DROP_POINT]);
     telling.tell({ event: 'failed', reason });
     throw new Fault('store_failed', reason, { cause });
