@@ -249,8 +249,11 @@ export interface Ledger {
   /** All accepted disputes that no fork excludes, sorted by timestamp, then by id. */
   disputes(topic: Topic): readonly Dispute[];
 
-  /** The records that name the account and have a verdict, sorted by timestamp, then by id. */
-  history(topic: Topic, account: Did): readonly RecordId[];
+  /**
+   * The records that name the account and have a verdict, sorted by timestamp, then by id. A ledger may leave out those
+   * whose timestamp is before `since`.
+   */
+  history(topic: Topic, account: Did, since?: number): readonly RecordId[];
 }
 
 /**

@@ -201,9 +201,12 @@ export const ledgerWith =
       tips: (topic, authors) => tipsIn(rows, bookOf(topic), authors),
       conflicts: (topic, authors) => conflictsIn(rows, bookOf(topic), authors),
       disputes: disputes.in,
-      history(topic, account) {
+      history(topic, account, since = -Infinity) {
         const named = bookOf(topic).accounts.get(account)?.named ?? [];
-        return named.toSorted(byTime).map((row) => ids.at(row));
+        return named
+          .filter((row) => timestamps.at(row) >= since)
+          .sort(byTime)
+          .map((row) => ids.at(row));
       },
     };
   };

@@ -79,6 +79,18 @@ describe('a ledger', () => {
     expect(observe(second, records)).toEqual(observe(plain, records));
   });
 
+  test('gives a history from a time on', () => {
+    const first = pay(alice, bob, 1, { timestamp: 30 });
+    const records = [
+      first,
+      pay(bob, alice, 1, { timestamp: 10 }),
+      pay(bob, alice, 2, { timestamp: 20 }),
+    ];
+    const ledger = create({ genesis });
+    for (const record of records) ledger.add(record);
+    expect(ledger.history(HOURS, alice, 20)).toEqual([records[2]!.id, first.id]);
+  });
+
   test('packs only rows that follow each other, and none after it has forgotten one', () => {
     const [one, two, three] = [1, 2, 3].map((amount) => pay(alice, bob, amount)) as [
       SignedRecord,

@@ -124,7 +124,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     tips: (topic, authors) => of(topic).tips(topic, authors),
     conflicts: (topic, authors) => of(topic).conflicts(topic, authors),
     disputes: (topic) => of(topic).disputes(topic),
-    history: (topic, account) => of(topic).history(topic, account),
+    history: (topic, account, since) => of(topic).history(topic, account, since),
 
     open(topic) {
       followed.add(topic);

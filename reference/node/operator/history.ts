@@ -28,7 +28,7 @@ export const createHistory = (
     return { record, verdict, standing, settled, change: counts ? changeOf(record, account) : 0n };
   };
   return (topic, account, since = -Infinity) => {
-    const ids = ledger.history(topic, account);
+    const ids = ledger.history(topic, account, since);
     // From the end, because most questions are about the last days of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);
