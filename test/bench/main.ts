@@ -42,7 +42,7 @@ const vocabulary: Vocabulary = {
     summary:
       'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000, lab with every lab',
   },
-  million: { summary: 'merge and start with 1 000 000 entries' },
+  million: { summary: 'as full, but merge and start with 1 000 000 entries' },
   minutes: { value: 'N', summary: 'how long soak runs', byDefault: '3' },
   json: { summary: 'one line of JSON a benchmark' },
 };
@@ -89,7 +89,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
       const report = await (
         await load()
       ).run({
-        full: spoken.values.has('full'),
+        full: spoken.values.has('full') || spoken.values.has('million'),
         million: spoken.values.has('million'),
         minutes: wholeNumber(spoken, 'minutes', 3, [1, 1_440]),
       });
