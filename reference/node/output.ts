@@ -41,7 +41,7 @@ export interface Output {
 }
 
 export const createOutput = (
-  { host, signer, notes, pointRecordsMin = PAGE_RECORDS }: NodeOptions,
+  { host, signer, notes, pageRecords = PAGE_RECORDS }: NodeOptions,
   stack: Stack,
   { gossips, attestations, repairs, point }: Memory,
   metering: Metering,
@@ -83,7 +83,7 @@ export const createOutput = (
     host,
     gossips,
     point,
-    recordsMin: pointRecordsMin,
+    pageRecords,
     write: performer.write,
     telling,
   });

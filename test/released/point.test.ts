@@ -2,7 +2,7 @@
  * The resume point, on Alice's released data directory: payments, a dispute, its refund and a certificate. A start from
  * the point gives what a start from all records gives, and damage to either is noticed.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { DurableStore, Write } from '#contracts/host.ts';
@@ -16,6 +16,7 @@ import { storeLines } from '#reference/host/store-lines.ts';
 import { referenceLayers } from '#reference/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { NodeOptions } from '#reference/node/options.ts';
+import { startControl } from '#reference/operations/serving/control.ts';
 import { homeView } from '#reference/operations/home/methods.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readHomeNetwork, readIdentity } from '#reference/operations/home/papers.ts';
@@ -76,10 +77,10 @@ const open = async (directory: string, more: Partial<NodeOptions> = {}) => {
     layers: referenceLayers,
     settings: readSettings(),
     notes: await openAcknowledged(directory),
-    pointRecordsMin: 2,
+    pageRecords: 2,
     ...more,
   });
-  return { node, events, read: texts.size };
+  return { node, store, events, read: texts.size };
 };
 
 const pay = (node: Node) =>
@@ -96,7 +97,7 @@ const shown = (node: Node) => ({
   exported: [...node.exported(TOPIC)],
 });
 
-/** Alice's directory after a run with three payments: two pages, and one entry after them. */
+/** Alice's directory after a run with three payments: several pages, and one entry after them. */
 const withPoint = async () => {
   const directory = join(releasedHomes(version), 'alice');
   const { node } = await open(directory);
@@ -178,6 +179,50 @@ describe('a node with a resume point', () => {
     const again = await open(directory);
     expect([again.read, shown(again.node)]).toEqual([0, before]);
     await again.node.stop();
+  });
+
+  it('gives no layer a page that is damaged', async () => {
+    const { directory } = await withPoint();
+    await change(directory, (store) => [
+      { key: 'point/000000', value: `${store.get('point/000000')} ` },
+    ]);
+    let unpacked = 0;
+    const ledger: typeof referenceLayers.ledger = (options) => {
+      const real = referenceLayers.ledger(options);
+      const unpack = (packed: Json) => {
+        unpacked += 1;
+        real.packing!.unpack(packed);
+      };
+      return { ...real, packing: { ...real.packing!, unpack } };
+    };
+    const { node, events } = await open(directory, { layers: { ...referenceLayers, ledger } });
+    expect([events, unpacked]).toEqual([['point_unused'], 0]);
+    await node.stop();
+  });
+
+  it('says in status that it checks, and lets no backup replace an older one meanwhile', async () => {
+    const { directory } = await withPoint();
+    const backup = () => inProcess('backup', join(directory, '../a.backup'), 'data', directory);
+    expect(await backup()).toMatchObject({ code: 0 });
+    const { node, store } = await open(directory);
+    const token = 't'.repeat(43);
+    const control = await startControl(node, token, { store, mailbox: referenceLayers.mailbox });
+    const { address } = control;
+    writeFileSync(
+      homeAt(directory).controlPath,
+      JSON.stringify({ address, token, pid: process.pid }),
+    );
+    const status = async () => (await inProcess('status', 'data', directory)).out;
+    expect(await status()).toContain('still checking');
+    expect(await backup()).toMatchObject({
+      code: 64,
+      err: expect.stringContaining('while the node checks'),
+    });
+    await node.check();
+    expect(await status()).not.toContain('still checking');
+    expect(await backup()).toMatchObject({ code: 0 });
+    await control.close();
+    await node.stop();
   });
 
   it('pays as a command of its own, which has nothing else to wait for', async () => {

@@ -24,7 +24,7 @@ export interface PointKeeperOptions extends Packers {
   /** The point from which the node started. */
   readonly point: Point | undefined;
   /** The point moves when so many records have arrived after it. */
-  readonly recordsMin: number;
+  readonly pageRecords: number;
   readonly write: Performer['write'];
   readonly telling: Pick<Telling, 'tell' | 'watch'>;
 }
@@ -42,7 +42,7 @@ export interface PointKeeper {
 }
 
 export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
-  const { self, host, store, gossips, write, telling, point: resumed } = options;
+  const { self, host, store, gossips, write, telling, pageRecords, point: resumed } = options;
   let point = resumed;
   /** False after arrivals that no page has: a later page would leave a gap. */
   let canMove = true;
@@ -51,9 +51,9 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
   let isStopped = false;
 
   const move = (): void => {
-    const arrivals = store.arrivals(options.recordsMin);
+    const arrivals = store.arrivals(pageRecords);
     if (!arrivals || !canMove) return;
-    const moved = advancePoint(options, point, arrivals, store.tallies().founding);
+    const moved = advancePoint(options, point, arrivals, store.tallies().founding, pageRecords);
     canMove = moved !== undefined;
     if (!moved) return;
     ({ point } = moved);

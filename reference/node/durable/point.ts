@@ -2,7 +2,7 @@
  * The resume point: what ledger and gossip have computed from the older records, so that a start need not read them.
  *
  *   point/000000 ...   pages: what the layers packed of some arrivals (contracts/packing.ts)
- *   point              how many pages count, their hash, and the tally of the arrivals that they cover
+ *   point              the hash of each page, and the tally of the arrivals that they cover
  *
  * A page is written once, so the cost for a record does not grow with the store. The point is only a short cut: if it
  * does not fit the store in any way, the node reads all records. The records that it covers are checked after the
@@ -30,9 +30,8 @@ export const DROP_POINT: Write = { key: HEAD, value: undefined };
 
 /** The pages so far. */
 export interface Point {
-  readonly pages: number;
-  /** Of the last page's text, with the same hash of the pages before it in front. */
-  readonly sha256: string;
+  /** The SHA-256 of each. */
+  readonly pages: readonly string[];
   readonly tally: Tally;
 }
 
@@ -66,9 +65,6 @@ export interface Packers {
 
 const keyOf = (page: number): string => `${PAGES}${String(page).padStart(PAGE_DIGITS, '0')}`;
 
-const chained = ({ content }: Packers, before: string, page: string): string =>
-  content.hash(before + content.hash(page));
-
 const idsIn = ({ ids, topics }: Arrivals, isWanted: (topic: Topic) => boolean): RecordId[] =>
   ids.filter((_, index) => isWanted(topics[index]!));
 
@@ -87,29 +83,28 @@ const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefi
 };
 
 /**
- * Moves a point over the arrivals after it. `tally` is that of all arrivals. Gives the new point and its writes, or
- * undefined if a layer cannot pack them.
+ * Moves a point over the arrivals after it, in pages of `pageRecords`. `tally` is that of all arrivals. Gives the new
+ * point and its writes, or undefined if a layer cannot pack them.
  */
 export const advancePoint = (
   packers: Packers,
   before: Point | undefined,
   { ids, topics }: Arrivals,
   tally: Tally,
+  pageRecords: number,
 ): { readonly point: Point; readonly writes: readonly Write[] } | undefined => {
-  let { pages, sha256 } = before ?? { pages: 0, sha256: '' };
+  const pages = [...(before?.pages ?? [])];
   const writes: Write[] = [];
-  const count = Math.max(1, Math.floor(ids.length / PAGE_RECORDS));
-  for (let index = 0; index < count; index++) {
-    // The last page takes the rest too.
-    const range = [index * PAGE_RECORDS, index === count - 1 ? ids.length : (index + 1) * PAGE_RECORDS] as const; // prettier-ignore
-    const page = pageOf(packers, { ids: ids.slice(...range), topics: topics.slice(...range) });
+  for (let from = 0; from < ids.length; from += pageRecords) {
+    const to = from + pageRecords;
+    const page = pageOf(packers, { ids: ids.slice(from, to), topics: topics.slice(from, to) });
     if (!page) return undefined;
     const value = JSON.stringify(page);
-    sha256 = chained(packers, sha256, value);
-    writes.push({ key: keyOf(pages++), value });
+    writes.push({ key: keyOf(pages.length), value });
+    pages.push(packers.content.hash(value));
   }
-  const head = JSON.stringify({ version: POINT_VERSION, pages, sha256, tally: noteOf(tally) });
-  return { point: { pages, sha256, tally }, writes: [...writes, { key: HEAD, value: head }] };
+  const head = JSON.stringify({ version: POINT_VERSION, pages, tally: noteOf(tally) });
+  return { point: { pages, tally }, writes: [...writes, { key: HEAD, value: head }] };
 };
 
 export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
@@ -117,7 +112,7 @@ export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
 
 /** Fills empty layers from the point. Throws if the point cannot be used. The layers are then of no use either. */
 export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get'>): Resumed => {
-  const { gossips, ledger } = packers;
+  const { content, gossips, ledger } = packers;
   const head = JSON.parse(store.get(HEAD)!) as Omit<Point, 'tally'> & {
     readonly version: number;
     readonly tally: Json;
@@ -125,11 +120,10 @@ export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get
   if (head.version !== POINT_VERSION)
     throw new Error(`it has version ${head.version}, not ${POINT_VERSION}`);
   const others: RecordId[] = [];
-  let sha256 = '';
-  for (let index = 0; index < head.pages; index++) {
-    const text = store.get(keyOf(index));
-    if (text === undefined) throw new Error(`${keyOf(index)} is missing`);
-    sha256 = chained(packers, sha256, text);
+  for (const [index, sha256] of head.pages.entries()) {
+    const text = store.get(keyOf(index)) ?? '';
+    // Before it is unpacked: a damaged length in a column could take all memory.
+    if (content.hash(text) !== sha256) throw new Error(`${keyOf(index)} is damaged or missing`);
     const page = JSON.parse(text) as Page;
     if (page.ledger !== null) packingOf(ledger).unpack(page.ledger);
     for (const [topic, log] of Object.entries(page.logs)) {
@@ -137,8 +131,7 @@ export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get
     }
     others.push(...page.others);
   }
-  if (sha256 !== head.sha256) throw new Error('its pages do not match its hash');
-  return { point: { pages: head.pages, sha256, tally: tallyOf(head.tally) }, others };
+  return { point: { pages: head.pages, tally: tallyOf(head.tally) }, others };
 };
 
 const packingOf = ({ packing }: Pick<Ledger, 'packing'>): NonNullable<Ledger['packing']> => {
