@@ -12,7 +12,7 @@ import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal
 export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];
 
-/** Every word of the command. */
+/** The words of the default form. */
 export const vocabulary: Vocabulary = {
   fanout: { value: 'K', summary: 'agents that each agent contacts in a round', byDefault: '1' },
   engine: {
@@ -81,7 +81,8 @@ const bytesPerAgent = (plan: Plan): number => {
   return 1 + 3 / 8 + liar + group + (plan.committee === undefined ? 0 : 60);
 };
 
-const sizeIn = ({ rest: [text] }: Spoken): number => {
+/** The number of agents. Throws Fault `usage`. */
+export const sizeIn = ({ rest: [text] }: Spoken): number => {
   if (text === undefined) return AGENTS_DEFAULT;
   const digits = text.replaceAll('_', '');
   const agents = /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN;
@@ -91,8 +92,8 @@ const sizeIn = ({ rest: [text] }: Spoken): number => {
   );
 };
 
-/** A count, or a share of all. */
-const liarsIn = ({ values }: Spoken, agents: number): number => {
+/** The number of liars, typed as a count or as a share of all. Throws Fault `usage`. */
+export const liarsIn = ({ values }: Spoken, agents: number): number => {
   const text = values.get('liars') ?? '0';
   const isShare = /^0?\.\d{1,9}$/.test(text);
   const isCount = /^\d{1,10}$/.test(text);

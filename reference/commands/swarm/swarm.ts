@@ -1,27 +1,23 @@
-/** `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
-import { writeFileSync } from 'node:fs';
-import { Fault, messageOf } from '#contracts/faults.ts';
-import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
+/** `npm run swarm`: reads the words, and runs the form of the command that they select. */
+import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '../../terminal/exit.ts';
-import { svgChart } from './chart.ts';
-import { AGENTS_DEFAULT, readPlan, vocabulary, type Plan } from './plan.ts';
-import { bareLoop, play, type Played } from './play.ts';
-import { jsonOf, printRun, titleOf } from './print.ts';
-import { createWatching } from './progress.ts';
-import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
-import { describeWords, readWords } from '../../terminal/words.ts';
+import { describeWords, readWords, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import type { Form } from './form.ts';
+import { spreading } from './spreading.ts';
 
-const EXAMPLES = {
-  'npm run swarm 1000000': 'a million agents',
-  'npm run swarm 10000000 engine skipping': 'plays only the contacts that carry the state',
-  'npm run swarm 1000000 groups 100': 'more rounds, but few contacts between groups',
-  'npm run swarm 1000000 rule committee liars 0.2':
-    'a committee decides, and all agents spread its certificate',
-  'npm run swarm 10 rule relayed-votes liars 4 anyway': 'one liar too many: nobody decides',
-  'npm run swarm 10 lie equivocate liars 4 fanout 3 anyway':
-    'a writer that signs twice: the swarm splits',
-};
+/** In the order of the help. If the words of two forms are typed, the later form is selected. */
+const FORMS: readonly Form[] = [spreading];
+
+/** Every word of the command. Each one may also be a value, as in `svg compare`. */
+const VOCABULARY: Vocabulary = Object.fromEntries(
+  FORMS.toReversed().flatMap((form) =>
+    Object.entries(form.vocabulary).map(([word, meaning]) => [
+      word,
+      form === spreading ? meaning : { ...meaning, mayBeValue: true },
+    ]),
+  ),
+);
 
 /** What each exit code of the command means. */
 export const EXITS: { readonly [code: number]: string } = {
@@ -33,42 +29,36 @@ export const EXITS: { readonly [code: number]: string } = {
   [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 
+const helpOf = ({ summary, vocabulary, borrowed, examples }: Form): string[] => [
+  ...fitted([summary]),
+  '',
+  ...describeWords(vocabulary),
+  ...(borrowed.length > 0 ? fitted([`  also: ${borrowed.join(', ')}`]) : []),
+  '',
+  ...Object.entries(examples).flatMap(([typed, shows]) => explained(typed, shows, 55)),
+  '',
+];
+
 const help = (): string =>
   [
-    ...fitted([
-      `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
-    ]),
-    '',
-    ...describeWords(vocabulary),
-    '',
-    ...Object.entries(EXAMPLES).flatMap(([typed, shows]) => explained(typed, shows, 55)),
-    '',
+    ...FORMS.flatMap(helpOf),
     'Exit codes:',
     ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
   ].join('\n');
 
-/** Contacts that the calibration loop repeats at most: a second of them. */
-const BARE_CONTACTS_MAX = 2e7;
+const accepts = ({ vocabulary, borrowed }: Form, word: string): boolean =>
+  Object.hasOwn(vocabulary, word) || borrowed.includes(word);
 
-/** What a bare loop of as many contacts takes; scaled up where that would be long. */
-const calibrate = (
-  { agents, engine }: Plan,
-  { rounds, interrupted }: Played,
-): number | undefined => {
-  const contacts = rounds.reduce((sum, round) => sum + round.contacts, 0);
-  if (engine === 'messages' || contacts === 0 || interrupted) return undefined;
-  const measured = Math.min(contacts, BARE_CONTACTS_MAX);
-  const beganMs = performance.now();
-  bareLoop(agents, measured);
-  return (performance.now() - beganMs) * (contacts / measured);
-};
-
-const writeChart = (file: string, plan: Plan, played: Played): void => {
-  try {
-    writeFileSync(file, svgChart(titleOf(plan), played));
-  } catch (error) {
-    throw new Fault('store_failed', `svg: ${messageOf(error)}`);
+/** The form that the words select. Throws Fault `usage` if one of the words belongs to another form. */
+const formOf = ({ values }: Spoken): Form => {
+  const form = FORMS.findLast(({ word }) => word === undefined || values.has(word))!;
+  const stray = [...values.keys()].find((word) => !accepts(form, word));
+  if (stray === undefined) return form;
+  if (form.word !== undefined) {
+    throw new Fault('usage', `"${stray}" cannot be used with "${form.word}"`);
   }
+  const needed = FORMS.filter((other) => accepts(other, stray)).map(({ word }) => `"${word}"`);
+  throw new Fault('usage', `"${stray}" means nothing without ${needed.join(' or ')}`);
 };
 
 /** Runs the command; gives its exit code. */
@@ -77,26 +67,6 @@ export const swarm = async (typed: readonly string[]): Promise<number> => {
     console.log(help());
     return EXIT.ok;
   }
-  const spoken = readWords(typed, vocabulary, 1);
-  const plan = readPlan(spoken);
-  const watching = createWatching();
-  let played: Played;
-  try {
-    played = await play(plan, watching);
-  } finally {
-    watching.end();
-  }
-  const bareMs = calibrate(plan, played);
-  if (wantsJson(spoken)) printJson(jsonOf(plan, played, bareMs));
-  else printRun(plan, played, bareMs);
-  const file = spoken.values.get('svg');
-  if (file !== undefined) {
-    writeChart(file, plan, played);
-    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
-  }
-  const verdict = verdictOf(plan, played);
-  const code = exitOfVerdict(verdict);
-  const reason = explain(plan, played, verdict).join('; ');
-  giveReason(reason, code === EXIT.failed ? 'law_broken' : undefined);
-  return code;
+  const spoken = readWords(typed, VOCABULARY, 1);
+  return formOf(spoken).run(spoken);
 };

@@ -1,0 +1,28 @@
+/** A form of `npm run swarm`: one kind of run, with the words that it accepts. */
+import { writeFileSync } from 'node:fs';
+import { Fault, messageOf } from '#contracts/faults.ts';
+import type { Spoken, Vocabulary } from '../../terminal/words.ts';
+
+export interface Form {
+  /** The word that selects this form. The form without such a word is the default. */
+  readonly word?: string;
+  /** The heading of its part of the help. */
+  readonly summary: string;
+  /** The words that its part of the help explains. */
+  readonly vocabulary: Vocabulary;
+  /** Words of other forms that this form accepts, too. */
+  readonly borrowed: readonly string[];
+  /** Commands, and what each one shows. */
+  readonly examples: { readonly [typed: string]: string };
+  /** Runs the form and returns the exit code. Throws Fault `usage` for impossible words. */
+  run(spoken: Spoken): Promise<number>;
+}
+
+/** Writes the file that the user named after `word`. Throws Fault `store_failed`. */
+export const writeNamedFile = (word: string, file: string, content: string | Uint8Array): void => {
+  try {
+    writeFileSync(file, content);
+  } catch (error) {
+    throw new Fault('store_failed', `${word}: ${messageOf(error)}`);
+  }
+};

@@ -1,0 +1,70 @@
+/** The default form of `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
+import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { svgChart } from './chart.ts';
+import { writeNamedFile, type Form } from './form.ts';
+import { AGENTS_DEFAULT, readPlan, vocabulary, type Plan } from './plan.ts';
+import { bareLoop, play, type Played } from './play.ts';
+import { jsonOf, printRun, titleOf } from './print.ts';
+import { createWatching } from './progress.ts';
+import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
+import type { Spoken } from '../../terminal/words.ts';
+
+const EXAMPLES = {
+  'npm run swarm 1000000': 'a million agents',
+  'npm run swarm 10000000 engine skipping': 'plays only the contacts that carry the state',
+  'npm run swarm 1000000 groups 100': 'more rounds, but few contacts between groups',
+  'npm run swarm 1000000 rule committee liars 0.2':
+    'a committee decides, and all agents spread its certificate',
+  'npm run swarm 10 rule relayed-votes liars 4 anyway': 'one liar too many: nobody decides',
+  'npm run swarm 10 lie equivocate liars 4 fanout 3 anyway':
+    'a writer that signs twice: the swarm splits',
+};
+
+/** Contacts that the calibration loop repeats at most: a second of them. */
+const BARE_CONTACTS_MAX = 2e7;
+
+/** What a bare loop of as many contacts takes; scaled up where that would be long. */
+const calibrate = (
+  { agents, engine }: Plan,
+  { rounds, interrupted }: Played,
+): number | undefined => {
+  const contacts = rounds.reduce((sum, round) => sum + round.contacts, 0);
+  if (engine === 'messages' || contacts === 0 || interrupted) return undefined;
+  const measured = Math.min(contacts, BARE_CONTACTS_MAX);
+  const beganMs = performance.now();
+  bareLoop(agents, measured);
+  return (performance.now() - beganMs) * (contacts / measured);
+};
+
+const run = async (spoken: Spoken): Promise<number> => {
+  const plan = readPlan(spoken);
+  const watching = createWatching();
+  let played: Played;
+  try {
+    played = await play(plan, watching);
+  } finally {
+    watching.end();
+  }
+  const bareMs = calibrate(plan, played);
+  if (wantsJson(spoken)) printJson(jsonOf(plan, played, bareMs));
+  else printRun(plan, played, bareMs);
+  const file = spoken.values.get('svg');
+  if (file !== undefined) {
+    writeNamedFile('svg', file, svgChart(titleOf(plan), played));
+    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
+  }
+  const verdict = verdictOf(plan, played);
+  const code = exitOfVerdict(verdict);
+  const reason = explain(plan, played, verdict).join('; ');
+  giveReason(reason, code === EXIT.failed ? 'law_broken' : undefined);
+  return code;
+};
+
+export const spreading: Form = {
+  summary: `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
+  vocabulary,
+  borrowed: [],
+  examples: EXAMPLES,
+  run,
+};
