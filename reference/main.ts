@@ -19,7 +19,7 @@ const commands: { readonly [name: string]: () => Promise<Command> } = {
 /** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
 const enveloped = async (name: string): Promise<Vocabulary> => {
   if (name === 'sim') return (await import('./commands/sim/words.ts')).vocabulary;
-  return name === 'swarm' ? (await import('./commands/swarm/plan.ts')).vocabulary : {};
+  return name === 'swarm' ? (await import('./commands/swarm/swarm.ts')).vocabulary : {};
 };
 
 const main = async (typed: readonly string[]): Promise<number> => {

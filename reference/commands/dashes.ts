@@ -56,7 +56,7 @@ export const vocabularies = async (): Promise<readonly Vocabulary[]> => {
   const [demo, sim, swarm, { subcommands }, { plumbing }] = await Promise.all([
     import('./demo.ts'),
     import('./sim/words.ts'),
-    import('./swarm/plan.ts'),
+    import('./swarm/swarm.ts'),
     import('./node.ts'),
     import('#reference/operations/plumbing/commands.ts'),
   ]);

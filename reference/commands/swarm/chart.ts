@@ -14,6 +14,13 @@ export const barOf = (share: number, width = BAR_WIDTH): string => {
 export const grouped = (count: number): string =>
   String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ' ');
 
+/** Bytes with a unit. */
+export const sizeOf = (bytes: number): string => {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${(bytes / 2 ** (10 * power)).toFixed(power === 0 ? 0 : 1)} ${units[power]}`;
+};
+
 /** What is not everybody does not read as 100 %, and what is not nobody not as 0. */
 export const percent = (share: number): string => {
   if (share === 0 || share === 1) return `${share * 100} %`;

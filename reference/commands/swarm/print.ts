@@ -4,7 +4,7 @@ import { closedFormRounds } from '#reference/swarm/sizing/oracle.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import { table } from '../../terminal/text.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
-import { grouped, percent, textChart } from './chart.ts';
+import { grouped, percent, sizeOf, textChart } from './chart.ts';
 import { COMMITTEE_CHANCE_MAX, replayWords, type Plan } from './plan.ts';
 import type { Played } from './play.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
@@ -13,12 +13,6 @@ const duration = (milliseconds: number): string =>
   milliseconds >= 1_000
     ? `${(milliseconds / 1_000).toFixed(2)} s`
     : `${milliseconds.toFixed(milliseconds < 10 ? 2 : 0)} ms`;
-
-const sizeOf = (bytes: number): string => {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return `${(bytes / 2 ** (10 * power)).toFixed(power === 0 ? 0 : 1)} ${units[power]}`;
-};
 
 const sum = (numbers: readonly number[]): number =>
   numbers.reduce((total, each) => total + each, 0);

@@ -19,29 +19,43 @@ export const progressLine = ({ round, of, share }: Progress, columns: number): s
   return `[${'#'.repeat(done).padEnd(width, '-')}] ${text}`;
 };
 
+export interface Watcher extends Watching {
+  /** Watches one of several runs, and shows only its number. */
+  runOf(run: number, runs: number): Watching;
+  /** Removes the bar, before the result is printed. */
+  wipe(): void;
+  end(): void;
+}
+
 /** Watches a run on standard error. To be ended. */
-export const createWatching = (): Watching & { end(): void } => {
+export const createWatching = (): Watcher => {
   const beganMs = performance.now();
   const terminal = process.stderr;
   let isEnding = false;
-  let isDrawn = false;
+  let drawn = '';
   const interrupt = (): void => {
     isEnding = true;
   };
   const wipe = (): void => {
-    if (isDrawn) terminal.write('\r\u001B[2K');
-    isDrawn = false;
+    if (drawn !== '') terminal.write('\r\u001B[2K');
+    drawn = '';
   };
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, interrupt);
+  const draw = (lineOf: (columns: number) => string): void => {
+    if (!terminal.isTTY || performance.now() - beganMs < AFTER_MS) return;
+    // A terminal that does not know its width says 0.
+    const line = lineOf(terminal.columns || COLUMNS_DEFAULT);
+    if (line !== drawn) terminal.write(`\r\u001B[2K${line}`);
+    drawn = line;
+  };
   return {
     isEnding: () => isEnding,
-    progressed(progress) {
-      if (!terminal.isTTY || performance.now() - beganMs < AFTER_MS) return;
-      // A terminal that does not know its width says 0.
-      const line = progressLine(progress, terminal.columns || COLUMNS_DEFAULT);
-      terminal.write(`\r\u001B[2K${line}`);
-      isDrawn = true;
-    },
+    progressed: (progress) => draw((columns) => progressLine(progress, columns)),
+    runOf: (run, runs) => ({
+      isEnding: () => isEnding,
+      progressed: () => draw(() => `run ${run} of ${runs}`),
+    }),
+    wipe,
     end() {
       wipe();
       for (const signal of ['SIGINT', 'SIGTERM'] as const) process.off(signal, interrupt);

@@ -3,14 +3,15 @@ import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
 import { describeWords, readWords, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import { algorithm } from './consensus/algorithm.ts';
 import type { Form } from './form.ts';
 import { spreading } from './spreading.ts';
 
 /** In the order of the help. If the words of two forms are typed, the later form is selected. */
-const FORMS: readonly Form[] = [spreading];
+const FORMS: readonly Form[] = [spreading, algorithm];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
-const VOCABULARY: Vocabulary = Object.fromEntries(
+export const vocabulary: Vocabulary = Object.fromEntries(
   FORMS.toReversed().flatMap((form) =>
     Object.entries(form.vocabulary).map(([word, meaning]) => [
       word,
@@ -67,6 +68,6 @@ export const swarm = async (typed: readonly string[]): Promise<number> => {
     console.log(help());
     return EXIT.ok;
   }
-  const spoken = readWords(typed, VOCABULARY, 1);
+  const spoken = readWords(typed, vocabulary, 1);
   return formOf(spoken).run(spoken);
 };

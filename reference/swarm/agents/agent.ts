@@ -24,6 +24,8 @@ export interface AgentOptions {
   readonly holding: Holding;
   /** Contacts that others may open in one round. */
   readonly inboxMax: number;
+  /** If messages take time, an answer is also accepted in a later round than its question. */
+  readonly isPatient?: boolean;
   readonly dropped?: (why: Drop) => void;
   readonly shuns?: (whom: AgentNumber) => void;
   /** Around what is handed over: begins a piece of work, and is told when it is over. */
@@ -32,7 +34,7 @@ export interface AgentOptions {
 
 /** See the head of the file. */
 export const createAgent = (options: AgentOptions): CorrectAgent => {
-  const { holding, inboxMax, dropped, shuns, merging } = options;
+  const { holding, inboxMax, isPatient, dropped, shuns, merging } = options;
   const shunned = new Set<AgentNumber>();
   /** Of this round: who opened a contact, who owes a push, who may pull. */
   const openers = new Set<AgentNumber>();
@@ -78,6 +80,7 @@ export const createAgent = (options: AgentOptions): CorrectAgent => {
       holding.freeze();
       for (const { by } of holding.evidence()) shun(by);
       openers.clear();
+      if (isPatient) return;
       pushers.clear();
       pullers.clear();
     },

@@ -1,0 +1,81 @@
+/** The form `algorithm NAME`: one decision by Raft, PBFT, HotStuff or gossip, round by round. */
+import { Fault } from '#contracts/faults.ts';
+import { ALGORITHMS, CANARIES, CATALOG } from '#reference/swarm/consensus/catalog.ts';
+import { TIMEOUT_ROUNDS_DEFAULT } from '#reference/swarm/consensus/run.ts';
+import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
+import { EXIT } from '../../../terminal/exit.ts';
+import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
+import type { Form } from '../form.ts';
+import { createWatching, type Watcher } from '../progress.ts';
+import { many } from './many.ts';
+import { playRun, stopped } from './play.ts';
+import { exitOfRun, jsonOf, printRun, reasonOf } from './report.ts';
+import {
+  AGENTS_DEFAULT,
+  agentsIn,
+  DISTURBANCE_WORDS,
+  LEADERS,
+  optionsOf,
+  readSetup,
+  type Setup,
+} from './setup.ts';
+
+const RUNS_MAX = 1_000_000;
+
+const once = async (setup: Setup, spoken: Spoken, watching: Watcher): Promise<number> => {
+  const options = optionsOf(setup);
+  const run = await playRun(options, watching);
+  watching.wipe();
+  if (run === undefined) return stopped(wantsJson(spoken));
+  if (wantsJson(spoken)) printJson(jsonOf(setup, options, run));
+  else printRun(setup, options, run);
+  const exit = exitOfRun(options, run);
+  const status = setup.canary ? 'canary_missed' : 'law_broken';
+  giveReason(reasonOf(options, run).join('; '), exit === EXIT.failed ? status : undefined);
+  return exit;
+};
+
+const run = async (spoken: Spoken): Promise<number> => {
+  const name = oneOf(spoken, 'algorithm', ALGORITHMS)!;
+  const agents = agentsIn(spoken, CATALOG[name].agentsMax, `algorithm ${name}`);
+  const unused = name === 'gossip' ? 'timeout' : 'fanout';
+  if (spoken.values.has(unused)) {
+    throw new Fault('usage', `"${unused}" cannot be used with "algorithm ${name}"`);
+  }
+  const setup = readSetup(spoken, name, agents);
+  const runs = wholeNumber(spoken, 'many', 0, [1, RUNS_MAX]);
+  const watching = createWatching();
+  try {
+    return await (runs > 0
+      ? many(setup, runs, wantsJson(spoken), watching)
+      : once(setup, spoken, watching));
+  } finally {
+    watching.end();
+  }
+};
+
+export const algorithm: Form = {
+  word: 'algorithm',
+  summary: `npm run swarm [AGENTS] algorithm NAME: one decision by a consensus algorithm, by default among ${AGENTS_DEFAULT} agents.`,
+  vocabulary: {
+    algorithm: { value: 'NAME', summary: ALGORITHMS.join(', ') },
+    leader: { value: 'FAULT', summary: `the fault of the first leader: ${LEADERS.join(', ')}` },
+    ...DISTURBANCE_WORDS,
+    timeout: {
+      value: 'ROUNDS',
+      summary: 'how long an agent waits for a leader at first',
+      byDefault: String(TIMEOUT_ROUNDS_DEFAULT),
+    },
+    mixture: {
+      summary: 'the seed draws all faults, with no more liars than the algorithm survives',
+    },
+    many: { value: 'RUNS', summary: 'runs this many mixtures, until a law breaks' },
+    canary: { value: 'NAME', summary: `plants a bug: ${Object.keys(CANARIES).join(', ')}` },
+  },
+  borrowed: ['lie', 'liars', 'fanout', 'seed', 'json', 'envelope'],
+  examples: {
+    'npm run swarm 7 algorithm raft leader silent': 'an election',
+    'npm run swarm 7 algorithm pbft many 1000': 'a thousand mixtures of faults',
+  },
+  run,
+};

@@ -1,0 +1,90 @@
+/** `many RUNS`: plays one mixture of faults for each seed, and stops at the first law that breaks against a promise. */
+import chalk from 'chalk';
+import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
+import { breaksPromise } from '#reference/swarm/consensus/run.ts';
+import { createSharedKeys } from '#reference/swarm/consensus/signing.ts';
+import { commandsHere } from '../../../terminal/commands-here.ts';
+import { giveReason, printJson } from '../../../terminal/envelope.ts';
+import { EXIT } from '../../../terminal/exit.ts';
+import { fitted } from '../../../terminal/fitted.ts';
+import { counted } from '../../../terminal/text.ts';
+import type { Watcher } from '../progress.ts';
+import { playRun } from './play.ts';
+import { exitOfRun, reasonOf } from './report.ts';
+import { commandOf, optionsOf, SEED_MAX, type Setup } from './setup.ts';
+
+interface Search {
+  runs: number;
+  /** Runs in which a correct agent gave up a leader. */
+  viewChanges: number;
+  /** Runs of gossip that had a faulty writer, and no decision. */
+  excused: number;
+  found?: { readonly again: string; readonly reason: readonly string[]; readonly exit: number };
+}
+
+/** The keys remember every signature, so they are replaced after this many runs. */
+const RUNS_PER_KEYS = 1_000;
+
+const search = async (first: Setup, runs: number, watching: Watcher): Promise<Search> => {
+  const result: Search = { runs: 0, viewChanges: 0, excused: 0 };
+  let keys = createSharedKeys();
+  while (result.runs < runs && !result.found) {
+    const setup: Setup = { ...first, seed: (first.seed + result.runs) % (SEED_MAX + 1) };
+    const options = { ...optionsOf(setup), keys };
+    const run = await playRun(options, watching.runOf(result.runs + 1, runs));
+    if (run === undefined) break;
+    if (++result.runs % RUNS_PER_KEYS === 0) keys = createSharedKeys();
+    if (run.views > 1) result.viewChanges++;
+    if (breaksPromise(options, run)) {
+      const [reason, exit] = [reasonOf(options, run), exitOfRun(options, run)];
+      result.found = { again: commandOf(setup), reason, exit };
+    } else if (run.violation) result.excused++;
+  }
+  return result;
+};
+
+const summaryOf = ({ canary }: Setup, { runs, found, excused }: Search): readonly string[] => {
+  if (found) return found.reason;
+  const all = counted(runs, 'run', 'runs');
+  if (canary) return [`the canary was not caught in ${all}; try more runs, or 4 agents`];
+  if (excused === 0) return [`agreement, validity and progress held in ${all}`];
+  return [
+    `agreement and validity held in ${all}, and progress in ${runs - excused}`,
+    `in the other ${excused} the writer was faulty, and gossip does not replace it`,
+  ];
+};
+
+/** Searches, prints the result, and returns the exit code. */
+export const many = async (
+  setup: Setup,
+  runs: number,
+  isJson: boolean,
+  watching: Watcher,
+): Promise<number> => {
+  const result = await search(setup, runs, watching);
+  watching.wipe();
+  const { found, ...counts } = result;
+  const isStopped = !found && result.runs < runs;
+  const missed = setup.canary ? EXIT.failed : EXIT.ok;
+  const exit = found?.exit ?? (isStopped ? EXIT.interrupted : missed);
+  const reason = [...summaryOf(setup, result), ...(isStopped ? ['stopped by Ctrl-C'] : [])];
+  const status = setup.canary ? 'canary_missed' : 'law_broken';
+  giveReason(reason.join('; '), exit === EXIT.failed ? status : undefined);
+  if (isJson) {
+    printJson({ ok: exit === EXIT.ok, reason, plan: setup, ...counts, again: found?.again });
+    return exit;
+  }
+  const { title, replacesLeader } = CATALOG[setup.algorithm];
+  const changes = replacesLeader ? `, ${result.viewChanges} with a change of leader` : '';
+  const [verdict = '', ...rest] = reason;
+  const lines = [
+    ...fitted([
+      `${title} among ${setup.agents} agents, from seed ${setup.seed}: ${counted(result.runs, 'mixture', 'mixtures')} of faults${changes}`,
+    ]),
+    ...fitted([verdict]).map((line) => (exit === EXIT.ok ? chalk.green : chalk.red)(line)),
+    ...fitted(rest),
+    ...(found ? [`again: ${commandsHere(found.again)}`] : []),
+  ];
+  console.log(lines.join('\n'));
+  return exit;
+};

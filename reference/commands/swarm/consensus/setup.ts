@@ -1,0 +1,181 @@
+/** The words of a run of a consensus algorithm: reads them, makes the options of the engine, and writes them again. */
+import { randomInt } from 'node:crypto';
+import { Fault } from '#contracts/faults.ts';
+import { LIES, type Lie } from '#contracts/swarm.ts';
+import {
+  CANARIES,
+  CATALOG,
+  type AlgorithmName,
+  type Canary,
+  type CanaryName,
+} from '#reference/swarm/consensus/catalog.ts';
+import {
+  chanceOf,
+  drawDisturbances,
+  drawMixture,
+  spreadLiars,
+  type DisturbanceCounts,
+  type Faults,
+} from '#reference/swarm/consensus/faults.ts';
+import { TIMEOUT_ROUNDS_DEFAULT, type RunOptions } from '#reference/swarm/consensus/run.ts';
+import {
+  oneOf,
+  share,
+  wholeNumber,
+  type Spoken,
+  type Vocabulary,
+} from '../../../terminal/words.ts';
+import { liarsIn, sizeIn } from '../plan.ts';
+
+export const LEADERS = ['silent', 'slow', 'lying'] as const;
+export type Leader = (typeof LEADERS)[number];
+
+export interface Setup extends DisturbanceCounts {
+  readonly algorithm: AlgorithmName;
+  readonly agents: number;
+  readonly leader: Leader | undefined;
+  readonly lie: Lie;
+  readonly liars: number;
+  readonly timeoutRounds: number;
+  readonly fanOut: number;
+  /** The seed draws all faults. */
+  readonly isMixture: boolean;
+  readonly canary: CanaryName | undefined;
+  readonly seed: number;
+}
+
+export const AGENTS_DEFAULT = 7;
+export const CALM_ROUND_DEFAULT = 100;
+export const SEED_MAX = 2 ** 31 - 1;
+const ROUNDS_MAX = 1_000;
+const FAULTS_MAX = 100;
+const FAN_OUT_MAX = 20;
+
+/** The words that disturb the network or the agents until the calm. */
+export const DISTURBANCE_WORDS: Vocabulary = {
+  loss: { value: 'SHARE', summary: 'share of messages that are lost', byDefault: '0' },
+  delay: { value: 'ROUNDS', summary: 'each message is up to this late', byDefault: '0' },
+  partitions: { value: 'N', summary: 'how often the network splits', byDefault: '0' },
+  crashes: { value: 'N', summary: 'how often an agent crashes and restarts', byDefault: '0' },
+  isolate: { summary: 'at the first decision, loses all messages and cuts that agent off' },
+  calm: {
+    value: 'ROUND',
+    summary: 'the five faults above end in this round',
+    byDefault: String(CALM_ROUND_DEFAULT),
+  },
+};
+
+const refuse = (reason: string): Fault => new Fault('usage', reason);
+
+/** The number of agents, which is small by default. Throws Fault `usage` above `max`. */
+export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
+  const agents = spoken.rest.length === 0 ? AGENTS_DEFAULT : sizeIn(spoken);
+  if (agents <= max) return agents;
+  throw refuse(
+    `${what}: expected at most ${max} agents, got ${agents}; for an estimate, type "npm run swarm ${agents} advise"`,
+  );
+};
+
+const disturbancesIn = (spoken: Spoken): DisturbanceCounts => {
+  const counts = {
+    loss: share(spoken, 'loss', 0, 1),
+    delayRounds: wholeNumber(spoken, 'delay', 0, [0, FAULTS_MAX]),
+    partitions: wholeNumber(spoken, 'partitions', 0, [0, FAULTS_MAX]),
+    crashes: wholeNumber(spoken, 'crashes', 0, [0, FAULTS_MAX]),
+    isolates: spoken.values.has('isolate'),
+  };
+  const calmRound = wholeNumber(spoken, 'calm', CALM_ROUND_DEFAULT, [2, ROUNDS_MAX]);
+  if (Object.values(counts).some(Boolean)) return { ...counts, calmRound };
+  if (!spoken.values.has('calm')) return { ...counts, calmRound: 0 };
+  throw refuse('"calm" means nothing without a fault that ends, such as "loss 0.2"');
+};
+
+const canaryIn = (spoken: Spoken, algorithm: AlgorithmName): CanaryName | undefined =>
+  oneOf(
+    spoken,
+    'canary',
+    (Object.entries(CANARIES) as [CanaryName, Canary][])
+      .filter(([, { algorithms }]) => algorithms.includes(algorithm))
+      .map(([name]) => name),
+  );
+
+const refuseContradictions = (spoken: Spoken, setup: Setup): void => {
+  const { agents, leader, lie, liars, isMixture } = setup;
+  const faultWords = ['leader', 'lie', 'liars', ...Object.keys(DISTURBANCE_WORDS)];
+  const drawn = isMixture ? faultWords.find((word) => spoken.values.has(word)) : undefined;
+  if (drawn) throw refuse(`"${drawn}" cannot be used with "mixture" or "many": the seed draws the faults`); // prettier-ignore
+  if (lie !== 'silent' && liars === 0)
+    throw refuse(`lie ${lie}: there are no liars; add "liars N"`);
+  if (lie !== 'silent' && leader) {
+    throw refuse(`"leader" cannot be used with "lie ${lie}": the leader is one of those liars`);
+  }
+  if (leader && leader !== 'slow' && liars === agents - 1) {
+    throw refuse(`liars: with a ${leader} leader, expected at most ${agents - 2}, got ${liars}`);
+  }
+};
+
+/** Reads the words of a run. Throws Fault `usage` with the reason. */
+export const readSetup = (spoken: Spoken, algorithm: AlgorithmName, agents: number): Setup => {
+  const setup: Setup = {
+    algorithm,
+    agents,
+    leader: oneOf(spoken, 'leader', LEADERS),
+    lie: oneOf(spoken, 'lie', LIES) ?? 'silent',
+    liars: liarsIn(spoken, agents),
+    ...disturbancesIn(spoken),
+    timeoutRounds: wholeNumber(spoken, 'timeout', TIMEOUT_ROUNDS_DEFAULT, [1, FAULTS_MAX]),
+    fanOut: wholeNumber(spoken, 'fanout', 1, [1, Math.min(agents - 1, FAN_OUT_MAX)]),
+    isMixture: spoken.values.has('mixture') || spoken.values.has('many'),
+    canary: canaryIn(spoken, algorithm),
+    seed: wholeNumber(spoken, 'seed', randomInt(1, 2 ** 30), [0, SEED_MAX]),
+  };
+  refuseContradictions(spoken, setup);
+  return setup;
+};
+
+const faultsOf = (setup: Setup): Faults => {
+  const { algorithm, agents, leader, lie, liars, seed } = setup;
+  if (setup.isMixture) return drawMixture(agents, CATALOG[algorithm].bounds(agents), seed);
+  return {
+    ...drawDisturbances(agents, setup, chanceOf(seed, 'faults')),
+    liars: [
+      ...(leader === 'silent' ? [{ agent: 0, lie: 'silent' } as const] : []),
+      ...(leader === 'lying' ? [{ agent: 0, lie: 'equivocate' } as const] : []),
+      ...spreadLiars(agents, liars, lie),
+    ],
+    slow: leader === 'slow' ? [0] : [],
+  };
+};
+
+export const optionsOf = (setup: Setup): RunOptions => {
+  const { algorithm, agents, seed, timeoutRounds, fanOut, canary } = setup;
+  const faults = faultsOf(setup);
+  return { algorithm, agents, seed, faults, timeoutRounds, fanOut, ...(canary && { canary }) };
+};
+
+/** The words that differ from the defaults, and the seed. */
+export const wordsOf = (setup: Setup): string => {
+  const { leader, lie, liars, loss, delayRounds, partitions, crashes, calmRound } = setup;
+  return [
+    leader && `leader ${leader}`,
+    lie !== 'silent' && `lie ${lie}`,
+    liars > 0 && `liars ${liars}`,
+    loss > 0 && `loss ${loss.toFixed(12).replace(/\.?0+$/, '')}`,
+    delayRounds > 0 && `delay ${delayRounds}`,
+    partitions > 0 && `partitions ${partitions}`,
+    crashes > 0 && `crashes ${crashes}`,
+    setup.isolates && 'isolate',
+    calmRound > 0 && calmRound !== CALM_ROUND_DEFAULT && `calm ${calmRound}`,
+    setup.timeoutRounds !== TIMEOUT_ROUNDS_DEFAULT && `timeout ${setup.timeoutRounds}`,
+    setup.fanOut > 1 && `fanout ${setup.fanOut}`,
+    setup.isMixture && 'mixture',
+    setup.canary && `canary ${setup.canary}`,
+    `seed ${setup.seed}`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+};
+
+/** The command that replays a run. */
+export const commandOf = (setup: Setup): string =>
+  `npm run swarm ${setup.agents} algorithm ${setup.algorithm} ${wordsOf(setup)}`;

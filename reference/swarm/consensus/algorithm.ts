@@ -1,0 +1,63 @@
+/**
+ * The interface between the engine and a consensus algorithm. Raft, PBFT, HotStuff and gossip implement it.
+ *
+ * All four solve one task. A client has signed requests, and each agent has one of them. The agents must decide on the
+ * same request. Agent 0 is the first leader. Time is counted in rounds, and a round is the delay of one message.
+ */
+import type { AgentNumber } from '#contracts/swarm.ts';
+import type { Request, Signing } from './signing.ts';
+
+export interface Message {
+  readonly type: string;
+}
+
+/** Everything that an agent can use. */
+export interface Seat<Sent extends Message = Message> extends Signing {
+  readonly self: AgentNumber;
+  readonly agents: number;
+  /** The size of a quorum. */
+  readonly votesMin: number;
+  /** How long an agent waits for a leader at first. */
+  readonly timeoutRounds: number;
+  /** For gossip: the agents that an agent contacts at a time. */
+  readonly fanOut: number;
+  /** The request that this agent proposes when it is the leader. */
+  readonly request: Request;
+  /** A message to the sender itself arrives at once, and is not counted. */
+  send(to: AgentNumber, message: Sent): void;
+  /** Sends to every agent, including the sender. */
+  broadcast(message: Sent): void;
+  /** Reports a decision. An agent may report it again. */
+  decide(request: Request): void;
+  /** Reports that the agent has given up a leader. Raft calls a view a term. The first view is 1. */
+  enter(view: number): void;
+  /** Returns a whole number from 0 to `count - 1`, drawn from the seed. */
+  random(count: number): number;
+}
+
+/** One running agent. */
+export interface Replica<Received extends Message = Message, Disk = unknown> {
+  /** The state that survives a crash. A change is durable before the next message is sent. */
+  readonly disk: Disk;
+  /** Called at the start of each round. */
+  tick(): void;
+  /** Links are authenticated: `from` is the true sender. */
+  hear(from: AgentNumber, message: Received): void;
+}
+
+export interface Algorithm<Sent extends Message = Message, Disk = unknown> {
+  /** Starts an agent. After a crash, `saved` is its disk. */
+  start(seat: Seat<Sent>, saved?: Disk): Replica<Sent, Disk>;
+  /** The size of a message on a wire. */
+  bytesOf(message: Sent): number;
+}
+
+/** The type and the length of a message, and its view. */
+export const HEADER_BYTES = 8;
+
+/** In PBFT and HotStuff, the agents lead in turn. */
+export const leaderOf = (view: number, agents: number): AgentNumber => (view - 1) % agents;
+
+/** PBFT and HotStuff double the time-out with each view. So a view is finally long enough for any bounded delay. */
+export const viewRounds = (view: number, timeoutRounds: number): number =>
+  timeoutRounds * 2 ** (view - 1);

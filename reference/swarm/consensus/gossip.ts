@@ -1,0 +1,104 @@
+/**
+ * Gossip behind the interface of the other algorithms: the swarm's own agent, with the rule `relayed-votes`.
+ *
+ * Agent 0 is the writer, and signs a state whose value is its request. Nobody replaces the writer. An agent opens its
+ * contacts in every second round, because a message and its answer take two rounds.
+ */
+import type { AgentNumber, Proposal, StateId, SwarmMessage } from '#contracts/swarm.ts';
+import { propose } from '../agents/adversaries.ts';
+import { createAgent } from '../agents/agent.ts';
+import type { Holding } from '../agents/holding.ts';
+import { createHolding } from '../agents/ladder.ts';
+import { SIGNATURE_BYTES } from '../certificate.ts';
+import { messageBytes } from '../engines/messages.ts';
+import { quorumOf } from '../quorum.ts';
+import { genesis } from '../state.ts';
+import type { Algorithm, Replica, Seat } from './algorithm.ts';
+import type { Request } from './signing.ts';
+
+interface Disk {
+  /** The states and votes that the agent knows. */
+  readonly holding: Holding;
+  readonly requests: ReadonlyMap<StateId, Request>;
+}
+
+export interface GossipRules {
+  /** The agents that an agent contacts in this round after its start. */
+  contacts(seat: Seat, round: number): readonly AgentNumber[];
+}
+
+export const GOSSIP_RULES: GossipRules = {
+  contacts: ({ self, agents, fanOut, random }, round) =>
+    Array.from(
+      { length: round % 2 === 1 ? fanOut : 0 },
+      () => (self + 1 + random(agents - 1)) % agents,
+    ),
+};
+
+const START = genesis(0);
+
+const valueOf = ({ value, signature }: Request): Uint8Array =>
+  Buffer.concat([signature, Buffer.from(value)]);
+
+const requestIn = ({ value }: Proposal): Request => ({
+  value: Buffer.from(value.subarray(SIGNATURE_BYTES)).toString(),
+  signature: value.subarray(0, SIGNATURE_BYTES),
+});
+
+const createDisk = (seat: Seat): Disk => {
+  const { self, agents, votesMin, keys, checks } = seat;
+  const requests = new Map<StateId, Request>();
+  const first = self === START.writer ? propose(keys, START, valueOf(seat.request)) : undefined;
+  if (first) requests.set(first.state.id, seat.request);
+
+  const isValid = (proposal: Proposal): boolean => {
+    const request = requestIn(proposal);
+    if (!checks.proposal(proposal) || !seat.isGenuine(request)) return false;
+    requests.set(proposal.state.id, request);
+    return true;
+  };
+
+  const holding = createHolding(
+    'relayed-votes',
+    {
+      number: self,
+      agents,
+      start: START,
+      committee: undefined,
+      quorum: { ...quorumOf(agents), votesMin },
+      keys,
+      checks: { ...checks, proposal: isValid },
+    },
+    first,
+  );
+  return { holding, requests };
+};
+
+const start = (
+  rules: GossipRules,
+  seat: Seat<SwarmMessage>,
+  disk: Disk = createDisk(seat),
+): Replica<SwarmMessage, Disk> => {
+  const agent = createAgent({ holding: disk.holding, inboxMax: seat.agents, isPatient: true });
+  let round = 0;
+  return {
+    disk,
+    tick() {
+      agent.begin(++round);
+      for (const peer of rules.contacts(seat, round)) {
+        const opening = agent.open(peer);
+        if (opening) seat.send(peer, opening);
+      }
+    },
+    hear(from, message) {
+      for (const answer of agent.hear(from, message)) seat.send(from, answer);
+      const request = disk.requests.get(agent.held().id);
+      if (request) seat.decide(request);
+    },
+  };
+};
+
+export const createGossip = (rules: GossipRules = GOSSIP_RULES): Algorithm<SwarmMessage, Disk> => ({
+  start: (seat, saved) => start(rules, seat, saved),
+  bytesOf: messageBytes,
+});
