@@ -58,7 +58,7 @@ const HEIGHT = 360;
 const [LEFT, RIGHT, TOP, BOTTOM] = [56, 16, 44, 44];
 
 /** Colours by role, in light and in dark: a page that shows the picture says which. */
-const STYLE = `
+export const STYLE = `
     svg { --ground: #ffffff; --ink: #1f2328; --faint: #d0d7de; --line: #0969da; --dash: #9a6700; }
     @media (prefers-color-scheme: dark) {
       svg { --ground: #0d1117; --ink: #e6edf3; --faint: #30363d; --line: #58a6ff; --dash: #d29922; }
@@ -69,7 +69,7 @@ const STYLE = `
     .dot { fill: var(--line); }
     .oracle { fill: none; stroke: var(--dash); stroke-width: 2; stroke-dasharray: 6 4; }`;
 
-const escapeXml = (text: string): string =>
+export const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 /** One self-contained picture: no script, no font, nothing fetched. */

@@ -3,12 +3,14 @@ import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
 import { describeWords, readWords, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import { advise } from './consensus/advise.ts';
 import { algorithm } from './consensus/algorithm.ts';
+import { compare } from './consensus/compare.ts';
 import type { Form } from './form.ts';
 import { spreading } from './spreading.ts';
 
 /** In the order of the help. If the words of two forms are typed, the later form is selected. */
-const FORMS: readonly Form[] = [spreading, algorithm];
+const FORMS: readonly Form[] = [spreading, algorithm, compare, advise];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
 export const vocabulary: Vocabulary = Object.fromEntries(

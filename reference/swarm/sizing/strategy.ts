@@ -1,18 +1,13 @@
 /**
- * Which algorithm for which swarm: the answer of a cost model, for every size, deadline and kind of
- * fault. Thresholds are what comes out, not what goes in: the seed has them as constants, in two
- * versions that disagree, and the one that is code leaves out a thousand agents.
+ * Chooses a consensus algorithm for a size, a deadline and a kind of fault, by a cost model.
  *
- * For each algorithm: messages for one decision, the load of its busiest agent, and the time until all
- * know. The first in the order below whose time and messages fit is chosen; all of these only grow with
- * the size, so a growing swarm moves down the list and never back. Gossip comes last and always applies.
+ * The model counts what one decision without faults costs, and tests compare these counts with runs. Prices turn the
+ * counts into a time. The strategy chooses the first algorithm that fits. If none is in time, it chooses the fastest.
  */
 import assert from 'node:assert/strict';
+import { ALGORITHMS, type AlgorithmName } from '../consensus/catalog.ts';
 import { quorumOf } from '../quorum.ts';
-
-/** From a leader that all follow to a swarm without one. */
-export const ALGORITHMS = ['raft', 'pbft', 'hotstuff', 'gossip'] as const;
-export type Algorithm = (typeof ALGORITHMS)[number];
+import { closedFormRounds } from './oracle.ts';
 
 /** crash: agents stop. byzantine: they lie. */
 export const FAULT_MODELS = ['crash', 'byzantine'] as const;
@@ -22,37 +17,47 @@ export const STRATEGY_AGENTS_MAX = 2_000_000;
 
 export interface Demand {
   readonly agents: number;
-  /** Within which a decision should have reached everybody. */
+  /** The time in which a decision should reach every agent. */
   readonly latencyMsMax: number;
   readonly faults: FaultModel;
 }
 
-export interface Cost {
-  readonly algorithm: Algorithm;
-  /** Of one decision, all agents together. */
+/** The counts of one decision. */
+interface Work {
+  /** Message delays, one after another. */
+  readonly delays: number;
+  /** Of all agents together. */
   readonly messages: number;
-  /** Messages that the busiest agent sends and receives for it. */
+  /** Messages that the busiest agent sends and receives. */
   readonly peakLoad: number;
-  /** Signatures that the busiest agent checks for it. */
+  /** Signatures that the busiest agent checks. */
   readonly peakChecks: number;
+}
+
+export interface Cost extends Work {
+  readonly algorithm: AlgorithmName;
   readonly latencyMs: number;
 }
 
-export interface Strategy extends Cost {
-  readonly reason: string;
-  /** Whether the demand is met; where not even gossip meets it, gossip it is, and this is false. */
-  readonly isInTime: boolean;
+export interface Candidate extends Cost {
+  /** `unsafe`: it does not survive liars. `needless`: it pays for liars, and there are none. */
+  readonly fit: 'fits' | 'too_slow' | 'too_many_messages' | 'unsafe' | 'needless';
 }
 
-/** What the model rests on; measured on the course's reference machine where not a convention. */
+export interface Strategy extends Cost {
+  readonly isInTime: boolean;
+  /** All algorithms, in the order of preference. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** Assumptions about the machines. A run does not measure them. */
 export interface Prices {
-  /** There and back between two agents. */
   readonly roundTripMs: number;
   /** To send or receive one message: system call, framing, authentication code. */
   readonly messageMs: number;
-  /** Ed25519 in Node: 104 us. */
+  /** To verify one Ed25519 signature in Node. */
   readonly checkMs: number;
-  /** Messages that one decision may cost: where PBFT's square ends, at a thousand agents. */
+  /** The most messages that a decision with a leader may cost. PBFT reaches this at a thousand agents. */
   readonly messagesMax: number;
 }
 
@@ -63,97 +68,85 @@ export const PRICES_DEFAULT: Prices = {
   messagesMax: 2_000_000,
 };
 
-/** Chooses; the same for the same demand, wherever it is asked. */
 export const chooseStrategy = (demand: Demand, prices: Prices = PRICES_DEFAULT): Strategy => {
-  const { agents, latencyMsMax, faults } = demand;
+  const { agents, latencyMsMax } = demand;
   assert(
-    Number.isSafeInteger(agents) && agents >= 1 && agents <= STRATEGY_AGENTS_MAX,
-    `expected from 1 to ${STRATEGY_AGENTS_MAX} agents, came ${agents}`,
+    Number.isSafeInteger(agents) && agents >= 2 && agents <= STRATEGY_AGENTS_MAX,
+    `expected from 2 to ${STRATEGY_AGENTS_MAX} agents, came ${agents}`,
   );
   assert(latencyMsMax >= 0, `expected a deadline of 0 ms or more, came ${latencyMsMax}`);
-  const passed: string[] = [];
-  for (const algorithm of CANDIDATES[faults]) {
+  const candidates = ALGORITHMS.map((algorithm): Candidate => {
     const cost = costOf(algorithm, demand, prices);
-    const isInTime = cost.latencyMs <= latencyMsMax;
-    const isLast = algorithm === 'gossip';
-    if (isLast || (isInTime && cost.messages <= prices.messagesMax)) {
-      return { ...cost, isInTime, reason: [...passed, praise(cost, demand, isInTime)].join('; ') };
-    }
-    passed.push(
-      isInTime
-        ? `${algorithm}: ${cost.messages} messages, ${prices.messagesMax} are the bound`
-        : `${algorithm}: ${ms(cost.latencyMs)}, ${ms(latencyMsMax)} are asked for`,
-    );
-  }
-  throw new Error('gossip is always a candidate');
+    return { ...cost, fit: fitOf(cost, demand, prices) };
+  });
+  const { fit, ...cost } =
+    candidates.find((each) => each.fit === 'fits') ??
+    candidates.filter((each) => each.fit === 'too_slow').sort((a, b) => a.latencyMs - b.latencyMs)[0]!; // prettier-ignore
+  return { ...cost, isInTime: fit === 'fits', candidates };
 };
 
 /** What one decision costs with that algorithm. */
-export const costOf = (algorithm: Algorithm, demand: Demand, prices = PRICES_DEFAULT): Cost => {
+export const costOf = (algorithm: AlgorithmName, demand: Demand, prices = PRICES_DEFAULT): Cost => {
   const work = WORK[algorithm](demand);
   const { roundTripMs, messageMs, checkMs } = prices;
-  const { delays, messages, peakLoad, peakChecks } = work;
+  const { delays, peakLoad, peakChecks } = work;
   const latencyMs = (delays * roundTripMs) / 2 + peakLoad * messageMs + peakChecks * checkMs;
-  return { algorithm, messages, peakLoad, peakChecks, latencyMs };
+  return { algorithm, ...work, latencyMs };
 };
 
-const CANDIDATES: Readonly<Record<FaultModel, readonly Algorithm[]>> = {
-  crash: ['raft', 'gossip'],
-  byzantine: ['pbft', 'hotstuff', 'gossip'],
+/** Gossip has no limit on messages: they are spread over all agents, and no other algorithm is left. */
+const fitOf = (cost: Cost, { faults, latencyMsMax }: Demand, prices: Prices): Candidate['fit'] => {
+  if (cost.algorithm !== 'gossip') {
+    const isRaft = cost.algorithm === 'raft';
+    if (isRaft && faults === 'byzantine') return 'unsafe';
+    if (!isRaft && faults === 'crash') return 'needless';
+    if (cost.messages > prices.messagesMax) return 'too_many_messages';
+  }
+  return cost.latencyMs <= latencyMsMax ? 'fits' : 'too_slow';
 };
 
-interface Work {
-  /** One-way journeys, one after another. */
-  readonly delays: number;
-  readonly messages: number;
-  readonly peakLoad: number;
-  readonly peakChecks: number;
-}
-
-const WORK: Readonly<Record<Algorithm, (demand: Demand) => Work>> = {
-  /** One exchange with a leader (Ongaro and Ousterhout, 2014). */
+const WORK: Readonly<Record<AlgorithmName, (demand: Demand) => Work>> = {
+  /** The entry, the replies, and the message that tells the followers about the commit. */
   raft: ({ agents }) => {
-    const messages = 2 * (agents - 1);
+    const messages = 3 * (agents - 1);
     return { delays: 3, messages, peakLoad: messages, peakChecks: 0 };
   },
-  /** pre-prepare to all, prepare and commit from all to all (Castro and Liskov, 1999): about 2 n^2. */
-  pbft: ({ agents }) => {
-    const others = agents - 1;
-    // Authentication codes in the place of signatures: their price is part of a message's.
-    return {
-      delays: 3,
-      messages: others + others * others + agents * others,
-      peakLoad: 4 * others,
-      peakChecks: 0,
-    };
-  },
-  /** Four exchanges with a leader, and three quorums of signatures that it checks (Yin et al., 2019). */
+  /** An agent checks the request, and two quorums without its own votes. */
+  pbft: ({ agents }) => ({
+    delays: 3,
+    messages: 2 * agents * (agents - 1),
+    peakLoad: 4 * (agents - 1),
+    peakChecks: 2 * quorumOf(agents).votesMin - 1,
+  }),
+  /** Four exchanges with the leader. An agent checks the request and three certificates. */
   hotstuff: ({ agents }) => {
     const messages = 8 * (agents - 1);
-    const { faultsMax } = quorumOf(agents);
-    const peakChecks = agents === 1 ? 0 : 3 * (2 * faultsMax + 1);
+    const peakChecks = 3 * quorumOf(agents).votesMin + 1;
     return { delays: 8, messages, peakLoad: messages, peakChecks };
   },
-  /** A digest there and an answer back for each contact, until everybody knows. */
-  gossip: ({ agents, faults }) => {
-    const fanOut = fanOutOf(agents);
-    const rounds = agents === 1 ? 0 : Math.ceil(closedForm(agents, fanOut));
-    // Where agents lie, a committee's certificate is what travels: everybody checks a quorum of it.
-    const voters = Math.min(agents, COMMITTEE_MEMBERS);
-    const peakChecks = faults === 'crash' || agents === 1 ? 0 : quorumOf(voters).votesMin + 1;
+  /** A digest and an answer for each contact. If agents lie, a committee votes before the state spreads. */
+  gossip: (demand) => {
+    const { agents } = demand;
+    const { fanOut, spreadRounds, voters, voteRounds } = gossipPlanOf(demand);
+    const rounds = voteRounds + spreadRounds;
     return {
-      delays: 2 * rounds,
-      messages: 2 * agents * fanOut * rounds,
+      delays: Math.ceil(DELAYS_PER_GOSSIP_ROUND * rounds),
+      messages: 2 * (agents * fanOut * spreadRounds + voters * COMMITTEE_FAN_OUT * voteRounds),
       peakLoad: 2 * rounds * (fanOut + inDegreeMax(agents, fanOut)),
-      peakChecks,
+      peakChecks: voters,
     };
   },
 };
 
-/** A committee for one liar in ten, unsafe once in a thousand million draws. */
-const COMMITTEE_MEMBERS = 88;
+/** A contact takes two delays to pull a state, and three to push it. This is the measured mean. */
+export const DELAYS_PER_GOSSIP_ROUND = 2.4;
 
-/** The fan-out that the seed sets for a size. */
+/** A committee of this size is unsafe in one of 10^9 draws, if this share of the agents lies. */
+const COMMITTEE_MEMBERS = 88;
+export const COMMITTEE_LIAR_SHARE = 0.1;
+const COMMITTEE_FAN_OUT = 3;
+
+/** Up to a size, a fan-out. */
 const FAN_OUTS = [
   [10, 3],
   [100, 5],
@@ -163,26 +156,26 @@ const FAN_OUTS = [
   [Infinity, 15],
 ] as const;
 
-const fanOutOf = (agents: number): number =>
-  Math.min(agents - 1, FAN_OUTS.find(([size]) => agents <= size)![1]);
+export interface GossipPlan {
+  readonly fanOut: number;
+  readonly spreadRounds: number;
+  /** At most this many agents are in the committee. 0 if no agent lies. */
+  readonly voters: number;
+  readonly voteRounds: number;
+}
 
-/** Rounds of push-pull, for people (Karp et al., 2000, for a fan-out of 1). */
-const closedForm = (agents: number, fanOut: number): number =>
-  Math.log(agents) / Math.log(2 * fanOut + 1) +
-  Math.max(0, Math.log(Math.log(agents)) / Math.log(fanOut + 1));
-
-/** Contacts that the busiest of n agents is called for: its mean, and what chance adds (a Poisson tail, in bounds). */
-const inDegreeMax = (agents: number, fanOut: number): number =>
-  Math.min(agents - 1, Math.ceil(fanOut + 3 * Math.sqrt(fanOut) + Math.log2(Math.max(agents, 1))));
-
-const praise = (cost: Cost, { agents, faults }: Demand, isInTime: boolean): string => {
-  const bears = faults === 'crash' ? Math.floor((agents - 1) / 2) : quorumOf(agents).faultsMax;
-  const what = `${cost.algorithm}: ${ms(cost.latencyMs)}, ${cost.messages} messages, ${cost.peakLoad} at the busiest agent`;
-  if (!isInTime) return `${what}: too late, and nothing is faster at this size`;
-  if (cost.algorithm === 'gossip' && faults === 'byzantine' && agents > COMMITTEE_MEMBERS) {
-    return `${what}; a committee of ${COMMITTEE_MEMBERS} decides, safe while at most one agent in ten lies`;
-  }
-  return `${what}; bears ${bears} of ${agents} ${faults === 'crash' ? 'that stop' : 'that lie'}`;
+/** How gossip would meet the demand. The vote takes two spreads among the committee: the state, and then the votes. */
+export const gossipPlanOf = ({ agents, faults }: Demand): GossipPlan => {
+  const fanOut = Math.min(agents - 1, FAN_OUTS.find(([size]) => agents <= size)![1]);
+  const voters = faults === 'crash' ? 0 : Math.min(agents, COMMITTEE_MEMBERS);
+  return {
+    fanOut,
+    spreadRounds: Math.ceil(closedFormRounds(agents, fanOut)),
+    voters,
+    voteRounds: voters === 0 ? 0 : Math.ceil(2 * closedFormRounds(voters, COMMITTEE_FAN_OUT)),
+  };
 };
 
-const ms = (value: number): string => `${Math.round(value)} ms`;
+/** Contacts that others open with the busiest agent in a round: the mean, and a bound on the Poisson tail. */
+const inDegreeMax = (agents: number, fanOut: number): number =>
+  Math.min(agents - 1, Math.ceil(fanOut + 3 * Math.sqrt(fanOut) + Math.log2(agents)));

@@ -1,51 +1,66 @@
-/** The choice of an algorithm: its formulas, and that it answers everybody and never wavers. */
+/** The choice of an algorithm: its counts are those of real runs, it answers everybody, and it never wavers. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ALGORITHMS, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
+import { runConsensus } from '#reference/swarm/consensus/engine.ts';
+import { NO_FAULTS } from '#reference/swarm/consensus/faults.ts';
+import { createSharedKeys } from '#reference/swarm/consensus/signing.ts';
+import { runMessages } from '#reference/swarm/engines/message-engine.ts';
 import {
-  ALGORITHMS,
   chooseStrategy,
   costOf,
+  DELAYS_PER_GOSSIP_ROUND,
   FAULT_MODELS,
+  gossipPlanOf,
   STRATEGY_AGENTS_MAX,
-  type Algorithm,
   type Demand,
 } from '#reference/swarm/sizing/strategy.ts';
 
+const size = fc.integer({ min: 2, max: STRATEGY_AGENTS_MAX });
 const demand = fc.record({
-  agents: fc.oneof(
-    fc.integer({ min: 1, max: 2_000 }),
-    fc.integer({ min: 1, max: STRATEGY_AGENTS_MAX }),
-  ),
+  agents: fc.oneof(fc.integer({ min: 2, max: 2_000 }), size),
   latencyMsMax: fc.oneof(fc.integer({ min: 0, max: 2_000 }), fc.constant(Infinity)),
   faults: fc.constantFrom(...FAULT_MODELS),
 });
 
-const at = (algorithm: Algorithm, agents: number) =>
-  costOf(algorithm, { agents, latencyMsMax: 100, faults: 'byzantine' });
+const among = (agents: number): Demand => ({ agents, latencyMsMax: 100, faults: 'byzantine' });
+const at = (algorithm: AlgorithmName, agents: number) => costOf(algorithm, among(agents));
 
 describe('the costs', () => {
-  it('PBFT: two million messages at a thousand agents, by the square', () => {
-    expect(at('pbft', 1_000).messages).toBe(1_998_000);
-    for (const agents of [4, 100, 1_000]) {
-      expect(at('pbft', agents).messages).toBe(2 * agents * (agents - 1));
+  const keys = createSharedKeys();
+
+  it.each(['raft', 'pbft', 'hotstuff'] as const)('of %s are the counts of a run', (algorithm) => {
+    for (const agents of [4, 5, 6, 7, 31, 100]) {
+      const run = runConsensus({ algorithm, agents, seed: 1, faults: NO_FAULTS, keys });
+      const { messages, peakLoad, peakChecks } = run;
+      const delays = run.rounds.length;
+      expect(at(algorithm, agents)).toMatchObject({ delays, messages, peakLoad, peakChecks });
     }
   });
 
-  it('HotStuff: eight messages an agent, and 2001 signatures for the leader at a thousand: 208 ms', () => {
-    const cost = at('hotstuff', 1_000);
-    expect(cost.messages).toBe(8 * 999);
-    expect(cost.peakChecks).toBe(3 * (2 * 333 + 1));
-    expect(Math.round(cost.peakChecks * 0.104)).toBe(208);
-    const checksMs = (agents: number): number => at('hotstuff', agents).peakChecks * 0.104;
-    expect(checksMs(478)).toBeLessThan(100);
-    expect(checksMs(483)).toBeGreaterThan(100);
+  it('of a committee are within a round of its vote', () => {
+    for (const agents of [4, 10, 31, 88]) {
+      const run = runMessages({ agents, fanOut: 3, seed: 1, rule: 'relayed-votes', roundsMax: 60 });
+      const { voteRounds, voters } = gossipPlanOf(among(agents));
+      expect(Math.abs(voteRounds - run.rounds.length)).toBeLessThanOrEqual(1);
+      expect(run.checks.asked / agents).toBeLessThanOrEqual(voters);
+      expect(run.checks.asked / agents).toBeGreaterThan(voters / 2);
+    }
   });
 
-  it('gossip: 64 000 digests at a thousand agents, and no agent much busier than another', () => {
-    const cost = at('gossip', 1_000);
-    expect(cost.messages).toBe(2 * 1_000 * 8 * 4);
-    expect(cost.peakLoad).toBeLessThan(300);
-    expect(at('gossip', 1_000_000).peakLoad).toBeLessThan(3 * cost.peakLoad);
+  it('of a round of gossip are as many delays as the two engines differ by', () => {
+    let [delays, rounds] = [0, 0];
+    for (let seed = 1; seed <= 5; seed++) {
+      const options = { agents: 31, fanOut: 3, seed };
+      delays += runConsensus({ ...options, algorithm: 'gossip', faults: NO_FAULTS, keys }).rounds
+        .length;
+      rounds += runMessages({ ...options, rule: 'relayed-votes', roundsMax: 60 }).rounds.length;
+    }
+    expect(Math.abs(delays / rounds - DELAYS_PER_GOSSIP_ROUND)).toBeLessThan(0.25);
+  });
+
+  it('of gossip make no agent much busier in a larger swarm', () => {
+    expect(at('gossip', 1_000_000).peakLoad).toBeLessThan(3 * at('gossip', 1_000).peakLoad);
   });
 
   it('only grow with the size', () => {
@@ -64,11 +79,10 @@ describe('the costs', () => {
 });
 
 describe('the choice', () => {
-  it('is there for every size, deadline and kind of fault, with its reason', () => {
+  it('is there for every size, deadline and kind of fault', () => {
     fc.assert(
       fc.property(demand, (asked) => {
         const chosen = chooseStrategy(asked);
-        expect(chosen.reason).toContain(chosen.algorithm);
         expect(chosen.isInTime).toBe(chosen.latencyMs <= asked.latencyMsMax);
         expect(chosen).toMatchObject(costOf(chosen.algorithm, asked));
         if (asked.faults === 'byzantine') expect(chosen.algorithm).not.toBe('raft');
@@ -76,17 +90,9 @@ describe('the choice', () => {
     );
   });
 
-  it('covers a thousand agents that may lie, which the seed leaves out, and its neighbours', () => {
-    for (const agents of [999, 1_000, 1_001]) {
-      for (const latencyMsMax of [50, 100, 500, 5_000]) {
-        expect(chooseStrategy({ agents, latencyMsMax, faults: 'byzantine' }).reason).not.toBe('');
-      }
-    }
-  });
-
   it('moves down the list as the swarm grows, and never back', () => {
     fc.assert(
-      fc.property(demand, fc.integer({ min: 1, max: STRATEGY_AGENTS_MAX }), (asked, other) => {
+      fc.property(demand, size, (asked, other) => {
         const [few, many] = [asked.agents, other].sort((left, right) => left - right);
         const rank = (agents: number): number =>
           ALGORITHMS.indexOf(chooseStrategy({ ...asked, agents }).algorithm);
@@ -99,27 +105,23 @@ describe('the choice', () => {
     const choose = (agents: number, latencyMsMax: number, faults: Demand['faults'] = 'byzantine') =>
       chooseStrategy({ agents, latencyMsMax, faults }).algorithm;
     expect(choose(4, 100)).toBe('pbft');
+    expect(choose(1_000, 500)).toBe('pbft');
     expect(choose(1_001, 500)).toBe('hotstuff');
     expect(choose(1_000_000, 1_000)).toBe('gossip');
     expect(choose(1_000, 100, 'crash')).toBe('raft');
-    // The seed has Raft here: its leader would handle two million messages.
     expect(choose(1_000_000, 1_000, 'crash')).toBe('gossip');
   });
 
-  it('says so where nothing is fast enough', () => {
-    const chosen = chooseStrategy({ agents: 1_000_000, latencyMsMax: 1, faults: 'byzantine' });
-    expect(chosen).toMatchObject({ algorithm: 'gossip', isInTime: false });
-    expect(chosen.reason).toMatch(/too late/);
+  it('is the fastest algorithm if none is fast enough', () => {
+    const late = (agents: number) => chooseStrategy({ ...among(agents), latencyMsMax: 1 });
+    expect(late(4)).toMatchObject({ algorithm: 'pbft', isInTime: false });
+    expect(late(1_000_000)).toMatchObject({ algorithm: 'gossip', isInTime: false });
   });
 
   it('of nobody, of too many, or before now there is none', () => {
-    for (const agents of [0, 1.5, STRATEGY_AGENTS_MAX + 1]) {
-      expect(() => chooseStrategy({ agents, latencyMsMax: 1, faults: 'crash' })).toThrow(
-        /expected/,
-      );
+    for (const agents of [0, 2.5, STRATEGY_AGENTS_MAX + 1]) {
+      expect(() => chooseStrategy(among(agents))).toThrow(/expected/);
     }
-    expect(() => chooseStrategy({ agents: 1, latencyMsMax: NaN, faults: 'crash' })).toThrow(
-      /deadline/,
-    );
+    expect(() => chooseStrategy({ ...among(2), latencyMsMax: NaN })).toThrow(/deadline/);
   });
 });

@@ -60,7 +60,7 @@ export const reasonOf = (options: RunOptions, run: Run): string[] => {
   ].filter((line) => line !== undefined);
 };
 
-const faultsText = (faults: Faults): string => {
+export const faultsText = (faults: Faults): string => {
   const { liars, slow, loss, delayRounds, partitions, crashes, isolates, calmRound } = faults;
   const ending = [
     loss > 0 && `${percent(loss)} loss`,

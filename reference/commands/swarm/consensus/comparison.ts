@@ -1,0 +1,116 @@
+/** The runs that `compare` plays with each algorithm, and the table of their results. */
+import { CATALOG, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
+import type { Run } from '#reference/swarm/consensus/run.ts';
+import { grouped, sizeOf } from '../chart.ts';
+import type { Setup } from './setup.ts';
+
+export const TRIALS = [
+  'plain',
+  'silentLeader',
+  'slowLeader',
+  'lyingLeader',
+  'silentAtBound',
+  'silentBeyond',
+  'liarsAtBound',
+  'liarsBeyond',
+] as const;
+export type Trial = (typeof TRIALS)[number];
+
+export interface Column {
+  readonly algorithm: AlgorithmName;
+  readonly trials: Readonly<Record<Trial, { readonly setup: Setup; readonly run: Run }>>;
+}
+
+/** The runs at the bounds have no other fault, so the number of liars is the only cause of a broken law. */
+export const setupsOf = (typed: Setup): Readonly<Record<Trial, Setup>> => {
+  const { silentMax, liarsMax } = CATALOG[typed.algorithm].bounds(typed.agents);
+  const calm = {
+    loss: 0,
+    delayRounds: 0,
+    partitions: 0,
+    crashes: 0,
+    isolates: false,
+    calmRound: 0,
+  };
+  const withLiars = (lie: Setup['lie'], liars: number): Setup => ({
+    ...typed,
+    ...calm,
+    lie: liars > 0 ? lie : 'silent',
+    liars,
+  });
+  return {
+    plain: typed,
+    silentLeader: { ...typed, leader: 'silent' },
+    slowLeader: { ...typed, leader: 'slow' },
+    lyingLeader: { ...typed, leader: 'lying' },
+    silentAtBound: withLiars('silent', silentMax),
+    silentBeyond: withLiars('silent', silentMax + 1),
+    liarsAtBound: withLiars('equivocate', liarsMax),
+    liarsBeyond: withLiars('equivocate', liarsMax + 1),
+  };
+};
+
+export interface Cell {
+  readonly text: string;
+  /** The figure as a share of the largest one in its row. Undefined for a word. */
+  readonly share?: number;
+  readonly isBroken?: boolean;
+}
+
+export interface Row {
+  readonly label: string;
+  readonly cells: readonly Cell[];
+}
+
+export interface Section {
+  readonly heading: string;
+  readonly rows: readonly Row[];
+}
+
+/** Either a figure, or the word that stands in its place. */
+const rowOf = (label: string, figures: readonly (number | Cell)[], format = grouped): Row => {
+  const largest = Math.max(1, ...figures.filter((each) => typeof each === 'number'));
+  const cells = figures.map((each) =>
+    typeof each === 'number' ? { text: format(each), share: each / largest } : each,
+  );
+  return { label, cells };
+};
+
+const lawOf = ({ violation }: Run): Cell | undefined =>
+  violation && { text: violation.law, isBroken: true };
+
+export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
+  const runsOf = (trial: Trial): Run[] => columns.map(({ trials }) => trials[trial].run);
+
+  /** A run that broke a law has no cost of a decision. */
+  const costs = (trial: Trial, figure: (run: Run) => number): (number | Cell)[] =>
+    runsOf(trial).map((run) => (run.violation ? { text: '-' } : figure(run)));
+
+  const decision = (trial: Trial): Row[] => [
+    rowOf('rounds', runsOf(trial).map((run) => lawOf(run) ?? run.rounds.length)), // prettier-ignore
+    rowOf('messages', costs(trial, (run) => run.messages)), // prettier-ignore
+  ];
+
+  const bound = (at: Trial, beyond: Trial): Row[] => [
+    rowOf('survives', columns.map(({ trials }) => trials[at].setup.liars)), // prettier-ignore
+    rowOf('that many break', runsOf(at).map((run) => lawOf(run) ?? { text: 'no law' })), // prettier-ignore
+    rowOf('one more breaks', runsOf(beyond).map((run) => lawOf(run) ?? { text: 'no law' })), // prettier-ignore
+  ];
+
+  return [
+    {
+      heading: 'a correct leader',
+      rows: [
+        ...decision('plain'),
+        rowOf('bytes', costs('plain', (run) => run.bytes), sizeOf), // prettier-ignore
+        rowOf('peak load', costs('plain', (run) => run.peakLoad)), // prettier-ignore
+        rowOf('peak checks', costs('plain', (run) => run.peakChecks)), // prettier-ignore
+      ],
+    },
+    { heading: 'a silent leader', rows: decision('silentLeader') },
+    { heading: 'a slow leader', rows: decision('slowLeader') },
+    { heading: 'a lying leader', rows: decision('lyingLeader') },
+    { heading: 'silent followers', rows: bound('silentAtBound', 'silentBeyond') },
+    { heading: 'liars, with leader', rows: bound('liarsAtBound', 'liarsBeyond') },
+  ];
+};

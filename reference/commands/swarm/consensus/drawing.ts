@@ -1,0 +1,89 @@
+/** The table of `compare` with a bar for each figure: as lines for a terminal, and as SVG. */
+import chalk from 'chalk';
+import { terminalColumns } from '../../../terminal/fitted.ts';
+import { barOf, escapeXml, STYLE } from '../chart.ts';
+import type { Cell, Section } from './comparison.ts';
+
+const LABEL_WIDTH = 18;
+const TEXT_WIDTH = 9;
+const BAR_WIDTH = 4;
+
+/** A terminal that is too narrow for the bars gets each label on a line of its own. */
+export const tableLines = (
+  titles: readonly string[],
+  sections: readonly Section[],
+  columns = terminalColumns(),
+): string[] => {
+  const isWide = columns >= LABEL_WIDTH + titles.length * (TEXT_WIDTH + BAR_WIDTH + 2);
+  const cellText = ({ text, share = 0, isBroken }: Cell): string => {
+    const padded = text.padStart(TEXT_WIDTH);
+    const shown = isBroken ? chalk.red(padded) : padded;
+    return isWide ? `${shown} ${barOf(share, BAR_WIDTH).padEnd(BAR_WIDTH)}` : shown;
+  };
+  const linesOf = (label: string, cells: readonly Cell[]): string[] => {
+    const line = cells.map(cellText).join(' ').trimEnd();
+    if (isWide) return [`${label.padEnd(LABEL_WIDTH)} ${line}`];
+    return label === '' ? [line] : [chalk.dim(label), line];
+  };
+  return [
+    ...linesOf('', titles.map((text) => ({ text }))).map((line) => chalk.bold(line)), // prettier-ignore
+    ...sections.flatMap(({ heading, rows }) => [
+      chalk.bold(heading),
+      ...rows.flatMap(({ label, cells }) => linesOf(`  ${label}`, cells)),
+    ]),
+  ];
+};
+
+const [MARGIN, LABEL, COLUMN, ROW] = [12, 120, 84, 28];
+const BAR = COLUMN - 12;
+
+const TABLE_STYLE = `
+    .strong { font-weight: 600; } .broken { font-weight: 600; fill: var(--dash); }`;
+
+/** One self-contained picture, narrow enough for a phone. `captions` are short lines above the table. */
+export const tableSvg = (
+  captions: readonly string[],
+  titles: readonly string[],
+  sections: readonly Section[],
+): string => {
+  const width = 2 * MARGIN + LABEL + titles.length * COLUMN;
+  const shapes: string[] = [];
+  let y = 0;
+  const text = (x: number, content: string, kind?: string): void => {
+    shapes.push(`<text x="${x}" y="${y}"${kind ? ` class="${kind}"` : ''}>${escapeXml(content)}</text>`); // prettier-ignore
+  };
+  const xOf = (column: number): number => MARGIN + LABEL + column * COLUMN;
+
+  for (const caption of captions) {
+    y += 20;
+    text(MARGIN, caption);
+  }
+  y += ROW;
+  titles.forEach((title, column) => text(xOf(column), title, 'strong'));
+  for (const { heading, rows } of sections) {
+    shapes.push(`<path class="grid" d="M${MARGIN} ${y + 14}H${width - MARGIN}"/>`);
+    y += ROW + 6;
+    text(MARGIN, heading, 'strong');
+    for (const { label, cells } of rows) {
+      y += ROW;
+      text(MARGIN, label);
+      for (const [column, { text: content, share, isBroken }] of cells.entries()) {
+        text(xOf(column), content, isBroken ? 'broken' : undefined);
+        if (!share) continue;
+        const length = Math.max(1, share * BAR).toFixed(1);
+        shapes.push(`<rect class="dot" x="${xOf(column)}" y="${y + 4}" width="${length}" height="5"/>`); // prettier-ignore
+      }
+    }
+  }
+  const height = y + 2 * MARGIN;
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" style="max-width: 640px" role="img">`,
+    `  <title>${escapeXml(captions.join(' '))}</title>`,
+    `  <style>${STYLE}${TABLE_STYLE}`,
+    '  </style>',
+    `  <rect class="ground" width="${width}" height="${height}"/>`,
+    ...shapes.map((shape) => `  ${shape}`),
+    '</svg>',
+    '',
+  ].join('\n');
+};
