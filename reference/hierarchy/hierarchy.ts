@@ -31,7 +31,7 @@ export const create = (hash: Hash = blake3): Hierarchy => ({
 const TAG = new TextEncoder().encode('murmuration/ambassador/1');
 
 /** A rank for each agent: the first 48 bits of its hash. Equal ones go by the agent's number. */
-const rankBy = (seed: number, level: number, hash: Hash): Rank => {
+export const rankBy = (seed: number, level: number, hash: Hash): Rank => {
   const message = new Uint8Array(TAG.length + 16);
   message.set(TAG);
   const view = new DataView(message.buffer, TAG.length);

@@ -1,5 +1,7 @@
 /** The worlds at a thousand agents, the price of direct votes, and the audit proof of a million. */
 import { describe, expect, it } from 'vitest';
+import { swarm } from '#reference/commands/swarm/swarm.ts';
+import type { Figures } from '#reference/commands/swarm/world/play.ts';
 import {
   auditBytesMax,
   encodeAudit,
@@ -8,27 +10,25 @@ import {
   rootMessage,
 } from '#reference/swarm/audit.ts';
 import { createTree } from '#reference/swarm/merkle.ts';
-import { travel, WORLDS } from '#reference/swarm/worlds/worlds.ts';
+import { WORLDS } from '#reference/swarm/worlds/worlds.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
 import { run, told } from '#test/reference/swarm/runs.ts';
 import { firstState, KEYS, numbersBelow } from '#test/reference/swarm/support.ts';
+import { inProcessOf } from '#test/support/command.ts';
 
 describe('a thousand agents', () => {
-  it.each(WORLDS)(
-    'in %s: half near, half anybody, all hear, and no later than from anybody',
-    (world) => {
-      const setting = { world, agents: 1_000, fanOut: 3, timeMsMax: 2_000 } as const;
-      for (const clock of [{}, { intervalMs: 50 }]) {
-        const [mixed, uniform] = (['mixed', 'uniform'] as const).map((choice) => {
-          const journeys = numbersBelow(10).map((seed) =>
-            travel({ ...setting, ...clock, choice, seed }),
-          );
-          expect(journeys.every(({ coverage }) => coverage === 1)).toBe(true);
-          return journeys.reduce((sum, { tookMs }) => sum + tookMs!, 0);
-        });
-        expect(mixed).toBeLessThanOrEqual(uniform!);
-      }
-    },
-  );
+  it.each(WORLDS)('in %s: mixed peers reach all, no later than uniform peers', async (world) => {
+    let [mixedMs, uniformMs] = [0, 0];
+    for (const seed of numbersBelow(10)) {
+      const words = `world ${world} peers mixed fanout 3 seed ${seed} json`.split(' ');
+      const { code, out } = await inProcessOf({ node: swarm, reportFailure })(...words);
+      const { lastMs, baseline } = JSON.parse(out) as Figures & { baseline: Figures };
+      expect(code).toBe(0);
+      mixedMs += lastMs;
+      uniformMs += baseline.lastMs;
+    }
+    expect(mixedMs).toBeLessThanOrEqual(uniformMs);
+  });
 
   it('voting directly, with 333 silent: some 745 rounds where relayed votes take 8', () => {
     const setting = { agents: 1_000, rule: 'direct-votes', lie: 'silent', liars: 333 } as const;

@@ -107,7 +107,7 @@ export const liarsIn = ({ values }: Spoken, agents: number): number => {
   return liars;
 };
 
-const groupsIn = (spoken: Spoken, agents: number): Plan['groups'] => {
+export const groupsIn = (spoken: Spoken, agents: number): Plan['groups'] => {
   if (!spoken.values.has('groups')) {
     if (!spoken.values.has('ambassadors')) return undefined;
     throw refuse('"ambassadors" means nothing without "groups SIZE"');
@@ -124,7 +124,7 @@ const groupsIn = (spoken: Spoken, agents: number): Plan['groups'] => {
   return { size, ambassadors };
 };
 
-const fanOutIn = (spoken: Spoken, agents: number, groups: Plan['groups']): number => {
+export const fanOutIn = (spoken: Spoken, agents: number, groups: Plan['groups']): number => {
   const fanOut = wholeNumber(spoken, 'fanout', 1, [0, NUMBER_MAX]);
   if (fanOut === 0) throw refuse('fanout: with 0 nobody contacts anybody; expected at least 1');
   const among = groups?.size ?? agents;

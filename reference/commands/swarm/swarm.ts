@@ -8,9 +8,10 @@ import { algorithm } from './consensus/algorithm.ts';
 import { compare } from './consensus/compare.ts';
 import type { Form } from './form.ts';
 import { spreading } from './spreading.ts';
+import { world } from './world/world.ts';
 
 /** In the order of the help. If the words of two forms are typed, the later form is selected. */
-const FORMS: readonly Form[] = [spreading, algorithm, compare, advise];
+const FORMS: readonly Form[] = [spreading, world, algorithm, compare, advise];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
 export const vocabulary: Vocabulary = Object.fromEntries(

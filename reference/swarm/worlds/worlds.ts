@@ -1,139 +1,102 @@
-/**
- * Worlds in which agents are near or far, and how long a state takes through them, in virtual time.
- *
- * An agent makes its contacts, waits for the slowest answer, and makes the next (or starts a round every
- * `intervalMs`, answered or not). A request carries what the sender knew when it left, and an answer
- * what the other knew when it came: here time takes the place of rounds.
- */
+/** Worlds: where the agents are, and how long a message takes from one agent to another. */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { nextWord, streamOf } from '../engines/draws.ts';
-import { createPeers, type PeerChoice, type Peers } from './peers.ts';
+import { nextWord, peerAt, streamOf } from '../engines/draws.ts';
+import { nearestAmong, type Place } from './nearest.ts';
 
-/**
- * plane: agents lie in a square, 2 to 101 ms apart, by distance. regions: eight clusters, 3 to 7 ms inside,
- * 80 to 119 ms from one to another. All there and back, whole milliseconds.
- */
-export const WORLDS = ['plane', 'regions'] as const;
+export const WORLDS = ['regions', 'plane'] as const;
 export type WorldName = (typeof WORLDS)[number];
 
-export type Latency = (from: AgentNumber, to: AgentNumber) => number;
-
-const REGIONS = 8;
-
-/** A world of that kind. */
-export const createWorld = (world: WorldName, agents: number, seed: number): Latency => {
-  if (world === 'regions') {
-    return (from, to) => {
-      const isInside = from % REGIONS === to % REGIONS;
-      const spread = streamOf(seed, Math.min(from, to) * agents + Math.max(from, to));
-      return isInside ? 3 + (spread % 5) : 80 + (spread % 40);
-    };
-  }
-  const places = Float64Array.from({ length: 2 * agents }, (_, at) => streamOf(seed, at) / 2 ** 32);
-  return (from, to) => {
-    const [across, along] = [0, 1].map((axis) => places[2 * from + axis]! - places[2 * to + axis]!);
-    return 2 + Math.round((99 * Math.hypot(across!, along!)) / Math.SQRT2);
-  };
-};
-
-export interface JourneyOptions {
-  readonly world: WorldName;
+export interface World {
   readonly agents: number;
-  readonly fanOut: number;
-  readonly choice: PeerChoice;
+  /** The number of areas. An area is a region, or a cell of the plane. Cells are numbered row by row. */
+  readonly areas: number;
+  /** The place of each agent. Only the plane has places. */
+  readonly places?: readonly Place[];
+  areaOf(agent: AgentNumber): number;
+  /** The time of one message, in whole milliseconds. It is the same in both directions. */
+  delayMs(from: AgentNumber, to: AgentNumber): number;
+  /** Up to `count` other agents, the nearest first. */
+  nearest(agent: AgentNumber, count: number): readonly AgentNumber[];
+}
+
+/** Each use of chance has a seed of its own. So one more fault does not move the agents, for example. */
+const USES = ['places', 'delays', 'nearest', 'unreliable', 'churn', 'times', 'rounds'] as const;
+
+/** The seed for one use of chance in a run. */
+export const seedFor = (use: (typeof USES)[number], seed: number): number =>
+  streamOf(seed, USES.indexOf(use));
+
+/** A number from 0 to below 1, made from 32 random bits. */
+export const fractionOf = (word: number): number => (word >>> 0) / 2 ** 32;
+
+export interface WorldOptions {
+  readonly agents: number;
+  /** The time of a message between two regions, or between opposite corners of the plane. */
+  readonly delayMs: number;
   readonly seed: number;
-  readonly timeMsMax: number;
-  /** A round begins this often; undefined: as soon as the last one is answered. */
-  readonly intervalMs?: number;
-  /** Who never answers. Not agent 0, with whom the state begins. */
-  readonly dead?: readonly AgentNumber[];
 }
 
-export interface Journey {
-  /** When the last living agent heard; undefined: not all did. */
-  readonly tookMs: number | undefined;
-  /** Living agents that heard, of all living ones. */
-  readonly coverage: number;
-  readonly contacts: number;
-  /** Contacts that nobody answered. */
-  readonly unanswered: number;
-}
+/** The time of a message inside a region. */
+export const INSIDE_MS = 2;
+/** Between two regions, the delay of a pair of agents differs from `delayMs` by up to this share. */
+export const DELAY_SPREAD = 0.2;
 
-/** Without an answer for so long a contact is given up. */
-const TIMEOUT_MS = 200;
+/** The first agent of a region. Regions have consecutive agents, and their sizes differ by at most 1. */
+export const regionStart = (agents: number, regions: number, region: number): AgentNumber =>
+  Math.ceil((region * agents) / regions);
 
-/** One state on its way from agent 0. A pure function of its options. */
-export const travel = (options: JourneyOptions): Journey => {
-  const { world, agents, fanOut, choice, seed, timeMsMax, intervalMs, dead = [] } = options;
-  const latency = createWorld(world, agents, seed);
-  const gone = new Set(dead);
-  const heardAt = new Float64Array(agents).fill(Infinity);
-  heardAt[0] = 0;
-  const book = Array.from({ length: agents }, (_, self): Peers => {
-    const latencyMs = (peer: AgentNumber): number => latency(self, peer);
-    return createPeers({ self, agents, fanOut, choice, latencyMs });
-  });
-  const turns = new Uint32Array(agents);
-  const agenda = createAgenda();
-  let word = streamOf(seed, 0);
-  let [contacts, unanswered, hearing] = [0, 0, 1];
-
-  const hear = (agent: AgentNumber, nowMs: number): void => {
-    if (heardAt[agent] !== Infinity) return;
-    heardAt[agent] = nowMs;
-    hearing++;
+/** Regions with fast links inside, and slow links between them. Each region needs at least 2 agents. */
+export const createRegions = ({ agents, delayMs, seed }: WorldOptions, regions: number): World => {
+  const [delaysSeed, nearestSeed] = [seedFor('delays', seed), seedFor('nearest', seed)];
+  const areaOf = (agent: AgentNumber): number => Math.floor((agent * regions) / agents);
+  return {
+    agents,
+    areas: regions,
+    areaOf,
+    delayMs(from, to) {
+      if (areaOf(from) === areaOf(to)) return INSIDE_MS;
+      const word = streamOf(streamOf(delaysSeed, Math.min(from, to)), Math.max(from, to));
+      return Math.round(delayMs * (1 + DELAY_SPREAD * (2 * fractionOf(word) - 1)));
+    },
+    // All members of a region are equally near, so the seed chooses among them.
+    nearest(agent, count) {
+      const start = regionStart(agents, regions, areaOf(agent));
+      const others = regionStart(agents, regions, areaOf(agent) + 1) - start - 1;
+      const found = new Set<AgentNumber>();
+      let word = streamOf(nearestSeed, agent);
+      while (found.size < Math.min(count, others)) {
+        word = nextWord(word);
+        found.add(start + peerAt(word, agent - start, others));
+      }
+      return [...found];
+    },
   };
-
-  const contact = (from: AgentNumber, nowMs: number): number => {
-    word = nextWord(word);
-    const to = book[from]!.choose(word, turns[from]!++);
-    contacts++;
-    if (gone.has(to)) {
-      unanswered++;
-      agenda.at(nowMs + TIMEOUT_MS, () => book[from]!.record(to, false));
-      return TIMEOUT_MS;
-    }
-    const thereAndBackMs = latency(from, to);
-    const knew = heardAt[from] !== Infinity;
-    agenda.at(nowMs + thereAndBackMs / 2, (thenMs) => {
-      const otherKnew = heardAt[to] !== Infinity;
-      if (knew) hear(to, thenMs);
-      agenda.at(nowMs + thereAndBackMs, (backMs) => {
-        if (otherKnew) hear(from, backMs);
-        book[from]!.record(to, true);
-      });
-    });
-    return thereAndBackMs;
-  };
-
-  const begin = (agent: AgentNumber, nowMs: number): void => {
-    let slowest = 0;
-    for (let slot = 0; slot < fanOut; slot++) slowest = Math.max(slowest, contact(agent, nowMs));
-    agenda.at(nowMs + (intervalMs ?? slowest), (thenMs) => begin(agent, thenMs));
-  };
-
-  const living = agents - gone.size;
-  for (let agent = 0; agent < agents; agent++) if (!gone.has(agent)) begin(agent, 0);
-  agenda.run(timeMsMax, () => hearing === living);
-  const tookMs = hearing === living ? Math.max(...heardAt.filter(Number.isFinite)) : undefined;
-  return { tookMs, coverage: hearing / living, contacts, unanswered };
 };
 
-/** What is to happen when, in half milliseconds; what falls on one of them happens in the order in which it was put down. */
-const createAgenda = () => {
-  const slots = new Map<number, ((nowMs: number) => void)[]>();
+/** The plane has up to this many cells in a row. */
+const SIDE_MAX = 8;
+/** A small swarm has fewer cells, so that a cell has about this many agents or more. */
+const CELL_AGENTS_MIN = 4;
+
+/** A square with agents at random places, and agent 0 in the centre. The delay grows with the distance. */
+export const createPlane = ({ agents, delayMs, seed }: WorldOptions): World => {
+  const placesSeed = seedFor('places', seed);
+  const drawn = (index: number): number => fractionOf(streamOf(placesSeed, index));
+  const places = Array.from({ length: agents }, (_, agent): Place =>
+    agent === 0 ? { x: 0.5, y: 0.5 } : { x: drawn(2 * agent), y: drawn(2 * agent + 1) },
+  );
+  const side = Math.min(SIDE_MAX, Math.ceil(Math.sqrt(agents / CELL_AGENTS_MIN)));
   return {
-    at(timeMs: number, act: (nowMs: number) => void): void {
-      const slot = Math.round(2 * timeMs);
-      const acts = slots.get(slot);
-      if (acts === undefined) slots.set(slot, [act]);
-      else acts.push(act);
+    agents,
+    areas: side * side,
+    places,
+    areaOf: (agent) =>
+      Math.floor(places[agent]!.y * side) * side + Math.floor(places[agent]!.x * side),
+    delayMs(from, to) {
+      const [here, there] = [places[from]!, places[to]!];
+      const shareOfDiagonal = Math.sqrt(((here.x - there.x) ** 2 + (here.y - there.y) ** 2) / 2);
+      return 1 + Math.round((delayMs - 1) * shareOfDiagonal);
     },
-    run(timeMsMax: number, isDone: () => boolean): void {
-      for (let slot = 0; slot <= 2 * timeMsMax && !isDone(); slot++) {
-        for (const act of slots.get(slot) ?? []) act(slot / 2);
-        slots.delete(slot);
-      }
-    },
+    nearest: nearestAmong(places),
   };
 };

@@ -1,0 +1,40 @@
+/** The form `npm run swarm world`: how one state travels if some agents are near and others are far. */
+import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
+import type { Spoken } from '../../../terminal/words.ts';
+import { writeNamedFile, type Form } from '../form.ts';
+import { createWatching } from '../progress.ts';
+import { exitOfVerdict } from '../verdict.ts';
+import { AGENTS_MAX, readWorldPlan, vocabulary } from './plan.ts';
+import { play } from './play.ts';
+import { jsonOf, printRun, titleOf } from './print.ts';
+import { svgChart } from './svg-chart.ts';
+import { explain, verdictOf } from './verdict.ts';
+
+const run = async (spoken: Spoken): Promise<number> => {
+  const plan = readWorldPlan(spoken);
+  const watching = createWatching();
+  const played = await play(plan, watching).finally(() => watching.end());
+  if (wantsJson(spoken)) printJson(jsonOf(plan, played));
+  else printRun(plan, played);
+  const file = spoken.values.get('svg');
+  if (file !== undefined && played.moments.length > 0) {
+    writeNamedFile('svg', file, svgChart(titleOf(plan, played), played));
+    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
+  }
+  giveReason(explain(plan, played).join('; '));
+  return exitOfVerdict(verdictOf(played));
+};
+
+export const world: Form = {
+  word: 'world',
+  summary: `npm run swarm [AGENTS] world regions|plane [WORDS]: simulates gossip with delays, among up to ${AGENTS_MAX} agents.`,
+  vocabulary,
+  borrowed: ['fanout', 'liars', 'groups', 'ambassadors', 'seed', 'svg', 'json', 'envelope'],
+  examples: {
+    'npm run swarm world regions peers nearest': 'the state stays in one region',
+    'npm run swarm world regions groups 25': 'few contacts between regions',
+    'npm run swarm world plane peers nearest fanout 3': 'the state spreads like a wave',
+    'npm run swarm world regions churn 0.3': 'agents leave, return and join',
+  },
+  run,
+};
