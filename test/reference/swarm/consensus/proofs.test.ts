@@ -1,0 +1,102 @@
+/** The liars of a run only send what the code can make. Here one agent gets proofs that were forged by hand. */
+import { describe, expect, it } from 'vitest';
+import type { Message } from '#reference/swarm/consensus/algorithm.ts';
+import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
+import { createSignatures } from '#reference/swarm/consensus/signing.ts';
+import { keys } from './runs.ts';
+
+const signatures = createSignatures(keys);
+const signingOf = (agent: number) => signatures.signingOf(agent, () => undefined);
+const request = signatures.request('plan');
+
+/** What agent 3 of 4 does after it has received the messages from agent 0: its decisions and the types that it sends. */
+const reaction = (algorithm: 'pbft' | 'hotstuff', ...messages: object[]): string[] => {
+  const deeds: string[] = [];
+  const replica = CATALOG[algorithm].honest.start({
+    ...signingOf(3),
+    self: 3,
+    agents: 4,
+    votesMin: 3,
+    timeoutRounds: 20,
+    fanOut: 1,
+    request,
+    send: (_, { type }) => deeds.push(type),
+    broadcast: ({ type }) => deeds.push(type),
+    decide: () => deeds.push('decision'),
+    enter: () => undefined,
+    random: () => 0,
+  });
+  deeds.length = 0;
+  for (const message of messages) replica.hear(0, message as Message);
+  return deeds;
+};
+
+const signedBy = (statement: string, ...agents: number[]) =>
+  agents.map((agent) => signingOf(agent).sign(statement));
+
+/** Lists of signatures that are no quorum for the statement. */
+const forgeriesOf = (statement: string) => [
+  signedBy(statement, 0, 1),
+  signedBy(statement, 0, 1, 1),
+  signedBy(`${statement} `, 0, 1, 2),
+  [...signedBy(statement, 0, 1), { ...signingOf(0).sign(statement), signer: 2 }],
+];
+
+describe('PBFT', () => {
+  const proposal = (view: number, signer: number, proposed = request) => {
+    const [signature] = signedBy(`pbft prepare ${view} ${proposed.value}`, signer);
+    return { type: 'pre-prepare', view, request: proposed, signature };
+  };
+
+  it('decides by a certificate only if a quorum signed the commit', () => {
+    const committed = (list: object[]) =>
+      reaction('pbft', { type: 'committed', certificate: { view: 1, request, signatures: list } });
+    expect(committed(signedBy('pbft commit 1 plan', 0, 1, 2))).toEqual(['decision']);
+    expect(committed(signedBy('pbft prepare 1 plan', 0, 1, 2))).toEqual([]);
+    for (const forged of forgeriesOf('pbft commit 1 plan')) expect(committed(forged)).toEqual([]);
+  });
+
+  it('prepares one proposal in a view, and only that of the leader', () => {
+    const other = signatures.request('other');
+    expect(reaction('pbft', proposal(1, 0), proposal(1, 0, other))).toEqual(['prepare']);
+    expect(reaction('pbft', proposal(1, 1))).toEqual([]);
+    expect(reaction('pbft', proposal(2, 1))).toEqual([]);
+  });
+
+  it('enters a new view only with the view-changes of a quorum', () => {
+    const entered = (list: object[]) => {
+      const changes = list.map((signature) => ({ type: 'view-change', view: 2, signature }));
+      return reaction('pbft', { type: 'new-view', changes, proposal: proposal(2, 1) });
+    };
+    const statement = 'pbft view-change 2 undefined undefined';
+    expect(entered(signedBy(statement, 0, 1, 2))).toEqual(['prepare']);
+    for (const forged of forgeriesOf(statement)) expect(entered(forged)).toEqual([]);
+  });
+});
+
+describe('HotStuff', () => {
+  it.each([
+    ['pre-commit', 'prepare', 'vote'],
+    ['commit', 'pre-commit', 'vote'],
+    ['decide', 'commit', 'decision'],
+  ])('follows a %s only with the %s votes of a quorum', (type, phase, deed) => {
+    const after = (list: object[]) =>
+      reaction('hotstuff', {
+        type,
+        view: 1,
+        justify: { view: 1, branch: [request], signatures: list },
+      });
+    const statement = `hotstuff ${phase} 1 ["plan"]`;
+    expect(after(signedBy(statement, 0, 1, 2))).toEqual([deed]);
+    for (const forged of forgeriesOf(statement)) expect(after(forged)).toEqual([]);
+  });
+
+  it('votes for one proposal in a view, and for no branch without a certificate', () => {
+    const prepare = (branch: object[]) => {
+      const justify = { view: 0, branch, signatures: [] };
+      return { type: 'prepare', view: 1, justify, request };
+    };
+    expect(reaction('hotstuff', prepare([]), prepare([]))).toEqual(['vote']);
+    expect(reaction('hotstuff', prepare([signatures.request('forged', 0)]))).toEqual([]);
+  });
+});
