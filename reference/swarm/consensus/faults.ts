@@ -122,7 +122,7 @@ export const drawDisturbances = (
 };
 
 /** A mixture ends its faults after several time-outs, so that they hit several views. */
-const MIXTURE_CALM_ROUND = 300;
+export const MIXTURE_CALM_ROUND = 300;
 
 /** Draws faults of all kinds, with at most as many liars as the algorithm promises to survive. */
 export const drawMixture = (agents: number, bounds: Bounds, seed: number): Faults => {

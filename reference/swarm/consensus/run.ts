@@ -78,20 +78,20 @@ export const excuseOf = ({
   algorithm,
   agents,
   faults: { liars },
-}: RunOptions): 'no_quorum' | 'too_many_liars' | 'faulty_writer' | undefined => {
+}: RunOptions): 'no-quorum' | 'too-many-liars' | 'faulty-writer' | undefined => {
   const { bounds, replacesLeader } = CATALOG[algorithm];
   const { silentMax, liarsMax } = bounds(agents);
   const isSilent = liars.every(({ lie }) => lie === 'silent');
-  if (isSilent && liars.length > silentMax) return 'no_quorum';
-  if (!isSilent && liars.length > liarsMax) return 'too_many_liars';
-  return !replacesLeader && liars.some(({ agent }) => agent === 0) ? 'faulty_writer' : undefined;
+  if (isSilent && liars.length > silentMax) return 'no-quorum';
+  if (!isSilent && liars.length > liarsMax) return 'too-many-liars';
+  return !replacesLeader && liars.some(({ agent }) => agent === 0) ? 'faulty-writer' : undefined;
 };
 
 /** Whether the run broke a law that the algorithm promises with these liars. */
 export const breaksPromise = (options: RunOptions, { violation }: Run): boolean => {
   if (violation === undefined) return false;
   const excuse = excuseOf(options);
-  return violation.law === 'progress' ? excuse === undefined : excuse !== 'too_many_liars';
+  return violation.law === 'progress' ? excuse === undefined : excuse !== 'too-many-liars';
 };
 
 /** A run without a promise of progress waits this many time-outs after the calm. */

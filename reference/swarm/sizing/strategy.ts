@@ -41,7 +41,7 @@ export interface Cost extends Work {
 
 export interface Candidate extends Cost {
   /** `unsafe`: it does not survive liars. `needless`: it pays for liars, and there are none. */
-  readonly fit: 'fits' | 'too_slow' | 'too_many_messages' | 'unsafe' | 'needless';
+  readonly fit: 'fits' | 'too-slow' | 'too-many-messages' | 'unsafe' | 'needless';
 }
 
 export interface Strategy extends Cost {
@@ -81,7 +81,7 @@ export const chooseStrategy = (demand: Demand, prices: Prices = PRICES_DEFAULT):
   });
   const { fit, ...cost } =
     candidates.find((each) => each.fit === 'fits') ??
-    candidates.filter((each) => each.fit === 'too_slow').sort((a, b) => a.latencyMs - b.latencyMs)[0]!; // prettier-ignore
+    candidates.filter((each) => each.fit === 'too-slow').sort((a, b) => a.latencyMs - b.latencyMs)[0]!; // prettier-ignore
   return { ...cost, isInTime: fit === 'fits', candidates };
 };
 
@@ -100,9 +100,9 @@ const fitOf = (cost: Cost, { faults, latencyMsMax }: Demand, prices: Prices): Ca
     const isRaft = cost.algorithm === 'raft';
     if (isRaft && faults === 'byzantine') return 'unsafe';
     if (!isRaft && faults === 'crash') return 'needless';
-    if (cost.messages > prices.messagesMax) return 'too_many_messages';
+    if (cost.messages > prices.messagesMax) return 'too-many-messages';
   }
-  return cost.latencyMs <= latencyMsMax ? 'fits' : 'too_slow';
+  return cost.latencyMs <= latencyMsMax ? 'fits' : 'too-slow';
 };
 
 const WORK: Readonly<Record<AlgorithmName, (demand: Demand) => Work>> = {

@@ -46,8 +46,8 @@ const ms = (milliseconds: number): string => `${grouped(Math.ceil(milliseconds))
 
 const FITS: Readonly<Record<Candidate['fit'], string>> = {
   fits: 'fits',
-  too_slow: 'too slow',
-  too_many_messages: `above the limit of ${grouped(PRICES_DEFAULT.messagesMax)} messages`,
+  'too-slow': 'too slow',
+  'too-many-messages': `above the limit of ${grouped(PRICES_DEFAULT.messagesMax)} messages`,
   unsafe: 'one liar breaks it',
   needless: 'not needed without liars',
 };
@@ -55,7 +55,7 @@ const FITS: Readonly<Record<Candidate['fit'], string>> = {
 const candidateText = (candidate: Candidate, { latencyMsMax }: Demand): string => {
   const { fit, latencyMs, messages, peakLoad } = candidate;
   if (fit === 'unsafe' || fit === 'needless') return FITS[fit];
-  const verdict = FITS[latencyMs > latencyMsMax ? 'too_slow' : fit];
+  const verdict = FITS[latencyMs > latencyMsMax ? 'too-slow' : fit];
   return `${verdict}: ${ms(latencyMs)}, ${grouped(messages)} messages, ${grouped(peakLoad)} at the busiest agent`;
 };
 

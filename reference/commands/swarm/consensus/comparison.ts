@@ -76,6 +76,9 @@ const rowOf = (label: string, figures: readonly (number | Cell)[], format = grou
   return { label, cells };
 };
 
+/** `1020 KiB` fits a cell, and `1020.9 KiB` does not. */
+const shortSize = (bytes: number): string => sizeOf(bytes).replace(/(?<=\d{4})\.\d/, '');
+
 const lawOf = ({ violation }: Run): Cell | undefined =>
   violation && { text: violation.law, isBroken: true };
 
@@ -102,7 +105,7 @@ export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
       heading: 'a correct leader',
       rows: [
         ...decision('plain'),
-        rowOf('bytes', costs('plain', (run) => run.bytes), sizeOf), // prettier-ignore
+        rowOf('bytes', costs('plain', (run) => run.bytes), shortSize), // prettier-ignore
         rowOf('peak load', costs('plain', (run) => run.peakLoad)), // prettier-ignore
         rowOf('peak checks', costs('plain', (run) => run.peakChecks)), // prettier-ignore
       ],

@@ -31,13 +31,13 @@ const causeOf = (options: RunOptions): string | undefined => {
   const { votesMin, liarsMax } = bounds(agents);
   const liars = faults.liars.length;
   switch (excuseOf(options)) {
-    case 'no_quorum':
+    case 'no-quorum':
       return `${title} needs ${votesMin} of ${agents} agents, and only ${agents - liars} can answer`;
-    case 'too_many_liars':
+    case 'too-many-liars':
       return liarsMax === 0
         ? `${title} among ${agents} agents survives no liar`
         : `${title} among ${agents} agents survives ${counted(liarsMax, 'liar', 'liars')}, and this run has ${liars}`;
-    case 'faulty_writer':
+    case 'faulty-writer':
       return 'agent 0 is the writer, and gossip does not replace a faulty writer';
     case undefined:
       return timeoutRounds! < TIMEOUT_ROUNDS_DEFAULT && !options.canary

@@ -1,0 +1,117 @@
+/** The page on consensus, and the experiments of chapter 13, agree with the code. */
+import { describe, expect, it } from 'vitest';
+import { LIES } from '#contracts/swarm.ts';
+import { grouped } from '#reference/commands/swarm/chart.ts';
+import { advise } from '#reference/commands/swarm/consensus/advise.ts';
+import { algorithm } from '#reference/commands/swarm/consensus/algorithm.ts';
+import { COMPARE_AGENTS_MAX } from '#reference/commands/swarm/consensus/compare.ts';
+import { swarm } from '#reference/commands/swarm/swarm.ts';
+import { CALLS_PER_VICTIM_DEFAULT } from '#reference/swarm/agents/adversaries.ts';
+import { CANARIES, CATALOG } from '#reference/swarm/consensus/catalog.ts';
+import { MIXTURE_CALM_ROUND, SLOW_ROUNDS } from '#reference/swarm/consensus/faults.ts';
+import { LAWS } from '#reference/swarm/consensus/laws.ts';
+import { DELAYS_PER_GOSSIP_ROUND, PRICES_DEFAULT } from '#reference/swarm/sizing/strategy.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { inProcessOf } from '#test/support/command.ts';
+import { code, fenced, hasTables, namesUnder, pageOf, sectionOf, table, wordsOf } from './page.ts';
+
+const PAGE = 'consensus';
+const CHAPTER = 'modules/13-swarm-consensus.md';
+
+const ran = (words: string) => inProcessOf({ node: swarm, reportFailure })(...words.split(' '));
+const printed = async (words: string): Promise<string> => (await ran(words)).out.trimEnd();
+const shown = async (words: string): Promise<string> =>
+  fenced('text', `$ npm run swarm ${words}`, await printed(words));
+
+const example = await shown('7 algorithm raft leader silent seed 1');
+const advice = await shown('1000 advise delay 100 faults crash');
+
+hasTables(PAGE, {
+  example: () => example,
+  advice: () => advice,
+  laws: () =>
+    table(
+      ['law', 'what must hold'],
+      Object.entries(LAWS).map(([law, text]) => [code(law), text]),
+    ),
+  algorithms: () =>
+    table(
+      ['name', 'source', 'replaces a faulty leader', 'agents in a run, at most'],
+      Object.entries(CATALOG).map(([name, { source, replacesLeader, agentsMax }]) => [
+        code(name),
+        source,
+        replacesLeader ? 'yes' : 'no',
+        grouped(agentsMax),
+      ]),
+    ),
+  canaries: () =>
+    table(
+      ['canary', 'the bug', 'algorithms'],
+      Object.entries(CANARIES).map(([name, { summary, algorithms }]) => [
+        code(name),
+        summary,
+        algorithms.join(', '),
+      ]),
+    ),
+  'algorithm words': () => wordsOf(algorithm.vocabulary),
+  'advise words': () => wordsOf(advise.vocabulary),
+});
+
+it('has the lies and the numbers of the code', () => {
+  expect(namesUnder(PAGE, 'Faults').sort()).toEqual(LIES.toSorted());
+  const page = pageOf(PAGE).replace(/\s+/g, ' ');
+  const { messageMs, checkMs, messagesMax } = PRICES_DEFAULT;
+  for (const fact of [
+    `${CALLS_PER_VICTIM_DEFAULT} copies`,
+    `agent 0 by ${SLOW_ROUNDS} rounds`,
+    `until round ${MIXTURE_CALM_ROUND}.`,
+    `at most ${COMPARE_AGENTS_MAX} agents`,
+    `within ${grouped(messagesMax)} messages`,
+    `peak load * ${messageMs} ms + peak checks * ${checkMs} ms`,
+    `${DELAYS_PER_GOSSIP_ROUND} message delays`,
+  ]) {
+    expect(page).toContain(fact);
+  }
+});
+
+it.each([
+  ['a run', 'algorithm raft'],
+  ['many', '4 algorithm raft many 100 canary stale-leader seed 1'],
+  ['compare', '2 compare'],
+  ['advise', 'advise'],
+])('has the fields of %s', async (name, words) => {
+  const fields = Object.keys(JSON.parse(await printed(`${words} json`)) as object);
+  expect(['ok', 'reason', ...namesUnder(PAGE, `Fields of ${name}`)].sort()).toEqual(fields.sort());
+});
+
+describe('chapter 13', async () => {
+  const commandsUnder = (heading: string): string[] =>
+    sectionOf(CHAPTER, heading).match(/(?<=^ {4}npm run swarm ).*/gm)!;
+  /** For each command of a section, the paragraphs of its output. */
+  const outputsUnder = (heading: string): Promise<string[][]> =>
+    Promise.all(commandsUnder(heading).map(async (words) => (await printed(words)).split('\n\n')));
+  const verdictOf = (output: string[]): string => output.at(-1)!.split('\n')[0]!;
+
+  const [compared] = await outputsUnder('What does a decision cost?');
+  const [raft, pbft] = await outputsUnder('What can one liar do to Raft?');
+  const [isolated, ...planted] = await outputsUnder('What must a new leader know?');
+  const impatient = await outputsUnder('What if the time-out is wrong?');
+  const advised = await outputsUnder('Which one would you choose?');
+
+  hasTables(CHAPTER, {
+    table: () => fenced('text', compared![1]!),
+    'lying leader': () => fenced('text', raft![1]!, '', pbft![1]!),
+    'new leader': () => fenced('text', isolated![1]!),
+    'time-out': () => fenced('text', ...impatient.map(verdictOf)),
+  });
+
+  it('plants three bugs that break agreement', () => {
+    expect(planted).toHaveLength(3);
+    for (const output of planted) expect(output.join('\n')).toContain('AGREEMENT IS BROKEN');
+  });
+
+  it('has one case for each algorithm', () => {
+    const chosen = advised.map((output) => /Choose (\w+)/.exec(output.join('\n'))?.[1]);
+    expect(chosen).toEqual(Object.values(CATALOG).map(({ title }) => title));
+  });
+});
