@@ -53,7 +53,7 @@ const playColumns = async (typed: Setup, watching: Watcher): Promise<Column[] | 
 const legendOf = (typed: Setup, columns: readonly Column[]): string[] => [
   'A round is the delay of one message. The peaks count the messages and the signature checks of the busiest agent.',
   `The time-out is ${typed.timeoutRounds} rounds. A slow leader sends ${SLOW_ROUNDS} rounds late. A lying leader proposes two requests.`,
-  'A law in place of a figure was broken: with "agreement", agents decided differently. With "progress", some never decided.',
+  'If agreement is broken, agents decided differently. If progress is broken, some never decided.',
   ...(typed.loss > 0 ? ['Raft and gossip repeat a lost message. PBFT and HotStuff wait for the next view.'] : []), // prettier-ignore
   ...(typed.liars > 0 || typed.calmRound > 0
     ? ['The last two parts ran without your faults.']

@@ -86,12 +86,15 @@ export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
   const runsOf = (trial: Trial): Run[] => columns.map(({ trials }) => trials[trial].run);
 
   /** A run that broke a law has no cost of a decision. */
-  const costs = (trial: Trial, figure: (run: Run) => number): (number | Cell)[] =>
-    runsOf(trial).map((run) => (run.violation ? { text: '-' } : figure(run)));
+  const costs = (
+    trial: Trial,
+    figure: (run: Run) => number,
+    none: Cell = { text: '-' },
+  ): (number | Cell)[] => runsOf(trial).map((run) => (run.violation ? none : figure(run)));
 
   const decision = (trial: Trial): Row[] => [
     rowOf('rounds', runsOf(trial).map((run) => lawOf(run) ?? run.rounds.length)), // prettier-ignore
-    rowOf('messages', costs(trial, (run) => run.messages)), // prettier-ignore
+    rowOf('messages', costs(trial, (run) => run.messages, { text: 'is broken', isBroken: true })), // prettier-ignore
   ];
 
   const bound = (at: Trial, beyond: Trial): Row[] => [

@@ -34,7 +34,7 @@ export const tableLines = (
   ];
 };
 
-const [MARGIN, LABEL, COLUMN, ROW] = [12, 120, 84, 28];
+const [MARGIN, LABEL, COLUMN, ROW] = [12, 124, 92, 28];
 const BAR = COLUMN - 12;
 
 const TABLE_STYLE = `
