@@ -199,8 +199,12 @@ export const runConsensus = (options: RunOptions): Run => {
   }
 };
 
-const actorOf = (role: Role, algorithm: Algorithm): Actor => ({
-  ...role,
+/** With a spread of the role, V8 gives each actor a shape of its own, and a large run of PBFT takes twice as long. */
+const actorOf = ({ agent, lie, side, request }: Role, algorithm: Algorithm): Actor => ({
+  agent,
+  lie,
+  side,
+  request,
   algorithm,
   replica: undefined,
   disk: undefined,
