@@ -57,6 +57,11 @@ export interface Frames {
    * If a layer has no `pack`, the node omits `inflates` from its Hello, and peers send it uncompressed frames.
    */
   pack?(frame: Uint8Array): Uint8Array;
+  /**
+   * The layer encodes and decodes the fields `base` of a digest and `baseUnknown` of a Ping. Without this, the node
+   * sends and receives only whole digests.
+   */
+  readonly deltas?: true;
 }
 
 /** The dependencies and options of layer 2. */

@@ -17,6 +17,8 @@ export const BATCH_MAX = 256;
 export const CLOCK_COMPONENTS_MAX = 1_024;
 /** Maximum number of topics in one Subscribe, Unsubscribe or SubscribeAck. */
 export const TOPICS_MAX = 256;
+/** The last characters of a Ping's nonce that ask for deltas. Earlier versions would refuse a new field for this. */
+export const READS_DELTAS = '-deltasA';
 
 /** The first message that each side sends on a link. */
 export interface Hello extends HelloFacts {
@@ -41,8 +43,12 @@ export interface Ping {
    *
    * In a Hello and in a Ping, the bytes have the layout of a UUID of version 7: the sender's time in milliseconds since
    * 1970, then random bits. Nodes of earlier versions send only random bytes. A receiver accepts any 16 bytes.
+   *
+   * If the nonce of a Ping ends with `READS_DELTAS`, the sender reads deltas (`DigestOnLink`).
    */
   readonly nonce: string;
+  /** The answer to a delta of this topic whose base the sender does not have. */
+  readonly baseUnknown?: Topic;
 }
 
 /** The answer to a Ping, with the nonce of that Ping. */
@@ -156,6 +162,12 @@ export interface Digest {
   /** Shows the receiver which records the sender lacks, if the clocks do not show the difference. */
   readonly filter?: Filter;
   readonly nonce: string;
+}
+
+/** A digest in a frame. With `base`, it is a *delta*. The node makes a delta whole before gossip gets it. */
+export interface DigestOnLink extends Digest {
+  /** The hash of a clock that the receiver has sent on this link. `clock` has only the counts that differ from it. */
+  readonly base?: string;
 }
 
 /** A run of one author's sequences, both ends included. */

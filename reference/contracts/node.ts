@@ -40,6 +40,7 @@ export const SESSION_EVENTS = [
   'frame_stalled',
   'session_too_often',
   'send_dropped',
+  'digest_base_unknown',
 ] as const;
 /** One of `SESSION_EVENTS`. */
 export type SessionEvent = (typeof SESSION_EVENTS)[number];

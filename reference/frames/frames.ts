@@ -32,4 +32,5 @@ export const create: CreateFrames = ({ content, frameBytesMax = FRAME_BYTES_MAX 
     }),
 
   pack,
+  deltas: true,
 });

@@ -14,6 +14,7 @@ import {
   saltOf,
   summaryOf,
 } from '#test/support/holdings.ts';
+import { ABOUT_BYTES, byteFigures } from './digest-bytes.ts';
 import { exponentOf, median, timed } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 
@@ -83,6 +84,7 @@ export const digest: Bench = {
         `records by ${AUTHORS} authors, one more before each digest; medians of ${REPETITIONS}`,
         'search: the first pull when clocks agree and fingerprints do not (a filter up to 8 192 records, then hashes of ranges)',
         'limit: one SHA-256 over all ids, which is what forming a digest anew costs at least',
+        ABOUT_BYTES,
       ],
       figures: [
         ...figures,
@@ -94,6 +96,7 @@ export const digest: Bench = {
           valueMax: EXPONENT_MAX,
         },
         { name: 'exponent of hashing all', value: exponent('allMs'), unit: '' },
+        ...(await byteFigures()),
       ],
     };
   },

@@ -199,6 +199,9 @@ describe('messages', () => {
       { clock: components(CLOCK_COMPONENTS_MAX + 1) },
       'message_malformed',
     ],
+    ['a base', 'digest', { base: 'f'.repeat(64) }, 'accepted'],
+    ['a base that is no hash', 'digest', { base: 'f' }, 'message_malformed'],
+    ['an unknown base of no topic', 'ping', { baseUnknown: 'No' }, 'message_malformed'],
     ['an empty clock', 'digest', { clock: {}, count: 0 }, 'accepted'],
     ['a run of one', 'pull-request', { ranges: [{ author: bob, from: 2, to: 2 }] }, 'accepted'],
     [

@@ -1,12 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
-import { PROTOCOL, type GossipMessage, type Message } from '#contracts/messages.ts';
+import {
+  PROTOCOL,
+  READS_DELTAS,
+  type Digest,
+  type DigestOnLink,
+  type GossipMessage,
+  type Message,
+} from '#contracts/messages.ts';
 import type { SessionEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import type { HelloFacts, Signer } from '#contracts/records.ts';
 import type { CloseReason, Link, LinkEvents, SendStatus } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
 import { create as createFrames } from '#reference/frames/frames.ts';
+import { createDeltas, type Deltas } from '#reference/node/peers/deltas.ts';
 import {
   createForeigners,
   FOREIGN_REPORT_SPACING_MS,
@@ -86,7 +94,7 @@ const createFakeLink = (given: Partial<Pick<Link, 'proven'>> = {}) => {
 type FakeLink = ReturnType<typeof createFakeLink>;
 
 /** Ann's session over a fake link. */
-const open = (fake: FakeLink, expected?: Did) => {
+const open = (fake: FakeLink, expected?: Did, deltas?: Deltas) => {
   const scheduler = createScheduler(0);
   const counted: SessionEvent[] = [];
   const received: GossipMessage[] = [];
@@ -106,6 +114,7 @@ const open = (fake: FakeLink, expected?: Did) => {
     nonce: () => nonceOf(`ann ${nonces++}`),
     settings: settings.session,
     expected,
+    deltas,
     established: (_, peer) => established.push(peer),
     received: (_, message) => received.push(message),
     ended: (_, reason, peer) => ended.push([reason, peer]),
@@ -142,9 +151,9 @@ const proofOf = (
 };
 
 /** Ann and Ben, over their Hellos. */
-const meet = () => {
+const meet = (deltas?: Deltas) => {
   const fake = createFakeLink();
-  const meeting = open(fake);
+  const meeting = open(fake, undefined, deltas);
   const facts = factsOf(ben, 'ben');
   fake.says(helloOf(facts), proofOf(fake, ben, facts));
   expect(meeting.established).toEqual([ben.did]);
@@ -152,6 +161,48 @@ const meet = () => {
 };
 
 const digest: GossipMessage = { type: 'subscribe', topics: ['ledger:hours'] };
+
+describe('deltas on a link', () => {
+  const whole: Digest = {
+    type: 'digest',
+    topic: 'ledger:hours',
+    clock: { [ann.did]: 1, [ben.did]: 2 },
+    count: 3,
+    fingerprint: 'f'.repeat(64),
+    nonce: nonceOf('whole'),
+  };
+  const stray: DigestOnLink = { ...whole, base: 'e'.repeat(64) };
+  const asking = { type: 'ping', nonce: 'A'.repeat(14) + READS_DELTAS } as const;
+
+  it('are sent after a Ping has asked for them, and not while the peer lacks the base', () => {
+    const { fake, session } = meet(createDeltas(content));
+    const isDeltaAfter = (message: Message): boolean => {
+      fake.says(message);
+      return session.shorten(whole).base !== undefined;
+    };
+    const plain = { type: 'ping', nonce: nonceOf('plain') } as const;
+    const lacking = { ...asking, baseUnknown: whole.topic };
+    const steps = [plain, whole, asking, lacking, asking, whole];
+    expect(steps.map(isDeltaAfter)).toEqual([false, false, true, false, false, true]);
+  });
+
+  it('with an unknown base are dropped, counted and answered', () => {
+    const { fake, counted, received } = meet(createDeltas(content));
+    fake.says(stray);
+    expect([counted, received, fake.closing]).toEqual([['digest_base_unknown'], [], false]);
+    expect(fake.sent.at(-1)).toMatchObject({ type: 'ping', baseUnknown: whole.topic });
+  });
+
+  it('are bad frames for a session that has not asked for them', () => {
+    const { fake, counted, received } = meet();
+    for (let sent = 0; sent <= SLIPS_MAX; sent++) fake.says(stray);
+    expect([new Set(counted), received, fake.closing]).toEqual([
+      new Set(['frame_refused']),
+      [],
+      true,
+    ]);
+  });
+});
 
 describe('a Hello', () => {
   it('proves the peer, and what follows belongs to it', () => {

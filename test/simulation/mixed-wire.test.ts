@@ -1,8 +1,6 @@
 /** Every byte that reaches an old node, read by the schemas that it has: today's nodes say nothing new to it. */
 import { expect, it } from 'vitest';
-import type { Host } from '#contracts/host.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import type { Link, Transport } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
 import { TOPIC, type Place } from '#reference/sim/cluster.ts';
 import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
@@ -10,6 +8,7 @@ import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import { policyOf } from '#test/support/proof.ts';
 import { releasedProgram } from '#test/support/released.ts';
+import { tapped } from '#test/support/tapped.ts';
 
 /** Every message and every kind of record that released nodes know. A run in which one is missing proves little. */
 const KNOWN = [
@@ -33,32 +32,6 @@ const KNOWN = [
   'icn/proposal/1',
   'icn/vote/1',
 ];
-
-/** The same host. `listen` is asked for a listener for each link, who hears every byte that arrives there. */
-const tapped = (host: Host, listen: () => (bytes: Uint8Array) => void): Host => {
-  const tap = (link: Link): Link => {
-    const hear = listen();
-    const open: Link['open'] = (events) =>
-      link.open({
-        ...events,
-        received(bytes) {
-          hear(bytes);
-          events.received(bytes);
-        },
-      });
-    return Object.assign(Object.create(link) as Link, { open });
-  };
-  const { transport } = host;
-  const heard: Transport = {
-    listen: (address, accepted) => transport.listen(address, (link) => accepted(tap(link))),
-    dial: (address, expected, done) =>
-      transport.dial(address, expected, (result) =>
-        done(result.status === 'open' ? { ...result, link: tap(result.link) } : result),
-      ),
-    close: () => transport.close(),
-  };
-  return Object.assign(Object.create(host) as Host, { transport: heard });
-};
 
 it('today’s nodes say nothing that a released one cannot read', async () => {
   const { layers } = await releasedProgram('5a07bab');

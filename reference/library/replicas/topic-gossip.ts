@@ -75,6 +75,7 @@ export const createTopicGossip = (options: TopicGossipOptions) => {
     if (!message.ok) return refuse(message.reason);
     const { value } = message;
     if (!('topic' in value) || value.topic !== topic) return refuse(`not about ${topic}`);
+    if ('base' in value) return refuse('expected a digest with a whole clock');
     if (value.type !== 'pull-request') return gossip.receive(now, peer, value);
     const maxBytes = Math.min(value.maxBytes, pullBytesMax);
     return gossip.receive(now, peer, { ...value, maxBytes });

@@ -1,7 +1,9 @@
 /** Meeting: a link becomes a session. Its bytes and messages are counted, and the time of its Hello is measured. */
+import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import type { CountedFields, Metering } from '../operator/metering.ts';
+import { createDeltas } from './deltas.ts';
 import type { PeeringOptions } from './peering.ts';
 import { nonceAt } from './nonces.ts';
 import { createSession, type SessionOptions } from './session.ts';
@@ -11,8 +13,9 @@ const NONCES_MAX = 4_096;
 
 export interface MeetingOptions extends Omit<
   SessionOptions,
-  'link' | 'expected' | 'host' | 'nonce' | 'count' | 'twins'
+  'link' | 'expected' | 'host' | 'nonce' | 'count' | 'twins' | 'deltas'
 > {
+  readonly content: Pick<Content, 'id'>;
   readonly host: SessionOptions['host'] & Pick<Host, 'telemetry' | 'now' | 'randomBytes'>;
   readonly metering: Pick<Metering, 'link' | 'received'>;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
@@ -33,6 +36,7 @@ export const createMeeting = (options: MeetingOptions): PeeringOptions['begin'] 
       expected,
       nonce: () => nonceAt(host.now(), host.randomBytes(16)),
       twins: { nonces, met: options.doubled },
+      deltas: options.frames.deltas && createDeltas(options.content),
       established(session, peer) {
         hello.end({ peer });
         options.established(session, peer);

@@ -3,6 +3,7 @@
  *
  *   peering.ts             which peers to dial, and which links to keep
  *   meeting.ts session.ts  a link becomes a session with a peer that has proven its DID
+ *   deltas.ts              a digest carries only the changes of its clock
  *   foreigners.ts          nodes of other networks that were met
  *   rates.ts               how many messages of a peer the node takes
  *   topics/receiving.ts    the way of a message to the gossip of its topic

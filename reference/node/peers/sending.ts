@@ -45,6 +45,11 @@ export const createSending = (options: SendingOptions): Sending => {
       // A peer may have lost its right to read since it joined, or while the step was committed.
       const readers = peers.filter((peer) => trust.mayRead(message.topic, peer));
       if (readers.length === 0) return;
+      if (message.type === 'digest') {
+        // Each link has its own base for a delta, so each reader gets its own frame.
+        for (const peer of readers) sendFrame([peer], session(peer)?.shorten(message) ?? message);
+        return;
+      }
       const isAnswer = message.type === 'response' || message.type === 'pull-response';
       for (const part of partsOf(message)) {
         const bytes = sendFrame(readers, part);

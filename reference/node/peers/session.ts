@@ -14,14 +14,24 @@
  */
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
-import type { Frames } from '#contracts/frames.ts';
-import type { GossipMessage, Hello, HelloProof, Message } from '#contracts/messages.ts';
+import type { Frames, FrameStatus } from '#contracts/frames.ts';
+import {
+  READS_DELTAS,
+  type Digest,
+  type DigestOnLink,
+  type GossipMessage,
+  type Hello,
+  type HelloProof,
+  type Message,
+  type Ping,
+} from '#contracts/messages.ts';
 import type { SessionEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
-import { refused, type Refused } from '#contracts/outcome.ts';
+import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 import type { CloseReason, Link } from '#contracts/transport.ts';
 import { createBucket } from '#reference/gossip/pacing.ts';
+import type { Deltas } from './deltas.ts';
 import { createHandshake, type HandshakeOptions } from './handshake.ts';
 import { createOutbox } from './outbox.ts';
 import { createPulse } from './pulse.ts';
@@ -44,6 +54,8 @@ export interface SessionOptions extends HandshakeOptions {
   /** Makes a new nonce. */
   readonly nonce: () => string;
   readonly settings: SessionSettings;
+  /** Without it, both sides send only whole digests. */
+  readonly deltas?: Deltas | undefined;
   readonly established: (session: Session, peer: Did) => void;
   readonly received: (peer: Did, message: GossipMessage) => void;
   /** The proven peer sent a nonce that it has just made. */
@@ -68,6 +80,8 @@ export interface Session {
   readonly foreigner: Foreigner | undefined;
   /** Round trip of the last Ping; undefined before the first answer. */
   readonly roundTripMs: number | undefined;
+  /** The form in which a digest is sent on this link. Call it once for each digest that is sent. */
+  shorten(digest: Digest): DigestOnLink;
   send(frame: Uint8Array): void;
   close(): void;
 }
@@ -83,10 +97,16 @@ const foreignerOf = (
   network: network as NetworkId,
 });
 
+/** A session without deltas has never asked for one. */
+const refuseDelta = (digest: DigestOnLink): Outcome<Digest, 'message_malformed'> =>
+  digest.base === undefined
+    ? accepted(digest)
+    : refused('message_malformed', 'digest.base: expected a whole clock');
+
 type State = 'greeting' | 'proving' | 'open' | 'refused' | 'ended';
 
 export const createSession = (options: SessionOptions): Session => {
-  const { link, frames, host, nonce, settings, count } = options;
+  const { link, frames, host, nonce, settings, deltas, count } = options;
   const handshake = createHandshake(options, nonce());
   const openedAt = host.monotonic();
   const pulse = createPulse(settings, openedAt);
@@ -98,6 +118,8 @@ export const createSession = (options: SessionOptions): Session => {
   let state: State = 'greeting';
   /** The peer can read compressed frames. */
   let inflates = false;
+  /** The last Ping of the peer asked for deltas. */
+  let readsDeltas = false;
   /** Of their Hello. */
   let greeting = '';
   /** Known from `open` on, and still after the end. */
@@ -127,6 +149,7 @@ export const createSession = (options: SessionOptions): Session => {
     get roundTripMs() {
       return pulse.roundTripMs;
     },
+    shorten: (digest) => deltas?.shorten(host.monotonic(), digest, readsDeltas) ?? digest,
     send(whole) {
       if (state === 'ended') return;
       const frame = inflates && frames.pack ? frames.pack(whole) : whole;
@@ -163,6 +186,15 @@ export const createSession = (options: SessionOptions): Session => {
   const refuse = ({ status, reason }: Refused<SessionEvent>): void => {
     enter('refused');
     hangUp(status, reason);
+  };
+
+  /** Drops a frame, or closes the link. */
+  const refuseFrame = (now: number, outcome: Refused<FrameStatus>): void => {
+    const reason = `${outcome.status}: ${outcome.reason}`;
+    // After any other fault nobody knows where the next frame begins, or the peer has another version.
+    const isSlip = outcome.status === 'message_malformed' && slips.take(now);
+    if (isSlip) count('frame_refused', reason);
+    else refuse(refused('frame_refused', reason));
   };
 
   const sendHello = (): void => {
@@ -202,6 +234,31 @@ export const createSession = (options: SessionOptions): Session => {
     options.established(session, peer);
   };
 
+  const newPing = (): Ping => ({
+    type: 'ping',
+    nonce: deltas ? nonce().slice(0, -READS_DELTAS.length) + READS_DELTAS : nonce(),
+  });
+
+  const receivePing = (ping: Ping): void => {
+    if (peer !== undefined) options.heardNonce?.(peer, ping.nonce);
+    readsDeltas = ping.nonce.endsWith(READS_DELTAS);
+    if (ping.baseUnknown !== undefined) deltas?.forget(ping.baseUnknown);
+    sendMessage({ type: 'pong', nonce: ping.nonce });
+  };
+
+  const receiveDigest = (from: Did, digest: DigestOnLink): void => {
+    const now = host.monotonic();
+    const whole = deltas?.expand(now, digest) ?? refuseDelta(digest);
+    if (whole.ok) {
+      options.received(from, whole.value);
+      return;
+    }
+    const { status, reason } = whole;
+    if (status === 'message_malformed') refuseFrame(now, { ...whole, status });
+    else count(status, reason);
+    if (status === 'digest_base_unknown') sendMessage({ ...newPing(), baseUnknown: digest.topic });
+  };
+
   const checkPulse = (): void => {
     const now = host.monotonic();
     const failure = pulse.failure(now, decoder.pendingBytes);
@@ -210,7 +267,7 @@ export const createSession = (options: SessionOptions): Session => {
       return;
     }
     if (pulse.isPingDue(now)) {
-      const ping = { type: 'ping', nonce: nonce() } as const;
+      const ping = newPing();
       pulse.pinged(now, ping.nonce);
       sendMessage(ping);
     }
@@ -230,14 +287,14 @@ export const createSession = (options: SessionOptions): Session => {
         receiveProof(message);
         return;
       case 'ping':
-        if (peer !== undefined) options.heardNonce?.(peer, message.nonce);
-        sendMessage({ type: 'pong', nonce: message.nonce });
+        receivePing(message);
         return;
       case 'pong':
         pulse.ponged(host.monotonic(), message.nonce);
         return;
       default:
         if (peer === undefined) count('message_before_hello', message.type);
+        else if (message.type === 'digest') receiveDigest(peer, message);
         else options.received(peer, message);
     }
   };
@@ -249,15 +306,8 @@ export const createSession = (options: SessionOptions): Session => {
       pulse.received(now, outcomes.length > 0 || decoder.pendingBytes === bytes.length);
       for (const outcome of outcomes) {
         if (state === 'refused' || state === 'ended') return;
-        if (outcome.ok) {
-          receive(outcome.value);
-          continue;
-        }
-        const reason = `${outcome.status}: ${outcome.reason}`;
-        // After any other fault nobody knows where the next frame begins, or the peer has another version.
-        const isSlip = outcome.status === 'message_malformed' && slips.take(now);
-        if (isSlip) count('frame_refused', reason);
-        else refuse(refused('frame_refused', reason));
+        if (outcome.ok) receive(outcome.value);
+        else refuseFrame(now, outcome);
       }
     },
     drained: outbox.flush,

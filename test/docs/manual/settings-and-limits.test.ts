@@ -58,6 +58,7 @@ import {
   FOREIGN_REPORTS_MAX,
   FOREIGNERS_MAX,
 } from '#reference/node/peers/foreigners.ts';
+import { BASES_MAX, DELTA_SPACING_MS, DELTAS_MAX } from '#reference/node/peers/deltas.ts';
 import { strangersMaxOf } from '#reference/node/peers/peering.ts';
 import { BATCH_REQUESTS_MAX } from '#reference/operations/serving/json-rpc.ts';
 import {
@@ -401,6 +402,16 @@ const TABLES = {
       'Hellos, proofs, pings and pongs on one link',
       rate(SESSION_WORDS_MAX, SESSION_WORD_SPACING_MS),
       '`session_too_often`',
+    ],
+    [
+      'digests that are deltas, on one link',
+      rate(DELTAS_MAX, DELTA_SPACING_MS),
+      '`session_too_often`',
+    ],
+    [
+      'sent clocks that one link keeps as bases of deltas',
+      `${BASES_MAX} in each of ${TOPICS_MAX} topics`,
+      'The oldest is dropped.',
     ],
     [
       'frames on one link that contain no valid message',
