@@ -13,6 +13,9 @@
  *   calm        no node takes itself for a copy, or its disk for damaged, when neither is so
  *   bounded     nothing waits for ancestors in the end, and no queue is ever longer than it may be
  *   quiet       who agrees has little left to say
+ *
+ * Under churn, "every node" in the end means every member who has joined and has not left for good. A record is *gone*
+ * if only members who left for good have stored it. `kept` does not ask for such a record, and `bounded` lets it wait.
  */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 
@@ -87,10 +90,12 @@ export const boundsFor = (members: number, waitingMax: number): Bounds => ({
   timersMax: TIMERS_PER_NODE + members * TIMERS_PER_MEMBER,
 });
 
-const exceeding = (node: Observed, bounds: Bounds): string[] => {
+type Topics = ReturnType<Observed['topics']>;
+
+const exceeding = (node: Observed, topics: Topics, bounds: Bounds): string[] => {
   const { unsentBytes, timers } = node.load();
   const figures: readonly (readonly [what: string, figure: number, max: number])[] = [
-    ...node.topics().flatMap(({ topic, waiting, missing }): [string, number, number][] => [
+    ...topics.flatMap(({ topic, waiting, missing }): [string, number, number][] => [
       [`records of ${topic} wait for ancestors`, waiting, bounds.waitingMax],
       // Each that waits lacks no more than its own links: 16 parents and the one before.
       [`ancestors in ${topic} are missing`, missing, 17 * bounds.waitingMax],
@@ -104,22 +109,22 @@ const exceeding = (node: Observed, bounds: Bounds): string[] => {
 };
 
 /** At every moment. */
-export const checkAlways = (nodes: readonly Observed[], bounds: Bounds): Violation[] =>
-  nodes.flatMap((node) => {
-    const violations = exceeding(node, bounds).map((detail): Violation => ({
-      law: 'bounded',
-      node: node.name,
-      detail,
-    }));
-    for (const { topic } of node.topics()) {
-      let sum = 0n;
-      for (const balance of node.balances(topic).values()) sum += balance;
-      if (sum !== 0n) {
-        violations.push({ law: 'conserved', node: node.name, detail: `${topic} sums to ${sum}` });
-      }
+export const checkAlways = (node: Observed, bounds: Bounds): Violation[] => {
+  const topics = node.topics();
+  const violations = exceeding(node, topics, bounds).map((detail): Violation => ({
+    law: 'bounded',
+    node: node.name,
+    detail,
+  }));
+  for (const { topic } of topics) {
+    let sum = 0n;
+    for (const balance of node.balances(topic).values()) sum += balance;
+    if (sum !== 0n) {
+      violations.push({ law: 'conserved', node: node.name, detail: `${topic} sums to ${sum}` });
     }
-    return violations;
-  });
+  }
+  return violations;
+};
 
 interface Line {
   readonly id: RecordId;
@@ -129,10 +134,13 @@ const idOf = (line: string): RecordId => (JSON.parse(line) as Line).id;
 
 /** Whether all nodes show the same fingerprints: when the run may end and be checked in full. */
 export const agreed = (nodes: readonly Observed[]): boolean => {
-  const shown = nodes.map((node) =>
-    node.topics().map(({ topic, fingerprint }) => `${topic} ${fingerprint}`),
-  );
-  return new Set(shown.map((lines) => lines.join())).size <= 1;
+  const shownBy = (node: Observed): string =>
+    node
+      .topics()
+      .map(({ topic, fingerprint }) => `${topic} ${fingerprint}`)
+      .join();
+  const first = nodes[0] && shownBy(nodes[0]);
+  return nodes.every((node) => shownBy(node) === first);
 };
 
 const disagreements = (nodes: readonly Observed[]): Violation[] => {
@@ -167,20 +175,27 @@ const compareTwo = (left: Observed, right: Observed, topic: Topic): Violation[] 
   return violations;
 };
 
-/**
- * When all faults have ended and there was time to repair. `mayWait`: somebody signed records on top of
- * what no honest node ever got; those wait until they are given up, minutes later.
- */
+/** What the run knows about its records in the end. */
+export interface History {
+  readonly acknowledged: ReadonlySet<RecordId>;
+  readonly authored: ReadonlySet<RecordId>;
+  /** Records that only members who left for good have stored. Each may wait on a node for another one of them. */
+  readonly gone: ReadonlySet<RecordId>;
+  /** A liar signed records on top of a record that no honest node got. They wait until they are given up, minutes later. */
+  readonly mayWait: boolean;
+}
+
+/** When all faults have ended and there was time to repair. */
 export const checkFinally = (
   nodes: readonly Observed[],
-  acknowledged: ReadonlySet<RecordId>,
-  authored: ReadonlySet<RecordId>,
-  mayWait: boolean,
+  { acknowledged, authored, gone, mayWait }: History,
 ): Violation[] => {
   const violations = disagreements(nodes);
+  // The earliest record that is gone has no missing ancestor, so it cannot wait.
+  const waitingMax = Math.max(0, gone.size - 1);
   for (const node of nodes) {
     const held = new Set(node.topics().flatMap(({ topic }) => [...node.exported(topic)].map(idOf)));
-    const lost = [...acknowledged].filter((id) => !held.has(id));
+    const lost = [...acknowledged].filter((id) => !held.has(id) && !gone.has(id));
     if (lost.length > 0) {
       const detail = `${lost.length} of ${acknowledged.size} acknowledged records are missing, the first ${lost[0]}`;
       violations.push({ law: 'kept', node: node.name, detail });
@@ -190,7 +205,7 @@ export const checkFinally = (
       violations.push({ law: 'genuine', node: node.name, detail: `nobody authored ${strange[0]}` });
     }
     for (const { topic, waiting } of node.topics()) {
-      if (waiting === 0 || mayWait) continue;
+      if (waiting <= waitingMax || mayWait) continue;
       const detail = `${topic}: ${waiting} records still wait for ancestors`;
       violations.push({ law: 'bounded', node: node.name, detail });
     }

@@ -27,6 +27,8 @@ const START_MS = 1_767_225_600_000;
 /** Everything a simulated cluster depends on. */
 export interface ClusterOptions extends Membership, Programs {
   readonly conditions?: Partial<Conditions>;
+  /** Whether a node gets the address of another place at each start. Unlike `neighboursOf`, this states no trust. */
+  readonly dials?: (from: number, to: number) => boolean;
 }
 
 /** A cooperative in virtual time: nodes, liars, a network and disks, driven from outside. */
@@ -65,7 +67,7 @@ export interface Cluster {
 
 /** A cluster of which nothing runs yet: start its places, then let time pass. */
 export const createCluster = (options: ClusterOptions): Cluster => {
-  const { nodes, neighboursOf, conditions } = options;
+  const { nodes, neighboursOf, conditions, dials = () => true } = options;
   const random = createRandom(options.seed);
   const scheduler = createScheduler(START_MS);
   const network = createNetwork({ scheduler, random, ...(conditions && { conditions }) });
@@ -89,10 +91,11 @@ export const createCluster = (options: ClusterOptions): Cluster => {
     },
     happened(place, event) {
       options.happened?.(place, event);
-      if (event.event !== 'delivered') return;
-      const { record, verdict } = event;
-      trace.update(`${scheduler.now()} ${place.index} ${record.id} ${verdict.status}\n`);
-      if (record.author === place.did) authored.add(record.id);
+      if (event.event !== 'delivered' && event.event !== 'heard') return;
+      const { id, author } = event.record;
+      if (author === place.did) authored.add(id);
+      if (event.event === 'heard') return;
+      trace.update(`${scheduler.now()} ${place.index} ${id} ${event.verdict.status}\n`);
     },
   };
   const surroundings = { scheduler, random, network, cooperative, verify, nextStart };
@@ -120,7 +123,7 @@ export const createCluster = (options: ClusterOptions): Cluster => {
     async start(index, coordination) {
       const neighbours = neighboursOf?.(index);
       const isTold = (other: number): boolean =>
-        other !== index && (neighbours?.includes(other) ?? true);
+        other !== index && dials(index, other) && (neighbours?.includes(other) ?? true);
       const peers = places.filter((place) => isTold(place.index));
       await machineAt(index).start(
         peers.map(({ address, did }) => ({ address, did })),

@@ -5,7 +5,7 @@
  * remembered by key, message and signature. Each node still asks.
  */
 import { createHash } from 'node:crypto';
-import type { Genesis } from '#contracts/genesis.ts';
+import type { Genesis, Grant } from '#contracts/genesis.ts';
 import { BASELINE_DEFAULT, CAP_DEFAULT } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type NetworkId, type Topic } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -29,6 +29,8 @@ export interface Membership {
   readonly stewards?: number;
   /** The last so many of the nodes have no grant of the genesis. The default is 0. */
   readonly newcomers?: number;
+  /** The last so many of the nodes have no grant and no trust in the genesis: it does not name them. The default is 0. */
+  readonly unlisted?: number;
   /** Members without a node, the last ones of `places`. The default is 0. */
   readonly liars?: number;
   /** The names of the first places in the founding document. By default nobody has a name there. */
@@ -45,18 +47,29 @@ export interface Founded {
 }
 
 export const foundCooperative = (membership: Membership, layers: NodeLayers): Founded => {
-  const { seed, nodes, stewards = 1, newcomers = 0, liars = 0, neighboursOf } = membership;
+  const {
+    seed,
+    nodes,
+    stewards = 1,
+    newcomers = 0,
+    unlisted = 0,
+    liars = 0,
+    neighboursOf,
+  } = membership;
   const content = layers.content();
   const signers = Array.from({ length: nodes + liars }, (_, index) => keyOf(seed, index));
   const dids = signers.map(({ did }) => did);
   const meet = (from: number, to: number): boolean =>
     neighboursOf !== undefined &&
     (neighboursOf(from).includes(to) || neighboursOf(to).includes(from));
-  const isNewcomer = (index: number): boolean => index < nodes && index >= nodes - newcomers;
+  const isAmongLast = (count: number, index: number): boolean =>
+    index < nodes && index >= nodes - count;
+  const isNewcomer = (index: number): boolean => isAmongLast(Math.max(newcomers, unlisted), index);
+  const listed = dids.filter((_, index) => !isAmongLast(unlisted, index));
   const names = Object.fromEntries((membership.names ?? []).map((name, at) => [name, dids[at]!]));
   const genesis = { ...genesisOf(dids, stewards, isNewcomer, meet), names };
   // Where everybody is told of everybody, they trust each other like the members of any new cooperative.
-  const founded = neighboursOf ? accepted(genesis) : withFoundingTrust(genesis, dids);
+  const founded = neighboursOf ? accepted(genesis) : withFoundingTrust(genesis, listed);
   if (!founded.ok) throw new Error(`no such cooperative: ${founded.reason}`);
   const { verify } = layers.records({ content, network: '' as NetworkId });
   return {
@@ -68,6 +81,15 @@ export const foundCooperative = (membership: Membership, layers: NodeLayers): Fo
 
 const keyOf = (seed: string, index: number): Signer =>
   createSigner(createHash('sha256').update(`murmuration key ${seed} ${index}`).digest());
+
+/** The default grant of credit, which never ends. */
+export const grantFor = (account: Did): Grant => ({
+  account,
+  currency: CURRENCY,
+  baseline: BASELINE_DEFAULT,
+  cap: CAP_DEFAULT,
+  untilSequence: Number.MAX_SAFE_INTEGER,
+});
 
 /** Everybody but newcomers holds the default grant; those who meet trust each other as Partners. */
 const genesisOf = (
@@ -81,15 +103,7 @@ const genesisOf = (
   stewards: dids.slice(0, stewards),
   quorum: Math.floor((stewards + Math.floor((stewards - 1) / 3)) / 2) + 1,
   currencies: [{ name: CURRENCY, decimals: 2 }],
-  grants: dids
-    .filter((_, index) => !isNewcomer(index))
-    .map((account) => ({
-      account,
-      currency: CURRENCY,
-      baseline: BASELINE_DEFAULT,
-      cap: CAP_DEFAULT,
-      untilSequence: Number.MAX_SAFE_INTEGER,
-    })),
+  grants: dids.filter((_, index) => !isNewcomer(index)).map(grantFor),
   trust: dids.flatMap((from, index) =>
     dids
       .filter((to, other) => to !== from && meet(index, other))

@@ -15,6 +15,7 @@ import { agreed, boundsFor, checkAlways, checkFinally, type Violation } from './
 import { createCluster, type Cluster, type ClusterOptions } from './cluster.ts';
 import type { Conditions } from './network/conditions.ts';
 import { guarded } from './guard.ts';
+import { createMembers, type MembersOptions, type Turnover } from './members.ts';
 import type { Plan } from './nemesis/plan.ts';
 import { createStrikes } from './nemesis/strike.ts';
 import { createWitness, type Latencies } from './witness.ts';
@@ -24,6 +25,17 @@ export interface SimulationOptions extends Pick<
   'layersOf' | 'programOf' | 'hostOf' | 'stopped' | 'log'
 > {
   readonly plan: Plan;
+  readonly moved?: MembersOptions['moved'];
+  /** Called often while the run goes on. It must not change the run. */
+  readonly progressed?: ((progress: Progress) => void) | undefined;
+}
+
+/** How far a run has come. Times are virtual, and count from the beginning of the phase. */
+export interface Progress {
+  readonly phase: 'linking' | 'faults' | 'healing' | 'quiet';
+  readonly elapsedMs: number;
+  /** The length of the phase; undefined if it is not known before. */
+  readonly spanMs: number | undefined;
 }
 
 export const VERDICTS = ['broken', 'stalled', 'unknown', 'held'] as const;
@@ -47,6 +59,8 @@ export interface SimulationReport {
   /** The most frames that one node said in one second, for each of its links. */
   readonly busiest: number;
   readonly traceHash: string;
+  /** Only in a run with churn. */
+  readonly members?: Turnover;
 }
 
 /** A cluster that has healed must agree within this: a few times the longest digest interval. */
@@ -75,26 +89,48 @@ const CALM: Partial<Conditions> = {
 };
 
 /** Things to do between two steps, at their times, causes before effects; nothing more once `isOver`. */
-const createAgenda = (cluster: Cluster, isOver: () => boolean) => {
+const createAgenda = (
+  cluster: Cluster,
+  isOver: () => boolean,
+  progressed: SimulationOptions['progressed'],
+) => {
+  const { scheduler } = cluster;
+  let tellProgress = (): void => {};
+  /** A phase of the run begins now. */
+  const begin = (phase: Progress['phase'], spanMs?: number): void => {
+    const beganMs = scheduler.now();
+    tellProgress = () => progressed?.({ phase, elapsedMs: scheduler.now() - beganMs, spanMs });
+  };
   const due: (() => void | Promise<void>)[] = [];
   const later = (delayMs: number, run: () => void | Promise<void>): void =>
-    void cluster.scheduler.after(delayMs, () => due.push(run));
+    void scheduler.after(delayMs, () => due.push(run));
 
   /** Runs the clock; stops for everything that is due, and now and then for promises. */
   const run = async (forMs: number): Promise<void> => {
-    const { scheduler } = cluster;
+    const isDue = (): boolean => {
+      tellProgress();
+      return due.length > 0;
+    };
     const untilMs = scheduler.now() + forMs;
     while (!isOver() && (scheduler.now() < untilMs || due.length > 0)) {
-      scheduler.runUntil(Math.min(scheduler.now() + TURN_MS, untilMs), () => due.length > 0);
+      scheduler.runUntil(Math.min(scheduler.now() + TURN_MS, untilMs), isDue);
       for (let next = due.shift(); next !== undefined; next = due.shift()) await next();
       await Promise.resolve();
     }
   };
-  return { later, run };
+  return { begin, later, run };
 };
 
+/** Whether one place dials another. A liar has no node, and every node dials it. */
+const diallingIn =
+  ({ nodes, peers }: Plan) =>
+  (from: number, to: number): boolean =>
+    from !== to && from < nodes && (to >= nodes || (peers?.[from]?.includes(to) ?? true));
+
 const createWorld = (options: SimulationOptions) => {
-  const { plan, ...given } = options;
+  const { plan, moved, progressed, ...given } = options;
+  const { newcomers = 0 } = plan;
+  const dials = diallingIn(plan);
   // Where frames are lost, three silent intervals in a row do not say yet that a peer is dead.
   const settings = readSettings({ pingMissesMax: 10 });
   const witness = createWitness(
@@ -105,6 +141,8 @@ const createWorld = (options: SimulationOptions) => {
     seed: plan.seed,
     nodes: plan.nodes,
     liars: plan.liars,
+    unlisted: newcomers,
+    dials,
     settings,
     ...given,
     conditions: CALM,
@@ -114,7 +152,14 @@ const createWorld = (options: SimulationOptions) => {
   /** Laws that were broken so far; one is enough, and ends the run. */
   const violations: Violation[] = [];
   const isOver = (): boolean => violations.length > 0 || witness.violations.length > 0;
-  const agenda = createAgenda(cluster, isOver);
+  const agenda = createAgenda(cluster, isOver, progressed);
+  const members = createMembers({
+    cluster,
+    newcomers,
+    later: agenda.later,
+    storedOnlyBy: (places) => witness.storedOnlyBy(places),
+    moved,
+  });
   const liars = cluster.liars.map((place): Liar => {
     const liar = createLiar({
       cluster,
@@ -127,18 +172,26 @@ const createWorld = (options: SimulationOptions) => {
   });
   const strikes = createStrikes({
     cluster,
+    members,
     calm: CALM,
     later: agenda.later,
     liarAt: (index) => liars[index]!,
   });
-  const bounds = boundsFor(cluster.places.length, settings.gossip.waitingMax);
-  return { cluster, witness, agenda, strikes, bounds, violations, isOver };
+  /** For each node, the number of places that it can have a link with. Its limits depend on this number. */
+  const links = cluster.honest.map(
+    (own) =>
+      cluster.places.filter(({ index }) => dials(own.index, index) || dials(index, own.index))
+        .length,
+  );
+  const bounds = links.map((count) => boundsFor(count + 1, settings.gossip.waitingMax));
+  return { cluster, members, witness, agenda, strikes, links, bounds, violations, isOver };
 };
 type World = ReturnType<typeof createWorld>;
 
 /** Who keeps an eye on the machines: laws of every moment are checked, and failed nodes started again. */
-const superviseIn = ({ cluster, witness, agenda, bounds, violations }: World) => {
+const superviseIn = ({ cluster, members, witness, agenda, links, bounds, violations }: World) => {
   const restart = async (index: number): Promise<void> => {
+    if (!members.isPresent(index)) return;
     if (cluster.places[index]?.failed) cluster.crash(index);
     if (!cluster.places[index]?.node) await cluster.start(index);
   };
@@ -148,7 +201,7 @@ const superviseIn = ({ cluster, witness, agenda, bounds, violations }: World) =>
   const checkPace = (): void => {
     for (const place of cluster.honest) {
       const { frames } = place.load();
-      const rate = (frames - (sentBefore.get(place.index) ?? frames)) / (cluster.places.length - 1);
+      const rate = (frames - (sentBefore.get(place.index) ?? frames)) / links[place.index]!;
       sentBefore.set(place.index, frames);
       busiest = Math.max(busiest, rate);
       if (rate <= FRAMES_PER_LINK_SECOND_MAX || violations.length > 0) continue;
@@ -157,10 +210,10 @@ const superviseIn = ({ cluster, witness, agenda, bounds, violations }: World) =>
     }
   };
   const look = (): void => {
-    witness.look(cluster);
+    witness.look(members.current(), cluster.acknowledged);
     if (violations.length === 0) {
       const up = cluster.honest.filter(({ node }) => node !== undefined);
-      violations.push(...checkAlways(up, bounds));
+      violations.push(...up.flatMap((place) => checkAlways(place, bounds[place.index]!)));
     }
   };
   const watch = (): void => {
@@ -190,25 +243,28 @@ const superviseIn = ({ cluster, witness, agenda, bounds, violations }: World) =>
 /** Everything in the plan is done. Gives the virtual time it took. */
 const runSafety = async ({ cluster, agenda, strikes }: World, plan: Plan): Promise<number> => {
   const beganMs = cluster.scheduler.now();
+  agenda.begin('faults', plan.spanMs);
   for (const action of plan.actions) agenda.later(action.atMs, () => strikes.strike(action));
   await agenda.run(plan.spanMs);
   return cluster.scheduler.now() - beganMs;
 };
 
-/** The faults end. Gives the time until all agree; undefined if they do not before the deadline. */
+/** The faults end. Gives the time until all newcomers have paid and all agree; undefined after the deadline. */
 const runLiveness = async (
-  { cluster, agenda, strikes, isOver }: World,
+  { cluster, members, agenda, strikes, isOver }: World,
   restartAll: () => Promise<void>,
 ): Promise<number | undefined> => {
+  agenda.begin('healing');
   strikes.heal();
   await restartAll();
   const healedAtMs = cluster.scheduler.now();
   for (;;) {
     const elapsedMs = cluster.scheduler.now() - healedAtMs;
-    const isUp = cluster.honest.every(({ node, failed }) => node !== undefined && !failed);
-    const isAnswered = cluster.honest.every(({ unanswered }) => unanswered === 0);
+    const current = members.current();
+    const isUp = current.every(({ node, failed }) => node !== undefined && !failed);
+    const isAnswered = current.every(({ unanswered }) => unanswered === 0) && members.haveAllPaid();
     // Everybody must be back in touch before silence can mean agreement.
-    if (elapsedMs >= 1_000 && isUp && isAnswered && agreed(cluster.honest)) return elapsedMs;
+    if (elapsedMs >= 1_000 && isUp && isAnswered && agreed(current)) return elapsedMs;
     if (elapsedMs >= LIVENESS_MS || isOver()) return undefined;
     await agenda.run(TURN_MS);
     if (!isUp) await restartAll();
@@ -216,15 +272,15 @@ const runLiveness = async (
 };
 
 /** Who agrees has little left to say. */
-const runQuiet = async ({ cluster, agenda }: World): Promise<Violation[]> => {
+const runQuiet = async ({ cluster, agenda, links }: World): Promise<Violation[]> => {
+  agenda.begin('quiet', QUIET_MS * 1.5);
   const framesOf = (): number[] => cluster.honest.map((place) => place.load().frames);
   // What was under way when they agreed is said first.
   await agenda.run(QUIET_MS / 2);
   const before = framesOf();
   await agenda.run(QUIET_MS);
-  const links = cluster.places.length - 1;
-  const max = (QUIET_FRAMES_PER_LINK_SECOND_MAX * links * QUIET_MS) / 1_000;
   return framesOf().flatMap((frames, index): Violation[] => {
+    const max = (QUIET_FRAMES_PER_LINK_SECOND_MAX * links[index]! * QUIET_MS) / 1_000;
     const sent = frames - before[index]!;
     if (sent <= max) return [];
     const detail = `${sent} frames in ${QUIET_MS / 1_000} s in which nothing happened, at most ${max} may`;
@@ -250,9 +306,10 @@ const verdictOf = (
 const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const { plan } = options;
   const world = createWorld(options);
-  const { cluster, witness, agenda, violations, isOver } = world;
+  const { cluster, members, witness, agenda, violations, isOver } = world;
   const supervisor = superviseIn(world);
-  for (const { index } of cluster.honest) await cluster.start(index);
+  agenda.begin('linking', SETTLE_MS);
+  for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();
   await agenda.run(SETTLE_MS);
 
@@ -262,7 +319,9 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const wasBroken = isOver();
   const up = cluster.honest.filter(({ node }) => node !== undefined);
   const mayWait = plan.actions.some(({ deed }) => deed.do === 'lie' && deed.lie === 'equivocate');
-  const final = wasBroken ? [] : checkFinally(up, cluster.acknowledged, cluster.authored, mayWait);
+  const { acknowledged, authored } = cluster;
+  const history = { acknowledged, authored, gone: members.gone(), mayWait };
+  const final = wasBroken ? [] : checkFinally(up, history);
   const liesLast = plan.actions.some(({ deed }) => deed.do === 'lie' && deed.forMs === undefined);
   if (healedMs !== undefined && !wasBroken && !liesLast) final.push(...(await runQuiet(world)));
 
@@ -273,7 +332,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
     verdict: wasBroken ? 'broken' : verdictOf(all, healedMs, witness.stable),
     violations: all,
     records: up[0]?.node?.topics().reduce((sum, { records }) => sum + records, 0) ?? 0,
-    acknowledged: cluster.acknowledged.size,
+    acknowledged: acknowledged.size,
     stable: witness.stable,
     latencies: witness.latencies(),
     faultyMs,
@@ -282,6 +341,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
     bytes: traffic.sent.bytes,
     busiest: supervisor.busiest,
     traceHash: cluster.traceHash(),
+    ...(plan.newcomers ? { members: members.turnover() } : {}),
   };
 };
 

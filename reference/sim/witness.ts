@@ -11,11 +11,12 @@
  *
  * Each is reported once for a node, so that one mistake does not bury the others.
  */
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import type { Violation } from './checkers.ts';
-import type { Cluster, Place } from './cluster.ts';
+import type { Place } from './cluster.ts';
 
 /** Milliseconds at which so great a share of all entries had reached every node. */
 export interface Latencies {
@@ -27,12 +28,14 @@ export interface Latencies {
 export interface Witness {
   started(place: Place): void;
   happened(place: Place, event: NodeEvent): void;
-  /** Looks at every node that is up. */
-  look(cluster: Cluster): void;
+  /** Looks at every member whose node is up. */
+  look(members: readonly Place[], acknowledged: ReadonlySet<RecordId>): void;
+  /** The records that at least one of these places has stored, and no other place. */
+  storedOnlyBy(places: ReadonlySet<number>): ReadonlySet<RecordId>;
   readonly violations: readonly Violation[];
   /** Deliveries seen on all nodes; 0 says that nothing was tried. */
   readonly deliveries: number;
-  /** Entries that every node had at one time. */
+  /** Entries that every member had at one time. */
   readonly stable: number;
   latencies(): Latencies | undefined;
 }
@@ -73,10 +76,11 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     return life;
   };
 
-  const checkNumber = (place: Place, { author, sequence, id }: SignedRecord): void => {
+  const checkNumber = (place: Place, { topic, author, sequence, id }: SignedRecord): void => {
     if (liars().has(author)) return;
-    const known = numbers.get(`${author} ${sequence}`);
-    numbers.set(`${author} ${sequence}`, known ?? id);
+    const key = `${topic} ${author} ${sequence}`;
+    const known = numbers.get(key);
+    numbers.set(key, known ?? id);
     if (known === undefined || known === id) return;
     report('single', place, `${author} signed number ${sequence} twice: ${known} and ${id}`);
   };
@@ -112,8 +116,9 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     },
     happened(place, event) {
       if (event.event === 'signing') report('calm', place, event.reason);
-      if (event.event !== 'delivered') return;
-      const { record, verdict } = event;
+      const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
+      if (event.event !== 'delivered' && !isOfCouncil) return;
+      const { record } = event;
       const known = heldBy(place);
       deliveries += 1;
       const unmet = linksOf(record).find((id) => !known.has(id));
@@ -122,11 +127,11 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
       }
       known.add(record.id);
       checkNumber(place, record);
-      checkVerdict(place, record.id, verdict.status);
+      if (event.event === 'delivered') checkVerdict(place, record.id, event.verdict.status);
       lifeOf(record.id).holders.add(place.index);
     },
-    look({ honest, acknowledged }) {
-      for (const place of honest) {
+    look(members, acknowledged) {
+      for (const place of members) {
         const { node } = place;
         if (node === undefined) continue;
         const knowledge = place.topics().map(({ topic }) => node.knowledge(topic));
@@ -138,10 +143,18 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
       }
       for (const id of acknowledged) {
         const life = lifeOf(id);
-        if (life.stableAtMs !== undefined || life.holders.size < honest.length) continue;
+        if (life.stableAtMs !== undefined) continue;
+        if (!members.every(({ index }) => life.holders.has(index))) continue;
         life.stableAtMs = now();
         stable += 1;
       }
+    },
+    storedOnlyBy(places) {
+      const isTheirs = ({ holders }: Life): boolean =>
+        holders.size > 0 &&
+        holders.size <= places.size &&
+        [...holders].every((index) => places.has(index));
+      return new Set([...lives].filter(([, life]) => isTheirs(life)).map(([id]) => id));
     },
     latencies() {
       const sorted = [...lives.values()]

@@ -4,6 +4,7 @@
  */
 import chalk from 'chalk';
 import { canaries } from '#reference/sim/canary/canary.ts';
+import type { ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { giveReason, isEnvelopeOpen, printJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
@@ -11,7 +12,7 @@ import { caughtText, giveReasonOf, jsonOf, NOTHING_TRIED, printRun, seconds } fr
 import { createPool, type Outcome, type Pool } from './pool.ts';
 import { replayCommand, shrinkTrial, succeeded, type Trial } from './trial.ts';
 
-export interface ManyOptions {
+export interface ManyOptions extends ChurnOptions {
   readonly runs: number;
   readonly seed: string;
   readonly nemeses: readonly string[];
@@ -88,12 +89,12 @@ const printOutcome = (outcome: Outcome, json: boolean, tally: Tally): void => {
 };
 
 const runMixtures = async (options: ManyOptions, pool: Pool, tally: Tally): Promise<void> => {
-  const { runs, seed, nemeses, json } = options;
+  const { runs, seed, nemeses, churn, peers, json } = options;
   let next = 1;
   let done = 0;
   const work = async (): Promise<void> => {
     while (next <= runs && !tally.interrupted) {
-      const outcome = await pool.run(mixture(`${seed}-${next++}`, nemeses));
+      const outcome = await pool.run({ ...mixture(`${seed}-${next++}`, nemeses), churn, peers });
       if (tally.interrupted) return;
       done += 1;
       count(outcome, tally);

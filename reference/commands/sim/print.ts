@@ -1,6 +1,7 @@
 /** What a simulated run looks like to people and to programs. */
 import chalk from 'chalk';
-import { describePlan } from '#reference/sim/nemesis/plan.ts';
+import type { Turnover } from '#reference/sim/members.ts';
+import { describePeers, describePlan } from '#reference/sim/nemesis/plan.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';
 import { giveReason } from '../../terminal/envelope.ts';
 import { printLine } from '../../terminal/print.ts';
@@ -26,6 +27,20 @@ const describe = (report: SimulationReport, tookMs: number): string => {
   ].join(' ');
 };
 
+/** Who came and went, in one or two lines. */
+const describeTurnover = (turnover: Turnover): string[] => {
+  const { joined, caughtUp, catchUpMs, paid, left, returned, recordsGone } = turnover;
+  const records = `${recordsGone} acknowledged ${recordsGone === 1 ? 'record' : 'records'}`;
+  const gone = recordsGone === 0 ? '' : `; ${records} gone with members who left`;
+  const after = catchUpMs
+    ? ` after ${seconds(catchUpMs.median)} (half), ${seconds(catchUpMs.all)} (all)`
+    : '';
+  return [
+    `members: ${joined} joined, ${left} left for good, ${returned} left and returned${gone}`,
+    ...(joined === 0 ? [] : [`newcomers: ${caughtUp} caught up${after}; ${paid} paid`]),
+  ];
+};
+
 const WORDS = { held: 'held', broken: 'BROKEN', stalled: 'STALLED', unknown: 'UNKNOWN' } as const;
 
 /** What to do about a planted fault that was not caught. */
@@ -43,6 +58,7 @@ export const printRun = (report: SimulationReport, trial: Trial, tookMs: number)
   const good = succeeded(report, trial);
   const verdict = trial.canary === undefined ? WORDS[report.verdict] : good ? 'caught' : 'MISSED';
   printLine(`${good ? chalk.green(verdict) : chalk.red(verdict)}  ${describe(report, tookMs)}`);
+  for (const line of report.members ? describeTurnover(report.members) : []) printLine(`  ${line}`);
   for (const { law, node, detail } of report.violations.slice(0, SHOWN_MAX)) {
     printLine(`  ${chalk.red(law)} on ${node}: ${detail}`);
   }
@@ -63,12 +79,15 @@ export const jsonOf = (report: SimulationReport, trial: Trial): object => {
 };
 
 /** Gives the envelope the reason why this run did not succeed. */
-export const giveReasonOf = ({ verdict, violations }: SimulationReport, trial: Trial): void => {
+export const giveReasonOf = (report: SimulationReport, trial: Trial): void => {
+  const { verdict, violations, members } = report;
   const [first] = violations;
   if (trial.canary !== undefined) {
     giveReason(`canary ${trial.canary} was not caught`, 'canary_missed');
   } else if (verdict === 'broken' && first) {
     giveReason(`${first.law} on ${first.node}: ${first.detail}`, 'law_broken');
+  } else if (verdict === 'stalled' && members && members.paid < members.joined) {
+    giveReason(`only ${members.paid} of ${members.joined} newcomers could pay`);
   } else {
     giveReason(verdict === 'stalled' ? NEVER_AGREED : NOTHING_TRIED);
   }
@@ -80,6 +99,7 @@ export const printPlan = (trial: Trial): void => {
   const liars = plan.liars === 0 ? '' : ` and ${plan.liars} liar`;
   console.log(`${plan.nodes} nodes${liars}, ${seconds(plan.spanMs)}:`);
   for (const line of describePlan(plan)) console.log(line);
+  for (const line of describePeers(plan)) console.log(`  ${line}`);
 };
 
 /** What a canary is, and how it was caught. */

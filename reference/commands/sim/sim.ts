@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
+import { PEERS_DEFAULT, type ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { readNumbers } from '#reference/sim/nemesis/plan.ts';
 import type { Recorder } from '#reference/sim/recorder/recorder.ts';
@@ -11,6 +12,7 @@ import { isEnvelopeOpen, printJson, wantsJson } from '../../terminal/envelope.ts
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
+import { printError } from '../../terminal/print.ts';
 import { runMany } from './many.ts';
 import { checkPicture, draw, drawAgain, pictureIn, recorderOf, type Picture } from './picture.ts';
 import { runApart } from './pool.ts';
@@ -23,6 +25,7 @@ import {
   printRun,
   seconds,
 } from './print.ts';
+import { withProgress } from './progress.ts';
 import {
   fullPlanOf,
   replayCommand,
@@ -83,6 +86,8 @@ const known = (word: string, name: string, list: { readonly [name: string]: unkn
   );
 };
 
+const NODES_MAX = 200;
+
 const CHOSEN = ['nodes', 'entries', 'loss', 'duplicates', 'order', 'partitions', 'crashes'];
 
 const readKnobs = (spoken: Spoken): Trial['knobs'] => {
@@ -92,7 +97,7 @@ const readKnobs = (spoken: Spoken): Trial['knobs'] => {
     throw new Fault('usage', `"${chosen}" means nothing here: in a mixture, the seed chooses it`);
   }
   return {
-    nodes: wholeNumber(spoken, 'nodes', 5, [2, 200]),
+    nodes: wholeNumber(spoken, 'nodes', 5, [2, NODES_MAX]),
     entries: wholeNumber(spoken, 'entries', 60, [0, 100_000]),
     loss: share(spoken, 'loss', 0.2, 0.9),
     duplicates: share(spoken, 'duplicates', 0.1, 1),
@@ -102,12 +107,23 @@ const readKnobs = (spoken: Spoken): Trial['knobs'] => {
   };
 };
 
+/** A trial has only the options that apply, so that a run without them keeps its replay command and its JSON. */
+const readChurn = (spoken: Spoken): ChurnOptions => {
+  const churn = share(spoken, 'churn', 0, 1);
+  const peers = wholeNumber(spoken, 'peers', PEERS_DEFAULT, [1, NODES_MAX - 1]);
+  return {
+    ...(spoken.values.has('churn') && { churn }),
+    ...((spoken.values.has('peers') || churn > 0) && { peers }),
+  };
+};
+
 const readTrial = (spoken: Spoken): Trial => {
   const canary = spoken.values.get('canary');
   const nemeses = spoken.values.get('nemeses')?.split(',') ?? [];
   const trial: Trial = {
     seed: spoken.values.get('seed') ?? freshSeed(),
     knobs: readKnobs(spoken),
+    ...readChurn(spoken),
     nemeses: nemeses.map((name) => known('nemeses', name, NEMESES)),
     canary: canary === undefined ? undefined : known('canary', canary, canaries),
     kept: undefined,
@@ -138,12 +154,23 @@ const run = async (
 ): Promise<SimulationReport> => {
   try {
     if (isEnvelopeOpen()) return await runApart(trial);
-    const log = spoken.values.has('trace') ? printLogged : undefined;
-    return await runTrial(trial, { log, recorder });
+    if (spoken.values.has('trace')) return await runTrial(trial, { log: printLogged, recorder });
+    return await withProgress((progressed) => runTrial(trial, { recorder, progressed }));
   } catch (error) {
     console.error(`  replay: ${commandsHere(replayCommand(trial))}`);
     throw error;
   }
+};
+
+/** If more nodes all dial each other, a run takes a minute or longer: the number of links grows with their square. */
+const MESH_NODES_MAX = 70;
+
+const warnIfSlow = (trial: Trial): void => {
+  const { nodes, peers } = fullPlanOf(trial);
+  if (peers !== undefined || nodes <= MESH_NODES_MAX) return;
+  printError(
+    `Each of the ${nodes} nodes dials all others, so this run takes minutes. For a faster run, add "peers ${PEERS_DEFAULT}".`,
+  );
 };
 
 /** The most runs that a smaller plan is looked for with. */
@@ -159,6 +186,7 @@ const runOne = async (
   const isTalking = !json && (picture === undefined || picture.as === 'html');
   if (isTalking) console.log(commandsHere(replayCommand(trial)));
   if (spoken.values.has('show') && isTalking) printPlan(trial);
+  if (isTalking) warnIfSlow(trial);
   const recorder = picture && recorderOf(trial);
   const beganMs = performance.now();
   const report = await run(trial, spoken, recorder);
@@ -213,6 +241,8 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     runs,
     seed: trial.seed,
     nemeses: trial.nemeses,
+    churn: trial.churn,
+    peers: trial.peers,
     workers: wholeNumber(spoken, 'workers', Math.max(1, worth), [1, 64]),
     json: wantsJson(spoken),
   });

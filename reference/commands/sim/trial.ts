@@ -1,6 +1,7 @@
 /** A trial: one run as words say it, and what became of it. */
 import { referenceLayers } from '#reference/layers.ts';
 import { canaries, type Canary } from '#reference/sim/canary/canary.ts';
+import { withChurn, type ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { drawMixture, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';
 import { keep, numbersText, type Plan } from '#reference/sim/nemesis/plan.ts';
 import { shrink } from '#reference/sim/nemesis/shrink.ts';
@@ -12,7 +13,7 @@ import {
 } from '#reference/sim/simulation.ts';
 
 /** What decides a run. Everything is in the words that replay it. */
-export interface Trial {
+export interface Trial extends ChurnOptions {
   readonly seed: string;
   /** Faults chosen by hand; undefined: a mixture drawn from the seed. */
   readonly knobs: Omit<Knobs, 'seed' | 'nemeses'> | undefined;
@@ -24,9 +25,10 @@ export interface Trial {
 }
 
 /** Every action of the trial, those left out included. */
-export const fullPlanOf = ({ seed, knobs, nemeses, canary }: Trial): Plan => {
+export const fullPlanOf = ({ seed, knobs, nemeses, canary, churn, peers }: Trial): Plan => {
   const forced = [...new Set([...nemeses, ...(canaryOf(canary)?.nemeses ?? [])])];
-  return knobs ? planWith({ ...knobs, seed, nemeses: forced }) : drawMixture(seed, forced);
+  const plan = knobs ? planWith({ ...knobs, seed, nemeses: forced }) : drawMixture(seed, forced);
+  return withChurn(plan, { churn: churn ?? canaryOf(canary)?.churn, peers });
 };
 
 export const planOfTrial = (trial: Trial): Plan =>
@@ -37,7 +39,15 @@ export const canaryOf = (name: string | undefined): Canary | undefined =>
   name !== undefined && Object.hasOwn(canaries, name) ? canaries[name] : undefined;
 
 /** The words that run the very same again. */
-export const replayCommand = ({ seed, knobs, nemeses, canary, kept }: Trial): string =>
+export const replayCommand = ({
+  seed,
+  knobs,
+  churn,
+  peers,
+  nemeses,
+  canary,
+  kept,
+}: Trial): string =>
   [
     'npm run sim',
     ...(knobs
@@ -47,21 +57,24 @@ export const replayCommand = ({ seed, knobs, nemeses, canary, kept }: Trial): st
           `partitions ${knobs.partitions} crashes ${knobs.crashes}`,
         ]
       : [`mixture seed ${seed}`]),
+    ...(churn === undefined ? [] : [`churn ${churn}`]),
+    ...(peers === undefined ? [] : [`peers ${peers}`]),
     ...(nemeses.length === 0 ? [] : [`nemeses ${nemeses.join(',')}`]),
     ...(canary === undefined ? [] : [`canary ${canary}`]),
     ...(kept === undefined ? [] : [`keep ${numbersText(kept)}`]),
   ].join(' ');
 
-/** Who watches a run: what the nodes log, and everything that a picture needs. */
+/** Who watches a run: what the nodes log, everything that a picture needs, and the progress. */
 export interface Watching {
   readonly log?: SimulationOptions['log'] | undefined;
   readonly recorder?: Recorder | undefined;
+  readonly progressed?: SimulationOptions['progressed'];
 }
 
 /** Runs a trial. Rejects with what a broken assertion threw. */
 export const runTrial = (
   trial: Trial,
-  { log, recorder }: Watching = {},
+  { log, recorder, progressed }: Watching = {},
 ): Promise<SimulationReport> => {
   const canary = canaryOf(trial.canary);
   const isHit = (index: number): boolean => canary !== undefined && index >= 0 && index < canary.on;
@@ -76,7 +89,8 @@ export const runTrial = (
       recorder?.started(index, host);
       return isHit(index) ? (canary?.plantHost?.(host) ?? host) : host;
     },
-    ...(recorder && { stopped: recorder.stopped }),
+    ...(recorder && { stopped: recorder.stopped, moved: recorder.moved }),
+    progressed,
     ...(log && { log }),
   });
 };

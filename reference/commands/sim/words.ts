@@ -12,6 +12,16 @@ export const vocabulary: Vocabulary = {
   order: { summary: 'frames arrive in the order in which they were sent' },
   partitions: { value: 'N', summary: 'how often the network splits', byDefault: '2' },
   crashes: { value: 'N', summary: 'how often a node loses power and restarts', byDefault: '2' },
+  churn: {
+    value: 'SHARE',
+    summary: 'share of the nodes that join late, leave for good, or leave and return',
+    byDefault: '0',
+  },
+  peers: {
+    value: 'N',
+    summary: 'number of nodes that each node dials',
+    byDefault: 'all, or 3 with churn',
+  },
   mixture: {
     summary: 'the seed chooses nodes, payments and nemeses',
   },

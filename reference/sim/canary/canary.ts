@@ -10,7 +10,7 @@ import type { NodeLayers } from '#contracts/layers.ts';
 import { accepted } from '#contracts/outcome.ts';
 import type { CreateRecords, RecordStatus, SignedRecord } from '#contracts/records.ts';
 import type { Violation } from '../checkers.ts';
-import { chatter, clockDedupe, disorder, hoard, holes } from './gossip.ts';
+import { absentAuthor, chatter, clockDedupe, disorder, hoard, holes } from './gossip.ts';
 import { firstCome, floats, mint, stale } from './ledger.ts';
 
 export interface Canary {
@@ -21,6 +21,8 @@ export interface Canary {
   readonly on: number;
   /** Without these it may not come out. */
   readonly nemeses: readonly string[];
+  /** The bug shows only if members come and go. A run has this churn, unless the word `churn` gives another one. */
+  readonly churn?: number;
   readonly plant?: (layers: NodeLayers) => NodeLayers;
   readonly plantHost?: (host: Host) => Host;
 }
@@ -164,5 +166,13 @@ export const canaries: { readonly [name: string]: Canary } = {
     on: 1,
     nemeses: ['jump', 'loss'],
     plantHost: (host) => onHost(host, { monotonic: host.now }),
+  },
+  'absent-author': {
+    laws: ['kept'],
+    summary: 'no node sends the records of a peer that has left',
+    on: Infinity,
+    nemeses: [],
+    churn: 0.6,
+    plant: gossiping(absentAuthor),
   },
 };

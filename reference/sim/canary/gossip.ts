@@ -101,6 +101,33 @@ const claimsIn = (message: TopicMessage): readonly Partial<SignedRecord>[] =>
         .map(asRecord)
     : [];
 
+/** Sends no record of an author whose link has ended, until the author has a link again. */
+export const absentAuthor: Mutant = (create) => (options) => {
+  const absent = new Set<Did | undefined>();
+  const isSent = (claim: Json): boolean => !absent.has(asRecord(claim).author);
+  const gossip = changing(create(options), (effects) =>
+    effects.map((effect) =>
+      effect.effect === 'send' && 'records' in effect.message
+        ? {
+            ...effect,
+            message: { ...effect.message, records: effect.message.records.filter(isSent) },
+          }
+        : effect,
+    ),
+  );
+  return {
+    ...gossip,
+    joined(now, peer) {
+      absent.delete(peer);
+      return gossip.joined(now, peer);
+    },
+    left(now, peer) {
+      absent.add(peer);
+      return gossip.left(now, peer);
+    },
+  };
+};
+
 /** Takes for known what any digest claimed of an author, as if a clock were a list of records. */
 export const clockDedupe: Mutant = (create) => (options) => {
   const gossip = create(options);

@@ -19,6 +19,8 @@ export interface Nemesis {
 
 /** Payments come at this rate, so that faults and payments mix. */
 export const PAYMENT_EVERY_MS = 500;
+/** The largest payment by default, in minor units. */
+export const AMOUNT_MAX = 2_000;
 const HOUR_MS = 3_600_000;
 
 export const between = (random: Random, min: number, max: number): number =>
@@ -274,7 +276,7 @@ const times = (name: string, count: number, random: Random, scene: Scene): Actio
 
 /** The plan of chosen faults: the weather holds for all of the run. */
 export const planWith = (knobs: Knobs): Plan => {
-  const { seed, nodes, entries, amountMax = 2_000 } = knobs;
+  const { seed, nodes, entries, amountMax = AMOUNT_MAX } = knobs;
   const random = createRandom(seed).fork('plan');
   const scene = { nodes, spanMs: entries * PAYMENT_EVERY_MS };
   const conditions = {
@@ -309,7 +311,7 @@ export const drawMixture = (seed: string, forced: readonly string[] = []): Plan 
     (name) => random.fork(`whether ${name}`).next() < SHARE || forced.includes(name),
   );
   return planOf(seed, scene, [
-    ...payments(random.fork('payments'), scene, entries, 2_000),
+    ...payments(random.fork('payments'), scene, entries, AMOUNT_MAX),
     ...strikes(random, scene, drawn),
   ]);
 };

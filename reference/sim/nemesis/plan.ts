@@ -54,6 +54,10 @@ export type Deed =
   /** Its wall clock is off by this from now on. */
   | { readonly do: 'clock'; readonly node: number; readonly offsetMs: number }
   | { readonly do: 'freeze'; readonly node: number; readonly forMs: number }
+  /** A newcomer starts its node for the first time. When it has caught up and has credit, it makes this payment. */
+  | { readonly do: 'join'; readonly node: number; readonly to: number; readonly amount: number }
+  /** A member switches its machine off. If `forMs` is undefined, the member never returns. */
+  | { readonly do: 'leave'; readonly node: number; readonly forMs: number | undefined }
   /** A member without a node tells a kind of lie (`adversary/lies.ts`); undefined: to the end of the run. */
   | {
       readonly do: 'lie';
@@ -75,6 +79,10 @@ export interface Plan {
   readonly nodes: number;
   /** Further members who have no node. */
   readonly liars: number;
+  /** The last so many of the nodes are no founders, and run only after they have joined. The default is 0. */
+  readonly newcomers?: number;
+  /** For each node, the nodes that it dials. By default it dials all. Every node also dials the liars. */
+  readonly peers?: readonly (readonly number[])[];
   /** Sorted by time. */
   readonly actions: readonly Action[];
   /** The faults end here, at the latest. */
@@ -139,6 +147,10 @@ export const describeDeed = (deed: Deed): string => {
       return `the clock of node ${deed.node + 1} is ${seconds(Math.abs(deed.offsetMs))} ${deed.offsetMs < 0 ? 'behind' : 'ahead'}`;
     case 'freeze':
       return `the clock of node ${deed.node + 1} stands still for ${seconds(deed.forMs)}`;
+    case 'join':
+      return `node ${deed.node + 1} joins, catches up, then acknowledges ${deed.amount} to node ${deed.to + 1}`;
+    case 'leave':
+      return `node ${deed.node + 1} leaves${deed.forMs === undefined ? ' for good' : `, back after ${seconds(deed.forMs)}`}`;
     case 'lie':
       return `liar ${deed.liar + 1} tells "${deed.lie}" ${deed.forMs === undefined ? 'to the end' : `for ${seconds(deed.forMs)}`}`;
   }
@@ -156,6 +168,10 @@ export const describePlan = ({ actions }: Plan): string[] => {
     ].join('  '),
   );
 };
+
+/** The peers of a plan, a line for each node. No lines if every node dials all others. */
+export const describePeers = ({ peers = [] }: Plan): string[] =>
+  peers.map((dialled, node) => `node ${node + 1} dials ${names(dialled)}`);
 
 /** Numbers as they are typed: `1-4,7`. */
 export const numbersText = (numbers: Iterable<number>): string => {

@@ -8,11 +8,13 @@
 import { LIES } from '../adversary/lies.ts';
 import type { Liar } from '../adversary/liar.ts';
 import type { Cluster, Place } from '../cluster.ts';
+import type { Members } from '../members.ts';
 import type { Conditions } from '../network/conditions.ts';
 import type { Action, Deed } from './plan.ts';
 
 export interface StrikeOptions {
   readonly cluster: Cluster;
+  readonly members: Members;
   /** Who speaks for the liar of this number. */
   readonly liarAt: (index: number) => Liar;
   /** The sky when nothing is wrong. */
@@ -29,7 +31,7 @@ export interface Strikes {
 type Undo = () => void;
 
 export const createStrikes = (options: StrikeOptions): Strikes => {
-  const { cluster, later, calm } = options;
+  const { cluster, members, later, calm } = options;
   const { network, honest } = cluster;
   /** What lasts, and ends with `heal` at the latest. */
   const lasting = new Set<Undo>();
@@ -73,7 +75,7 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
   };
 
   const restart = async (index: number): Promise<void> => {
-    if (placeAt(index).node === undefined) await cluster.start(index);
+    if (members.isPresent(index) && placeAt(index).node === undefined) await cluster.start(index);
   };
 
   const crash = ({ node, point, survivors, downMs }: Extract<Deed, { do: 'crash' }>): void => {
@@ -84,6 +86,15 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
     };
     if (point === 'now') strikeNow();
     else placeAt(node).disk.atNext(point, strikeNow);
+  };
+
+  const leave = ({ node, forMs }: Extract<Deed, { do: 'leave' }>): void => {
+    members.leave(node, forMs === undefined);
+    if (forMs === undefined) return;
+    lastFor(forMs, () => {
+      members.comeBack(node);
+      later(0, () => restart(node));
+    });
   };
 
   const addressesOf = (indices: readonly number[]): string[] =>
@@ -105,7 +116,14 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
   const strike = ({ deed }: Action): void => {
     switch (deed.do) {
       case 'pay':
-        cluster.pay(deed.from, deed.to, BigInt(deed.amount));
+        if (members.mayPay(deed.from)) cluster.pay(deed.from, deed.to, BigInt(deed.amount));
+        break;
+      case 'join':
+        members.join(deed);
+        later(0, () => restart(deed.node));
+        break;
+      case 'leave':
+        leave(deed);
         break;
       case 'weather':
         lastFor(deed.forMs, stack(everywhere, deed.conditions, setSky));

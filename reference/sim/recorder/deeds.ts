@@ -91,7 +91,9 @@ const changesOf = (
     }
     case 'pay':
     case 'crash':
-      // The recorder notes these when they happen. A node that is down does neither.
+    case 'join':
+    case 'leave':
+      // The recorder notes these when they happen. A node that is down neither pays nor crashes.
       return [];
     default: {
       const liarOf = (liar: number): string => nameOf(plan.nodes + liar);

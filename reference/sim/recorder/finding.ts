@@ -48,9 +48,9 @@ type Taking = Extract<Event, { readonly on: 'store' | 'deliver' | 'forget' }>;
 
 const isTaking = (event: Event): event is Taking => event.on === 'deliver';
 
-/** The first entry that some node lacks in the end, and that node. */
-const lackIn = (events: readonly Event[]): About | undefined => {
-  const taken = events.filter(isTaking);
+/** The first entry that some remaining node lacks in the end, and that node. */
+const lackIn = (events: readonly Event[], left: ReadonlySet<string>): About | undefined => {
+  const taken = events.filter(isTaking).filter(({ node }) => !left.has(node));
   const nodes = [...new Set(taken.map(({ node }) => node))];
   const holders = new Map<string, Set<string>>();
   for (const { entry, node } of taken) {
@@ -92,18 +92,25 @@ const missingText = ({ node, entry = '' }: About, events: readonly Event[]): str
   return hasArrived ? `${node} never takes ${entry}` : `${entry} never reaches ${node}`;
 };
 
-/** The first law that was broken, after what the node did; undefined if every law held. */
+/** The first law that was broken, after what the node did; undefined if every law held. `left` names the nodes that left for good. */
 export const findingOf = (
-  { verdict, violations }: SimulationReport,
+  { verdict, violations, members }: SimulationReport,
   names: Names,
   events: readonly Event[],
+  left: ReadonlySet<string>,
 ): Found | undefined => {
   const violation = violations.find(({ law }) => OF_A_MOMENT.includes(law)) ?? violations[0];
   if (!violation && verdict !== 'stalled') return undefined;
   const law = violation?.law ?? 'agreed';
   const because = `broken law: ${LAWS[law]}`;
-  const lack = law === 'agreed' ? lackIn(events) : undefined;
+  const lack = law === 'agreed' ? lackIn(events, left) : undefined;
   if (lack) return { headline: missingText(lack, events), because, about: lack };
+  if (!violation && members && members.paid < members.joined) {
+    return {
+      headline: 'a newcomer never pays',
+      because: 'every newcomer must catch up, get credit and pay',
+    };
+  }
   if (!violation) return { headline: 'the nodes never agree', because };
   const node = names.inText(violation.node);
   const saw = names.inText(violation.detail);

@@ -19,6 +19,7 @@ import type { TopicMessage } from '#contracts/messages.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Happening, Recording } from '#reference/picture/recording.ts';
 import { foundCooperative, TOPIC } from '../founding.ts';
+import type { Move } from '../members.ts';
 import type { Plan } from '../nemesis/plan.ts';
 import { SETTLE_MS, type SimulationReport } from '../simulation.ts';
 import { stepsOf, type IsDown } from './deeds.ts';
@@ -36,6 +37,8 @@ export interface Recorder {
   started(index: number, host: Host): void;
   /** Notes that a node has crashed: for `stopped`. */
   stopped(index: number): void;
+  /** Notes that a member comes or goes: for `moved`. */
+  moved(index: number, move: Move): void;
   /** What has been recorded, when the run is over. */
   recording(title: string, report: SimulationReport): Recording;
 }
@@ -55,6 +58,8 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
   let first: Host | undefined;
   /** When nodes were down. */
   const downs: { readonly index: number; readonly fromMs: number; untilMs: number }[] = [];
+  /** The nodes that left for good. */
+  const left = new Set<string>();
   const nowMs = (): number => Math.round(first?.monotonic() ?? 0);
   const note = (happening: Happening): void => letters.note({ atMs: nowMs(), ...happening });
 
@@ -64,6 +69,28 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
       ({ index, fromMs: downMs, untilMs: upMs }) =>
         index === node && downMs <= SETTLE_MS + untilMs && upMs > SETTLE_MS + fromMs,
     );
+
+  const currentDownOf = (index: number) =>
+    downs.find((down) => down.index === index && down.untilMs === Infinity);
+
+  const noteDown = (index: number, verb: string): void => {
+    const name = placeName(index, plan.nodes);
+    if (!currentDownOf(index)) downs.push({ index, fromMs: nowMs(), untilMs: Infinity });
+    note({ ...stepOf(`${name} ${verb}`), stopped: [name] });
+  };
+
+  /** Notes nothing for a node that is not down. */
+  const noteUp = (index: number, verb: string): void => {
+    const name = placeName(index, plan.nodes);
+    const down = currentDownOf(index);
+    if (!down) return;
+    down.untilMs = nowMs();
+    note({ ...stepOf(`${name} ${verb}`), started: [name] });
+  };
+
+  for (let index = plan.nodes - (plan.newcomers ?? 0); index < plan.nodes; index++) {
+    noteDown(index, 'is not a member at first');
+  }
 
   const noteRecord = (record: SignedRecord): string => {
     records.set(record.id, record);
@@ -154,16 +181,16 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
         : { ...layers, gossip: recorded(layers.gossip, placeName(index, plan.nodes)) },
     started(index, host) {
       first ??= host;
-      const name = placeName(index, plan.nodes);
-      const down = downs.findLast((each) => each.index === index);
-      if (!down) return;
-      down.untilMs = nowMs();
-      note({ ...stepOf(`${name} starts again`), started: [name] });
+      noteUp(index, 'starts again');
     },
     stopped(index) {
-      const name = placeName(index, plan.nodes);
-      downs.push({ index, fromMs: nowMs(), untilMs: Infinity });
-      note({ ...stepOf(`${name} crashes`), stopped: [name] });
+      // A member who leaves is already noted as down.
+      if (!currentDownOf(index)) noteDown(index, 'crashes');
+    },
+    moved(index, move) {
+      if (move === 'leaves for good') left.add(placeName(index, plan.nodes));
+      if (move === 'joins' || move === 'returns') noteUp(index, move);
+      else noteDown(index, move);
     },
     recording(title, report) {
       const steps = stepsOf(plan, isDown).map(({ atMs, step }) => ({
@@ -179,7 +206,8 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
         }),
       );
       const events = letters.events(steps, endMs, (message) => saidIn(message, names));
-      const finding = findingOf(report, names, events);
+      const finding = findingOf(report, names, events, left);
+      const held = `every law held, and all ${left.size > 0 ? 'remaining ' : ''}nodes agree`;
       return fitting({
         format: 'run/1',
         title,
@@ -187,7 +215,7 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
         written,
         events,
         endMs,
-        ...(finding ? { finding } : { held: 'every law held, and all nodes agree' }),
+        ...(finding ? { finding } : { held }),
       });
     },
   };

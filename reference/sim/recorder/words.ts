@@ -40,7 +40,10 @@ const conditionsText = (conditions: Partial<Conditions>): string => {
 
 /** A deed that writes nothing, changes no link and stops no node. */
 export const deedText = (
-  deed: Exclude<Deed, { readonly do: 'pay' | 'part' | 'swizzle' | 'pause' | 'crash' }>,
+  deed: Exclude<
+    Deed,
+    { readonly do: 'pay' | 'part' | 'swizzle' | 'pause' | 'crash' | 'join' | 'leave' }
+  >,
   nameOf: NameOf,
   liarOf: NameOf,
 ): string => {

@@ -80,8 +80,9 @@ it.each([
 
 it.each([
   ['sim', 'The simulator', sim],
+  ['sim', 'Churn', sim],
   ['swarm', 'The swarm', swarm],
-])('shows what %s prints', async (name, heading, command) => {
+])('shows what %s prints under %s', async (name, heading, command) => {
   const [typed = '', ...shown] = /(?:^ {4}.*\n)+/m
     .exec(sectionOf(PAGE, heading))![0]
     .trim()
@@ -152,7 +153,7 @@ describe('JSON', () => {
   it('has the fields and verdicts of sim', async () => {
     const small = 'seed 1 nodes 2 entries 3 partitions 0 crashes 0';
     expect(namesUnder(PAGE, 'Fields of sim').sort()).toEqual(
-      await fieldsOf(sim, [small, `${small} canary mint keep 1`]),
+      await fieldsOf(sim, [small, `${small} churn 0.5 canary mint keep 1`]),
     );
     const [, verdicts = ''] = rowsUnder(PAGE, 'Fields of sim').find(
       ([name]) => name === '`verdict`',

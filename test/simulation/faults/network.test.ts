@@ -11,6 +11,7 @@ import {
   oneWay,
 } from '#reference/sim/nemesis/shapes.ts';
 import { planOf } from '#reference/sim/nemesis/draw.ts';
+import { createMembers } from '#reference/sim/members.ts';
 import { createStrikes } from '#reference/sim/nemesis/strike.ts';
 import { allAgree, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import {
@@ -204,10 +205,13 @@ describe('F7: one who is slow', () => {
 
   it('(everybody in turn: swizzle-clog) loses nothing, and all agree within two rounds after it', async () => {
     const cluster = await settled('swizzle', NODES);
+    const later = (delayMs: number, act: () => unknown): void =>
+      void cluster.scheduler.after(delayMs, () => void act());
     const strikes = createStrikes({
       cluster,
+      members: createMembers({ cluster, later, newcomers: 0, storedOnlyBy: () => new Set() }),
       calm,
-      later: (delayMs, act) => void cluster.scheduler.after(delayMs, () => void act()),
+      later,
       liarAt: () => expect.unreachable(),
     });
     const order = [3, 0, 4, 1];
