@@ -48,6 +48,23 @@ describe(`mixtures (SIM_SEED=${seed})`, () => {
   });
 });
 
+describe(`churn (SIM_SEED=${seed})`, () => {
+  it.each(['crash', 'io', 'pause', 'halves', 'loss', 'equivocate'])(
+    'in a mixture with %s holds every law',
+    async (name) => {
+      expect(
+        await wrongIn(trialOf(`churn-${name}`, { nemeses: [name], churn: 0.6 })),
+      ).toBeUndefined();
+    },
+  );
+
+  it('among 40 nodes that dial few peers holds every law', async () => {
+    const faults = { loss: 0.2, duplicates: 0.1, reorder: true, partitions: 2, crashes: 2 };
+    const knobs = { nodes: 40, entries: 20, ...faults };
+    expect(await wrongIn(trialOf('churn-40', { knobs, churn: 0.2 }))).toBeUndefined();
+  });
+});
+
 describe(`a canary (SIM_SEED=${seed})`, () => {
   it.each(Object.entries(canaries))('%s is caught by some seed below 200', async (name) => {
     let caught: number | undefined;

@@ -8,17 +8,10 @@ const EVERY_MS = 200;
 
 const WIPE = '\r\u001B[2K';
 
-const PHASES: { readonly [phase in Progress['phase']]: string } = {
-  linking: 'nodes link',
-  faults: 'payments and faults',
-  healing: 'waiting for agreement',
-  quiet: 'checking for quiet',
-};
-
 /** The line is shorter than the terminal is wide, because a line that wraps cannot be removed. */
 export const progressLine = ({ phase, elapsedMs, spanMs }: Progress, columns: number): string => {
   const of = spanMs === undefined ? '' : ` of ${Math.round(spanMs / 1_000)}`;
-  const line = `${PHASES[phase]}: ${(elapsedMs / 1_000).toFixed(1)}${of} simulated s`;
+  const line = `${phase}: ${(elapsedMs / 1_000).toFixed(1)}${of} simulated s`;
   return line.slice(0, columns - 1);
 };
 
