@@ -162,14 +162,14 @@ const run = async (
   }
 };
 
-/** If more nodes all dial each other, a run takes a minute or longer: the number of links grows with their square. */
+/** If more nodes all dial each other, a run is slow: the number of links grows with their square. */
 const MESH_NODES_MAX = 70;
 
 const warnIfSlow = (trial: Trial): void => {
   const { nodes, peers } = fullPlanOf(trial);
   if (peers !== undefined || nodes <= MESH_NODES_MAX) return;
   printError(
-    `Each of the ${nodes} nodes dials all others, so this run takes minutes. For a faster run, add "peers ${PEERS_DEFAULT}".`,
+    `Each of the ${nodes} nodes dials all others, so this run can take minutes. For a faster run, add "peers ${PEERS_DEFAULT}".`,
   );
 };
 
