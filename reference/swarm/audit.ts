@@ -12,7 +12,7 @@ import type { AgentNumber, StateId, SwarmKeys } from '#contracts/swarm.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { SIGNATURE_BYTES } from './certificate.ts';
 import { fromHex, HASH_BYTES, isHash, toHex } from './hash.ts';
-import { rootOf, siblingsCount, type MerkleTree } from './merkle.ts';
+import { LEAVES_MAX, rootOf, siblingsCount, treeOver, type MerkleTree } from './merkle.ts';
 import { isCount, VERSION_MAX } from './state.ts';
 
 /** What one agent reported. */
@@ -24,10 +24,11 @@ export interface Report {
 
 /** The bytes of a leaf: the hash of RFC 6962 comes on top. */
 export const reportLeaf = ({ agent, version, id }: Report): Uint8Array => {
-  const bytes = Buffer.alloc(4 + 8 + HASH_BYTES);
+  // `allocUnsafe` takes the bytes from a pool, which is faster for a million leaves.
+  const bytes = Buffer.allocUnsafe(4 + 8 + HASH_BYTES).fill(0);
   bytes.writeUInt32BE(agent, 0);
   bytes.writeBigUInt64BE(BigInt(version), 4);
-  bytes.set(fromHex(id), 12);
+  bytes.write(id, 12, 'hex');
   return bytes;
 };
 
@@ -62,6 +63,17 @@ export const encodeAudit = (
   return bytes;
 };
 
+/** Builds the tree over the reports of all agents, signs its root, and returns the proof for one agent. */
+export const proveReport = (
+  agents: number,
+  reportOf: (agent: AgentNumber) => Report,
+  agent: AgentNumber,
+  sign: (message: Uint8Array) => Uint8Array,
+): Uint8Array => {
+  const tree = treeOver(agents, (each) => reportLeaf(reportOf(each)));
+  return encodeAudit(tree, reportOf(agent), sign(rootMessage(tree.root, agents)));
+};
+
 /** Why a proof proves nothing, in order of precedence. */
 export const AUDIT_STATUSES = ['length_wrong', 'leaf_out_of_range', 'signature_invalid'] as const;
 export type AuditStatus = (typeof AUDIT_STATUSES)[number];
@@ -73,10 +85,11 @@ export const openAudit = (
   bytes: Uint8Array,
 ): Outcome<Report, AuditStatus> => {
   const pathBytes = bytes.length - FIXED_BYTES;
-  if (pathBytes < 0 || pathBytes % HASH_BYTES !== 0 || pathBytes > PATH_BYTES_MAX) {
+  if (pathBytes < 0 || pathBytes % HASH_BYTES !== 0 || bytes.length > PROOF_BYTES_MAX) {
+    const size = bytes.length > PROOF_BYTES_MAX ? `more than ${PROOF_BYTES_MAX}` : bytes.length;
     return refused(
       'length_wrong',
-      `expected ${FIXED_BYTES} bytes and a path, came ${bytes.length}`,
+      `it has ${size} bytes, but a proof has ${FIXED_BYTES} to ${PROOF_BYTES_MAX}, in steps of ${HASH_BYTES}`,
     );
   }
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -84,10 +97,11 @@ export const openAudit = (
   const [agent, leaves] = [buffer.readUInt32BE(after), buffer.readUInt32BE(after + 4)];
   const id = toHex(buffer.subarray(0, HASH_BYTES));
   const version = Number(buffer.readBigUInt64BE(HASH_BYTES));
-  if (agent >= leaves) return refused('leaf_out_of_range', `leaf ${agent} of ${leaves}`);
+  if (agent >= leaves)
+    return refused('leaf_out_of_range', `it names agent ${agent}, but only ${leaves} agents`);
   const levels = pathBytes / HASH_BYTES;
   if (levels !== siblingsCount(agent, leaves)) {
-    return refused('length_wrong', `a path of ${levels} is none for leaf ${agent} of ${leaves}`);
+    return refused('length_wrong', `its ${levels} hashes do not fit agent ${agent} of ${leaves}`);
   }
   const siblings = Array.from({ length: levels }, (_, level) =>
     buffer.subarray(PATH_AT + HASH_BYTES * level, PATH_AT + HASH_BYTES * (level + 1)),
@@ -97,7 +111,10 @@ export const openAudit = (
   const root = isReport && rootOf(reportLeaf(report), { leaf: agent, leaves, siblings });
   const signature = buffer.subarray(after + 8);
   if (!root || !keys.verify(aggregator, rootMessage(root, leaves), signature)) {
-    return refused('signature_invalid', 'the aggregator signed no root that this leads to');
+    return refused(
+      'signature_invalid',
+      'the proof was changed, or the key is not that of its aggregator',
+    );
   }
   return accepted(report);
 };
@@ -105,5 +122,5 @@ export const openAudit = (
 const ROOT_TAG = Buffer.from('murmuration/swarm/root/1\0');
 const PATH_AT = HASH_BYTES + 8;
 const FIXED_BYTES = PATH_AT + 4 + 4 + SIGNATURE_BYTES;
-/** Numbers of leaves have 32 bits. */
-const PATH_BYTES_MAX = 32 * HASH_BYTES;
+/** The longest proof that the layout allows. */
+export const PROOF_BYTES_MAX = auditBytesMax(LEAVES_MAX);

@@ -21,20 +21,20 @@ export interface MerkleTree {
 }
 
 /** Hashes the leaves and everything above them. */
-export const createTree = (leaves: readonly Uint8Array[]): MerkleTree => {
-  const levels = [hashLeaves(leaves)];
+export const createTree = (leaves: readonly Uint8Array[]): MerkleTree =>
+  treeOver(leaves.length, (place) => leaves[place]!);
+
+/** The same for leaves that are made one at a time, so that they are never all in memory. */
+export const treeOver = (leaves: number, leafAt: (place: number) => Uint8Array): MerkleTree => {
+  const levels = [hashLeaves(leaves, leafAt)];
   for (let level = levels[0]!; level.length > HASH_BYTES;) {
     level = levelAbove(level);
     levels.push(level);
   }
   return {
-    leaves: leaves.length,
-    root: leaves.length === 0 ? blake3(new Uint8Array()) : levels.at(-1)!,
-    prove: (leaf) => ({
-      leaf,
-      leaves: leaves.length,
-      siblings: siblingsOf(levels, leaf, leaves.length),
-    }),
+    leaves,
+    root: leaves === 0 ? blake3(new Uint8Array()) : levels.at(-1)!,
+    prove: (leaf) => ({ leaf, leaves, siblings: siblingsOf(levels, leaf, leaves) }),
   };
 };
 
@@ -95,10 +95,11 @@ const nodeHash = (left: Uint8Array, right: Uint8Array): Uint8Array => {
   return blake3(bytes);
 };
 
-const hashLeaves = (leaves: readonly Uint8Array[]): Uint8Array => {
-  assert(leaves.length <= LEAVES_MAX, `expected at most ${LEAVES_MAX} leaves`);
-  const level = new Uint8Array(leaves.length * HASH_BYTES);
-  leaves.forEach((leaf, place) => level.set(leafHash(leaf), place * HASH_BYTES));
+const hashLeaves = (leaves: number, leafAt: (place: number) => Uint8Array): Uint8Array => {
+  assert(leaves <= LEAVES_MAX, `expected at most ${LEAVES_MAX} leaves`);
+  const level = new Uint8Array(leaves * HASH_BYTES);
+  for (let place = 0; place < leaves; place++)
+    level.set(leafHash(leafAt(place)), place * HASH_BYTES);
   return level;
 };
 

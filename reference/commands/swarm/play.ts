@@ -1,7 +1,7 @@
 /** Plays a plan: one engine, or the committee's messages and then an engine that spreads its certificate. */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Overlay } from '#contracts/hierarchy.ts';
-import type { AcceptanceRule, AgentNumber } from '#contracts/swarm.ts';
+import type { AcceptanceRule, AgentNumber, Standing } from '#contracts/swarm.ts';
 import { create as createHierarchy } from '#reference/hierarchy/hierarchy.ts';
 import { blake3, sameHash } from '#reference/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
@@ -14,12 +14,15 @@ import {
   peerAt,
   streamOf,
 } from '#reference/swarm/engines/draws.ts';
+import { createKeys } from '#reference/swarm/engines/keys.ts';
 import { playMessages } from '#reference/swarm/engines/message-engine.ts';
 import type { MessageOptions } from '#reference/swarm/engines/options.ts';
 import { expectedShares, roundBudget, ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import { skippingRun } from '#reference/swarm/engines/skipping.ts';
+import { proposalAfter } from '#reference/swarm/engines/stage.ts';
+import { genesis } from '#reference/swarm/state.ts';
 import type { Plan } from './plan.ts';
 
 /** A round as it is shown. */
@@ -46,6 +49,8 @@ export interface Played {
   readonly committee: { readonly members: number; readonly liars: number } | undefined;
   readonly crossGroupShare: number | undefined;
   readonly interrupted: boolean;
+  /** The state that an agent holds at the end. Not for an interrupted run. */
+  heldBy(agent: AgentNumber): Standing;
 }
 
 /** How far a run is. */
@@ -69,6 +74,9 @@ const DIGEST_BYTES = 40;
 const BODY_BYTES = 200;
 /** The state that every agent hashes where it was asked to verify. */
 const VERIFIED_BYTES = 64;
+
+/** What every agent holds before a run. */
+const START = genesis(0);
 
 const overlayFor = ({ agents, groups, seed }: Plan): Overlay =>
   groups
@@ -104,11 +112,13 @@ interface Spreading {
   readonly source: AgentNumber;
   readonly silent: Uint32Array;
   readonly bodyBytes: number;
+  /** The state that spreads. It is made only if `heldBy` is called. */
+  readonly state: () => Standing;
 }
 
 const spread = async (
   plan: Plan,
-  { source, silent, bodyBytes }: Spreading,
+  { source, silent, bodyBytes, state }: Spreading,
   watching: Watching,
 ): Promise<Played> => {
   const { agents, fanOut, seed } = plan;
@@ -132,6 +142,7 @@ const spread = async (
   const playing = run.rounds();
   let playMs = 0;
   let interrupted = false;
+  let held: Standing | undefined;
   for (;;) {
     const beganMs = performance.now();
     const step = playing.next();
@@ -162,6 +173,7 @@ const spread = async (
       ? createHierarchy(blake3).traffic(overlay, fanOut).crossGroupShare
       : undefined,
     interrupted,
+    heldBy: (agent) => (run.learnedIn(agent) === undefined ? START : (held ??= state())),
   };
 };
 
@@ -238,6 +250,7 @@ const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): P
   committee: undefined,
   crossGroupShare: undefined,
   interrupted,
+  heldBy: (agent) => run!.held[agent]!,
 });
 
 /** The committee decides among itself by relayed votes; what it certified, the swarm spreads. */
@@ -259,11 +272,21 @@ const playCommittee = async (plan: Plan, watching: Watching): Promise<Played> =>
     },
     watching,
   );
-  if (decided.run?.isLive !== true) return { ...playedOf(plan, decided), committee };
+  const voted = playedOf(plan, decided);
+  const places = new Map(Array.from(members, (member, place) => [member, place]));
+  /** A member holds the result of its own vote, also if the certificate never reaches it. */
+  const withMembers = (heldBy: Played['heldBy']) => (agent: AgentNumber) =>
+    places.has(agent) ? voted.heldBy(places.get(agent)!) : heldBy(agent);
+  if (decided.run?.isLive !== true)
+    return { ...voted, committee, heldBy: withMembers(() => START) };
   const { votesMin } = quorumOf(members.length);
   const bodyBytes = BODY_BYTES + certificateBytes(members.length, votesMin);
-  const played = await spread(plan, { source: members[0]!, silent: liars, bodyBytes }, watching);
-  return { ...played, decision: decided.run, committee };
+  const played = await spread(
+    plan,
+    { source: members[0]!, silent: liars, bodyBytes, state: () => voted.heldBy(0) },
+    watching,
+  );
+  return { ...played, decision: decided.run, committee, heldBy: withMembers(played.heldBy) };
 };
 
 /** Plays a plan. */
@@ -271,7 +294,8 @@ export const play = (plan: Plan, watching: Watching): Promise<Played> => {
   if (plan.rule === 'committee') return playCommittee(plan, watching);
   if (plan.engine === 'messages') return playAll(plan, watching);
   const silent = chosenAgents(plan.agents, plan.liars, plan.seed);
-  return spread(plan, { source: 0, silent, bodyBytes: BODY_BYTES }, watching);
+  const state = (): Standing => proposalAfter(START, createKeys(1)).state;
+  return spread(plan, { source: 0, silent, bodyBytes: BODY_BYTES, state }, watching);
 };
 
 /**

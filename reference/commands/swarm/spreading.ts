@@ -1,11 +1,12 @@
 /** The default form of `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
 import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
+import { printLine } from '../../terminal/print.ts';
 import { svgChart } from './chart.ts';
 import { writeNamedFile, type Form } from './form.ts';
 import { AGENTS_DEFAULT, readPlan, vocabulary, type Plan } from './plan.ts';
 import { bareLoop, play, type Played } from './play.ts';
-import { jsonOf, printRun, titleOf } from './print.ts';
+import { jsonOf, printRun, titleOf, type Addition } from './print.ts';
 import { createWatching } from './progress.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 import type { Spoken } from '../../terminal/words.ts';
@@ -37,8 +38,12 @@ const calibrate = (
   return (performance.now() - beganMs) * (contacts / measured);
 };
 
-const run = async (spoken: Spoken): Promise<number> => {
-  const plan = readPlan(spoken);
+/** Plays a plan, prints it with the addition for its end, and returns the exit code. */
+export const runPlan = async (
+  spoken: Spoken,
+  plan: Plan,
+  additionTo?: (played: Played) => Addition,
+): Promise<number> => {
   const watching = createWatching();
   let played: Played;
   try {
@@ -47,8 +52,12 @@ const run = async (spoken: Spoken): Promise<number> => {
     watching.end();
   }
   const bareMs = calibrate(plan, played);
-  if (wantsJson(spoken)) printJson(jsonOf(plan, played, bareMs));
-  else printRun(plan, played, bareMs);
+  const added = additionTo?.(played);
+  if (wantsJson(spoken)) printJson({ ...jsonOf(plan, played, bareMs), ...added?.fields });
+  else {
+    printRun(plan, played, bareMs);
+    for (const line of added?.lines ?? []) printLine(line);
+  }
   const file = spoken.values.get('svg');
   if (file !== undefined) {
     writeNamedFile('svg', file, svgChart(titleOf(plan), played));
@@ -66,5 +75,5 @@ export const spreading: Form = {
   vocabulary,
   borrowed: [],
   examples: EXAMPLES,
-  run,
+  run: (spoken) => runPlan(spoken, readPlan(spoken)),
 };

@@ -6,12 +6,13 @@ import { describeWords, readWords, type Spoken, type Vocabulary } from '../../te
 import { advise } from './consensus/advise.ts';
 import { algorithm } from './consensus/algorithm.ts';
 import { compare } from './consensus/compare.ts';
+import { auditing, checking } from './audit.ts';
 import type { Form } from './form.ts';
 import { spreading } from './spreading.ts';
 import { world } from './world/world.ts';
 
 /** In the order of the help. If the words of two forms are typed, the later form is selected. */
-const FORMS: readonly Form[] = [spreading, world, algorithm, compare, advise];
+const FORMS: readonly Form[] = [spreading, world, algorithm, compare, advise, auditing, checking];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
 export const vocabulary: Vocabulary = Object.fromEntries(
@@ -27,7 +28,7 @@ export const vocabulary: Vocabulary = Object.fromEntries(
 export const EXITS: { readonly [code: number]: string } = {
   [EXIT.ok]: 'all correct agents hold the same state',
   [EXIT.failed]: 'correct agents accepted different states, or a forged state',
-  [EXIT.environment]: 'the chart cannot be written',
+  [EXIT.environment]: 'a file cannot be read or written',
   [EXIT.stalled]: 'no wrong state was accepted, but not all correct agents decided',
   [EXIT.usage]: 'wrong words, or an impossible setting',
   [EXIT.interrupted]: 'stopped by Ctrl-C',

@@ -14,7 +14,7 @@ export const createKeys = (agents: number): SwarmKeys => {
 
   const pairOf = (agent: AgentNumber): Pair | undefined => {
     if (!Number.isSafeInteger(agent) || agent < 0 || agent >= agents) return undefined;
-    const pair = pairs.get(agent) ?? createPair(agent);
+    const pair = pairs.get(agent) ?? createPair(`key/${agent}`);
     pairs.set(agent, pair);
     return pair;
   };
@@ -42,6 +42,24 @@ export const keysOf = (keys: SwarmKeys, owners: ReadonlySet<AgentNumber>): Swarm
   verify: keys.verify,
 });
 
+/** The key that signs the audit of one run. Everybody who knows the name of the run can make it again. */
+export const aggregatorOf = (
+  run: string,
+): { readonly publicKey: Uint8Array; sign(message: Uint8Array): Uint8Array } => {
+  const { privateKey, publicKey } = createPair(`aggregator/${run}`);
+  return {
+    publicKey: publicKey.export({ format: 'der', type: 'spki' }).subarray(SPKI_PREFIX.length),
+    sign: (message) => sign(null, message, privateKey),
+  };
+};
+
+/** Checks all signatures with this one public key of 32 bytes, whichever agent is named. */
+export const verifierOf = (publicKey: Uint8Array): Pick<SwarmKeys, 'verify'> => {
+  const der = Buffer.concat([SPKI_PREFIX, publicKey]);
+  const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
+  return { verify: (_agent, message, signature) => verify(null, message, key, signature) };
+};
+
 const KEYS_MAX = 10_000;
 
 const pairs = new Map<AgentNumber, Pair>();
@@ -51,8 +69,8 @@ interface Pair {
   readonly publicKey: KeyObject;
 }
 
-const createPair = (agent: AgentNumber): Pair => {
-  const secret = blake3(Buffer.from(`murmuration/swarm/key/${agent}`));
+const createPair = (name: string): Pair => {
+  const secret = blake3(Buffer.from(`murmuration/swarm/${name}`));
   const der = Buffer.concat([PKCS8_PREFIX, secret]);
   const privateKey = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
   return { privateKey, publicKey: createPublicKey(privateKey) };
@@ -60,3 +78,5 @@ const createPair = (agent: AgentNumber): Pair => {
 
 /** What stands before the 32 bytes of an Ed25519 secret in PKCS #8 (RFC 8410, 7). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
+/** The bytes before an Ed25519 public key in a SubjectPublicKeyInfo (RFC 8410, 4). */
+const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');

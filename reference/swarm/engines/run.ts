@@ -1,5 +1,5 @@
 /** What came of a run. */
-import type { Equivocation, QuorumCertificate, StateId } from '#contracts/swarm.ts';
+import type { Equivocation, QuorumCertificate, Standing, StateId } from '#contracts/swarm.ts';
 import type { Drop } from '../agents/agent.ts';
 import type { CheckCosts } from './checks.ts';
 import type { MessageOptions } from './options.ts';
@@ -12,6 +12,8 @@ export interface SwarmRun {
   readonly correct: number;
   /** Of the correct agents, how many accepted each state. */
   readonly accepted: ReadonlyMap<StateId, number>;
+  /** The state that each agent reports at the end, by its number. A liar reports version 0. */
+  readonly held: readonly Standing[];
   /** No two correct agents accepted different states of one version. */
   readonly isSafe: boolean;
   /** All correct agents accepted what the writer proposed. Of a writer that lies nobody promises it. */
@@ -29,7 +31,7 @@ export interface SwarmRun {
 /** Looks at the correct agents when a run is over. */
 export const summarize = (
   { seed }: MessageOptions,
-  { correct, proposal, checks, drops, start }: Stage,
+  { everybody, correct, proposal, checks, drops, start }: Stage,
   rounds: readonly MessageRound[],
   meter: Pick<Meter, 'traceHash'>,
 ): SwarmRun => {
@@ -52,6 +54,7 @@ export const summarize = (
     rounds,
     correct: correct.size,
     accepted,
+    held: everybody.map((agent) => agent.held()),
     isSafe: [...versions.values()].every((ids) => ids.size === 1),
     isLive: proposal !== undefined && accepted.get(proposal.state.id) === correct.size,
     evidence: [...evidence.values()].sort((left, right) => left.by - right.by),

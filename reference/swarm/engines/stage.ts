@@ -1,5 +1,5 @@
 /** Who plays in a run of the message engine: keys, correct agents, liars, and when it is over. */
-import type { AgentNumber, Proposal, Standing, SwarmAgent } from '#contracts/swarm.ts';
+import type { AgentNumber, Proposal, Standing, SwarmAgent, SwarmKeys } from '#contracts/swarm.ts';
 import { createLiars, pairOf, propose, type Liar } from '../agents/adversaries.ts';
 import { createAgent, type CorrectAgent, type Drop } from '../agents/agent.ts';
 import { createChecks, type Checks } from './checks.ts';
@@ -29,6 +29,10 @@ export interface Stage {
 /** Contacts in the inbox of a round: a sender in ten million is turned away at a fan-out of 1 (Poisson). */
 const inboxOf = (fanOut: number): number => 4 * fanOut + 32;
 
+/** The state that a correct writer proposes in every run. */
+export const proposalAfter = (start: Standing, keys: SwarmKeys): Proposal =>
+  propose(keys, start, Buffer.from('proposed'));
+
 /** Sets the stage. */
 export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry): Stage => {
   refuseNonsense(options);
@@ -44,7 +48,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
   const committee = rule === 'committee' ? options.committee : undefined;
   const voters = committee ?? numbers;
   const quorum = quorumOf(voters.length);
-  const proposal = isLiar.has(writer) ? undefined : propose(keys, start, Buffer.from('proposed'));
+  const proposal = isLiar.has(writer) ? undefined : proposalAfter(start, keys);
   // Of a writer that lies, the first of its two states: before it changed its mind.
   const held = proposal ?? pairOf(keys, start, adversary?.valueSeed)[0];
   const holders = new Set([writer, ...(options.holders ?? [])]);

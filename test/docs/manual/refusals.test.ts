@@ -54,6 +54,7 @@ type Lists = { readonly [name: string]: Words };
 const IN_ORDER: { readonly [heading: string]: Lists } = {
   Entries: { LEDGER_STATUSES },
   'Results of lab, sim and swarm': { ENVELOPE_STATUSES },
+  'An audit proof': { AUDIT_STATUSES },
   'The node signs nothing': { HOME_STATUSES },
   'Checking the snapshot': { SNAPSHOT_STATUSES },
   'Opening a topic': { TOPIC_OPEN_STATUSES },
@@ -81,7 +82,6 @@ const REARRANGED: Lists = { FAULT_CODES, ABSTENTIONS };
 /** Answers of one layer to another. No command, method or message passes them on. */
 const BETWEEN_LAYERS: Lists = {
   ATTESTATION_STATUSES,
-  AUDIT_STATUSES,
   CERTIFICATE_STATUSES,
   COUNCIL_STATUSES,
   EVIDENCE_STATUSES,

@@ -1,0 +1,140 @@
+/** Two forms of `npm run swarm`: `audit` writes the proof of one agent's state, and `check` checks such a proof. */
+import { createReadStream } from 'node:fs';
+import { Fault, messageOf } from '#contracts/faults.ts';
+import { readAll } from '#reference/operations/read-input.ts';
+import { openAudit, PROOF_BYTES_MAX, proveReport, type Report } from '#reference/swarm/audit.ts';
+import { aggregatorOf, verifierOf } from '#reference/swarm/engines/keys.ts';
+import { fromHex, isHash, toHex } from '#reference/swarm/hash.ts';
+import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { printError, printLine } from '../../terminal/print.ts';
+import { printable } from '../../terminal/printable.ts';
+import { wholeNumber, type Spoken } from '../../terminal/words.ts';
+import { grouped } from './chart.ts';
+import { writeNamedFile, type Form } from './form.ts';
+import { readPlan, replayWords, type Plan } from './plan.ts';
+import type { Played } from './play.ts';
+import type { Addition } from './print.ts';
+import { runPlan, spreading } from './spreading.ts';
+
+/** The tree takes 64 bytes of memory and two hashes for each agent. */
+export const AUDIT_AGENTS_MAX = 5_000_000;
+
+const stateOf = ({ agent, version, id }: Report): string =>
+  version === 0
+    ? `agent ${agent} holds version 0: it has accepted no state`
+    : `agent ${agent} holds version ${version}, state ${id}`;
+
+/** A path as a shell takes it. */
+const quoted = (path: string): string =>
+  /^[\w./:@+-]+$/.test(path) ? path : `'${printable(path).replaceAll("'", "'\\''")}'`;
+
+/** Names one agent without a state, because a user cannot guess its number. */
+const emptyLines = ({ agents }: Plan, { heldBy }: Played): string[] => {
+  for (let agent = 0; agent < agents; agent++) {
+    if (heldBy(agent).version === 0) return [`the first agent with version 0 is agent ${agent}`];
+  }
+  return [];
+};
+
+const prove = (plan: Plan, played: Played, agent: number, file: string | undefined): Addition => {
+  if (played.interrupted) return { lines: ['no proof: the run was stopped'], fields: {} };
+  const reportOf = (each: number): Report => {
+    const { version, id } = played.heldBy(each);
+    return { agent: each, version, id };
+  };
+  const { publicKey, sign } = aggregatorOf(replayWords(plan));
+  const proof = proveReport(plan.agents, reportOf, agent, sign);
+  const [report, key] = [reportOf(agent), toHex(publicKey)];
+  if (file !== undefined) writeNamedFile('proof', file, proof);
+  return {
+    lines: [
+      '',
+      `audit: ${stateOf(report)}`,
+      ...(report.version === 0 ? [] : emptyLines(plan, played)),
+      `proof: ${proof.length} bytes, ${file === undefined ? 'not written; add "proof FILE"' : `in ${printable(file)}`}`,
+      `public key of the aggregator: ${key}`,
+      ...(file === undefined ? [] : [`check it: npm run swarm check ${quoted(file)} key ${key}`]),
+    ],
+    fields: { audit: { ...report, bytes: proof.length, key } },
+  };
+};
+
+const audit = (spoken: Spoken): Promise<number> => {
+  const plan = readPlan(spoken);
+  if (plan.agents > AUDIT_AGENTS_MAX) {
+    throw new Fault(
+      'usage',
+      `audit: expected at most ${grouped(AUDIT_AGENTS_MAX)} agents, got ${grouped(plan.agents)}; type fewer agents, or leave out "audit"`,
+    );
+  }
+  const agent = wholeNumber(spoken, 'audit', 0, [0, plan.agents - 1]);
+  return runPlan(spoken, plan, (played) => prove(plan, played, agent, spoken.values.get('proof')));
+};
+
+export const auditing: Form = {
+  word: 'audit',
+  summary:
+    'npm run swarm [AGENTS] audit AGENT [WORDS]: runs the gossip, and then proves the state of one agent.',
+  vocabulary: {
+    audit: { value: 'AGENT', summary: 'the number of the agent, from 0' },
+    proof: { value: 'FILE', summary: 'writes the proof to a file' },
+  },
+  borrowed: Object.keys(spreading.vocabulary),
+  examples: { 'npm run swarm 1000000 audit 4711 proof 4711.proof': 'a proof of 752 bytes' },
+  run: audit,
+};
+
+const keyIn = ({ values }: Spoken): Uint8Array => {
+  const text = values.get('key')?.toLowerCase();
+  if (isHash(text)) return fromHex(text);
+  throw new Fault(
+    'usage',
+    text === undefined
+      ? '"check" needs "key HEX": the public key of the aggregator, which "audit" printed'
+      : `key: expected the 64 hex digits that "audit" printed, got ${text.length === 64 ? 'other characters' : `${text.length} characters`}`,
+  );
+};
+
+const readProof = (file: string): Promise<Uint8Array> =>
+  readAll(createReadStream(file), PROOF_BYTES_MAX).catch((error: unknown) => {
+    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
+    const cause = isMissing ? 'there is no such file' : messageOf(error);
+    throw new Fault('store_failed', `check: ${file} cannot be read: ${cause}`);
+  });
+
+const check = async (spoken: Spoken): Promise<number> => {
+  const [stray] = spoken.rest;
+  if (stray !== undefined) {
+    throw new Fault('usage', `"${stray}" means nothing with "check"; type "check FILE key HEX"`);
+  }
+  const file = spoken.values.get('check')!;
+  const opened = openAudit(verifierOf(keyIn(spoken)), 0, await readProof(file));
+  if (opened.ok) {
+    if (wantsJson(spoken)) printJson({ ok: true, ...opened.value });
+    else {
+      printLine(`valid: the owner of this key signed that ${stateOf(opened.value)}`);
+      printLine('The proof does not show that this is true, or that other agents agree.');
+      printLine('The key is simulated: everybody who knows the words of the run can sign with it.');
+    }
+    return EXIT.ok;
+  }
+  const reason = `${file} is refused: ${opened.reason}`;
+  if (wantsJson(spoken)) printJson({ ok: false, status: opened.status, reason });
+  else printError(`${opened.status}: ${printable(reason)}`);
+  giveReason(reason);
+  return EXIT.failed;
+};
+
+export const checking: Form = {
+  word: 'check',
+  summary:
+    'npm run swarm check FILE key HEX: checks a proof, without a run. If the proof is refused, the exit code is 1.',
+  vocabulary: {
+    check: { value: 'FILE', summary: 'the file with the proof' },
+    key: { value: 'HEX', summary: 'the public key of the aggregator' },
+  },
+  borrowed: ['json', 'envelope'],
+  examples: {},
+  run: check,
+};
