@@ -21,6 +21,15 @@ export interface Exposition extends sdk.MetricProducer {
   render(): Promise<string>;
 }
 
+/** A metric with its values, by the value of its label. */
+export type Metric = Instrument & { readonly name: string } & (
+    | { readonly instrument: 'counter' | 'gauge'; readonly values: ReadonlyMap<string, number> }
+    | {
+        readonly instrument: 'histogram';
+        readonly distributions: ReadonlyMap<string, Distribution>;
+      }
+  );
+
 interface Sdk {
   readonly types: typeof sdk;
   readonly double: ValueType;
@@ -73,51 +82,64 @@ const histogramOf = ({ bounds, counts, count, sum }: Distribution) => ({
   sum,
 });
 
-const instrumentOf = (name: Reading['name']): Instrument & { readonly monotonic: boolean } => {
-  if (Object.hasOwn(counters, name)) {
-    return { ...counters[name as keyof typeof counters], monotonic: true };
+/** A reading of the node's book, with its description. */
+const described = (reading: Reading): Metric => {
+  if ('distributions' in reading) {
+    return { ...histograms[reading.name], ...reading, instrument: 'histogram' };
   }
-  const found = observed[name as keyof typeof observed];
-  return { ...found, monotonic: found.instrument === 'counter' };
+  if (Object.hasOwn(counters, reading.name)) {
+    return {
+      ...counters[reading.name as keyof typeof counters],
+      ...reading,
+      instrument: 'counter',
+    };
+  }
+  return { ...observed[reading.name as keyof typeof observed], ...reading };
 };
 
 /** One metric in OpenTelemetry's data model. */
 const metricOf = (
   { types, double }: Sdk,
-  reading: Reading,
+  metric: Metric,
   times: readonly [HrTime, HrTime],
 ): sdk.MetricData => {
-  const common = (name: string, { unit, brief }: Instrument) => ({
+  const { name, unit, brief, label } = metric;
+  const common = {
     descriptor: { name, unit, description: brief, valueType: double },
     aggregationTemporality: types.AggregationTemporality.CUMULATIVE,
-  });
-  if ('distributions' in reading) {
-    const instrument = histograms[reading.name];
+  };
+  if (metric.instrument === 'histogram') {
     return {
-      ...common(reading.name, instrument),
+      ...common,
       dataPointType: types.DataPointType.HISTOGRAM,
-      dataPoints: pointsOf(reading.distributions, instrument.label, times, histogramOf),
+      dataPoints: pointsOf(metric.distributions, label, times, histogramOf),
     };
   }
-  const instrument = instrumentOf(reading.name);
   const same = (value: number): number => value;
-  if (!instrument.monotonic) {
+  if (metric.instrument === 'gauge') {
     return {
-      ...common(reading.name, instrument),
+      ...common,
       dataPointType: types.DataPointType.GAUGE,
-      dataPoints: pointsOf(reading.values, instrument.label, times, same),
+      dataPoints: pointsOf(metric.values, label, times, same),
     };
   }
   return {
-    ...common(reading.name, instrument),
+    ...common,
     dataPointType: types.DataPointType.SUM,
     isMonotonic: true,
-    dataPoints: pointsOf(withZero(reading.values, instrument), instrument.label, times, same),
+    dataPoints: pointsOf(withZero(metric.values, metric), label, times, same),
   };
 };
 
+/** The metrics of a node. */
+export const createExposition = (telemetry: Telemetry, attributes: Attributes): Exposition =>
+  exposeMetrics(() => telemetry.readings().map(described), attributes);
+
 /** `attributes` say whose metrics these are, as OpenTelemetry's resource. */
-export const createExposition = (telemetry: Telemetry, attributes: Attributes): Exposition => {
+export const exposeMetrics = (
+  read: () => readonly Metric[],
+  attributes: Attributes,
+): Exposition => {
   const startTime = hrTime(Date.now());
   let loading: Promise<Sdk> | undefined;
   let rendering: Promise<string> | undefined;
@@ -125,7 +147,7 @@ export const createExposition = (telemetry: Telemetry, attributes: Attributes): 
   const collect = async (): Promise<sdk.CollectionResult> => {
     const loaded = await (loading ??= loadSdk(attributes));
     const times = [startTime, hrTime(Date.now())] as const;
-    const metrics = telemetry.readings().map((reading) => metricOf(loaded, reading, times));
+    const metrics = read().map((metric) => metricOf(loaded, metric, times));
     const scope = { name: 'murmuration' };
     return {
       resourceMetrics: { resource: loaded.resource, scopeMetrics: [{ scope, metrics }] },

@@ -23,24 +23,49 @@ const attributesOf = (attributes: Attributes): Json =>
 /** Microseconds are all that a clock of ours has. */
 const nanoseconds = (ms: number): string => String(BigInt(Math.round(ms * 1_000)) * 1_000n);
 
+/** A finished span. A span without a parent begins a trace of its own. */
+export interface TracedSpan extends Omit<FinishedSpan, 'name'> {
+  readonly name: string;
+  readonly parent?: TracedSpan | undefined;
+  readonly events?: readonly SpanEvent[];
+}
+
+interface SpanEvent {
+  readonly name: string;
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  readonly attributes: Attributes;
+}
+
+const eventOf = ({ name, at, attributes }: SpanEvent): Json => ({
+  timeUnixNano: nanoseconds(at),
+  name,
+  attributes: attributesOf(attributes),
+});
+
+const rootOf = (span: TracedSpan): TracedSpan => (span.parent ? rootOf(span.parent) : span);
+
 /** The same span has the same ids however often it is told: a collector keeps it once. */
-const spanOf = (instance: string, span: FinishedSpan): Json => {
-  const { name, number, beganAt, tookMs, attributes, failure } = span;
-  const digest = createHash('sha256').update(`${instance} ${beganAt} ${number}`).digest('hex');
+const spanOf = (instance: string, span: TracedSpan): Json => {
+  const { name, parent, beganAt, tookMs, attributes, events = [], failure } = span;
+  const digestOf = (each: TracedSpan): string =>
+    createHash('sha256').update(`${instance} ${each.beganAt} ${each.number}`).digest('hex');
   return {
-    traceId: digest.slice(0, 32),
-    spanId: digest.slice(32, 48),
+    traceId: digestOf(rootOf(span)).slice(0, 32),
+    spanId: digestOf(span).slice(32, 48),
+    ...(parent ? { parentSpanId: digestOf(parent).slice(32, 48) } : {}),
     name,
     kind: KINDS[name] ?? INTERNAL,
     startTimeUnixNano: nanoseconds(beganAt),
     endTimeUnixNano: nanoseconds(beganAt + tookMs),
     attributes: attributesOf(attributes),
+    ...(events.length > 0 ? { events: events.map(eventOf) } : {}),
     status: failure === undefined ? {} : { code: STATUS_ERROR, message: failure },
   };
 };
 
 /** `instance` says whose they are. */
-export const otlpOf = (spans: readonly FinishedSpan[], instance: string): Json => ({
+export const otlpOf = (spans: readonly TracedSpan[], instance: string): Json => ({
   resourceSpans: [
     {
       resource: {

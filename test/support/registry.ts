@@ -64,6 +64,7 @@ const schema = z.strictObject({
 export type Registry = z.infer<typeof schema>;
 
 export const TELEMETRY = new URL('../../reference/telemetry/', import.meta.url);
+export const SWARM_TELEMETRY = new URL('../../reference/swarm/telemetry/', import.meta.url);
 
 /** A registry, the node's unless told. Throws where it has not the form of one. */
 export const readRegistry = (place = new URL('registry.yaml', TELEMETRY)): Registry =>
@@ -77,9 +78,9 @@ interface Rule {
   readonly annotations: { readonly summary: string; readonly description: string };
 }
 
-/** The alert rules. */
-export const readAlerts = (): readonly Rule[] => {
-  const text = readFileSync(new URL('alerts.yaml', TELEMETRY), 'utf8');
+/** The alert rules, by default those of the node. */
+export const readAlerts = (place = new URL('alerts.yaml', TELEMETRY)): readonly Rule[] => {
+  const text = readFileSync(place, 'utf8');
   const { groups } = parse(text) as { groups: readonly { rules: readonly Rule[] }[] };
   return groups.flatMap(({ rules }) => rules);
 };

@@ -11,10 +11,9 @@ import { printError, printLine } from '../../terminal/print.ts';
 import { printable } from '../../terminal/printable.ts';
 import { wholeNumber, type Spoken } from '../../terminal/words.ts';
 import { grouped } from './chart.ts';
-import { writeNamedFile, type Form } from './form.ts';
+import { writeNamedFile, type Addition, type Form } from './form.ts';
 import { readPlan, replayWords, type Plan } from './plan.ts';
 import type { Played } from './play.ts';
-import type { Addition } from './print.ts';
 import { runPlan, spreading } from './spreading.ts';
 
 /** The tree takes 64 bytes of memory and two hashes for each agent. */
@@ -86,14 +85,14 @@ export const auditing: Form = {
 };
 
 const keyIn = ({ values }: Spoken): Uint8Array => {
-  const text = values.get('key')?.toLowerCase();
-  if (isHash(text)) return fromHex(text);
-  throw new Fault(
-    'usage',
-    text === undefined
-      ? '"check" needs "key HEX": the public key of the aggregator, which "audit" printed'
-      : `key: expected the 64 hex digits that "audit" printed, got ${text.length === 64 ? 'other characters' : `${text.length} characters`}`,
-  );
+  const text = values.get('key');
+  if (text === undefined) {
+    throw new Fault('usage', '"check" needs "key HEX": the public key that "audit" printed');
+  }
+  const digits = text.toLowerCase();
+  if (isHash(digits)) return fromHex(digits);
+  const got = text.length === 64 ? 'other characters' : `${text.length} characters`;
+  throw new Fault('usage', `key: expected the 64 hex digits that "audit" printed, got ${got}`);
 };
 
 const readProof = (file: string): Promise<Uint8Array> =>

@@ -18,6 +18,14 @@ export interface Form {
   run(spoken: Spoken): Promise<number>;
 }
 
+/** What a word adds to the output of a run. */
+export interface Addition {
+  /** For people, after the run. */
+  readonly lines: readonly string[];
+  /** For `json`. */
+  readonly fields: object;
+}
+
 /** Writes the file that the user named after `word`. Throws Fault `store_failed`. */
 export const writeNamedFile = (word: string, file: string, content: string | Uint8Array): void => {
   try {

@@ -8,6 +8,7 @@ import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import { envelope } from '../../terminal/envelope.ts';
 import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import { telemetryWords } from './telemetry/telemetry.ts';
 
 export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];
@@ -42,6 +43,7 @@ export const vocabulary: Vocabulary = {
   verify: { summary: 'with engine bulk or skipping: every agent hashes the state that it accepts' },
   seed: { value: 'N', summary: 'the same seed gives the same run', byDefault: 'random' },
   svg: { value: 'FILE', summary: 'writes the chart to a file' },
+  ...telemetryWords,
   json: { summary: 'one line of JSON' },
   envelope,
 };

@@ -23,6 +23,8 @@ import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import { skippingRun } from '#reference/swarm/engines/skipping.ts';
 import { proposalAfter } from '#reference/swarm/engines/stage.ts';
 import { genesis } from '#reference/swarm/state.ts';
+import { roundReporter, type Phase } from '#reference/swarm/telemetry/reports.ts';
+import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import type { Plan } from './plan.ts';
 
 /** A round as it is shown. */
@@ -66,6 +68,11 @@ export interface Watching {
   progressed(progress: Progress): void;
   /** Whether somebody wants it to end. */
   isEnding(): boolean;
+}
+
+/** Everything that receives reports of a run. */
+interface Observers extends Watching {
+  readonly telemetry: SwarmTelemetry;
 }
 
 /** A digest: version, id, framing. */
@@ -119,9 +126,11 @@ interface Spreading {
 const spread = async (
   plan: Plan,
   { source, silent, bodyBytes, state }: Spreading,
-  watching: Watching,
+  watching: Observers,
 ): Promise<Played> => {
   const { agents, fanOut, seed } = plan;
+  const { telemetry } = watching;
+  const ready = telemetry.span('swarm.setup');
   const overlay = overlayFor(plan);
   const roundsMax = roundsMaxOf(plan);
   const expected = expectedShares(spreadingOf(plan));
@@ -132,12 +141,15 @@ const spread = async (
     source,
     silent,
     roundsMax,
+    telemetry,
     ...(plan.verify ? { verify: verifier() } : {}),
   };
   const run =
     plan.engine === 'skipping'
       ? skippingRun({ ...options, agents })
       : bulkRun({ ...options, overlay });
+  ready();
+  const report = roundReporter(telemetry, 'swarm', run.correct);
   const rounds: PlayedRound[] = [];
   const playing = run.rounds();
   let playMs = 0;
@@ -149,12 +161,16 @@ const spread = async (
     playMs += performance.now() - beganMs;
     if (step.done === true) break;
     const { round, informed, contacts, transfers } = step.value;
+    const learners = informed - (rounds.at(-1)?.informed ?? 1);
+    telemetry.count('swarm_merges_total', learners, 'news');
+    telemetry.count('swarm_merges_total', transfers - learners, 'nothing_new');
     rounds.push({
       round,
       informed,
       contacts,
       bytes: 2 * DIGEST_BYTES * contacts + bodyBytes * transfers,
     });
+    report(rounds.at(-1)!);
     watching.progressed({ round, of: about, share: informed / run.correct });
     await turn(); // A signal is heard between rounds alone.
     interrupted = watching.isEnding();
@@ -194,10 +210,16 @@ interface Deciding {
   readonly interrupted: boolean;
 }
 
-const decide = async (options: MessageOptions, watching: Watching): Promise<Deciding> => {
+const decide = async (
+  phase: Phase,
+  options: MessageOptions,
+  watching: Observers,
+): Promise<Deciding> => {
   const correct = options.agents - (options.adversary?.liars.length ?? 0);
   const rounds: PlayedRound[] = [];
-  const playing = playMessages(options);
+  const { telemetry } = watching;
+  const report = roundReporter(telemetry, phase, correct);
+  const playing = playMessages({ ...options, telemetry });
   const beganMs = performance.now();
   for (;;) {
     const step = playing.next();
@@ -207,6 +229,7 @@ const decide = async (options: MessageOptions, watching: Watching): Promise<Deci
     }
     const { round, informed, contacts, bytes } = step.value;
     rounds.push({ round, informed, contacts, bytes });
+    report(step.value);
     watching.progressed({ round, of: undefined, share: informed / correct });
     await turn();
     if (watching.isEnding()) {
@@ -221,10 +244,11 @@ const liarsOf = ({ agents, lie, liars, seed }: Plan): Uint32Array =>
     ? Uint32Array.of(0, ...chosenAgents(agents, liars - 1, seed))
     : chosenAgents(agents, liars, seed);
 
-const playAll = async (plan: Plan, watching: Watching): Promise<Played> => {
+const playAll = async (plan: Plan, watching: Observers): Promise<Played> => {
   const { agents, fanOut, seed, lie, liars, groups } = plan;
   const rule = plan.rule ?? 'relayed-votes';
   const decided = await decide(
+    'swarm',
     {
       agents,
       fanOut,
@@ -254,14 +278,17 @@ const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): P
 });
 
 /** The committee decides among itself by relayed votes; what it certified, the swarm spreads. */
-const playCommittee = async (plan: Plan, watching: Watching): Promise<Played> => {
+const playCommittee = async (plan: Plan, watching: Observers): Promise<Played> => {
   const { agents, seed, lie } = plan;
   const members = committeeOf(agents, plan.committee!, { seed, epoch: 1 });
   const liars = chosenAgents(agents, plan.liars, seed, members[0]);
   const lying = new Set(liars);
   const lyingPlaces = [...members.keys()].filter((place) => lying.has(members[place]!));
   const committee = { members: members.length, liars: lyingPlaces.length };
+  watching.telemetry.event('swarm.committee.drawn', committee);
+  const ended = watching.telemetry.span('swarm.committee');
   const decided = await decide(
+    'committee',
     {
       agents: members.length,
       fanOut: Math.min(3, members.length - 1),
@@ -272,6 +299,7 @@ const playCommittee = async (plan: Plan, watching: Watching): Promise<Played> =>
     },
     watching,
   );
+  ended();
   const voted = playedOf(plan, decided);
   const places = new Map(Array.from(members, (member, place) => [member, place]));
   /** A member holds the result of its own vote, also if the certificate never reaches it. */
@@ -290,7 +318,7 @@ const playCommittee = async (plan: Plan, watching: Watching): Promise<Played> =>
 };
 
 /** Plays a plan. */
-export const play = (plan: Plan, watching: Watching): Promise<Played> => {
+export const play = (plan: Plan, watching: Observers): Promise<Played> => {
   if (plan.rule === 'committee') return playCommittee(plan, watching);
   if (plan.engine === 'messages') return playAll(plan, watching);
   const silent = chosenAgents(plan.agents, plan.liars, plan.seed);

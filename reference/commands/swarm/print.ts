@@ -9,14 +9,6 @@ import { COMMITTEE_CHANCE_MAX, replayWords, type Plan } from './plan.ts';
 import type { Played } from './play.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 
-/** What a word adds to the output of a run. */
-export interface Addition {
-  /** For people, after the run. */
-  readonly lines: readonly string[];
-  /** For `json`. */
-  readonly fields: object;
-}
-
 const duration = (milliseconds: number): string =>
   milliseconds >= 1_000
     ? `${(milliseconds / 1_000).toFixed(2)} s`

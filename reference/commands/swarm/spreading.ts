@@ -1,13 +1,16 @@
 /** The default form of `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
+import { noSwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { printLine } from '../../terminal/print.ts';
 import { svgChart } from './chart.ts';
-import { writeNamedFile, type Form } from './form.ts';
-import { AGENTS_DEFAULT, readPlan, vocabulary, type Plan } from './plan.ts';
+import { writeNamedFile, type Addition, type Form } from './form.ts';
+import { AGENTS_DEFAULT, readPlan, replayWords, vocabulary, type Plan } from './plan.ts';
 import { bareLoop, play, type Played } from './play.ts';
-import { jsonOf, printRun, titleOf, type Addition } from './print.ts';
+import { jsonOf, printRun, titleOf } from './print.ts';
 import { createWatching } from './progress.ts';
+import { reportResult } from './telemetry/result.ts';
+import { startObservation } from './telemetry/telemetry.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 import type { Spoken } from '../../terminal/words.ts';
 
@@ -17,6 +20,7 @@ const EXAMPLES = {
   'npm run swarm 1000000 groups 100': 'more rounds, but few contacts between groups',
   'npm run swarm 1000000 rule committee liars 0.2':
     'a committee decides, and all agents spread its certificate',
+  'npm run swarm 100 lie forge liars 10 page run.html': 'the telemetry of a run, as a page',
   'npm run swarm 10 rule relayed-votes liars 4 anyway': 'one liar too many: nobody decides',
   'npm run swarm 10 lie equivocate liars 4 fanout 3 anyway':
     'a writer that signs twice: the swarm splits',
@@ -44,28 +48,39 @@ export const runPlan = async (
   plan: Plan,
   additionTo?: (played: Played) => Addition,
 ): Promise<number> => {
+  const observation = await startObservation(spoken);
+  const telemetry = observation?.telemetry ?? noSwarmTelemetry;
   const watching = createWatching();
   let played: Played;
   try {
-    played = await play(plan, watching);
+    played = await play(plan, { ...watching, telemetry });
   } finally {
     watching.end();
   }
+  const verdict = verdictOf(plan, played);
+  const code = exitOfVerdict(verdict);
+  const reason = explain(plan, played, verdict).join('; ');
+  reportResult(telemetry, plan, played, verdict);
+  const saved = await observation?.save({
+    title: titleOf(plan),
+    command: replayWords(plan),
+    verdict,
+    reason,
+    isOk: code === EXIT.ok,
+  });
   const bareMs = calibrate(plan, played);
   const added = additionTo?.(played);
-  if (wantsJson(spoken)) printJson({ ...jsonOf(plan, played, bareMs), ...added?.fields });
+  if (wantsJson(spoken))
+    printJson({ ...jsonOf(plan, played, bareMs), ...saved?.fields, ...added?.fields });
   else {
     printRun(plan, played, bareMs);
-    for (const line of added?.lines ?? []) printLine(line);
+    for (const line of [saved, added].flatMap((each) => each?.lines ?? [])) printLine(line);
   }
   const file = spoken.values.get('svg');
   if (file !== undefined) {
     writeNamedFile('svg', file, svgChart(titleOf(plan), played));
     if (!wantsJson(spoken)) console.log(`chart in ${file}`);
   }
-  const verdict = verdictOf(plan, played);
-  const code = exitOfVerdict(verdict);
-  const reason = explain(plan, played, verdict).join('; ');
   giveReason(reason, code === EXIT.failed ? 'law_broken' : undefined);
   return code;
 };

@@ -15,11 +15,13 @@
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { Level, Overlay } from '#contracts/hierarchy.ts';
+import type { Level } from '#contracts/hierarchy.ts';
 import type { AgentNumber, RoundReport } from '#contracts/swarm.ts';
 import { bitOf, bitsBetween, bitsFor, lowestBit, setBit } from './bits.ts';
 import { nextWord, peerAt, streamOf, type Drawing } from './draws.ts';
 import { ROUNDS_MAX } from '../sizing/oracle.ts';
+import { levelSpan } from '../telemetry/reports.ts';
+import { noSwarmTelemetry, type SwarmTelemetry } from '../telemetry/signals.ts';
 
 /** Has not learned it. */
 export const NEVER = 255;
@@ -35,6 +37,7 @@ export interface BulkOptions extends Drawing {
   readonly roundsMax: number;
   /** Asked before each acceptance: whether the state is what its id says. */
   readonly verify?: () => boolean;
+  readonly telemetry?: SwarmTelemetry;
 }
 
 export interface BulkRound extends RoundReport {
@@ -53,16 +56,14 @@ export interface BulkRun {
   traceHash(): string;
 }
 
-/** How many of an overlay's places are held by an agent that calls somebody: each round the same. */
-const callersIn = ({ levels }: Overlay, stamps: Uint8Array): number => {
+/** How many of a level's places are held by an agent that calls somebody: each round the same. */
+const callersIn = ({ members, groupStarts }: Level, stamps: Uint8Array): number => {
   let callers = 0;
-  for (const { members, groupStarts } of levels) {
-    for (let group = 0; group + 1 < groupStarts.length; group++) {
-      const [start, end] = [groupStarts[group]!, groupStarts[group + 1]!];
-      if (end - start < 2) continue;
-      for (let at = start; at < end; at++) {
-        if (stamps[members ? members[at]! : at] !== SILENT) callers++;
-      }
+  for (let group = 0; group + 1 < groupStarts.length; group++) {
+    const [start, end] = [groupStarts[group]!, groupStarts[group + 1]!];
+    if (end - start < 2) continue;
+    for (let at = start; at < end; at++) {
+      if (stamps[members ? members[at]! : at] !== SILENT) callers++;
     }
   }
   return callers;
@@ -70,7 +71,16 @@ const callersIn = ({ levels }: Overlay, stamps: Uint8Array): number => {
 
 /** Starts a run: round 0 has passed, and the source knows. */
 export const bulkRun = (options: BulkOptions): BulkRun => {
-  const { overlay, fanOut, seed, source, silent, roundsMax, verify } = options;
+  const {
+    overlay,
+    fanOut,
+    seed,
+    source,
+    silent,
+    roundsMax,
+    verify,
+    telemetry = noSwarmTelemetry,
+  } = options;
   const { agents } = overlay;
   const stamps = new Uint8Array(agents).fill(NEVER);
   stamps[source] = 0;
@@ -82,7 +92,8 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
   }
   const peers = new Uint32Array(32);
   const correct = agents - silent.length;
-  const contacts = fanOut * callersIn(overlay, stamps);
+  const levelContacts = overlay.levels.map((level) => fanOut * callersIn(level, stamps));
+  const contacts = levelContacts.reduce((sum, each) => sum + each, 0);
 
   let round = 0;
   let word = 0;
@@ -141,7 +152,7 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
     }
   };
 
-  const sweepLevel = ({ members, groupStarts }: Level): void => {
+  const sweepGroups = ({ members, groupStarts }: Level): void => {
     for (let group = 0; group + 1 < groupStarts.length; group++) {
       const [start, end] = [groupStarts[group]!, groupStarts[group + 1]!];
       if (end - start < 2) continue; // Alone: nobody to draw.
@@ -152,15 +163,26 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
     }
   };
 
+  const sweepLevel = (level: Level): void => {
+    if (overlay.levels.length === 1) return sweepGroups(level);
+    const number = overlay.levels.indexOf(level);
+    const swept = levelSpan(telemetry, number);
+    sweepGroups(level);
+    telemetry.count('swarm_level_contacts_total', levelContacts[number]!, String(number));
+    swept();
+  };
+
   const isOver = (): boolean => informed === correct || round >= Math.min(roundsMax, ROUNDS_MAX);
 
   function* rounds(): Generator<BulkRound> {
     while (!isOver()) {
       round++;
+      const played = telemetry.span('swarm.round', { round });
       word = streamOf(seed, round);
       transfers = 0;
       for (const level of overlay.levels) sweepLevel(level);
       knew.set(knows);
+      played();
       yield { round, informed, contacts, transfers };
     }
   }

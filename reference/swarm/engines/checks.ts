@@ -8,6 +8,7 @@
 import type { Proposal, SwarmKeys, Vote } from '#contracts/swarm.ts';
 import { blake3, toHex } from '../hash.ts';
 import { isAuthentic } from '../state.ts';
+import { noSwarmTelemetry } from '../telemetry/signals.ts';
 import { isVoteAuthentic } from '../vote.ts';
 
 export interface CheckCosts {
@@ -25,7 +26,7 @@ export interface Checks {
 }
 
 /** The memory goes with the objects. */
-export const createChecks = (keys: SwarmKeys): Checks => {
+export const createChecks = (keys: SwarmKeys, telemetry = noSwarmTelemetry): Checks => {
   const answers = new WeakMap<object, boolean>();
   let [asked, made] = [0, 0];
 
@@ -34,7 +35,9 @@ export const createChecks = (keys: SwarmKeys): Checks => {
     const known = answers.get(subject);
     if (known !== undefined) return known;
     made++;
+    const verified = telemetry.span('swarm.signature.verify');
     const answer = ask();
+    verified();
     answers.set(subject, answer);
     return answer;
   };

@@ -12,7 +12,7 @@ import { createMeter, type MessageRound } from './meter.ts';
 import type { MessageOptions } from './options.ts';
 import { summarize, type SwarmRun } from './run.ts';
 import { createStage, type Stage } from './stage.ts';
-import { noSwarmTelemetry } from './telemetry.ts';
+import { noSwarmTelemetry } from '../telemetry/signals.ts';
 
 /** Messages in one contact; correct agents need four. */
 const CONTACT_MESSAGES_MAX = 8;
@@ -29,8 +29,10 @@ export const runMessages = (options: MessageOptions): SwarmRun => {
 /** Plays a run, and shows each round as it ends. */
 export function* playMessages(options: MessageOptions): Generator<MessageRound, SwarmRun> {
   const telemetry = options.telemetry ?? noSwarmTelemetry;
+  const ready = telemetry.span('swarm.setup');
   const stage = createStage(options, telemetry);
   const meter = createMeter(options, stage, telemetry);
+  ready();
   const rounds: MessageRound[] = [];
   for (let round = 1; round <= options.roundsMax; round++) {
     const end = meter.begin(round);
@@ -39,13 +41,14 @@ export function* playMessages(options: MessageOptions): Generator<MessageRound, 
       for (const victim of stage.callsOf(liar, round)) meet(stage, meter.liarsSay, liar, victim);
     }
     for (const [from, to] of options.contacts?.(round) ?? drawn(options, round)) {
-      meet(stage, meter.contact(from, to), from, to);
+      meet(stage, meter.contact(), from, to);
     }
     const report = end();
     rounds.push(report);
     yield report;
     if (stage.isOver(round)) break;
   }
+  meter.finish();
   return summarize(options, stage, rounds, meter);
 }
 
@@ -56,13 +59,14 @@ type Carry = (from: AgentNumber, to: AgentNumber, message: SwarmMessage) => () =
 
 /** One contact, with all that is said in it. */
 const meet = (
-  { everybody }: Stage,
+  { everybody, telemetry }: Stage,
   carry: Carry,
   opener: AgentNumber,
   other: AgentNumber,
 ): void => {
   const opening = everybody[opener]!.open(other);
   if (opening === undefined) return;
+  const ended = telemetry.span('swarm.contact', { agent: opener, peer: other });
   const under: [AgentNumber, AgentNumber, SwarmMessage][] = [[opener, other, opening]];
   for (let at = 0; at < under.length && at < CONTACT_MESSAGES_MAX; at++) {
     const [from, to, message] = under[at]!;
@@ -70,4 +74,5 @@ const meet = (
     for (const answer of everybody[to]!.hear(from, message)) under.push([to, from, answer]);
     received();
   }
+  ended();
 };

@@ -4,7 +4,7 @@ import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber, Proposal } from '#contracts/swarm.ts';
 import type { Adversary } from '../agents/adversaries.ts';
 import type { Holding, Seat } from '../agents/holding.ts';
-import type { SwarmTelemetry } from './telemetry.ts';
+import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 /** More agents than that are for the bulk engine. */
 export const MESSAGE_AGENTS_MAX = 2_000;
@@ -26,8 +26,6 @@ export interface MessageOptions {
   readonly overlay?: Overlay;
   /** Whom agents contact, in the place of the even draws. */
   readonly contacts?: (round: number) => Iterable<readonly [AgentNumber, AgentNumber]>;
-  /** Milliseconds there and back; all alike unless told. */
-  readonly latencyMs?: (from: AgentNumber, to: AgentNumber) => number;
   /** Contacts that an agent lets others open in one round. */
   readonly inboxMax?: number;
   readonly telemetry?: SwarmTelemetry;

@@ -24,6 +24,7 @@
 import { blake3 } from '@noble/hashes/blake3.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { ROUNDS_MAX } from '../sizing/oracle.ts';
+import { noSwarmTelemetry } from '../telemetry/signals.ts';
 import { binomial } from './binomial.ts';
 import { bitOf, bitsBetween, bitsFor, flipBit, lowestBit } from './bits.ts';
 import { NEVER, SILENT, type BulkOptions, type BulkRound, type BulkRun } from './bulk.ts';
@@ -109,7 +110,16 @@ const acceptedOf = (reached: number, verify: () => boolean): number => {
 
 /** Starts a run: round 0 has passed, and the source is informed. */
 export const skippingRun = (options: SkippingOptions): BulkRun => {
-  const { agents, fanOut, seed, source, silent, roundsMax, verify } = options;
+  const {
+    agents,
+    fanOut,
+    seed,
+    source,
+    silent,
+    roundsMax,
+    verify,
+    telemetry = noSwarmTelemetry,
+  } = options;
   const correct = agents - silent.length;
   const stamps = new Uint8Array(agents).fill(NEVER);
   const waitingSet = bitsFor(agents).fill(-1);
@@ -142,9 +152,11 @@ export const skippingRun = (options: SkippingOptions): BulkRun => {
   function* rounds(): Generator<BulkRound> {
     while (!isOver()) {
       round++;
+      const played = telemetry.span('swarm.round', { round });
       const stream = { word: streamOf(seed, round) };
       const { transfers, reached } = drawTransfers(stream, options, correct - waiting, waiting);
       inform(stream, verify ? acceptedOf(reached, verify) : reached);
+      played();
       yield { round, informed: correct - waiting, contacts: fanOut * correct, transfers };
     }
   }

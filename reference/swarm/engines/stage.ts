@@ -9,7 +9,7 @@ import { createHolding, isFinal } from '../agents/ladder.ts';
 import { refuseNonsense, type MessageOptions } from './options.ts';
 import { quorumOf } from '../quorum.ts';
 import { genesis } from '../state.ts';
-import type { SwarmTelemetry } from './telemetry.ts';
+import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 export interface Stage {
   /** By number. */
@@ -21,6 +21,7 @@ export interface Stage {
   readonly start: Standing;
   readonly checks: Checks;
   readonly drops: ReadonlyMap<Drop, number>;
+  readonly telemetry: SwarmTelemetry;
   callsOf(liar: AgentNumber, round: number): Iterable<AgentNumber>;
   /** Whether nothing can change any more, as far as correct agents go. */
   isOver(round: number): boolean;
@@ -44,7 +45,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
   const writer = options.writer ?? (adversary?.lie === 'equivocate' ? liarNumbers[0]! : 0);
   const start = genesis(writer);
   const keys = createKeys(agents);
-  const checks = createChecks(keys);
+  const checks = createChecks(keys, telemetry);
   const committee = rule === 'committee' ? options.committee : undefined;
   const voters = committee ?? numbers;
   const quorum = quorumOf(voters.length);
@@ -67,33 +68,30 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
       quorum,
       keys: keysOf(keys, new Set([number])),
       checks,
-      counting: () => telemetry.span('gossip.majority_vote', { 'gossip.agent_id': number }),
+      counting: () => telemetry.span('swarm.vote.count', { agent: number }),
     };
     return createAgent({
       holding: holdingOf(seat, holders.has(number) ? held : undefined),
       inboxMax: options.inboxMax ?? inboxOf(fanOut),
-      dropped: (why) => drops.set(why, (drops.get(why) ?? 0) + 1),
+      dropped(why) {
+        drops.set(why, (drops.get(why) ?? 0) + 1);
+        telemetry.count('swarm_messages_dropped_total', 1, why);
+      },
       shuns(whom) {
-        telemetry.count('gossip.byzantine.detected', 1);
-        telemetry.event('gossip.byzantine.detected', {
-          'gossip.agent_id': number,
-          'gossip.peer_id': whom,
-          'gossip.byzantine_detected': true,
-        });
+        telemetry.count('swarm_liar_detections_total', 1);
+        telemetry.event('swarm.liar.detected', { agent: number, liar: whom });
       },
       merging(from) {
-        const done = telemetry.span('gossip.state.merge', {
-          'gossip.agent_id': number,
-          'gossip.peer_id': from,
-        });
+        const done = telemetry.span('swarm.state.merge', { agent: number, peer: from });
         return (taken) => {
-          if (taken === 'news') telemetry.count('gossip.state.merged', 1);
+          telemetry.count('swarm_merges_total', 1, taken);
           done();
         };
       },
     });
   };
 
+  telemetry.count('swarm_liar_detections_total', 0);
   const correct = new Map(correctNumbers.map((number) => [number, createCorrect(number)]));
   const lying = createLiars(adversary ?? { lie: 'silent', liars: [] }, {
     rule,
@@ -115,6 +113,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
     start,
     checks,
     drops,
+    telemetry,
     callsOf: (liar, round) => liars.get(liar)!.calls(round),
     isOver(round) {
       if (round < (adversary?.lateRound ?? 0)) return false;

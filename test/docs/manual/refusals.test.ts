@@ -92,7 +92,7 @@ const BETWEEN_LAYERS: Lists = {
 };
 
 /** Lists of other pages. */
-const ELSEWHERE: Lists = { QUARANTINE_REASONS, SWARM_EVENTS: [] };
+const ELSEWHERE: Lists = { QUARANTINE_REASONS };
 
 /** Words that the scan finds, and that nobody gets as a refusal. */
 const NO_REFUSALS: Words = [
@@ -117,7 +117,7 @@ const NO_REFUSALS: Words = [
   'log_lines_dropped',
 ];
 
-const METRIC_OR_VARIABLE = /^(?:icn|nodejs|process|npm)_/;
+const METRIC_OR_VARIABLE = /^(?:icn|nodejs|process|npm|swarm)_/;
 
 /** Statuses that the scan cannot see, each with the code that gives it. */
 const UNSCANNED = {

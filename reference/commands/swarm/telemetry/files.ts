@@ -1,0 +1,57 @@
+/** Writes the recording of a run to the files that the user named, with the encoders of the node. */
+import { omittedOf, STORED_MAX, type Recorder } from '#reference/swarm/telemetry/recorder.ts';
+import { exposeMetrics } from '#reference/telemetry/exposition.ts';
+import { otlpOf } from '#reference/telemetry/otlp.ts';
+import { printable } from '../../../terminal/printable.ts';
+import type { Spoken } from '../../../terminal/words.ts';
+import { grouped } from '../chart.ts';
+import { writeNamedFile, type Addition } from '../form.ts';
+import { pageOf, type Heading } from './page.ts';
+
+/** How a run ended. */
+export interface Ending extends Heading {
+  readonly verdict: string;
+  readonly isOk: boolean;
+}
+
+export const saveFiles = async (
+  { values }: Spoken,
+  recorder: Recorder,
+  ending: Ending,
+): Promise<Addition> => {
+  const { command, verdict, reason, isOk } = ending;
+  const recording = recorder.finish({ command, verdict }, isOk ? undefined : reason);
+  const { metrics, spans, events } = recording;
+  const counts = {
+    metrics: metrics.length,
+    spans: spans.length,
+    events: events.length,
+    omittedSpans: omittedOf(recording.spanTotals),
+    omittedEvents: omittedOf(recording.eventTotals),
+  };
+  const lines: string[] = [];
+  const write = (word: string, what: string, content: string): void => {
+    writeNamedFile(word, values.get(word)!, content);
+    lines.push(`${what} in ${printable(values.get(word)!)}`);
+  };
+
+  if (values.has('metrics')) {
+    const resource = { 'service.name': 'murmuration', 'service.instance.id': command };
+    write(
+      'metrics',
+      `${metrics.length} metrics`,
+      await exposeMetrics(() => metrics, resource).render(),
+    );
+  }
+  if (values.has('otlp')) {
+    const what = `${grouped(spans.length)} spans and ${grouped(events.length)} events`;
+    write('otlp', what, `${JSON.stringify(otlpOf(spans, command))}\n`);
+    if (counts.omittedSpans + counts.omittedEvents > 0) {
+      lines.push(
+        `  left out: ${grouped(counts.omittedSpans)} spans and ${grouped(counts.omittedEvents)} events; the file has at most ${grouped(STORED_MAX)} of each name`,
+      );
+    }
+  }
+  if (values.has('page')) write('page', 'page', pageOf(ending, recording));
+  return { lines, fields: { telemetry: counts } };
+};

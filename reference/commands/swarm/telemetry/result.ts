@@ -1,0 +1,31 @@
+/** The signals that are known only at the end of a run of gossip. */
+import { reportBrokenLaw } from '#reference/swarm/telemetry/reports.ts';
+import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
+import type { Plan } from '../plan.ts';
+import type { Played } from '../play.ts';
+import { explain, type Verdict } from '../verdict.ts';
+
+const LAW_OF: { readonly [Name in Verdict]?: string } = { split: 'agreement', felled: 'validity' };
+
+export const reportResult = (
+  telemetry: SwarmTelemetry,
+  plan: Plan,
+  played: Played,
+  verdict: Verdict,
+): void => {
+  const { correct, informed, expected, decision, rounds } = played;
+  telemetry.gauge('swarm_agents', correct, 'correct');
+  telemetry.gauge('swarm_agents', plan.liars, 'faulty');
+  telemetry.gauge('swarm_informed_ratio', informed / correct);
+  if (expected) telemetry.gauge('swarm_expected_rounds', expected.length);
+  if (decision) {
+    const { asked, made } = decision.checks;
+    telemetry.gauge('swarm_accepted_states', decision.accepted.size);
+    telemetry.gauge('swarm_equivocators', decision.evidence.length);
+    telemetry.count('swarm_signature_checks_total', made, 'computed');
+    telemetry.count('swarm_signature_checks_total', asked - made, 'cached');
+  }
+  const law = LAW_OF[verdict];
+  if (law !== undefined) reportBrokenLaw(telemetry, law, explain(plan, played, verdict)[0]!);
+  if (verdict === 'converged') telemetry.event('swarm.converged', { round: rounds.length });
+};

@@ -1,0 +1,65 @@
+/** The words `metrics`, `otlp` and `page`. A run is recorded only if one of them is typed. */
+import { accessSync, constants, existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { Fault, messageOf } from '#contracts/faults.ts';
+import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
+import type { Spoken, Vocabulary } from '../../../terminal/words.ts';
+import type { Addition } from '../form.ts';
+import type { Ending } from './files.ts';
+
+export const telemetryWords: Vocabulary = {
+  metrics: {
+    value: 'FILE',
+    summary: 'writes the metrics of the run, in the text format of Prometheus',
+    mayBeValue: true,
+  },
+  otlp: {
+    value: 'FILE',
+    summary: 'writes the spans and events of the run, as OTLP in JSON',
+    mayBeValue: true,
+  },
+  page: {
+    value: 'FILE',
+    summary: 'writes an HTML page with all metrics, spans and events',
+    mayBeValue: true,
+  },
+};
+
+export interface Observation {
+  readonly telemetry: SwarmTelemetry;
+  /** Ends the recording, and writes the files. Throws Fault `store_failed`. */
+  save(ending: Ending): Promise<Addition>;
+}
+
+/** Refuses files before the run, so that a long run is not lost. */
+const checkFiles = ({ values }: Spoken): void => {
+  const svg = values.get('svg');
+  const wordOf = new Map(svg === undefined ? [] : [[resolve(svg), 'svg']]);
+  for (const word of [...Object.keys(telemetryWords), 'proof']) {
+    const file = values.get(word);
+    if (file === undefined) continue;
+    const other = wordOf.get(resolve(file));
+    if (other !== undefined) {
+      throw new Fault(
+        'usage',
+        `"${other}" and "${word}" both name ${file}; give each its own file`,
+      );
+    }
+    wordOf.set(resolve(file), word);
+    try {
+      accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
+    } catch (error) {
+      throw new Fault('store_failed', `${word}: ${file} cannot be written: ${messageOf(error)}`);
+    }
+  }
+};
+
+/** Starts to record a run, if the words ask for that. Throws Fault `usage` or `store_failed` for a wrong file. */
+export const startObservation = async (spoken: Spoken): Promise<Observation | undefined> => {
+  checkFiles(spoken);
+  if (!Object.keys(telemetryWords).some((word) => spoken.values.has(word))) return undefined;
+  const { createRecorder } = await import('#reference/swarm/telemetry/recorder.ts');
+  const { saveFiles } = await import('./files.ts');
+  const telemetry = createRecorder(() => performance.timeOrigin + performance.now());
+  return { telemetry, save: (ending) => saveFiles(spoken, telemetry, ending) };
+};

@@ -1,0 +1,69 @@
+/** Signals that several engines report in the same way: rounds, levels, load and broken laws. */
+import type { AgentNumber } from '#contracts/swarm.ts';
+import type { SwarmTelemetry } from './signals.ts';
+
+/** Who plays a round: the committee, or all agents. */
+export type Phase = 'committee' | 'swarm';
+
+interface Round {
+  readonly round: number;
+  readonly informed: number;
+  readonly bytes: number;
+  /** Missing if the algorithm has no contacts. */
+  readonly contacts?: number;
+}
+
+/** Returns the function that reports each round of one phase at its end. */
+export const roundReporter = (
+  telemetry: SwarmTelemetry,
+  phase: Phase,
+  correct: number,
+): ((round: Round) => void) => {
+  let informedMax = 0;
+  return ({ round, informed, bytes, contacts }) => {
+    telemetry.count('swarm_rounds_total', 1, phase);
+    telemetry.count('swarm_sent_bytes_total', bytes, phase);
+    if (contacts !== undefined) telemetry.count('swarm_contacts_total', contacts, phase);
+    if (phase === 'swarm' && informed > informedMax) {
+      telemetry.measure('swarm_agent_wait_rounds', round, informed - informedMax);
+      informedMax = informed;
+    }
+    telemetry.event('swarm.round.completed', { phase, round, informed, correct });
+  };
+};
+
+/** Starts the span of one level of a hierarchy. */
+export const levelSpan = (telemetry: SwarmTelemetry, level: number): (() => void) =>
+  telemetry.span(level === 0 ? 'swarm.level.groups' : 'swarm.level.ambassadors', {
+    level: String(level),
+  });
+
+export const reportBrokenLaw = (telemetry: SwarmTelemetry, law: string, detail: string): void => {
+  telemetry.count('swarm_laws_broken_total', 1, law);
+  telemetry.event('swarm.law.broken', { law, detail });
+};
+
+/** Counts the messages that each agent receives. */
+export interface Load {
+  received(agent: AgentNumber): void;
+  endRound(): void;
+  endRun(): void;
+}
+
+export const createLoad = (telemetry: SwarmTelemetry, agents: number): Load => {
+  const [inRound, inRun] = [new Uint32Array(agents), new Uint32Array(agents)];
+  let peak = 0;
+  return {
+    received(agent) {
+      inRun[agent]!++;
+      peak = Math.max(peak, ++inRound[agent]!);
+    },
+    endRound() {
+      telemetry.gauge('swarm_peak_load_messages', peak);
+      inRound.fill(0);
+    },
+    endRun() {
+      for (const messages of inRun) telemetry.measure('swarm_agent_load_messages', messages, 1);
+    },
+  };
+};
