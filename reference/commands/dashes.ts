@@ -12,13 +12,14 @@ type Environment = { readonly [name: string]: string | undefined };
 const VARIABLE = 'npm_config_';
 
 /**
- * Variables that npm gives every script, and some that people set for good in their `.npmrc`. None is a word of ours.
+ * Variables that npm gives every script, and some that people set for good in their `.npmrc`. They are never taken for
+ * words of ours, although `audit` and `key` are such words.
  * A variable that is missing here makes every start load all commands, which doubles its time.
  */
 const NO_TRACE: ReadonlySet<string> = new Set(
   `
   cache global_prefix globalconfig init_module local_prefix node_gyp noproxy npm_version prefix user_agent userconfig
-  audit ca cafile fund https_proxy loglevel proxy registry save_exact strict_ssl update_notifier yes
+  audit ca cafile fund https_proxy key loglevel proxy registry save_exact strict_ssl update_notifier yes
   allow_scripts auth_type build_from_source color engine_strict fetch_retries fetch_timeout foreground_scripts
   http_proxy ignore_scripts init_author_email init_author_name init_author_url init_license install_strategy
   legacy_peer_deps maxsockets min_release_age msvs_version nodedir omit omit_lockfile_registry_resolved package_lock
@@ -93,7 +94,9 @@ export const wordsMeant = (
   known: readonly Vocabulary[],
 ): readonly string[] | undefined => {
   const flags = known.flatMap((vocabulary) => Object.entries(vocabulary));
-  const all = new Set(flags.map(([flag]) => flag).filter((flag) => flag !== NPMS_OWN));
+  const all = new Set(
+    flags.map(([flag]) => flag).filter((flag) => flag !== NPMS_OWN && !NO_TRACE.has(flag)),
+  );
   const withValue = new Set(
     flags.flatMap(([flag, { value }]) => (value === undefined ? [] : flag)),
   );
@@ -120,7 +123,12 @@ export const wordsMeant = (
   const taken = [...all].filter((flag) => valueOf(flag) !== undefined);
   if (taken.length === 0) return undefined;
   const isBare = (flag: string): boolean => ['true', ''].includes(valueOf(flag) ?? '');
-  const bereft = taken.filter((flag) => withValue.has(flag) && isBare(flag));
+  /** `otlp` has a value in one command, and none in another. */
+  const needsValue = (flag: string): boolean =>
+    withValue.has(flag) &&
+    (lastUnexplained(typed, flag) !== -1 ||
+      flags.every(([name, { value }]) => name !== flag || value));
+  const bereft = taken.filter((flag) => needsValue(flag) && isBare(flag));
   const words = [...typed];
   for (const flag of bereft) {
     const at = lastUnexplained(words, flag);

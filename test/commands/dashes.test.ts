@@ -67,12 +67,16 @@ describe('a flag that npm took', () => {
       ]),
     );
     for (const [word, { value }] of words) {
-      if (word === 'verbose') continue; // npm's own: it makes npm itself talk.
+      if (['verbose', 'audit', 'key'].includes(word)) continue; // Options of npm itself.
       const variable = word.toLowerCase().replaceAll('-', '_');
       expect(mayBeFlag(`npm_config_${variable}`)).toBe(true);
       const expected = value === undefined ? `demo ${word}` : `demo ${word} x`;
       expect(meant(value === undefined ? 'demo' : 'demo x', { [variable]: 'true' })).toBe(expected);
     }
+  });
+
+  it('is none if it is a setting of npm with the name of a word', () => {
+    expect(meant('swarm 10', { audit: 'false', key: 'x' })).toBeUndefined();
   });
 
   it('is seen where npm made another option of it: nobody signs who said --dry', () => {

@@ -26,8 +26,9 @@ const folder = temporary();
 const type = (words: string, ...more: readonly string[]) =>
   inProcessOf({ node: swarm, reportFailure })(...words.split(' '), ...more);
 
-/** Each run, with all alerts that it must raise. */
-const RUNS: { readonly [words: string]: readonly string[] } = {
+/** Runs, each with all alerts that it must raise. */
+type Runs = { readonly [words: string]: readonly string[] };
+const GOSSIP: Runs = {
   '1000 seed 1': [],
   '1000 seed 1 engine skipping': [],
   '20 seed 1 engine messages groups 10': [],
@@ -38,6 +39,14 @@ const RUNS: { readonly [words: string]: readonly string[] } = {
   '10 seed 1 fanout 3 lie equivocate liars 4 anyway': ['SwarmLawBroken', 'SwarmLiarDetected'],
   '60 seed 1 lie flood liars 45 rule signed-writer': ['SwarmFlooded', 'SwarmLiarDetected'],
 };
+const CONSENSUS: Runs = {
+  '4 seed 1 algorithm hotstuff': [],
+  '4 seed 1 algorithm gossip': [],
+  '4 seed 1 algorithm pbft leader silent': ['SwarmViewChanged'],
+  '4 seed 1 algorithm pbft liars 2': ['SwarmStalled', 'SwarmViewChanged'],
+  '5 seed 1 algorithm raft loss 0.9 crashes 2 partitions 1 calm 30': ['SwarmViewChanged'],
+};
+const RUNS: Runs = { ...GOSSIP, ...CONSENSUS };
 
 interface Signal {
   readonly name: string;
@@ -154,7 +163,27 @@ describe('the registry', () => {
   );
 });
 
-describe.each(Object.keys(RUNS))('%s', (words) => {
+const sumIn = (words: string, name: string): number =>
+  [...runs.get(words)!.samples].reduce(
+    (sum, [series, value]) => sum + (series.startsWith(name) ? value : 0),
+    0,
+  );
+
+describe.each(Object.keys(CONSENSUS))('%s', (words) => {
+  it('has metrics that agree with the same run without telemetry', async () => {
+    const plain = JSON.parse((await type(`${words} json`)).out) as object;
+    expect(plain).toMatchObject({
+      traceHash: runs.get(words)!.answer.traceHash,
+      rounds: sumIn(words, 'swarm_rounds_total'),
+      messages: sumIn(words, 'swarm_messages_sent_total'),
+      bytes: sumIn(words, 'swarm_sent_bytes_total'),
+      peakLoad: sumIn(words, 'swarm_peak_load_messages'),
+    });
+    expect(sumIn(words, 'swarm_messages_dropped_total') > 0).toBe(words.includes('loss'));
+  });
+});
+
+describe.each(Object.keys(GOSSIP))('%s', (words) => {
   it('has metrics that agree with the same run without telemetry', async () => {
     const { answer, samples } = runs.get(words)!;
     const plain = JSON.parse((await type(`${words} json`)).out) as Answer;
@@ -166,12 +195,17 @@ describe.each(Object.keys(RUNS))('%s', (words) => {
       swarm_informed_ratio: plain.informed / plain.correct,
       swarm_agent_wait_rounds_count: plain.informed,
     });
-    const sumOf = (name: string): number =>
-      [...samples].reduce((sum, [series, value]) => sum + (series.startsWith(name) ? value : 0), 0);
-    expect(sumOf('swarm_level_contacts_total')).toBe(words.includes('groups') ? plain.contacts : 0);
-    expect(sumOf('swarm_agent_load_messages_sum')).toBe(sumOf('swarm_messages_sent_total'));
+    expect(sumIn(words, 'swarm_level_contacts_total')).toBe(
+      words.includes('groups') ? plain.contacts : 0,
+    );
+    if (words.includes('liars')) return;
+    expect(sumIn(words, 'swarm_agent_load_messages_sum')).toBe(
+      2 * sumIn(words, 'swarm_messages_sent_total'),
+    );
   });
+});
 
+describe.each(Object.keys(RUNS))('%s', (words) => {
   it('is one trace, with each span inside its parent', () => {
     const { answer, spans, events } = runs.get(words)!;
     const byId = new Map(spans.map((span) => [span.spanId, span]));
@@ -255,6 +289,11 @@ describe('the words', () => {
   it('report spans that are left out', async () => {
     const { out } = await type('100 seed 1 engine messages otlp', join(folder, 'o'));
     expect(out).toMatch(/left out: [1-9][\d ]* spans and 0 events/);
+  });
+
+  it('record one run, and not many', async () => {
+    const { code, err } = await type('4 algorithm raft many 2 page', join(folder, 'p'));
+    expect([code, err]).toEqual([64, expect.stringContaining('records one run')]);
   });
 
   it('refuse wrong files before the run', async () => {

@@ -66,7 +66,6 @@ export const runPlan = async (
     command: replayWords(plan),
     verdict,
     reason,
-    isOk: code === EXIT.ok,
   });
   const bareMs = calibrate(plan, played);
   const added = additionTo?.(played);

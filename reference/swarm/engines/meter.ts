@@ -5,7 +5,7 @@ import type { MessageOptions } from './options.ts';
 import { fromHex, toHex } from '../hash.ts';
 import { messageBytes } from './messages.ts';
 import type { Stage } from './stage.ts';
-import { createLoad, levelSpan } from '../telemetry/reports.ts';
+import { levelSpan } from '../telemetry/reports.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 import { createTracker, type Convergence } from '../tracker.ts';
 
@@ -44,7 +44,8 @@ export const createMeter = (
     ...(expected === undefined ? {} : { expected }),
   });
   const levels = createLevels(options, telemetry);
-  const load = createLoad(telemetry, options.agents);
+  /** For each agent, the messages that it sent and received. */
+  const loads = new Uint32Array(options.agents);
   const trace = blake3.create().update(Buffer.from(JSON.stringify(settled(options))));
   let now = 0;
   let count = nothing();
@@ -54,7 +55,8 @@ export const createMeter = (
     count.messages[type]++;
     count.bytes += messageBytes(message);
     telemetry.count('swarm_messages_sent_total', 1, type);
-    load.received(to);
+    loads[from]!++;
+    loads[to]!++;
     return telemetry.span('swarm.message.receive', { agent: to, peer: from, type });
   };
 
@@ -74,7 +76,6 @@ export const createMeter = (
     const { contacts, bytes, messages, liarsMessages } = count;
     const convergence = look();
     trace.update(Buffer.from(JSON.stringify([now, contacts, bytes, messages])));
-    load.endRound();
     const informed = informedOf(convergence, expected, stage.start.id);
     return { round: now, informed, contacts, messages, bytes, liarsMessages, convergence };
   };
@@ -108,7 +109,11 @@ export const createMeter = (
       count.liarsMessages++;
       return carry(from, to, message);
     },
-    finish: load.endRun,
+    finish() {
+      const ofCorrect = [...stage.correct.keys()].map((agent) => loads[agent]!);
+      for (const load of ofCorrect) telemetry.measure('swarm_agent_load_messages', load, 1);
+      telemetry.gauge('swarm_peak_load_messages', Math.max(...ofCorrect));
+    },
     traceHash: () => toHex(trace.clone().digest()),
   };
 };

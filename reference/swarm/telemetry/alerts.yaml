@@ -15,7 +15,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Some correct agents are not informed'
-          description: The run ended before all correct agents were informed. Use fewer liars, or more ambassadors.
+          description: The run ended before all correct agents were informed. Use fewer liars. With groups, use more ambassadors.
 
       - alert: SwarmLate
         expr: swarm_rounds_total{phase="swarm"} > ignoring (phase) (swarm_expected_rounds + 2)
@@ -29,7 +29,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'An agent lies'
-          description: An agent sent false data, or signed twice. The page of the run names the agent.
+          description: An agent sent false data, or signed twice. The event swarm.liar.detected or the output of the run names the agent.
 
       - alert: SwarmFlooded
         expr: swarm_messages_dropped_total{reason="inbox_full"} > 0
@@ -37,3 +37,10 @@ groups:
         annotations:
           summary: 'Agents refused contacts'
           description: An agent got more contacts in one round than it accepts. Look for liars that flood.
+
+      - alert: SwarmViewChanged
+        expr: swarm_views > 1
+        labels: { severity: warning }
+        annotations:
+          summary: 'The agents reached view {{ $value }}'
+          description: An agent stopped waiting for the first leader. If that leader was correct, raise the time-out.

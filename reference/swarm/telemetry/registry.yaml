@@ -17,7 +17,7 @@ attributes:
     stability: development
   - key: reason
     type: string
-    brief: 'Why a message was dropped, such as shunned or inbox_full.'
+    brief: 'lost in the network, or ignored: shunned (from a known liar), inbox_full, repeated or unasked.'
     stability: development
   - key: result
     type: string
@@ -53,7 +53,7 @@ attributes:
     stability: development
   - key: informed
     type: int
-    brief: 'Correct agents that hold a state of the writer.'
+    brief: 'Correct agents that are informed.'
     stability: development
   - key: correct
     type: int
@@ -77,7 +77,7 @@ attributes:
     stability: development
   - key: verdict
     type: string
-    brief: 'The verdict of the run, as in its JSON.'
+    brief: 'converged, or how the run failed.'
     stability: development
   - key: omitted.spans
     type: int
@@ -86,6 +86,18 @@ attributes:
   - key: omitted.events
     type: int
     brief: 'Events that are not in the file.'
+    stability: development
+  - key: view
+    type: int
+    brief: 'The number of a view or term, from 1.'
+    stability: development
+  - key: value
+    type: string
+    brief: 'The value that was decided.'
+    stability: development
+  - key: apart
+    type: int
+    brief: 'Agents that were cut off.'
     stability: development
 
 metrics:
@@ -118,7 +130,17 @@ metrics:
   - name: swarm_peak_load_messages
     instrument: gauge
     unit: '{message}'
-    brief: 'The most messages that one agent received in one round.'
+    brief: 'The most messages that one correct agent sent and received.'
+    stability: development
+  - name: swarm_peak_signature_checks
+    instrument: gauge
+    unit: '{signature}'
+    brief: 'The most signatures that one correct agent checked.'
+    stability: development
+  - name: swarm_views
+    instrument: gauge
+    unit: '{view}'
+    brief: 'The last view or term that a correct agent entered. The first is 1.'
     stability: development
   - name: swarm_rounds_total
     instrument: counter
@@ -173,6 +195,11 @@ metrics:
     unit: '{detection}'
     brief: 'Cases in which a correct agent detected a liar.'
     stability: development
+  - name: swarm_crashes_total
+    instrument: counter
+    unit: '{crash}'
+    brief: 'Crashes of agents.'
+    stability: development
   - name: swarm_laws_broken_total
     instrument: counter
     unit: '{law}'
@@ -187,7 +214,7 @@ metrics:
   - name: swarm_agent_load_messages
     instrument: histogram
     unit: '{message}'
-    brief: 'Agents, by the messages that they received in the whole run.'
+    brief: 'Correct agents, by the messages that they sent and received.'
     stability: development
 
 spans:
@@ -275,6 +302,30 @@ events:
     brief: 'A correct agent detected a liar, and ignores it from now on.'
     stability: development
     attributes: [{ ref: agent }, { ref: liar }]
+  - name: swarm.view.entered
+    brief: 'A correct agent entered a new view or term.'
+    stability: development
+    attributes: [{ ref: round }, { ref: agent }, { ref: view }]
+  - name: swarm.agent.decided
+    brief: 'A correct agent decided.'
+    stability: development
+    attributes: [{ ref: round }, { ref: agent }, { ref: value }]
+  - name: swarm.agent.crashed
+    brief: 'An agent crashed.'
+    stability: development
+    attributes: [{ ref: round }, { ref: agent }]
+  - name: swarm.agent.restarted
+    brief: 'An agent restarted from its disk.'
+    stability: development
+    attributes: [{ ref: round }, { ref: agent }]
+  - name: swarm.network.split
+    brief: 'Some agents were cut off from the others.'
+    stability: development
+    attributes: [{ ref: round }, { ref: apart }]
+  - name: swarm.network.calm
+    brief: 'Loss, delay, partitions and crashes ended.'
+    stability: development
+    attributes: [{ ref: round }]
   - name: swarm.law.broken
     brief: 'A law of safety was broken.'
     stability: development

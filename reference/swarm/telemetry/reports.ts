@@ -1,5 +1,4 @@
-/** Signals that several engines report in the same way: rounds, levels, load and broken laws. */
-import type { AgentNumber } from '#contracts/swarm.ts';
+/** Signals that several engines report in the same way: rounds, levels and broken laws. */
 import type { SwarmTelemetry } from './signals.ts';
 
 /** Who plays a round: the committee, or all agents. */
@@ -41,29 +40,4 @@ export const levelSpan = (telemetry: SwarmTelemetry, level: number): (() => void
 export const reportBrokenLaw = (telemetry: SwarmTelemetry, law: string, detail: string): void => {
   telemetry.count('swarm_laws_broken_total', 1, law);
   telemetry.event('swarm.law.broken', { law, detail });
-};
-
-/** Counts the messages that each agent receives. */
-export interface Load {
-  received(agent: AgentNumber): void;
-  endRound(): void;
-  endRun(): void;
-}
-
-export const createLoad = (telemetry: SwarmTelemetry, agents: number): Load => {
-  const [inRound, inRun] = [new Uint32Array(agents), new Uint32Array(agents)];
-  let peak = 0;
-  return {
-    received(agent) {
-      inRun[agent]!++;
-      peak = Math.max(peak, ++inRound[agent]!);
-    },
-    endRound() {
-      telemetry.gauge('swarm_peak_load_messages', peak);
-      inRound.fill(0);
-    },
-    endRun() {
-      for (const messages of inRun) telemetry.measure('swarm_agent_load_messages', messages, 1);
-    },
-  };
 };

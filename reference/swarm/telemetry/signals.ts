@@ -54,6 +54,7 @@ export const COUNTERS = {
     unit: '{detection}',
     brief: 'Cases in which a correct agent detected a liar.',
   },
+  swarm_crashes_total: { unit: '{crash}', brief: 'Crashes of agents.' },
   swarm_laws_broken_total: { unit: '{law}', brief: 'Broken laws of safety.', label: 'law' },
 } as const satisfies Record<string, SwarmInstrument>;
 
@@ -71,7 +72,15 @@ export const GAUGES = {
   swarm_equivocators: { unit: '{agent}', brief: 'Agents that are proved to have signed twice.' },
   swarm_peak_load_messages: {
     unit: '{message}',
-    brief: 'The most messages that one agent received in one round.',
+    brief: 'The most messages that one correct agent sent and received.',
+  },
+  swarm_peak_signature_checks: {
+    unit: '{signature}',
+    brief: 'The most signatures that one correct agent checked.',
+  },
+  swarm_views: {
+    unit: '{view}',
+    brief: 'The last view or term that a correct agent entered. The first is 1.',
   },
 } as const satisfies Record<string, SwarmInstrument>;
 
@@ -84,7 +93,7 @@ export const HISTOGRAMS = {
   },
   swarm_agent_load_messages: {
     unit: '{message}',
-    brief: 'Agents, by the messages that they received in the whole run.',
+    brief: 'Correct agents, by the messages that they sent and received.',
     bounds: [2, 5, 10, 20, 50, 100, 200, 500, 1_000, 10_000],
   },
 } as const satisfies Record<string, SwarmInstrument & { readonly bounds: readonly number[] }>;
@@ -110,6 +119,12 @@ export const EVENTS = {
   'swarm.round.completed': 'A round ended.',
   'swarm.committee.drawn': 'A committee was drawn.',
   'swarm.liar.detected': 'A correct agent detected a liar, and ignores it from now on.',
+  'swarm.view.entered': 'A correct agent entered a new view or term.',
+  'swarm.agent.decided': 'A correct agent decided.',
+  'swarm.agent.crashed': 'An agent crashed.',
+  'swarm.agent.restarted': 'An agent restarted from its disk.',
+  'swarm.network.split': 'Some agents were cut off from the others.',
+  'swarm.network.calm': 'Loss, delay, partitions and crashes ended.',
   'swarm.law.broken': 'A law of safety was broken.',
   'swarm.converged': 'The run ended, and all correct agents hold the same state.',
 } as const;

@@ -4,11 +4,14 @@ import { ALGORITHMS, CANARIES, CATALOG } from '#reference/swarm/consensus/catalo
 import { TIMEOUT_ROUNDS_DEFAULT } from '#reference/swarm/consensus/run.ts';
 import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
+import { printLine } from '../../../terminal/print.ts';
 import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
 import type { Form } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
+import { playRecorded } from '../telemetry/consensus.ts';
+import { telemetryWords } from '../telemetry/telemetry.ts';
 import { many } from './many.ts';
-import { playRun, stopped } from './play.ts';
+import { stopped } from './play.ts';
 import { exitOfRun, jsonOf, printRun, reasonOf } from './report.ts';
 import {
   AGENTS_DEFAULT,
@@ -24,11 +27,14 @@ const RUNS_MAX = 1_000_000;
 
 const once = async (setup: Setup, spoken: Spoken, watching: Watcher): Promise<number> => {
   const options = optionsOf(setup);
-  const run = await playRun(options, watching);
+  const { run, saved } = await playRecorded(spoken, setup, options, watching);
   watching.wipe();
   if (run === undefined) return stopped(wantsJson(spoken));
-  if (wantsJson(spoken)) printJson(jsonOf(setup, options, run));
-  else printRun(setup, options, run);
+  if (wantsJson(spoken)) printJson({ ...jsonOf(setup, options, run), ...saved?.fields });
+  else {
+    printRun(setup, options, run);
+    for (const line of saved?.lines ?? []) printLine(line);
+  }
   const exit = exitOfRun(options, run);
   const status = setup.canary ? 'canary_missed' : 'law_broken';
   giveReason(reasonOf(options, run).join('; '), exit === EXIT.failed ? status : undefined);
@@ -44,6 +50,10 @@ const run = async (spoken: Spoken): Promise<number> => {
   }
   const setup = readSetup(spoken, name, agents);
   const runs = wholeNumber(spoken, 'many', 0, [1, RUNS_MAX]);
+  const recorded = Object.keys(telemetryWords).find((word) => spoken.values.has(word));
+  if (runs > 0 && recorded) {
+    throw new Fault('usage', `"${recorded}" records one run; type "mixture" in place of "many"`);
+  }
   const watching = createWatching();
   try {
     return await (runs > 0
@@ -72,7 +82,7 @@ export const algorithm: Form = {
     many: { value: 'RUNS', summary: 'runs this many mixtures, until a law breaks' },
     canary: { value: 'NAME', summary: `plants a bug: ${Object.keys(CANARIES).join(', ')}` },
   },
-  borrowed: ['lie', 'liars', 'fanout', 'seed', 'json', 'envelope'],
+  borrowed: ['lie', 'liars', 'fanout', 'seed', ...Object.keys(telemetryWords), 'json', 'envelope'],
   examples: {
     'npm run swarm 7 algorithm raft leader silent': 'an election',
     'npm run swarm 7 algorithm pbft many 1000': 'a thousand mixtures of faults',

@@ -10,8 +10,8 @@ import { pageOf, type Heading } from './page.ts';
 
 /** How a run ended. */
 export interface Ending extends Heading {
+  /** Every verdict except `converged` marks the span of the run as an error. */
   readonly verdict: string;
-  readonly isOk: boolean;
 }
 
 export const saveFiles = async (
@@ -19,8 +19,11 @@ export const saveFiles = async (
   recorder: Recorder,
   ending: Ending,
 ): Promise<Addition> => {
-  const { command, verdict, reason, isOk } = ending;
-  const recording = recorder.finish({ command, verdict }, isOk ? undefined : reason);
+  const { command, verdict, reason } = ending;
+  const recording = recorder.finish(
+    { command, verdict },
+    verdict === 'converged' ? undefined : reason,
+  );
   const { metrics, spans, events } = recording;
   const counts = {
     metrics: metrics.length,
