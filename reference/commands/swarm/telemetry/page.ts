@@ -25,13 +25,13 @@ const STYLE = `
 :root { color-scheme: light dark; --faint: #8884; --bar: #3b82d6; }
 body { font: 15px/1.4 system-ui, sans-serif; max-width: 70rem; margin: auto; padding: 1rem; }
 h1 { font-size: 1.3rem; } h2 { font-size: 1.15rem; margin-top: 2rem; } h3 { font-size: 1rem; margin: 0; }
-code, p { overflow-wrap: anywhere; } small { display: block; opacity: 0.75; }
+p, small code { overflow-wrap: anywhere; } small { display: block; opacity: 0.75; }
 .panels { display: grid; gap: 0.75rem; grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); }
 section { border: 1px solid var(--faint); border-radius: 6px; padding: 0.75rem; overflow-x: auto; }
 table { width: 100%; border-collapse: collapse; margin-top: 0.5rem; font-variant-numeric: tabular-nums; }
 th, td { text-align: left; padding: 0.15rem 0.5rem 0.15rem 0; } th[scope] { font-weight: normal; }
 .number { text-align: right; white-space: nowrap; } .figure { font-size: 1.8rem; margin: 0.3rem 0 0; }
-.bar { width: 35%; } .bar div { height: 0.8rem; background: var(--bar); }
+.bar { width: 30%; } .bar div { height: 0.8rem; background: var(--bar); }
 svg { display: block; width: 100%; height: 9rem; fill: var(--bar); border-block: 1px solid var(--faint); }
 .axis { display: flex; justify-content: space-between; gap: 1rem; }`;
 
