@@ -133,6 +133,8 @@ describe('advise', () => {
 it.each([
   ['algorithm paxos', /expected raft or pbft or hotstuff or gossip/],
   ['1001 algorithm pbft', /at most 1000 agents.*1001 advise/],
+  ['raft', /type "algorithm raft"/],
+  ['1 algorithm raft', /from 2 to 2000,/],
   ['251 compare', /at most 250 agents/],
   ['2000001 advise', /at most 2000000 agents/],
   ['7 advise size 9', /given twice/],

@@ -1,12 +1,13 @@
 /** `npm run swarm`: reads the words, and runs the form of the command that they select. */
 import { Fault } from '#contracts/faults.ts';
+import { ALGORITHMS } from '#reference/swarm/consensus/catalog.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
 import { describeWords, readWords, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import { auditing, checking } from './audit.ts';
 import { advise } from './consensus/advise.ts';
 import { algorithm } from './consensus/algorithm.ts';
 import { compare } from './consensus/compare.ts';
-import { auditing, checking } from './audit.ts';
 import type { Form } from './form.ts';
 import { spreading } from './spreading.ts';
 import { world } from './world/world.ts';
@@ -26,8 +27,9 @@ export const vocabulary: Vocabulary = Object.fromEntries(
 
 /** What each exit code of the command means. */
 export const EXITS: { readonly [code: number]: string } = {
-  [EXIT.ok]: 'all correct agents hold the same state',
-  [EXIT.failed]: 'correct agents accepted different states, or a forged state',
+  [EXIT.ok]: 'all correct agents hold the same state, or the canary was caught',
+  [EXIT.failed]:
+    'correct agents accepted different states or a forged one, a canary was missed, or a proof was refused',
   [EXIT.environment]: 'a file cannot be read or written',
   [EXIT.stalled]: 'no wrong state was accepted, but not all correct agents decided',
   [EXIT.usage]: 'wrong words, or an impossible setting',
@@ -73,5 +75,9 @@ export const swarm = async (typed: readonly string[]): Promise<number> => {
     return EXIT.ok;
   }
   const spoken = readWords(typed, vocabulary, 1);
+  const [name] = spoken.rest;
+  if (ALGORITHMS.some((each) => each === name)) {
+    throw new Fault('usage', `to run ${name}, type "algorithm ${name}"`);
+  }
   return formOf(spoken).run(spoken);
 };

@@ -41,7 +41,7 @@ export interface Replica<Received extends Message = Message, Disk = unknown> {
   readonly disk: Disk;
   /** Called at the start of each round. */
   tick(): void;
-  /** Links are authenticated: `from` is the true sender. */
+  /** Links are authenticated: `from` is the true sender. A message has the right types, as after a decoder. */
   hear(from: AgentNumber, message: Received): void;
 }
 

@@ -50,7 +50,7 @@ export function* playConsensus(options: RunOptions): Generator<RunRound, Run> {
   assert(agents >= 2 && agents <= agentsMax, `expected 2 to ${agentsMax} agents, got ${agents}`);
   assert(faults.liars.length < agents, 'expected an agent that does not lie');
   const canary: Canary | undefined = options.canary && CANARIES[options.canary];
-  const signatures = createSignatures(options.keys ?? createSharedKeys());
+  const signatures = createSignatures(options.keys ?? createSharedKeys(), agents);
   const roles = castRoles(agents, faults, signatures);
   const byAgent = roles.byAgent.map((copies) =>
     copies.map((role) => actorOf(role, role.lie ? lying : (canary?.plant(honest) ?? honest))),

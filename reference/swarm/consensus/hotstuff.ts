@@ -1,6 +1,6 @@
 /**
  * Basic HotStuff: Yin, Malkhi, Reiter, Gueta and Abraham, "HotStuff: BFT Consensus with Linearity and Responsiveness",
- * 2019, section 4 and algorithm 2. It survives less than a third of liars. Votes go only to the leader, so the number of
+ * 2019, section 4 and algorithm 2. Fewer than a third of the agents may lie. Votes go only to the leader, so the number of
  * messages grows linearly with the number of agents.
  *
  * Each leader extends a branch of requests by its own request. The decision is the first request of the first committed
@@ -17,7 +17,7 @@ import {
   type Seat,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
-import { requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
+import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
 
 type Phase = 'prepare' | 'pre-commit' | 'commit';
 
@@ -36,7 +36,7 @@ type HotStuffMessage = { readonly view: number } & (
   | { readonly type: 'new-view'; readonly justify: Certificate }
   | { readonly type: 'prepare'; readonly justify: Certificate; readonly request: Request }
   | { readonly type: 'pre-commit' | 'commit' | 'decide'; readonly justify: Certificate }
-  | { readonly type: 'vote'; readonly phase: Phase; readonly signature: Signature }
+  | { readonly type: `${Phase}-vote`; readonly phase: Phase; readonly signature: Signature }
   | { readonly type: 'fetch' }
 );
 
@@ -67,7 +67,7 @@ const GENESIS: Certificate = { view: 0, branch: [], signatures: [] };
 const AFTER = { prepare: 'pre-commit', 'pre-commit': 'commit', commit: 'decide' } as const;
 
 const voteText = (phase: Phase, view: number, branch: Branch): string =>
-  `hotstuff ${phase} ${view} ${JSON.stringify(branch.map(({ value }) => value))}`;
+  `hotstuff ${phase} ${view} ${branch.map(digestOf).join()}`;
 
 const start = (
   rules: HotStuffRules,
@@ -95,7 +95,7 @@ const start = (
   const vote = (phase: Phase, branch: Branch): void => {
     const { view } = disk;
     const signature = seat.sign(voteText(phase, view, branch));
-    seat.send(leader(), { type: 'vote', view, phase, signature });
+    seat.send(leader(), { type: `${phase}-vote`, view, phase, signature });
   };
 
   const beginView = (): void => {
@@ -107,7 +107,7 @@ const start = (
 
   /** The leader proposes as soon as a quorum has entered its view. */
   const gather = (from: AgentNumber, justify: Certificate): void => {
-    if (self !== leader() || leading.branch !== undefined) return;
+    if (self !== leader() || leading.branch !== undefined || disk.votedView === disk.view) return;
     if (rules.isHigher(justify, leading.high) && isPrepared(justify)) leading.high = justify;
     if (leading.senders.add(from).size < votesMin) return;
     const { request } = seat;
@@ -151,7 +151,7 @@ const start = (
     if (message.view > view) early.set(from, message);
     if (message.view !== view) return;
     if (message.type === 'new-view') return gather(from, message.justify);
-    if (message.type === 'vote') return count(message.phase, message.signature);
+    if ('phase' in message) return count(message.phase, message.signature);
     if (from !== leader()) return;
     const { justify } = message;
     if (message.type === 'prepare') return prepare(justify, message.request);
@@ -190,7 +190,9 @@ const bytesOf = (message: HotStuffMessage): number => {
   switch (message.type) {
     case 'fetch':
       return HEADER_BYTES;
-    case 'vote':
+    case 'prepare-vote':
+    case 'pre-commit-vote':
+    case 'commit-vote':
       return HEADER_BYTES + SIGNED_BYTES;
     case 'prepare':
       return HEADER_BYTES + certificateBytes(message.justify) + requestBytes(message.request);

@@ -1,6 +1,6 @@
 /**
  * PBFT: Castro and Liskov, "Practical Byzantine Fault Tolerance", 1999, sections 4.2 (normal case), 4.4 (view changes)
- * and 4.5.2 (timers). It survives less than a third of liars. The paper calls the leader the primary.
+ * and 4.5.2 (timers). Fewer than a third of the agents may lie. The paper calls the leader the primary.
  *
  * The agents decide one sequence number, so there are no checkpoints. An agent that is behind gets the signed commits
  * instead. Messages are signed, as in section 4: the authentication codes of section 5.2 are left out. An agent repeats
@@ -18,7 +18,7 @@ import {
   type Seat,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
-import { requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
+import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
 
 type Phase = 'prepare' | 'commit';
 
@@ -55,7 +55,7 @@ type PbftMessage =
   | {
       readonly type: Phase;
       readonly view: number;
-      readonly value: string;
+      readonly digest: string;
       readonly signature: Signature;
     }
   | ViewChange
@@ -80,11 +80,11 @@ export const PBFT_RULES: PbftRules = {
     changes.flatMap(({ prepared }) => prepared ?? []).sort((a, b) => b.view - a.view)[0]?.request,
 };
 
-const voteText = (phase: Phase, view: number, value: string): string =>
-  `pbft ${phase} ${view} ${value}`;
+const voteText = (phase: Phase, view: number, digest: string): string =>
+  `pbft ${phase} ${view} ${digest}`;
 
 const changeText = (view: number, prepared: Certificate | undefined): string =>
-  `pbft view-change ${view} ${prepared?.view} ${prepared?.request.value}`;
+  `pbft view-change ${view} ${prepared?.view} ${prepared && digestOf(prepared.request)}`;
 
 const start = (
   rules: PbftRules,
@@ -105,19 +105,21 @@ const start = (
     [...changes.values()].filter((change) => change.view >= view);
 
   const isCertified = (phase: Phase, { view, request, signatures }: Certificate): boolean =>
-    seat.verifyQuorum(voteText(phase, view, request.value), signatures, votesMin);
+    seat.verifyQuorum(voteText(phase, view, digestOf(request)), signatures, votesMin);
 
   const isValidChange = ({ view, prepared, signature }: ViewChange): boolean =>
     seat.verify(changeText(view, prepared), signature) &&
     (prepared === undefined || isCertified('prepare', prepared));
 
   const propose = (request: Request): PrePrepare => {
-    const signature = seat.sign(voteText('prepare', disk.view, request.value));
+    const signature = seat.sign(voteText('prepare', disk.view, digestOf(request)));
     return { type: 'pre-prepare', view: disk.view, request, signature };
   };
 
-  const vote = (type: Phase, { view, request: { value } }: PrePrepare): void =>
-    seat.broadcast({ type, view, value, signature: seat.sign(voteText(type, view, value)) });
+  const vote = (type: Phase, { view, request }: PrePrepare): void => {
+    const digest = digestOf(request);
+    seat.broadcast({ type, view, digest, signature: seat.sign(voteText(type, view, digest)) });
+  };
 
   const decide = (certificate: Certificate): void => {
     disk.committed = certificate;
@@ -129,12 +131,12 @@ const start = (
     if (!hasProposal()) return;
     const { view, request } = disk.accepted!;
     if (disk.prepared?.view !== view) {
-      const prepares = ballots.quorum(voteText('prepare', view, request.value));
+      const prepares = ballots.quorum(voteText('prepare', view, digestOf(request)));
       if (prepares === undefined) return;
       disk.prepared = { view, request, signatures: prepares };
       vote('commit', disk.accepted!);
     }
-    const commits = ballots.quorum(voteText('commit', view, request.value));
+    const commits = ballots.quorum(voteText('commit', view, digestOf(request)));
     if (commits !== undefined) decide({ view, request, signatures: commits });
   };
 
@@ -145,7 +147,7 @@ const start = (
 
   const accept = (proposal: PrePrepare): void => {
     const { view, request, signature } = proposal;
-    const text = voteText('prepare', view, request.value);
+    const text = voteText('prepare', view, digestOf(request));
     if (view < disk.view || view === disk.accepted?.view) return;
     if (signature.signer !== leaderOf(view, agents)) return;
     if (!seat.verify(text, signature) || !seat.isGenuine(request)) return;
@@ -194,7 +196,7 @@ const start = (
   const isJustified = ({ changes: quorum, proposal: { view, request } }: NewView): boolean =>
     new Set(quorum.map(({ signature }) => signature.signer)).size >= votesMin &&
     quorum.every((change) => change.view === view && isValidChange(change)) &&
-    (rules.carriedOver(quorum) ?? request).value === request.value;
+    digestOf(rules.carriedOver(quorum) ?? request) === digestOf(request);
 
   if (saved === undefined && self === 0) seat.broadcast(propose(seat.request));
 
@@ -219,7 +221,7 @@ const start = (
           return message.view === 1 ? accept(message) : undefined;
         case 'prepare':
         case 'commit': {
-          const text = voteText(message.type, message.view, message.value);
+          const text = voteText(message.type, message.view, message.digest);
           return ballots.add(text, message.signature) ? advance() : undefined;
         }
         case 'view-change':

@@ -1,6 +1,6 @@
 /**
  * Raft: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2 and sections 5.2 to
- * 5.4. It survives crashes of less than half of the agents. It trusts every message, so it survives no liar.
+ * 5.4. Fewer than half of the agents may crash. It trusts every message, so it survives no liar.
  *
  * Each new leader appends its request to the log. The decision is the first committed entry. Agent 0 starts as the
  * elected leader of term 1. Snapshots and changes of membership are left out.

@@ -9,7 +9,7 @@ import { SIGNATURE_BYTES } from '../certificate.ts';
 import { createChecks, type Checks } from '../engines/checks.ts';
 import { createKeys, keysOf } from '../engines/keys.ts';
 import { MESSAGE_AGENTS_MAX } from '../engines/options.ts';
-import { toHex } from '../hash.ts';
+import { blake3, toHex } from '../hash.ts';
 
 export interface Signature {
   readonly signer: AgentNumber;
@@ -25,6 +25,7 @@ export interface Request {
 /** What one agent can sign and check. */
 export interface Signing {
   sign(statement: string): Signature;
+  /** Whether one of the agents signed the statement. */
   verify(statement: string, signature: Signature): boolean;
   /** Whether at least `votesMin` different agents signed the statement, and every signature is valid. */
   verifyQuorum(statement: string, signatures: readonly Signature[], votesMin: number): boolean;
@@ -45,6 +46,10 @@ export interface Signatures {
 export const SIGNED_BYTES = 4 + SIGNATURE_BYTES;
 
 export const requestBytes = ({ value }: Request): number => value.length + SIGNATURE_BYTES;
+
+/** Votes name a request by this hash. It covers the client's signature, so a liar cannot replace that in a certificate. */
+export const digestOf = ({ value, signature }: Request): string =>
+  toHex(blake3(Buffer.concat([signature, Buffer.from(value)])));
 
 /** The client has the first number that no agent can have. */
 const CLIENT: AgentNumber = MESSAGE_AGENTS_MAX;
@@ -72,7 +77,7 @@ export const createSharedKeys = (): SwarmKeys => {
   };
 };
 
-export const createSignatures = (keys: SwarmKeys): Signatures => {
+export const createSignatures = (keys: SwarmKeys, agents: number): Signatures => {
   const checks = createChecks(keys);
   /** For a signature or a list of signatures, the statement for which it was found valid. */
   const proved = new WeakMap<object, string>();
@@ -85,6 +90,7 @@ export const createSignatures = (keys: SwarmKeys): Signatures => {
   };
 
   const verify = (statement: string, signature: Signature): boolean =>
+    signature.signer < agents &&
     proves(signature, statement, () =>
       keys.verify(signature.signer, bytesOf(statement), signature.bytes),
     );

@@ -52,17 +52,20 @@ const FITS: Readonly<Record<Candidate['fit'], string>> = {
   needless: 'not needed without liars',
 };
 
-const candidateText = (candidate: Candidate, { latencyMsMax }: Demand): string => {
-  const { fit, latencyMs, messages, peakLoad } = candidate;
+const candidateText = (candidate: Candidate, demand: Demand): string => {
+  const { algorithm, fit, latencyMs, messages, peakLoad } = candidate;
   if (fit === 'unsafe' || fit === 'needless') return FITS[fit];
-  const verdict = FITS[latencyMs > latencyMsMax ? 'too-slow' : fit];
-  return `${verdict}: ${ms(latencyMs)}, ${grouped(messages)} messages, ${grouped(peakLoad)} at the busiest agent`;
+  const verdict = FITS[latencyMs > demand.latencyMsMax ? 'too-slow' : fit];
+  const { fanOut, voters } = gossipPlanOf(demand);
+  const how =
+    algorithm === 'gossip' ? ` (fan-out ${fanOut}${voters > 0 ? ', with a committee' : ''})` : '';
+  return `${verdict}${how}: ${ms(latencyMs)}, ${grouped(messages)} messages, ${grouped(peakLoad)} at the busiest agent`;
 };
 
 /** Why an algorithm is chosen if it is the first one that fits. */
 const MERITS: Readonly<Record<AlgorithmName, string>> = {
-  raft: 'without liars, no other algorithm is cheaper',
-  pbft: 'it survives liars, and decides in the fewest rounds',
+  raft: 'it needs the fewest messages, and replaces a leader that crashes',
+  pbft: 'of the algorithms for liars, it needs the fewest rounds',
   hotstuff: 'it survives the same liars as PBFT, with far fewer messages',
   gossip: 'no algorithm with a leader fits, and in gossip all agents share the load',
 };
@@ -72,7 +75,7 @@ const promiseOf = ({ algorithm }: Strategy, demand: Demand): string => {
   if (algorithm !== 'gossip') {
     const [count, verb] = demand.faults === 'crash' ? [silentMax, 'crash'] : [liarsMax, 'lie'];
     return count === 0
-      ? `With so few agents, none may ${verb}. That needs ${demand.faults === 'crash' ? 3 : 4} agents.`
+      ? `But with fewer than ${demand.faults === 'crash' ? 3 : 4} agents, no algorithm works if an agent ${verb === 'lie' ? 'lies' : 'crashes'}.`
       : `Up to ${grouped(count)} of the agents may ${verb}, including the leader.`;
   }
   const how =
@@ -89,6 +92,9 @@ const reasonOf = (strategy: Strategy, demand: Demand): string[] => {
       ? `Choose ${title}: ${MERITS[strategy.algorithm]}.`
       : `No algorithm fits. The best choice is ${title}, with ${ms(strategy.latencyMs)}.`,
     promiseOf(strategy, demand),
+    ...(strategy.candidates.at(-1)!.latencyMs < strategy.latencyMs
+      ? ['Gossip is faster, but it does not replace a faulty writer.']
+      : []),
   ];
 };
 
@@ -106,8 +112,11 @@ const runOf = (strategy: Strategy, demand: Demand): { command: string; expected:
     };
   }
   const { agentsMax } = CATALOG[algorithm];
+  const command = `npm run swarm ${Math.min(agents, agentsMax)} algorithm ${algorithm}`;
+  // The formulas count a quorum of at least 3.
+  if (agents < 4) return { command, expected: 'To run it:' };
   return {
-    command: `npm run swarm ${Math.min(agents, agentsMax)} algorithm ${algorithm}`,
+    command,
     expected:
       agents > agentsMax
         ? `The largest run that can be simulated has ${grouped(agentsMax)} agents:`

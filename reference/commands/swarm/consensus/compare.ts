@@ -54,12 +54,13 @@ const legendOf = (typed: Setup, columns: readonly Column[]): string[] => [
   'A round is the delay of one message. The peaks count the messages and the signature checks of the busiest agent.',
   `The time-out is ${typed.timeoutRounds} rounds. A slow leader sends ${SLOW_ROUNDS} rounds late. A lying leader proposes two requests.`,
   'If agreement is broken, agents decided differently. If progress is broken, some never decided.',
+  'The leader is one of the liars. Gossip then keeps agreement up to the limit, but does not promise progress.',
   ...(typed.loss > 0 ? ['Raft and gossip repeat a lost message. PBFT and HotStuff wait for the next view.'] : []), // prettier-ignore
   ...(typed.liars > 0 || typed.calmRound > 0
     ? ['The last two parts ran without your faults.']
     : []),
   ...(columns.some(({ trials }) => trials.liarsBeyond.run.violation?.law !== 'agreement')
-    ? ['One liar too many does not always break agreement. The bounds are tight at 4, 7, 10, ... agents.'] // prettier-ignore
+    ? ['At this size, one liar too many did not break every algorithm. Try 4, 7 or 10 agents.'] // prettier-ignore
     : []),
 ];
 

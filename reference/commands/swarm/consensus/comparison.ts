@@ -79,28 +79,26 @@ const rowOf = (label: string, figures: readonly (number | Cell)[], format = grou
 /** `1020 KiB` fits a cell, and `1020.9 KiB` does not. */
 const shortSize = (bytes: number): string => sizeOf(bytes).replace(/(?<=\d{4})\.\d/, '');
 
-const lawOf = ({ violation }: Run): Cell | undefined =>
-  violation && { text: violation.law, isBroken: true };
+const lawOf = ({ violation }: Run): Cell =>
+  violation ? { text: violation.law, isBroken: true } : { text: 'none' };
 
 export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
   const runsOf = (trial: Trial): Run[] => columns.map(({ trials }) => trials[trial].run);
 
   /** A run that broke a law has no cost of a decision. */
-  const costs = (
-    trial: Trial,
-    figure: (run: Run) => number,
-    none: Cell = { text: '-' },
-  ): (number | Cell)[] => runsOf(trial).map((run) => (run.violation ? none : figure(run)));
+  const costs = (trial: Trial, figure: (run: Run) => number): (number | Cell)[] =>
+    runsOf(trial).map((run) => (run.violation ? { text: '-' } : figure(run)));
 
   const decision = (trial: Trial): Row[] => [
-    rowOf('rounds', runsOf(trial).map((run) => lawOf(run) ?? run.rounds.length)), // prettier-ignore
-    rowOf('messages', costs(trial, (run) => run.messages, { text: 'is broken', isBroken: true })), // prettier-ignore
+    rowOf('broken law', runsOf(trial).map(lawOf)),
+    rowOf('rounds', costs(trial, (run) => run.rounds.length)), // prettier-ignore
+    rowOf('messages', costs(trial, (run) => run.messages)), // prettier-ignore
   ];
 
   const bound = (at: Trial, beyond: Trial): Row[] => [
-    rowOf('survives', columns.map(({ trials }) => trials[at].setup.liars)), // prettier-ignore
-    rowOf('that many break', runsOf(at).map((run) => lawOf(run) ?? { text: 'no law' })), // prettier-ignore
-    rowOf('one more breaks', runsOf(beyond).map((run) => lawOf(run) ?? { text: 'no law' })), // prettier-ignore
+    rowOf('the limit', columns.map(({ trials }) => trials[at].setup.liars)), // prettier-ignore
+    rowOf('at the limit', runsOf(at).map(lawOf)),
+    rowOf('with one more', runsOf(beyond).map(lawOf)),
   ];
 
   return [
@@ -116,7 +114,10 @@ export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
     { heading: 'a silent leader', rows: decision('silentLeader') },
     { heading: 'a slow leader', rows: decision('slowLeader') },
     { heading: 'a lying leader', rows: decision('lyingLeader') },
-    { heading: 'silent followers', rows: bound('silentAtBound', 'silentBeyond') },
-    { heading: 'liars, with leader', rows: bound('liarsAtBound', 'liarsBeyond') },
+    {
+      heading: 'silent followers: which law breaks?',
+      rows: bound('silentAtBound', 'silentBeyond'),
+    },
+    { heading: 'liars: which law breaks?', rows: bound('liarsAtBound', 'liarsBeyond') },
   ];
 };

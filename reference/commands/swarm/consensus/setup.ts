@@ -54,7 +54,7 @@ const FAN_OUT_MAX = 20;
 /** The words that disturb the network or the agents until the calm. */
 export const DISTURBANCE_WORDS: Vocabulary = {
   loss: { value: 'SHARE', summary: 'share of messages that are lost', byDefault: '0' },
-  delay: { value: 'ROUNDS', summary: 'each message is up to this late', byDefault: '0' },
+  delay: { value: 'ROUNDS', summary: 'the largest extra delay of a message', byDefault: '0' },
   partitions: { value: 'N', summary: 'how often the network splits', byDefault: '0' },
   crashes: { value: 'N', summary: 'how often an agent crashes and restarts', byDefault: '0' },
   isolate: { summary: 'at the first decision, loses all messages and cuts that agent off' },
@@ -69,7 +69,11 @@ const refuse = (reason: string): Fault => new Fault('usage', reason);
 
 /** The number of agents, which is small by default. Throws Fault `usage` above `max`. */
 export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
-  const agents = spoken.rest.length === 0 ? AGENTS_DEFAULT : sizeIn(spoken);
+  const [text = String(AGENTS_DEFAULT)] = spoken.rest;
+  if (!(Number(text.replaceAll('_', '')) >= 2)) {
+    throw refuse(`expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`); // prettier-ignore
+  }
+  const agents = sizeIn({ ...spoken, rest: [text] });
   if (agents <= max) return agents;
   throw refuse(
     `${what}: expected at most ${max} agents, got ${agents}; for an estimate, type "npm run swarm ${agents} advise"`,
@@ -123,7 +127,7 @@ export const readSetup = (spoken: Spoken, algorithm: AlgorithmName, agents: numb
     lie: oneOf(spoken, 'lie', LIES) ?? 'silent',
     liars: liarsIn(spoken, agents),
     ...disturbancesIn(spoken),
-    timeoutRounds: wholeNumber(spoken, 'timeout', TIMEOUT_ROUNDS_DEFAULT, [1, FAULTS_MAX]),
+    timeoutRounds: wholeNumber(spoken, 'timeout', TIMEOUT_ROUNDS_DEFAULT, [2, FAULTS_MAX]),
     fanOut: wholeNumber(spoken, 'fanout', 1, [1, Math.min(agents - 1, FAN_OUT_MAX)]),
     isMixture: spoken.values.has('mixture') || spoken.values.has('many'),
     canary: canaryIn(spoken, algorithm),

@@ -38,7 +38,10 @@ describe('the messages of one decision', () => {
   });
 
   it('HotStuff has four exchanges with the leader (algorithm 2)', () => {
-    const types = 'new-view prepare vote pre-commit vote commit vote decide'.split(' ');
+    const types =
+      'new-view prepare prepare-vote pre-commit pre-commit-vote commit commit-vote decide'.split(
+        ' ',
+      );
     for (const n of SIZES) {
       expect(messagesOf('hotstuff', n)).toEqual(types.map((type) => ({ [type]: n - 1 })));
     }

@@ -2,12 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '#reference/swarm/consensus/algorithm.ts';
 import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
-import { createSignatures } from '#reference/swarm/consensus/signing.ts';
+import { createSignatures, digestOf } from '#reference/swarm/consensus/signing.ts';
 import { keys } from './runs.ts';
 
-const signatures = createSignatures(keys);
+const signatures = createSignatures(keys, 4);
 const signingOf = (agent: number) => signatures.signingOf(agent, () => undefined);
 const request = signatures.request('plan');
+const plan = digestOf(request);
+/** The same value, without the client's signature. */
+const spoiled = { ...request, signature: new Uint8Array(64) };
 
 /** What agent 3 of 4 does after it has received the messages from agent 0: its decisions and the types that it sends. */
 const reaction = (algorithm: 'pbft' | 'hotstuff', ...messages: object[]): string[] => {
@@ -38,22 +41,40 @@ const signedBy = (statement: string, ...agents: number[]) =>
 const forgeriesOf = (statement: string) => [
   signedBy(statement, 0, 1),
   signedBy(statement, 0, 1, 1),
+  signedBy(statement, 0, 1, 4),
   signedBy(`${statement} `, 0, 1, 2),
   [...signedBy(statement, 0, 1), { ...signingOf(0).sign(statement), signer: 2 }],
 ];
 
 describe('PBFT', () => {
   const proposal = (view: number, signer: number, proposed = request) => {
-    const [signature] = signedBy(`pbft prepare ${view} ${proposed.value}`, signer);
+    const [signature] = signedBy(`pbft prepare ${view} ${digestOf(proposed)}`, signer);
     return { type: 'pre-prepare', view, request: proposed, signature };
   };
 
   it('decides by a certificate only if a quorum signed the commit', () => {
     const committed = (list: object[]) =>
       reaction('pbft', { type: 'committed', certificate: { view: 1, request, signatures: list } });
-    expect(committed(signedBy('pbft commit 1 plan', 0, 1, 2))).toEqual(['decision']);
-    expect(committed(signedBy('pbft prepare 1 plan', 0, 1, 2))).toEqual([]);
-    for (const forged of forgeriesOf('pbft commit 1 plan')) expect(committed(forged)).toEqual([]);
+    expect(committed(signedBy(`pbft commit 1 ${plan}`, 0, 1, 2))).toEqual(['decision']);
+    expect(committed(signedBy(`pbft prepare 1 ${plan}`, 0, 1, 2))).toEqual([]);
+    for (const forged of forgeriesOf(`pbft commit 1 ${plan}`))
+      expect(committed(forged)).toEqual([]);
+  });
+
+  it('ignores a view-change whose certificate has a spoiled request, which no later leader could propose', () => {
+    const changesWith = (shown: typeof request) =>
+      [0, 1].map((agent) => ({
+        type: 'view-change',
+        view: 2,
+        prepared: {
+          view: 1,
+          request: shown,
+          signatures: signedBy(`pbft prepare 1 ${plan}`, 0, 1, 2),
+        },
+        signature: signingOf(agent).sign(`pbft view-change 2 1 ${digestOf(shown)}`),
+      }));
+    expect(reaction('pbft', ...changesWith(request))).toEqual(['view-change']);
+    expect(reaction('pbft', ...changesWith(spoiled))).toEqual([]);
   });
 
   it('prepares one proposal in a view, and only that of the leader', () => {
@@ -76,8 +97,8 @@ describe('PBFT', () => {
 
 describe('HotStuff', () => {
   it.each([
-    ['pre-commit', 'prepare', 'vote'],
-    ['commit', 'pre-commit', 'vote'],
+    ['pre-commit', 'prepare', 'pre-commit-vote'],
+    ['commit', 'pre-commit', 'commit-vote'],
     ['decide', 'commit', 'decision'],
   ])('follows a %s only with the %s votes of a quorum', (type, phase, deed) => {
     const after = (list: object[]) =>
@@ -86,7 +107,7 @@ describe('HotStuff', () => {
         view: 1,
         justify: { view: 1, branch: [request], signatures: list },
       });
-    const statement = `hotstuff ${phase} 1 ["plan"]`;
+    const statement = `hotstuff ${phase} 1 ${plan}`;
     expect(after(signedBy(statement, 0, 1, 2))).toEqual([deed]);
     for (const forged of forgeriesOf(statement)) expect(after(forged)).toEqual([]);
   });
@@ -96,7 +117,7 @@ describe('HotStuff', () => {
       const justify = { view: 0, branch, signatures: [] };
       return { type: 'prepare', view: 1, justify, request };
     };
-    expect(reaction('hotstuff', prepare([]), prepare([]))).toEqual(['vote']);
+    expect(reaction('hotstuff', prepare([]), prepare([]))).toEqual(['prepare-vote']);
     expect(reaction('hotstuff', prepare([signatures.request('forged', 0)]))).toEqual([]);
   });
 });
