@@ -11,11 +11,16 @@ export const terminalColumns = (stream: WriteStream = process.stdout): number =>
 /** What is explained in fewer columns than these stands below its name, not beside it. */
 const EXPLAINED_COLUMNS_MIN = 24;
 const INDENT = 4;
+const UNBROKEN_SPACE = '\u00A0';
+/** The space in `5 996`, at which a line must not end. */
+const THOUSANDS = /(?<=\d)[ \u00A0](?=\d{3}\b)/g;
 
 /** Text in lines of at most `columns`. All lines begin with as many spaces as the text, the later ones with `more`. */
 const wrapped = (text: string, columns: number, more = 0): string[] => {
   const indent = text.length - text.trimStart().length;
-  const [first = '', ...rest] = wrapAnsi(text.trimStart(), columns - indent - more).split('\n');
+  const unbroken = text.trimStart().replace(THOUSANDS, UNBROKEN_SPACE);
+  const lines = wrapAnsi(unbroken, columns - indent - more).replace(THOUSANDS, ' ');
+  const [first = '', ...rest] = lines.split('\n');
   return [
     `${' '.repeat(indent)}${first}`,
     ...rest.map((line) => `${' '.repeat(indent + more)}${line}`),
@@ -50,7 +55,6 @@ export const fitted = (lines: readonly string[], columns = terminalColumns()): s
 const COMMAND = /(?<=")(?:npm run|npx) [^"]*(?=")|(?:npm run|npx) .*/g;
 /** What a person copies from a line of its own stands behind as many spaces. */
 const COPIED = /^ {4}/;
-const UNBROKEN_SPACE = '\u00A0';
 
 /** A message without line ends inside a command, so that it can be copied whole. */
 export const fittedMessage = (message: string, columns: number): string =>

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { tableLines } from '#reference/commands/swarm/consensus/drawing.ts';
 import { swarm } from '#reference/commands/swarm/swarm.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
+import { fitted } from '#reference/terminal/fitted.ts';
 import { cleanUp, inProcessOf, refusal, run, temporary } from '#test/support/command.ts';
 import { everyDay } from '#test/support/depth.ts';
 
@@ -121,6 +122,14 @@ describe('advise', () => {
       else expect(ran).toMatchObject({ rounds, messages: advice.messages });
     },
   );
+
+  it('never ends a line inside a number', () => {
+    expect(fitted(['a load of 5 996 000 messages'], 14)).toEqual([
+      'a load of',
+      '5 996 000',
+      'messages',
+    ]);
+  });
 
   it('says so if nothing fits, or if its choice is too large to simulate', async () => {
     expect((await say('4 advise delay 5')).out).toContain('No algorithm fits');
