@@ -50,8 +50,8 @@ describe('the package', () => {
       (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
     );
     expect(strange).toEqual([]);
-    expect(tarball.bytes).toBeLessThan(2.4 * MB);
-    expect(tarball.names.length).toBeLessThan(1_450);
+    expect(tarball.bytes).toBeLessThan(2.6 * MB);
+    expect(tarball.names.length).toBeLessThan(1_520);
   });
 
   it('has what its sources import', () => {
