@@ -8,7 +8,7 @@ import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { quorumOf } from '#reference/swarm/quorum.ts';
 import { envelope } from '../../terminal/envelope.ts';
 import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
-import { telemetryWords } from './telemetry/telemetry.ts';
+import { telemetryWords } from './telemetry/words.ts';
 
 export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];

@@ -9,7 +9,7 @@ import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
 import type { Form } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
 import { playRecorded } from '../telemetry/consensus.ts';
-import { telemetryWords } from '../telemetry/telemetry.ts';
+import { telemetryWords } from '../telemetry/words.ts';
 import { many } from './many.ts';
 import { stopped } from './play.ts';
 import { exitOfRun, jsonOf, printRun, reasonOf } from './report.ts';

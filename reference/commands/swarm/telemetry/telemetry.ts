@@ -1,29 +1,12 @@
-/** The words `metrics`, `otlp` and `page`. A run is recorded only if one of them is typed. */
+/** Starts the recording of a run, only if `metrics`, `otlp` or `page` is typed. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
-import type { Spoken, Vocabulary } from '../../../terminal/words.ts';
+import type { Spoken } from '../../../terminal/words.ts';
 import type { Addition } from '../form.ts';
 import type { Ending } from './files.ts';
-
-export const telemetryWords: Vocabulary = {
-  metrics: {
-    value: 'FILE',
-    summary: 'writes the metrics of the run, in the text format of Prometheus',
-    mayBeValue: true,
-  },
-  otlp: {
-    value: 'FILE',
-    summary: 'writes the spans and events of the run, as OTLP in JSON',
-    mayBeValue: true,
-  },
-  page: {
-    value: 'FILE',
-    summary: 'writes an HTML page with all metrics, spans and events',
-    mayBeValue: true,
-  },
-};
+import { telemetryWords } from './words.ts';
 
 export interface Observation {
   readonly telemetry: SwarmTelemetry;

@@ -1,0 +1,20 @@
+/** The words that record a run. */
+import type { Vocabulary } from '../../../terminal/words.ts';
+
+export const telemetryWords: Vocabulary = {
+  metrics: {
+    value: 'FILE',
+    summary: 'writes the metrics of the run, in the text format of Prometheus',
+    mayBeValue: true,
+  },
+  otlp: {
+    value: 'FILE',
+    summary: 'writes the spans and events of the run, as OTLP in JSON',
+    mayBeValue: true,
+  },
+  page: {
+    value: 'FILE',
+    summary: 'writes an HTML page with all metrics, spans and events',
+    mayBeValue: true,
+  },
+};
