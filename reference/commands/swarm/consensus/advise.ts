@@ -73,9 +73,10 @@ const MERITS: Readonly<Record<AlgorithmName, string>> = {
 const promiseOf = ({ algorithm }: Strategy, demand: Demand): string => {
   const { silentMax, liarsMax } = CATALOG[algorithm].bounds(demand.agents);
   if (algorithm !== 'gossip') {
-    const [count, verb] = demand.faults === 'crash' ? [silentMax, 'crash'] : [liarsMax, 'lie'];
+    const [count, verb, agentsMin] =
+      demand.faults === 'crash' ? [silentMax, 'crash', 3] : [liarsMax, 'lie', 4];
     return count === 0
-      ? `But with fewer than ${demand.faults === 'crash' ? 3 : 4} agents, no algorithm works if an agent ${verb === 'lie' ? 'lies' : 'crashes'}.`
+      ? `But with fewer than ${agentsMin} agents, no agent may ${verb}, whatever the algorithm.`
       : `Up to ${grouped(count)} of the agents may ${verb}, including the leader.`;
   }
   const how =
