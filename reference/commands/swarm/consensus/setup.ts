@@ -25,7 +25,7 @@ import {
   type Spoken,
   type Vocabulary,
 } from '../../../terminal/words.ts';
-import { liarsIn, sizeIn } from '../plan.ts';
+import { liarsIn } from '../plan.ts';
 
 export const LEADERS = ['silent', 'slow', 'lying'] as const;
 export type Leader = (typeof LEADERS)[number];
@@ -70,10 +70,10 @@ const refuse = (reason: string): Fault => new Fault('usage', reason);
 /** The number of agents, which is small by default. Throws Fault `usage` above `max`. */
 export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
   const [text = String(AGENTS_DEFAULT)] = spoken.rest;
-  if (!(Number(text.replaceAll('_', '')) >= 2)) {
+  const agents = /^[\d_]{1,15}$/.test(text) ? Number(text.replaceAll('_', '')) : 0;
+  if (agents < 2) {
     throw refuse(`expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`); // prettier-ignore
   }
-  const agents = sizeIn({ ...spoken, rest: [text] });
   if (agents <= max) return agents;
   throw refuse(
     `${what}: expected at most ${max} agents, got ${agents}; for an estimate, type "npm run swarm ${agents} advise"`,
