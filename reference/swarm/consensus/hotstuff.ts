@@ -49,6 +49,7 @@ interface Disk {
   committed?: Certificate;
 }
 
+/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
 export interface HotStuffRules {
   /** Whether a leader extends the offered certificate instead of the best one so far (the paper's highQC). */
   isHigher(offered: Certificate, best: Certificate): boolean;
@@ -56,6 +57,7 @@ export interface HotStuffRules {
   isSafe(branch: Branch, justify: Certificate, locked: Certificate): boolean;
 }
 
+/** The rules of the paper. */
 export const HOTSTUFF_RULES: HotStuffRules = {
   isHigher: (offered, best) => offered.view > best.view,
   isSafe: (branch, justify, locked) =>
@@ -201,6 +203,7 @@ const bytesOf = (message: HotStuffMessage): number => {
   }
 };
 
+/** Makes HotStuff, by default with the rules of the paper. */
 export const createHotStuff = (
   rules: HotStuffRules = HOTSTUFF_RULES,
 ): Algorithm<HotStuffMessage, Disk> => ({

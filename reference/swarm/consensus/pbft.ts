@@ -70,11 +70,13 @@ interface Disk {
   committed?: Certificate;
 }
 
+/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
 export interface PbftRules {
   /** The request that a new view must propose, because an earlier view may have committed it (4.4). */
   carriedOver(changes: readonly ViewChange[]): Request | undefined;
 }
 
+/** The rules of the paper. */
 export const PBFT_RULES: PbftRules = {
   carriedOver: (changes) =>
     changes.flatMap(({ prepared }) => prepared ?? []).sort((a, b) => b.view - a.view)[0]?.request,
@@ -256,6 +258,7 @@ const bytesOf = (message: PbftMessage): number => {
   }
 };
 
+/** Makes PBFT, by default with the rules of the paper. */
 export const createPbft = (rules: PbftRules = PBFT_RULES): Algorithm<PbftMessage, Disk> => ({
   start: (seat, saved) => start(rules, seat, saved),
   bytesOf,

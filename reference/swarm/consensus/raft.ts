@@ -41,11 +41,13 @@ interface Disk {
   readonly log: Entry[];
 }
 
+/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
 export interface RaftRules {
   /** The election restriction (5.4.1): whether a voter may elect a candidate whose log ends there. */
   isUpToDate(candidate: Position, voter: Position): boolean;
 }
 
+/** The rules of the paper. */
 export const RAFT_RULES: RaftRules = {
   isUpToDate: (candidate, voter) =>
     candidate.term === voter.term ? candidate.index >= voter.index : candidate.term > voter.term,
@@ -195,6 +197,7 @@ const bytesOf = (message: RaftMessage): number => {
   }
 };
 
+/** Makes Raft, by default with the rules of the paper. */
 export const createRaft = (rules: RaftRules = RAFT_RULES): Algorithm<RaftMessage, Disk> => ({
   start: (seat, saved) => start(rules, seat, saved),
   bytesOf,
