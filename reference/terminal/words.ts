@@ -165,6 +165,10 @@ export const share = ({ values }: Spoken, word: string, byDefault: number, max: 
   return number;
 };
 
+/** A share as `share` reads it again: with all its digits, and without an exponent. */
+export const shareText = (number: number): string =>
+  number.toLocaleString('en', { maximumSignificantDigits: 17 });
+
 /** The help of a vocabulary: a line a word. */
 export const describeWords = (vocabulary: Vocabulary): string[] => {
   const rows = Object.entries(vocabulary).map(([word, { value, summary, byDefault }]) => [

@@ -36,7 +36,7 @@ describe('algorithm', () => {
 
   it.each([
     'algorithm raft leader slow liars 1 loss 0.25 delay 2 partitions 2 crashes 3 isolate calm 50 timeout 9',
-    'algorithm gossip lie flood liars 2 fanout 2 loss 0.0000001',
+    'algorithm gossip lie flood liars 2 fanout 2 loss 0.00000012345678',
     '5 algorithm hotstuff mixture canary amnesia',
   ])('replays %s by the command that it prints', async (words) => {
     const first = await jsonOf(`${words} seed 5`);
@@ -57,6 +57,10 @@ describe('algorithm', () => {
     });
     expect(code).toBe(1);
   });
+});
+
+it.each(['compare help', '7 algorithm help'])('%s prints the help', async (words) => {
+  expect(await say(words)).toEqual(await say('help'));
 });
 
 describe('compare', () => {
@@ -144,6 +148,7 @@ it.each([
   ['1001 algorithm pbft', /at most 1000 agents.*1001 advise/],
   ['raft', /type "algorithm raft"/],
   ['1 algorithm raft', /from 2 to 2000,/],
+  ['1 advise', /from 2 to 2000000,/],
   ['251 compare', /at most 250 agents/],
   ['2000001 advise', /at most 2000000 agents/],
   ['7 advise size 9', /given twice/],

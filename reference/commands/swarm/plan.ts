@@ -94,6 +94,12 @@ export const sizeIn = ({ rest: [text] }: Spoken): number => {
   );
 };
 
+export const SEED_MAX = NUMBER_MAX;
+
+/** The seed that was typed, or a random one. Throws Fault `usage`. */
+export const seedIn = (spoken: Spoken): number =>
+  wholeNumber(spoken, 'seed', randomInt(1, SEED_MAX + 1), [0, SEED_MAX]);
+
 /** The number of liars, typed as a count or as a share of all. Throws Fault `usage`. */
 export const liarsIn = ({ values }: Spoken, agents: number): number => {
   const text = values.get('liars') ?? '0';
@@ -215,7 +221,7 @@ export const readPlan = (spoken: Spoken): Plan => {
     groups,
     committee: committeeOf(choice.rule, agents, liars),
     verify: spoken.values.has('verify'),
-    seed: wholeNumber(spoken, 'seed', randomInt(1, 2 ** 31), [0, NUMBER_MAX]),
+    seed: seedIn(spoken),
   };
   const bytes = agents * bytesPerAgent(plan);
   if (bytes > MEMORY_BYTES_MAX) {

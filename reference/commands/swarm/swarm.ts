@@ -68,9 +68,13 @@ const formOf = ({ values }: Spoken): Form => {
   throw new Fault('usage', `"${stray}" means nothing without ${needed.join(' or ')}`);
 };
 
+/** `help` counts anywhere, as in `compare help`, except as the name of a file. */
+const asksForHelp = (typed: readonly string[]): boolean =>
+  typed.some((word, at) => word === 'help' && vocabulary[typed[at - 1] ?? '']?.value !== 'FILE');
+
 /** Runs the command; gives its exit code. */
 export const swarm = async (typed: readonly string[]): Promise<number> => {
-  if (typed[0] === 'help') {
+  if (asksForHelp(typed)) {
     console.log(help());
     return EXIT.ok;
   }

@@ -77,7 +77,7 @@ export interface PbftRules {
 }
 
 /** The rules of the paper. */
-export const PBFT_RULES: PbftRules = {
+const PBFT_RULES: PbftRules = {
   carriedOver: (changes) =>
     changes.flatMap(({ prepared }) => prepared ?? []).sort((a, b) => b.view - a.view)[0]?.request,
 };

@@ -48,7 +48,7 @@ export interface RaftRules {
 }
 
 /** The rules of the paper. */
-export const RAFT_RULES: RaftRules = {
+const RAFT_RULES: RaftRules = {
   isUpToDate: (candidate, voter) =>
     candidate.term === voter.term ? candidate.index >= voter.index : candidate.term > voter.term,
 };

@@ -20,20 +20,16 @@ import { explained, fitted } from '../../../terminal/fitted.ts';
 import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
 import { grouped } from '../chart.ts';
 import type { Form } from '../form.ts';
-import { sizeIn } from '../plan.ts';
-import { AGENTS_DEFAULT } from './setup.ts';
+import { AGENTS_DEFAULT, agentsIn } from './setup.ts';
 
 const DELAY_MS_DEFAULT = 1_000;
 const HOUR_MS = 3_600_000;
 
 const demandIn = (spoken: Spoken): Demand => {
   const size = spoken.values.get('size');
-  const [text = String(AGENTS_DEFAULT), second] = [...spoken.rest, ...(size ? [size] : [])];
-  if (second) throw new Fault('usage', `the size was given twice: ${text} and ${second}`);
-  const agents = sizeIn({ ...spoken, rest: [text] });
-  if (agents > STRATEGY_AGENTS_MAX) {
-    throw new Fault('usage', `advise: expected at most ${STRATEGY_AGENTS_MAX} agents, got ${agents}`); // prettier-ignore
-  }
+  const rest = [...spoken.rest, ...(size === undefined ? [] : [size])];
+  if (rest.length > 1) throw new Fault('usage', `the size was given twice: ${rest.join(' and ')}`);
+  const agents = agentsIn({ ...spoken, rest }, STRATEGY_AGENTS_MAX, 'advise');
   return {
     agents,
     latencyMsMax: wholeNumber(spoken, 'delay', DELAY_MS_DEFAULT, [1, HOUR_MS]),

@@ -8,10 +8,11 @@ import { giveReason, printJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import { fitted } from '../../../terminal/fitted.ts';
 import { counted } from '../../../terminal/text.ts';
+import { SEED_MAX } from '../plan.ts';
 import type { Watcher } from '../progress.ts';
 import { playRun } from './play.ts';
 import { exitOfRun, reasonOf } from './report.ts';
-import { commandOf, optionsOf, SEED_MAX, type Setup } from './setup.ts';
+import { commandOf, optionsOf, type Setup } from './setup.ts';
 
 interface Search {
   runs: number;

@@ -56,7 +56,7 @@ export const reasonOf = (options: RunOptions, run: Run): string[] => {
       ? `${violation.law.toUpperCase()} IS BROKEN: ${violation.detail}`
       : `${correct === 1 ? 'the correct agent' : `all ${grouped(correct)} correct agents`} decided "${Object.keys(decisions)[0]}" after ${counted(rounds.length, 'round', 'rounds')}`,
     violation && causeOf(options),
-    canary && `the canary ${caught}: ${CANARIES[canary].summary}`,
+    canary && `the canary ${caught}; its bug is that ${CANARIES[canary].summary}`,
   ].filter((line) => line !== undefined);
 };
 

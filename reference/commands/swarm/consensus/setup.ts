@@ -1,5 +1,4 @@
 /** The words of a run of a consensus algorithm: reads them, makes the options of the engine, and writes them again. */
-import { randomInt } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';
 import { LIES, type Lie } from '#contracts/swarm.ts';
 import {
@@ -21,11 +20,12 @@ import { TIMEOUT_ROUNDS_DEFAULT, type RunOptions } from '#reference/swarm/consen
 import {
   oneOf,
   share,
+  shareText,
   wholeNumber,
   type Spoken,
   type Vocabulary,
 } from '../../../terminal/words.ts';
-import { liarsIn } from '../plan.ts';
+import { liarsIn, seedIn } from '../plan.ts';
 
 export const LEADERS = ['silent', 'slow', 'lying'] as const;
 export type Leader = (typeof LEADERS)[number];
@@ -45,8 +45,7 @@ export interface Setup extends DisturbanceCounts {
 }
 
 export const AGENTS_DEFAULT = 7;
-export const CALM_ROUND_DEFAULT = 100;
-export const SEED_MAX = 2 ** 31 - 1;
+const CALM_ROUND_DEFAULT = 100;
 const ROUNDS_MAX = 1_000;
 const FAULTS_MAX = 100;
 const FAN_OUT_MAX = 20;
@@ -75,9 +74,8 @@ export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
     throw refuse(`expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`); // prettier-ignore
   }
   if (agents <= max) return agents;
-  throw refuse(
-    `${what}: expected at most ${max} agents, got ${agents}; for an estimate, type "npm run swarm ${agents} advise"`,
-  );
+  const hint = what === 'advise' ? '' : `; for an estimate, type "npm run swarm ${agents} advise"`;
+  throw refuse(`${what}: expected at most ${max} agents, got ${agents}${hint}`);
 };
 
 const disturbancesIn = (spoken: Spoken): DisturbanceCounts => {
@@ -131,7 +129,7 @@ export const readSetup = (spoken: Spoken, algorithm: AlgorithmName, agents: numb
     fanOut: wholeNumber(spoken, 'fanout', 1, [1, Math.min(agents - 1, FAN_OUT_MAX)]),
     isMixture: spoken.values.has('mixture') || spoken.values.has('many'),
     canary: canaryIn(spoken, algorithm),
-    seed: wholeNumber(spoken, 'seed', randomInt(1, 2 ** 30), [0, SEED_MAX]),
+    seed: seedIn(spoken),
   };
   refuseContradictions(spoken, setup);
   return setup;
@@ -164,7 +162,7 @@ export const wordsOf = (setup: Setup): string => {
     leader && `leader ${leader}`,
     lie !== 'silent' && `lie ${lie}`,
     liars > 0 && `liars ${liars}`,
-    loss > 0 && `loss ${loss.toFixed(12).replace(/\.?0+$/, '')}`,
+    loss > 0 && `loss ${shareText(loss)}`,
     delayRounds > 0 && `delay ${delayRounds}`,
     partitions > 0 && `partitions ${partitions}`,
     crashes > 0 && `crashes ${crashes}`,

@@ -1,16 +1,16 @@
 /** The words of `npm run swarm world`, and the plan that they describe. */
-import { randomInt } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';
 import { PEER_CHOICES, type PeerChoice } from '#reference/swarm/worlds/peers.ts';
 import { WORLDS, type WorldName } from '#reference/swarm/worlds/worlds.ts';
 import {
   oneOf,
   share,
+  shareText,
   wholeNumber,
   type Spoken,
   type Vocabulary,
 } from '../../../terminal/words.ts';
-import { fanOutIn, groupsIn, liarsIn, sizeIn, type Plan } from '../plan.ts';
+import { fanOutIn, groupsIn, liarsIn, seedIn, sizeIn, type Plan } from '../plan.ts';
 
 export const AGENTS_MAX = 50_000;
 /** The limit of agents times fan-out. It bounds the messages that are on their way, and so the memory. */
@@ -21,7 +21,6 @@ const REGIONS_MAX = 32;
 const REGION_AGENTS_MIN = 2;
 const DELAY_MS_DEFAULT = 50;
 const DELAY_MS_RANGE = [5, 500] as const;
-const SEED_MAX = 2 ** 31 - 1;
 
 export const vocabulary: Vocabulary = {
   world: {
@@ -138,13 +137,9 @@ export const readWorldPlan = (spoken: Spoken): WorldPlan => {
     liars: liarsIn(spoken, agents),
     unreliable: share(spoken, 'unreliable', 0, 1),
     churn: share(spoken, 'churn', 0, 1),
-    seed: wholeNumber(spoken, 'seed', randomInt(1, SEED_MAX), [0, SEED_MAX]),
+    seed: seedIn(spoken),
   };
 };
-
-/** A share as it can be typed: without an exponent. */
-const decimal = (number: number): string =>
-  number.toLocaleString('en', { maximumSignificantDigits: 17 });
 
 /** The command that replays a plan. */
 export const replayWords = (plan: WorldPlan): string => {
@@ -154,8 +149,8 @@ export const replayWords = (plan: WorldPlan): string => {
   words.push(`delay ${delayMs} peers ${peers} fanout ${fanOut}`);
   if (groups) words.push(`groups ${groups.size} ambassadors ${groups.ambassadors}`);
   if (liars > 0) words.push(`liars ${liars}`);
-  if (unreliable > 0) words.push(`unreliable ${decimal(unreliable)}`);
-  if (churn > 0) words.push(`churn ${decimal(churn)}`);
+  if (unreliable > 0) words.push(`unreliable ${shareText(unreliable)}`);
+  if (churn > 0) words.push(`churn ${shareText(churn)}`);
   if (peers !== 'uniform' && !plan.learning) words.push('learning off');
   return [...words, `seed ${plan.seed}`].join(' ');
 };
