@@ -1,41 +1,17 @@
 /** The liars of a run only send what the code can make. Here one agent gets proofs that were forged by hand. */
 import { describe, expect, it } from 'vitest';
-import type { Message } from '#reference/swarm/consensus/algorithm.ts';
-import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
-import { createSignatures, digestOf } from '#reference/swarm/consensus/signing.ts';
-import { keys } from './runs.ts';
+import { digestOf } from '#reference/swarm/consensus/signing.ts';
+import { request, scripted, signatures, signedBy, signingOf } from './scripted.ts';
 
-const signatures = createSignatures(keys, 4);
-const signingOf = (agent: number) => signatures.signingOf(agent, () => undefined);
-const request = signatures.request('plan');
 const plan = digestOf(request);
 /** The same value, without the client's signature. */
 const spoiled = { ...request, signature: new Uint8Array(64) };
 
-/** What agent 3 of 4 does after it has received the messages from agent 0: its decisions and the types that it sends. */
+/** What a new agent does after these messages from agent 0. */
 const reaction = (algorithm: 'pbft' | 'hotstuff', ...messages: object[]): string[] => {
-  const deeds: string[] = [];
-  const replica = CATALOG[algorithm].honest.start({
-    ...signingOf(3),
-    self: 3,
-    agents: 4,
-    votesMin: 3,
-    timeoutRounds: 20,
-    fanOut: 1,
-    request,
-    send: (_, { type }) => deeds.push(type),
-    broadcast: ({ type }) => deeds.push(type),
-    decide: () => deeds.push('decision'),
-    enter: () => undefined,
-    random: () => 0,
-  });
-  deeds.length = 0;
-  for (const message of messages) replica.hear(0, message as Message);
-  return deeds;
+  const agent = scripted(algorithm);
+  return messages.flatMap((message) => agent.hear(0, message));
 };
-
-const signedBy = (statement: string, ...agents: number[]) =>
-  agents.map((agent) => signingOf(agent).sign(statement));
 
 /** Lists of signatures that are no quorum for the statement. */
 const forgeriesOf = (statement: string) => [
