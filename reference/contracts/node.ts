@@ -65,12 +65,21 @@ export type KeeperEvent = (typeof KEEPER_EVENTS)[number];
 /** Any event that a node counts. `modules/manual/refusals.md` explains each event. */
 export type NodeCount = GossipEvent | TopicEvent | SessionEvent | KeeperEvent;
 
+/** The records of ledgers that a link has carried in one direction, duplicates included. */
+export interface Traffic {
+  readonly count: number;
+  /** The last record. For a received record, this is only the claim of the peer. */
+  readonly last?: Pick<SignedRecord, 'author' | 'sequence'>;
+}
+
 /** A peer as operators see it. */
 export interface PeerView {
   readonly did: Did;
   readonly address: string;
   readonly side: 'dialler' | 'listener';
   readonly roundTripMs: number | undefined;
+  /** Counted since the link opened. */
+  readonly traffic?: { readonly sent: Traffic; readonly received: Traffic };
 }
 
 /** This node's trust in a peer, the statements behind the score, and the conduct of the peer. */
@@ -303,6 +312,8 @@ export interface Node extends NodeCurrencies {
   /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */
   chronicle(topic: Topic): Chronicle;
   verdict(id: RecordId): Verdict | undefined;
+  /** A held record of a ledger, as `history` lists it. The cost does not grow with the ledger. */
+  judged(id: RecordId): Omit<HistoryRow, 'change'>;
 
   /** This node's trust in a peer. Also works for a DID that the node has never seen. */
   trust(peer: Did): TrustView;

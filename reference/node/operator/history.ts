@@ -9,6 +9,17 @@ import { netsOf, type SignedRecord } from '#contracts/records.ts';
 const changeOf = ({ body }: SignedRecord, account: Did): bigint =>
   ('accounts' in body ? netsOf(body.accounts).get(account) : undefined) ?? 0n;
 
+/** A record with the state that the ledger gives it now. */
+export const judgedBy = (
+  ledger: Pick<Ledger, 'verdict' | 'standing' | 'isSettled'>,
+  record: SignedRecord,
+): Omit<HistoryRow, 'change'> => ({
+  record,
+  verdict: ledger.verdict(record.id) ?? { status: 'pending', reason: 'not judged yet' },
+  standing: ledger.standing(record.id) ?? 'unlinked',
+  settled: ledger.isSettled(record.id),
+});
+
 export const createHistory = (
   ledger: Pick<Ledger, 'history' | 'verdict' | 'standing' | 'isSettled'>,
   read: (id: RecordId) => SignedRecord | undefined,
@@ -20,11 +31,8 @@ export const createHistory = (
     return record;
   };
   const row = (account: Did, id: RecordId): HistoryRow => {
-    const record = stored(id);
-    const verdict = ledger.verdict(id) ?? { status: 'pending', reason: 'not judged yet' };
-    const standing = ledger.standing(id) ?? 'unlinked';
+    const { record, verdict, standing, settled } = judgedBy(ledger, stored(id));
     const counts = verdict.status === 'accepted' && standing === 'stands';
-    const settled = ledger.isSettled(id);
     return { record, verdict, standing, settled, change: counts ? changeOf(record, account) : 0n };
   };
   return (topic, account, since = -Infinity) => {

@@ -14,6 +14,7 @@ import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable, isLedger, type Policies } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { createChronicles } from './chronicle.ts';
+import { judgedBy } from './history.ts';
 
 export interface QuestionsOptions {
   readonly content: Content;
@@ -35,6 +36,7 @@ export interface QuestionsOptions {
 export type Questions = Pick<
   Node,
   | 'history'
+  | 'judged'
   | 'chronicle'
   | 'conflicts'
   | 'disputes'
@@ -128,6 +130,7 @@ export const createQuestions = (options: QuestionsOptions): Questions => {
     knowledge,
     topics: () => [...gossips].map(view),
     history: options.history,
+    judged: (id) => judgedBy(ledger, read(id)),
     chronicle,
 
     said: (topic) => (isDurable(topic) ? [] : chronicle(topic).ids.map((id) => read(id))),

@@ -185,11 +185,12 @@ export const createPeering = (options: PeeringOptions): Peering => {
 
     peers: () =>
       [...sessions]
-        .map(([did, { link, roundTripMs }]) => ({
+        .map(([did, { link, roundTripMs, traffic }]) => ({
           did,
           address: link.remoteAddress,
           side: link.side,
           roundTripMs,
+          traffic,
         }))
         .sort((left, right) => (left.did < right.did ? -1 : 1)),
 

@@ -35,7 +35,7 @@ export const createSending = (options: SendingOptions): Sending => {
   const sendFrame = (peers: readonly Did[], message: GossipMessage): number => {
     const frame = frames.encode(message);
     metering.sent(peers, message, frame.length);
-    for (const peer of peers) session(peer)?.send(frame);
+    for (const peer of peers) session(peer)?.send(frame, message);
     return frame.length;
   };
 

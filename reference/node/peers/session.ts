@@ -25,7 +25,7 @@ import {
   type Message,
   type Ping,
 } from '#contracts/messages.ts';
-import type { SessionEvent } from '#contracts/node.ts';
+import type { PeerView, SessionEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
@@ -35,6 +35,7 @@ import type { Deltas } from './deltas.ts';
 import { createHandshake, type HandshakeOptions } from './handshake.ts';
 import { createOutbox } from './outbox.ts';
 import { createPulse } from './pulse.ts';
+import { NO_TRAFFIC, withMessage } from './traffic.ts';
 
 /** Hellos, proofs, pings and pongs of one link: so many at once, then one in so much time. */
 export const SESSION_WORDS_MAX = 20;
@@ -80,9 +81,11 @@ export interface Session {
   readonly foreigner: Foreigner | undefined;
   /** Round trip of the last Ping; undefined before the first answer. */
   readonly roundTripMs: number | undefined;
+  readonly traffic: NonNullable<PeerView['traffic']>;
   /** The form in which a digest is sent on this link. Call it once for each digest that is sent. */
   shorten(digest: Digest): DigestOnLink;
-  send(frame: Uint8Array): void;
+  /** `message` is the content of the frame. Its records count as traffic. */
+  send(frame: Uint8Array, message?: GossipMessage): void;
   close(): void;
 }
 
@@ -127,6 +130,7 @@ export const createSession = (options: SessionOptions): Session => {
   let establishedAt: number | undefined;
   let refusal: string | undefined;
   let foreigner: Foreigner | undefined;
+  let [sent, received] = [NO_TRAFFIC, NO_TRAFFIC];
 
   const session: Session = {
     link,
@@ -149,12 +153,16 @@ export const createSession = (options: SessionOptions): Session => {
     get roundTripMs() {
       return pulse.roundTripMs;
     },
+    get traffic() {
+      return { sent, received };
+    },
     shorten: (digest) => deltas?.shorten(host.monotonic(), digest, readsDeltas) ?? digest,
-    send(whole) {
+    send(whole, message) {
       if (state === 'ended') return;
       const frame = inflates && frames.pack ? frames.pack(whole) : whole;
       if (!outbox.send(frame))
         count('send_dropped', `${outbox.bytes} bytes already wait for this peer`);
+      else if (message) sent = withMessage(sent, message);
     },
     close: () => link.close(),
   };
@@ -295,7 +303,10 @@ export const createSession = (options: SessionOptions): Session => {
       default:
         if (peer === undefined) count('message_before_hello', message.type);
         else if (message.type === 'digest') receiveDigest(peer, message);
-        else options.received(peer, message);
+        else {
+          received = withMessage(received, message);
+          options.received(peer, message);
+        }
     }
   };
 
