@@ -10,22 +10,9 @@ import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { decodeDid } from '#reference/records/did.ts';
 import { distance } from '#reference/terminal/words.ts';
+import { membersOf } from './people.ts';
 
-/** Everybody in the founding document and in the grants of the stewards. */
-export const membersOf = (node: Node): ReadonlySet<Did> => {
-  const { genesis } = node.network;
-  const granted = node.council
-    .certificates()
-    .map(({ proposal }) => proposal.body.decision)
-    .flatMap((decision) => (decision.kind === 'grant' ? decision.grants : []));
-  return new Set([
-    ...Object.values(genesis.names),
-    ...genesis.stewards,
-    ...[...genesis.grants, ...granted].map(({ account }) => account),
-  ]);
-};
-
-/** These, and everybody in the ledgers. */
+/** The members, and everybody in the ledgers. */
 export const accountsOf = (node: Node): ReadonlySet<Did> =>
   new Set([
     ...membersOf(node),

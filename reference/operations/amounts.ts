@@ -1,5 +1,5 @@
 /** Amounts between people and the ledger: `10.5` hours at two decimals are 1050 minor units. */
-import { AMOUNT_MAX } from '#contracts/ledger.ts';
+import { AMOUNT_MAX, type Credit } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/names/as-typed.ts';
 
@@ -42,4 +42,13 @@ export const formatAmount = (units: bigint, decimals: number, sign = false): str
   const fraction = decimals > 0 ? `.${digits.slice(-decimals)}` : '';
   const mark = units < 0n ? '-' : sign && units > 0n ? '+' : '';
   return `${mark}${whole}${fraction}`;
+};
+
+/**
+ * How far the balance that people see may fall, as a limit. A ruling moves that balance and not what the
+ * account may sign for, so the two are compared.
+ */
+export const limitOf = ({ balance, limit }: Credit, shown: bigint): bigint => {
+  const mayOwe = balance + limit - shown;
+  return mayOwe > 0n ? mayOwe : 0n;
 };

@@ -1,6 +1,7 @@
-/** Names for people's eyes: a member's name, or the end of a DID. */
+/** The members of a network, and names for people's eyes: a member's name, or the end of a DID. */
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
 import { foldedName } from '#reference/names/names.ts';
 
 /** Characters of a DID that tables show of somebody without a name. */
@@ -43,3 +44,17 @@ export const nameOf = (did: Did, genesis: Genesis): string =>
 /** The person of that name, in any spelling and case. */
 export const personNamed = (name: string, genesis: Genesis): Did | undefined =>
   namesIn(genesis).byFolded.get(foldedName(name));
+
+/** Everybody in the founding document and in the grants of the stewards. */
+export const membersOf = (node: Node): ReadonlySet<Did> => {
+  const { genesis } = node.network;
+  const granted = node.council
+    .certificates()
+    .map(({ proposal }) => proposal.body.decision)
+    .flatMap((decision) => (decision.kind === 'grant' ? decision.grants : []));
+  return new Set([
+    ...Object.values(genesis.names),
+    ...genesis.stewards,
+    ...[...genesis.grants, ...granted].map(({ account }) => account),
+  ]);
+};

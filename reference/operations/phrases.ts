@@ -1,6 +1,6 @@
 /** Phrases that several subjects print. */
 import type { DateCause } from '#contracts/surroundings.ts';
-import { counted, time } from '#reference/terminal/text.ts';
+import { counted, time } from '#reference/terminal/printable.ts';
 
 /** As much of an id or a key as people compare. */
 export const short = (id: string): string => id.slice(0, 16);
@@ -93,3 +93,37 @@ export const dateText = (timestamp: number, cause: DateCause, clock: ClockResult
     ? `${dated}, the time of ${theirs}: set the clock of this computer`
     : `${dated}, the time of ${theirs}: that clock or yours is wrong`;
 };
+
+/** The facts about an entry that its note reports. A node of an earlier version omits the optional ones. */
+interface Noted {
+  readonly kind?: string | undefined;
+  readonly status: string;
+  readonly standing: string;
+  readonly author: string;
+  readonly refunds?: string | null | undefined;
+  readonly disputed?: boolean | undefined;
+  readonly estimate?: number | null;
+}
+
+/** What is unusual about an entry; mostly nothing. */
+export const noteOf = ({
+  kind,
+  status,
+  standing,
+  author,
+  refunds,
+  disputed,
+  estimate,
+}: Noted): string =>
+  [
+    kind === 'ruling' && 'decided by the stewards',
+    refunds && `gives back ${brief(refunds)}`,
+    disputed && 'disputed',
+    status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
+    status === 'accepted' &&
+      standing !== 'stands' &&
+      `does not count: ${author} signed two entries with the same number`,
+    typeof estimate === 'number' && 'date estimated',
+  ]
+    .filter((each) => typeof each === 'string')
+    .join('; ');

@@ -1,3 +1,5 @@
+/** Values as texts that can be printed. This file also runs in a browser. */
+
 /** What others wrote must neither move anybody's cursor nor turn the direction of a line. */
 export const printable = (value: string): string =>
   value.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, '?');
@@ -17,3 +19,19 @@ export const printableInLine = (value: string): string => {
 
 /** A word as it was before it was printed: people copy names and paths from our lines. */
 export const withoutMarks = (word: string): string => word.replaceAll(LEFT_TO_RIGHT_MARK, '');
+
+/**
+ * A date and time in UTC, for a column whose heading says so.
+ *
+ * A record may say any number of milliseconds; a date ends with the year 275760 (ECMA-262, 21.4.1.1).
+ */
+export const time = (milliseconds: number): string => {
+  const date = new Date(milliseconds);
+  return Number.isNaN(date.getTime())
+    ? String(milliseconds)
+    : date.toISOString().slice(0, 19).replace('T', ' ');
+};
+
+/** `1 record`, `2 records`. */
+export const counted = (count: number, one: string, many: string): string =>
+  `${count} ${count === 1 ? one : many}`;

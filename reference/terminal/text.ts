@@ -2,10 +2,10 @@
 import chalk from 'chalk';
 import stringWidth from 'string-width';
 import { terminalColumns } from './fitted.ts';
-import { printable, printableInLine } from './printable.ts';
+import { counted, printable, printableInLine, time } from './printable.ts';
 import { asWritten } from './commands-here.ts';
 
-export { printable };
+export { counted, printable, time };
 
 /** Fields of answers with sentences of the kit, and so with commands of it. In all others, commands are people's text. */
 const OF_KIT = ['notes', 'reason'];
@@ -31,19 +31,7 @@ export const text = (value: unknown): string => {
   return typeof value === 'string' ? value : JSON.stringify(value);
 };
 
-/**
- * A date and time in UTC, for a column whose heading says so.
- *
- * A record may say any number of milliseconds; a date ends with the year 275760 (ECMA-262, 21.4.1.1).
- */
-export const time = (milliseconds: number): string => {
-  const date = new Date(milliseconds);
-  return Number.isNaN(date.getTime())
-    ? String(milliseconds)
-    : date.toISOString().slice(0, 19).replace('T', ' ');
-};
-
-/** The same in a sentence: the Z stands for UTC. */
+/** A date and time in a sentence: the Z stands for UTC. */
 export const timeInText = (milliseconds: number): string => `${time(milliseconds)}Z`;
 
 /** The date and time now, as a line of events begins: a node may run for days. */
@@ -108,7 +96,3 @@ export const pairs = (facts: object): string[] => {
 /** A directory or a name as it can be typed. */
 export const quoted = (directory: string): string =>
   /^[\w./~-]+$/.test(directory) ? directory : JSON.stringify(directory);
-
-/** `1 record`, `2 records`. */
-export const counted = (count: number, one: string, many: string): string =>
-  `${count} ${count === 1 ? one : many}`;

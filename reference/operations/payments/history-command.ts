@@ -9,7 +9,7 @@ import type { Home } from '../home/home.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
 import type { ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
-import { brief, short, signedAt, withTimes } from '../phrases.ts';
+import { brief, noteOf, short, signedAt, withTimes } from '../phrases.ts';
 import { currencyWord, show, subcommand, type Older } from '../subcommand.ts';
 import { unitText } from '../units.ts';
 import { periodOf, periodText, periodWords } from './days.ts';
@@ -23,21 +23,6 @@ type Entry = Older<
   History['entries'][number],
   'kind' | 'from' | 'to' | 'amount' | 'balance' | 'lines' | 'refunds' | 'disputed'
 >;
-
-/** What is unusual about an entry; mostly nothing. */
-const noteOf = ({ kind, status, standing, author, refunds, disputed, estimate }: Entry): string =>
-  [
-    kind === 'ruling' && 'decided by the stewards',
-    refunds && `gives back ${brief(refunds)}`,
-    disputed && 'disputed',
-    status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
-    status === 'accepted' &&
-      standing !== 'stands' &&
-      `does not count: ${author} signed two entries with the same number`,
-    typeof estimate === 'number' && 'date estimated',
-  ]
-    .filter((each) => typeof each === 'string')
-    .join('; ');
 
 /** Whom an account has to do with: `from bob`, `to carol, dan`. A node of an earlier version does not say who was paid. */
 const otherSide = (account: string, { change, author, from = author, to }: Entry): string => {

@@ -9,7 +9,7 @@ import { HISTORY_ROWS_MAX } from '../limits.ts';
 import { currency, currencyOf, ok, person, who } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
-import { journalOf, timeOf, type JournalRow } from './journal.ts';
+import { disputedIn, journalOf, timeOf, transferOf, type JournalRow } from './journal.ts';
 import { othersThan } from './others.ts';
 
 export const page = z.strictObject({
@@ -40,12 +40,6 @@ const entryView = (
 ) => {
   const { record, verdict, standing, settled, counts, lines } = row;
   const nameIn = (did: Did): string => nameOf(did, node.network.genesis);
-  const namesOf = (sign: bigint): string =>
-    lines
-      .filter(({ amount }) => sign * amount > 0n)
-      .map(({ did }) => nameIn(did))
-      .join(', ');
-  const paid = lines.reduce((sum, { amount }) => (amount > 0n ? sum + amount : sum), 0n);
   return {
     id: record.id,
     kind: row.isRuling ? 'ruling' : 'entry',
@@ -53,9 +47,7 @@ const entryView = (
     sequence: record.sequence,
     timestamp: record.timestamp,
     estimate: row.estimate,
-    from: namesOf(-1n),
-    to: namesOf(1n),
-    amount: formatAmount(paid, decimals),
+    ...transferOf(node, decimals, lines),
     change: formatAmount(row.change, decimals, true),
     balance: accounts ? formatAmount(row.total, decimals, true) : null,
     lines: lines.map(({ did, amount, balance }) => ({
@@ -109,9 +101,7 @@ const pageOf = (
     .filter(isShown);
   const shown = rest.slice(0, limit);
   const own = asked.everybody ? undefined : new Set(accounts);
-  const disputed = new Set(
-    node.disputes(topic).flatMap(({ dispute }) => (dispute.state === 'open' ? dispute.entry : [])),
-  );
+  const disputed = disputedIn(node, topic);
   return ok({
     account: asked.everybody ? 'everybody' : nameOf(did, node.network.genesis),
     ...unitOf(found.value),

@@ -6,9 +6,11 @@ import type { Decision, Ruling } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
+import { formatAmount } from '../amounts.ts';
+import { nameOf } from '../people.ts';
 
 /** An entry or a ruling, before anybody asks for balances. */
-interface Booking extends Omit<HistoryRow, 'change'> {
+export interface Booking extends Omit<HistoryRow, 'change'> {
   /** What it says of each account, in minor units. */
   readonly nets: ReadonlyMap<Did, bigint>;
   readonly memo: string | null;
@@ -38,6 +40,41 @@ export interface JournalRow extends Omit<Booking, 'nets'> {
 export const timeOf = ({ estimate, record }: Pick<Booking, 'estimate' | 'record'>): number =>
   estimate ?? record.timestamp;
 
+/** An entry as a booking. */
+export const bookingOf = (
+  { record, verdict, standing, settled }: Omit<HistoryRow, 'change'>,
+  estimate: number | null,
+): Booking => {
+  const { accounts, memo = null } = record.body as EntryBody;
+  const nets = netsOf(accounts);
+  return { record, verdict, standing, settled, nets, memo, estimate, isRuling: false };
+};
+
+/** Whether a booking changes balances. */
+export const isCounting = ({ verdict, standing }: Pick<Booking, 'verdict' | 'standing'>): boolean =>
+  verdict.status === 'accepted' && standing === 'stands';
+
+/** The names of the accounts whose balance falls, the names of those whose balance rises, and the amount. */
+export const transferOf = (
+  node: Node,
+  decimals: number,
+  lines: readonly Omit<JournalLine, 'balance'>[],
+) => {
+  const namesOf = (sign: bigint): string =>
+    lines
+      .filter(({ amount }) => sign * amount > 0n)
+      .map(({ did }) => nameOf(did, node.network.genesis))
+      .join(', ');
+  const paid = lines.reduce((sum, { amount }) => (amount > 0n ? sum + amount : sum), 0n);
+  return { from: namesOf(-1n), to: namesOf(1n), amount: formatAmount(paid, decimals) };
+};
+
+/** The entries with an open dispute. */
+export const disputedIn = (node: Node, topic: Topic): ReadonlySet<RecordId> =>
+  new Set(
+    node.disputes(topic).flatMap(({ dispute }) => (dispute.state === 'open' ? dispute.entry : [])),
+  );
+
 const entriesOf = (node: Node, topic: Topic, accounts: readonly Did[]): readonly Booking[] => {
   const rows = new Map<RecordId, HistoryRow>();
   for (const account of accounts) {
@@ -46,12 +83,7 @@ const entriesOf = (node: Node, topic: Topic, accounts: readonly Did[]): readonly
   const { ids, estimates } = node.chronicle(topic);
   return ids
     .flatMap((id) => rows.get(id) ?? [])
-    .map(({ record, verdict, standing, settled }) => {
-      const { accounts: lines, memo = null } = record.body as EntryBody;
-      const estimate = estimates.get(record.id) ?? null;
-      const nets = netsOf(lines);
-      return { record, verdict, standing, settled, nets, memo, estimate, isRuling: false };
-    });
+    .map((row) => bookingOf(row, estimates.get(row.record.id) ?? null));
 };
 
 /** The ruling that a decision is. In a currency that the stewards added, a notice carries it. */
@@ -74,18 +106,25 @@ export const rulingsIn = (
       return ruling ? [{ record: proposal, ruling }] : [];
     });
 
-/** Those that change the balance of one of these accounts. */
-const rulingsOf = (node: Node, topic: Topic, accounts: ReadonlySet<Did>): readonly Booking[] =>
+/** The rulings that change the balance of one of these accounts, by default of any account. */
+export const rulingsOf = (
+  node: Node,
+  topic: Topic,
+  accounts?: ReadonlySet<Did>,
+): readonly Booking[] =>
   rulingsIn(node, topic).flatMap(({ record, ruling }) => {
     const nets = netsOf(ruling.accounts);
-    if (![...nets].some(([did, net]) => net !== 0n && accounts.has(did))) return [];
+    if (![...nets].some(([did, net]) => net !== 0n && (accounts?.has(did) ?? true))) return [];
     const verdict = { status: 'accepted', reason: '' } as const;
     const place = { verdict, standing: 'stands', settled: true, estimate: null } as const;
     return { ...place, record, nets, memo: ruling.reason, isRuling: true };
   });
 
 /** Each ruling comes before the first entry that was signed after it. */
-const inOrder = (entries: readonly Booking[], rulings: readonly Booking[]): readonly Booking[] => {
+export const inOrder = (
+  entries: readonly Booking[],
+  rulings: readonly Booking[],
+): readonly Booking[] => {
   const all = [...entries];
   for (const ruling of rulings) {
     const next = all.findIndex((each) => timeOf(each) > timeOf(ruling));
@@ -105,7 +144,7 @@ export const journalOf = (
   let total = 0n;
   const bookings = inOrder(entriesOf(node, topic, accounts), rulingsOf(node, topic, own));
   return bookings.map(({ nets, ...booking }) => {
-    const counts = booking.verdict.status === 'accepted' && booking.standing === 'stands';
+    const counts = isCounting(booking);
     let change = 0n;
     const lines = [...nets].map(([did, amount]) => {
       const balance = (balances.get(did) ?? 0n) + (counts ? amount : 0n);

@@ -1,15 +1,14 @@
 /** Payments in a node: what everybody owes, and who paid whom. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { membersOf } from '../accounts.ts';
-import { formatAmount } from '../amounts.ts';
+import { formatAmount, limitOf } from '../amounts.ts';
 import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../method.ts';
-import { nameOf } from '../people.ts';
+import { membersOf, nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
 import { history, journal, page, period } from './history.ts';
 import { checkList, paymentList } from './list/check.ts';
 import { othersThan } from './others.ts';
-import { limitOf, pay, payment } from './pay.ts';
+import { pay, payment } from './pay.ts';
 
 const balancesIn = (node: Node, asked: InCurrency) => {
   const found = currencyOf(node, asked.currency);

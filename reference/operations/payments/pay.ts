@@ -2,11 +2,10 @@
 import * as z from 'zod';
 import type { Currency } from '#contracts/genesis.ts';
 import type { Topic } from '#contracts/identifiers.ts';
-import type { Credit } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { counted } from '#reference/terminal/text.ts';
-import { formatAmount, parseAmount } from '../amounts.ts';
+import { formatAmount, limitOf, parseAmount } from '../amounts.ts';
 import { dateOf } from '../entry-date.ts';
 import { idPrefix, refundableOf } from '../entries.ts';
 import { currency, currencyOf, memo, ok, person } from '../method.ts';
@@ -89,15 +88,6 @@ export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
   return paid.status === 'over_limit'
     ? refused('over_limit', overLimit(node, found.value, amount.value))
     : paid;
-};
-
-/**
- * How far the balance that people see may fall, as a limit. A ruling moves that balance and not what the
- * account may sign for, so the two are compared.
- */
-export const limitOf = ({ balance, limit }: Credit, shown: bigint): bigint => {
-  const mayOwe = balance + limit - shown;
-  return mayOwe > 0n ? mayOwe : 0n;
 };
 
 /** The ledger's reason, in the units that people write. */

@@ -1,0 +1,210 @@
+/** What needs the attention of a node's member: whole sentences, each with the command that helps. */
+import type { CouncilView } from '#contracts/certificates.ts';
+import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
+import { isObjection } from '#contracts/objections.ts';
+import type { DisputeBody } from '#contracts/records.ts';
+import type { Notice } from '#reference/picture/live/scene.ts';
+import { counted } from '#reference/terminal/printable.ts';
+import { nameOf } from '../people.ts';
+import { clockText } from '../phrases.ts';
+import { unitOf, unitText } from '../units.ts';
+
+/** The facts that the caller has already read. */
+export interface Situation {
+  readonly council: CouncilView;
+  /** The peers whose link has ended recently, and was not cut. */
+  readonly lost: readonly Did[];
+  /** Whether the cooperative has no other member. */
+  readonly isAlone: boolean;
+}
+
+/** Looks for one kind of trouble. */
+type Check = (node: Node, situation: Situation) => Notice | undefined;
+
+const NAMES_MAX = 3;
+
+/** `words` are literals of this file and codes of currencies, so a command never contains the text of a stranger. */
+const notice = (text: string, words: string): Notice => ({
+  text,
+  command: `npm run node ${words}`,
+});
+
+/** `ann`, `ann and ben`, `ann, ben, cleo and 2 more`. */
+const namesOf = (node: Node, dids: readonly Did[]): string => {
+  const names = [...new Set(dids)].map((did) => nameOf(did, node.network.genesis)).sort();
+  const more = names.splice(NAMES_MAX).length;
+  const last = more > 0 ? `${more} more` : names.pop()!;
+  return names.length > 0 ? `${names.join(', ')} and ${last}` : last;
+};
+
+const ledgersOf = (node: Node): readonly Topic[] =>
+  node.network.genesis.currencies.map(({ name }) => ledgerTopic(name));
+
+const OBJECTIONS = {
+  key_elsewhere: 'Another computer uses the same key.',
+  records_missing: 'Records that it has signed are missing from its data directory.',
+  home_copied: 'Its data directory was copied or restored, and may lack records.',
+};
+
+const signing: Check = (node) => {
+  const { objection, loss } = node.home();
+  if (objection) {
+    return notice(
+      `This node signs nothing, so you cannot pay. ${OBJECTIONS[objection.status]}`,
+      'status',
+    );
+  }
+  return (
+    loss &&
+    notice(
+      `This node has lost ${counted(loss.records, 'record', 'records')}. Other nodes can send lost records again.`,
+      'status',
+    )
+  );
+};
+
+/** The authors with a fork that the stewards must decide. A fork on an excluded branch needs no decision. */
+const forkedAuthors = (node: Node, topics: readonly Topic[]): readonly Did[] => {
+  const replaced = new Set(node.council.replacements().map(({ replaces }) => replaces));
+  return topics
+    .filter((topic) => node.knowledge(topic).forked().length > 0)
+    .flatMap((topic) => node.conflicts(topic))
+    .filter(({ decided }) => decided === undefined)
+    .map(({ conflict }) => conflict)
+    .filter(({ previous }) => previous === null || node.judged(previous).standing === 'stands')
+    .flatMap(({ author }) => (replaced.has(author) ? [] : author));
+};
+
+/** Names the first currency that has a fork, because the command lists the forks of one currency. */
+const forks: Check = (node) => {
+  for (const [place, currency] of node.network.genesis.currencies.entries()) {
+    const authors = forkedAuthors(node, [ledgerTopic(currency.name)]);
+    if (authors.length === 0) continue;
+    return notice(
+      `${namesOf(node, authors)} signed two entries with the same number. Their later payments in ${unitText(unitOf(currency))} do not count until the stewards decide.`,
+      `ledger conflicts${place === 0 ? '' : ` currency ${currency.name}`}`,
+    );
+  }
+  return undefined;
+};
+
+const stoppedCouncil: Check = (_node, { council: { broken, hindrance } }) =>
+  broken || hindrance?.missing.length === 0
+    ? notice(
+        'A certificate of the stewards contradicts another certificate or this ledger. No further payment becomes final.',
+        'council status',
+      )
+    : undefined;
+
+/** A cut link needs a moment to close. */
+const hasLink = (node: Node): boolean =>
+  node.peers().some(({ did }) => !node.cutPeers.includes(did));
+
+const links: Check = (node, { isAlone }) => {
+  const cut = node.cutPeers;
+  const isLinked = hasLink(node);
+  const staying = 'Payments stay on this node until a link opens.';
+  if (cut.length > 0) {
+    const text = `This node is cut off from ${namesOf(node, cut)}.`;
+    return notice(isLinked ? text : `${text} ${staying}`, 'fault heal');
+  }
+  return isLinked || isAlone
+    ? undefined
+    : notice(`This node has no link to another node. ${staying}`, 'peers');
+};
+
+const clock: Check = (node) => {
+  const { aheadMs, peers, isSure } = node.clock();
+  if (aheadMs === undefined) return undefined;
+  const names = peers.map((did) => nameOf(did, node.network.genesis));
+  const text = clockText({ aheadMs, peers: names, sure: isSure });
+  // No command of the kit sets a clock.
+  return { text: `${text[0]!.toUpperCase()}${text.slice(1)}.` };
+};
+
+const disputes: Check = (node, { council }) => {
+  const keys = node.council.keysOf(node.did);
+  const open = ledgersOf(node)
+    .flatMap((topic) => node.disputes(topic))
+    .filter(
+      ({ dispute, record }) => dispute.state === 'open' && isObjection(record.body as DisputeBody),
+    )
+    .map(({ dispute }) => dispute);
+  const own = open.filter(({ entry }) => {
+    const { author, body } = node.judged(entry).record;
+    const named = 'accounts' in body ? body.accounts.map(({ account }) => account) : [];
+    return [author, ...named].some((did) => keys.includes(did));
+  });
+  const shown = council.isSteward ? open : own;
+  if (shown.length === 0) return undefined;
+  const payments = counted(new Set(shown.map(({ entry }) => entry)).size, 'payment', 'payments');
+  const filers = namesOf(
+    node,
+    shown.map(({ filer }) => filer),
+  );
+  const whose = own.length === shown.length ? ' of your account' : '';
+  return notice(
+    `${filers} disputed ${payments}${whose}. A refund or a ruling of the stewards ends a dispute.`,
+    'disputes',
+  );
+};
+
+/** The reasons for which a node leaves a vote to its member. */
+const BY_HAND: readonly string[] = ['decides_a_fork', 'needs_a_person', 'votes_by_hand'];
+
+const votes: Check = (_node, { council }) => {
+  const { length } = council.open.filter(({ abstention }) =>
+    BY_HAND.includes(abstention?.why ?? ''),
+  );
+  if (length === 0) return undefined;
+  return notice(
+    `${counted(length, 'proposal waits', 'proposals wait')} for your vote as a steward.`,
+    'council status',
+  );
+};
+
+const quarantine: Check = (node) => {
+  // The notice about a fork already covers the records that it displaced.
+  const forked = new Set(forkedAuthors(node, ledgersOf(node)));
+  const { length } = node.quarantine.list().filter(({ author }) => !forked.has(author));
+  if (length === 0) return undefined;
+  return notice(
+    `This node has put ${counted(length, 'record', 'records')} in quarantine.`,
+    'quarantine list',
+  );
+};
+
+const foreigners: Check = (node) => {
+  const { length } = node.foreigners();
+  if (length === 0) return undefined;
+  return notice(
+    `${counted(length, 'node nearby uses', 'nodes nearby use')} another network or another transport, so no link is possible.`,
+    'peers',
+  );
+};
+
+const lostLinks: Check = (node, { lost }) =>
+  lost.length > 0 && hasLink(node)
+    ? notice(
+        `This node has lost its link to ${namesOf(node, lost)}. Its other links are open.`,
+        'peers',
+      )
+    : undefined;
+
+const CHECKS = [
+  signing,
+  forks,
+  stoppedCouncil,
+  links,
+  clock,
+  disputes,
+  votes,
+  quarantine,
+  foreigners,
+  lostLinks,
+];
+
+/** At most one notice for each kind of trouble, the most urgent first. Commands have no `data DIR`. */
+export const attentionOf = (node: Node, situation: Situation): readonly Notice[] =>
+  CHECKS.flatMap((check) => check(node, situation) ?? []);

@@ -1,0 +1,245 @@
+/**
+ * The overview of a node: people, payments, links and what needs attention, for the live page and the playground.
+ *
+ * A page asks twice a second, so the part about a ledger is computed again only after that ledger has changed.
+ * The files of this folder, and all that they import, also run in a browser.
+ */
+import type { Currency } from '#contracts/genesis.ts';
+import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import type { Node, Traffic } from '#contracts/node.ts';
+import type { EntryBody } from '#contracts/records.ts';
+import type {
+  Carried,
+  Link,
+  Overview,
+  Payment,
+  Some,
+  Wish,
+} from '#reference/picture/live/scene.ts';
+import { printable } from '#reference/terminal/printable.ts';
+import { formatAmount, limitOf } from '../amounts.ts';
+import {
+  disputedIn,
+  inOrder,
+  isCounting,
+  rulingsOf,
+  timeOf,
+  transferOf,
+  type Booking,
+} from '../payments/journal.ts';
+import { membersOf, nameOf } from '../people.ts';
+import { noteOf } from '../phrases.ts';
+import { unitOf, unitText } from '../units.ts';
+import { attentionOf } from './attention.ts';
+import { createNewest } from './newest.ts';
+
+/** The limits of the lists of an overview. */
+const PEOPLE_MAX = 200;
+const PAYMENTS_MAX = 100;
+const LINKS_MAX = 128;
+/** A longer text is shortened. */
+const CHARACTERS_MAX = 500;
+/** A link that does not open again in this time is forgotten. */
+export const LOST_MS = 600_000;
+const CLOCK_AUTHORS_MAX = 7;
+
+/** A text that may be a stranger's, without control characters and with at most `CHARACTERS_MAX` characters. */
+export const bounded = (text: string): string =>
+  printable(
+    text.length > CHARACTERS_MAX
+      ? `${text.slice(0, CHARACTERS_MAX - 3).replace(/\p{Surrogate}$/u, '')}...`
+      : text,
+  );
+
+const collator = new Intl.Collator('en', { numeric: true });
+const byName = (left: { readonly name: string }, right: { readonly name: string }): number =>
+  collator.compare(left.name, right.name);
+
+const paymentOf = (node: Node, decimals: number, booking: Booking, disputed: boolean): Payment => {
+  const { record, verdict, standing, nets, memo, estimate, isRuling } = booking;
+  const lines = [...nets].map(([did, amount]) => ({ did, amount }));
+  const { from, to, amount } = transferOf(node, decimals, lines);
+  const author = nameOf(record.author, node.network.genesis);
+  const { refunds } = record.body as EntryBody;
+  const kind = isRuling ? 'ruling' : 'entry';
+  const note = noteOf({ kind, ...verdict, standing, author, refunds, disputed, estimate });
+  return {
+    id: record.id,
+    ...(!isRuling && { entry: `${author}#${record.sequence}` }),
+    from: bounded(from),
+    to: bounded(to),
+    amount,
+    atMs: timeOf(booking),
+    ...(memo && { memo: bounded(memo) }),
+    counts: isCounting(booking),
+    isFinal: booking.settled,
+    ...(note && { note }),
+  };
+};
+
+interface Account {
+  readonly name: string;
+  readonly did: Did;
+}
+
+/** Members and accounts by name. It starts from the order of `before`, because sorting a sorted list is fast. */
+const accountsOf = (
+  node: Node,
+  named: Iterable<Did>,
+  before: readonly Account[],
+): readonly Account[] => {
+  const { genesis } = node.network;
+  const dids = new Set([node.did, ...membersOf(node), ...named]);
+  const kept = before.map(({ did }) => did).filter((did) => dids.delete(did));
+  return [...kept, ...dids].map((did) => ({ name: nameOf(did, genesis), did })).sort(byName);
+};
+
+/** Everything that depends only on one ledger and on the certificates. */
+const readBook = (
+  node: Node,
+  { name, decimals }: Currency,
+  newest: readonly Booking[],
+  before: readonly Account[] = [],
+) => {
+  const topic = ledgerTopic(name);
+  const { genesis } = node.network;
+  const held = node.knowledge(topic);
+  const balances = node.balances(topic);
+  const rulings = rulingsOf(node, topic);
+  const disputed = disputedIn(node, topic);
+  const entries =
+    newest.length < PAYMENTS_MAX ? newest.length : held.count - node.disputes(topic).length;
+  const clock = held.clock().size > CLOCK_AUTHORS_MAX ? [] : [...held.clock()];
+  const sum = [...balances.values()].reduce((total, balance) => total + balance, 0n);
+  return {
+    balances,
+    accounts: accountsOf(node, balances.keys(), before),
+    sum: formatAmount(sum, decimals),
+    payments: {
+      items: inOrder(newest, rulings)
+        .slice(-PAYMENTS_MAX)
+        .map((each) => paymentOf(node, decimals, each, disputed.has(each.record.id)))
+        .reverse(),
+      count: entries + rulings.length,
+    },
+    fingerprint: node.topics().find((each) => each.topic === topic)!.fingerprint,
+    clock: Object.fromEntries(clock.map(([did, count]) => [nameOf(did, genesis), count])),
+  };
+};
+type Book = ReturnType<typeof readBook>;
+
+/** Makes a function that returns the book of a currency, and reads it again only for a new `version`. */
+const createBook = (node: Node, topic: Topic) => {
+  const newest = createNewest(node, topic);
+  let last: { readonly version: string; readonly book: Book } | undefined;
+  return (currency: Currency, version: string): Book => {
+    if (last?.version !== version) {
+      last = { version, book: readBook(node, currency, newest(PAYMENTS_MAX), last?.book.accounts) };
+    }
+    return last.book;
+  };
+};
+
+const peopleOf = (node: Node, currency: Currency, book: Book, find = ''): Overview['people'] => {
+  const sought = find.toLowerCase();
+  const has = (text: string): boolean => text.toLowerCase().includes(sought);
+  const found = find
+    ? book.accounts.filter(({ name, did }) => has(name) || has(did))
+    : book.accounts;
+  const shown = found.slice(0, PEOPLE_MAX);
+  const own = found.slice(PEOPLE_MAX).find(({ did }) => did === node.did);
+  if (own) shown[PEOPLE_MAX - 1] = own;
+  const items = shown.map(({ name, did }) => {
+    const balance = book.balances.get(did) ?? 0n;
+    const limit = limitOf(node.credit(ledgerTopic(currency.name), did), balance);
+    return {
+      name,
+      did,
+      balance: formatAmount(balance, currency.decimals, true),
+      limit: formatAmount(limit, currency.decimals),
+    };
+  });
+  return { items, count: found.length };
+};
+
+const linksOf = (node: Node, lost: readonly Did[]): Some<Link> => {
+  const { genesis } = node.network;
+  const carried = ({ count, last }: Traffic = { count: 0 }): Carried => ({
+    count,
+    ...(last && { last: `${nameOf(last.author, genesis)}#${last.sequence}` }),
+  });
+  const link = (did: Did, state: Link['state'], sent?: Traffic, received?: Traffic): Link => ({
+    name: nameOf(did, genesis),
+    state,
+    sent: carried(sent),
+    received: carried(received),
+  });
+  const cut = new Set(node.cutPeers);
+  const all = [
+    ...[...cut].map((did) => link(did, 'cut')),
+    ...lost.map((did) => link(did, 'lost')),
+    ...node
+      .peers()
+      // A link needs a moment to close.
+      .filter(({ did }) => !cut.has(did))
+      .map(({ did, traffic }) => link(did, 'open', traffic?.sent, traffic?.received)),
+  ];
+  return { items: all.slice(0, LINKS_MAX).sort(byName), count: all.length };
+};
+
+/** The overviews of one node. */
+export interface Overviews {
+  of(wish: Wish): Overview;
+  /** Stops watching the node. */
+  close(): void;
+}
+
+/** Watches a node from now on, to remember the links that it loses. */
+export const createOverview = (node: Node): Overviews => {
+  const books = new Map<Topic, ReturnType<typeof createBook>>();
+  /** When each link ended, the oldest first. */
+  const endedAtMs = new Map<Did, number>();
+
+  const close = node.watch((event) => {
+    if (event.event !== 'connected' && event.event !== 'disconnected') return;
+    endedAtMs.delete(event.peer);
+    if (event.event === 'disconnected') endedAtMs.set(event.peer, node.now());
+    const [oldest] = endedAtMs.keys();
+    if (endedAtMs.size > LINKS_MAX) endedAtMs.delete(oldest!);
+  });
+
+  const lostPeers = (): readonly Did[] => {
+    const cut = new Set(node.cutPeers);
+    const sinceMs = node.now() - LOST_MS;
+    return [...endedAtMs].flatMap(([did, atMs]) => (atMs > sinceMs && !cut.has(did) ? did : []));
+  };
+
+  const of = (wish: Wish): Overview => {
+    const { genesis } = node.network;
+    const { currencies } = genesis;
+    const currency = currencies.find(({ name }) => name === wish.currency) ?? currencies[0]!;
+    const topic = ledgerTopic(currency.name);
+    const council = node.council.view();
+    if (!books.has(topic)) books.set(topic, createBook(node, topic));
+    // The heads determine all records of a ledger.
+    const version = [council.certified, council.accepted, ...node.knowledge(topic).heads()].join();
+    const book = books.get(topic)!(currency, version);
+    const lost = lostPeers();
+    return {
+      name: nameOf(node.did, genesis),
+      network: bounded(genesis.name),
+      currencies: currencies.map((each) => ({ code: each.name, unit: unitText(unitOf(each)) })),
+      currency: currency.name,
+      people: peopleOf(node, currency, book, wish.find),
+      peopleCount: book.accounts.length,
+      sum: book.sum,
+      payments: book.payments,
+      clock: book.clock,
+      fingerprint: book.fingerprint,
+      links: linksOf(node, lost),
+      attention: attentionOf(node, { council, lost, isAlone: book.accounts.length === 1 }),
+    };
+  };
+
+  return { of, close };
+};
