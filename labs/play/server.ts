@@ -13,14 +13,8 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { Fault } from '#contracts/faults.ts';
-import type { Json } from '#contracts/identifiers.ts';
-import {
-  pageHeaders,
-  readBody,
-  reply,
-  type Route,
-  startGuarded,
-} from '#reference/operations/serving/guard.ts';
+import { readBody, reply, type Route, startGuarded } from '#reference/operations/serving/guard.ts';
+import { servedPage, type Page } from '#reference/operations/serving/page/page.ts';
 import type { PageBundle } from '#reference/picture/document.ts';
 import { createLatest, REPLACED } from './latest.ts';
 import type { Beginning, World } from './world.ts';
@@ -49,19 +43,12 @@ export interface PlayServerOptions {
 /** JSON for a script element: no text in it ends the element. */
 const inScript = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
 
-const documentOf = ({ script, style }: PageBundle, beginning: Beginning, nonce: string): string =>
-  `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<title>Play</title>
-<style nonce="${nonce}">${style}</style>
-<div id="page"></div>
-<script type="application/json" id="beginning">${inScript(beginning)}</script>
-<script nonce="${nonce}">${script}</script>
-</html>
-`;
+const pageOf = (bundle: PageBundle, beginning: Beginning): Page =>
+  servedPage(
+    bundle,
+    'Play',
+    `<script type="application/json" id="beginning">${inScript(beginning)}</script>\n`,
+  );
 
 interface Asked {
   readonly steps: readonly string[];
@@ -127,7 +114,7 @@ export const startPlayServer = async (options: PlayServerOptions): Promise<PlayS
         const asked = readAsked(body);
         const answer = await runLatest(() => act(asked));
         if (answer === REPLACED) reply(response, 409, { error: 'a newer request took its place' });
-        else reply(response, 200, answer as Json);
+        else reply(response, 200, answer);
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
         reply(response, 400, { error: error.message });
@@ -137,13 +124,12 @@ export const startPlayServer = async (options: PlayServerOptions): Promise<PlayS
   const server = await startGuarded({
     routes: {
       'GET /': (_request, response) => {
-        const nonce = randomBytes(16).toString('base64');
-        response.writeHead(200, pageHeaders(nonce)).end(documentOf(page, beginning, nonce));
+        const { headers, body } = pageOf(page, beginning);
+        response.writeHead(200, headers).end(body);
       },
       'POST /play': answering(({ steps, whose }) => world.play(steps, whose)),
       'POST /keep': answering(({ steps }) => world.keep(steps)),
-      'GET /standing': async (_request, response) =>
-        reply(response, 200, (await world.standing()) as Json),
+      'GET /standing': async (_request, response) => reply(response, 200, await world.standing()),
       'GET /saved': saves.serve,
     },
     openRoutes: ['GET /'],

@@ -208,7 +208,8 @@ describe('who may ask', () => {
   ])('nothing is at %s %s', async (method, path) => {
     const reply = await send({ method, path, body: method === 'GET' ? '' : status });
     expect(reply.status).toBe(404);
-    const error = 'expected POST /rpc, GET /events, GET /store, GET /metrics, HEAD /metrics, GET /';
+    const error =
+      'expected POST /rpc, GET /events, GET /store, GET /metrics, HEAD /metrics, POST /overview, GET /';
     expect(reply.body).toBe(method === 'HEAD' ? '' : JSON.stringify({ error }));
   });
 });
@@ -594,17 +595,17 @@ describe('event streams', () => {
 
 /** The node with events that a test makes up. */
 const sayable = () => {
-  let heard: ((event: NodeEvent) => void) | undefined;
+  const listeners = new Set<(event: NodeEvent) => void>();
   const watched = Object.assign(Object.create(node) as Node, {
     watch: (listener: (event: NodeEvent) => void) => {
-      heard = listener;
-      return () => (heard = undefined);
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
   });
   return {
     watched,
-    say: (event: NodeEvent) => heard?.(event),
-    hasWatcher: () => heard !== undefined,
+    say: (event: NodeEvent) => listeners.forEach((listener) => listener(event)),
+    hasWatcher: () => listeners.size > 0,
   };
 };
 

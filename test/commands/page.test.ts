@@ -17,8 +17,10 @@ describe('the document', () => {
       return nonce;
     });
     expect(nonces[0]).not.toBe(nonces[1]);
-    expect(first.body).not.toMatch(
-      /\b(?:src|href)=|innerHTML|insertAdjacent|document\.write|eval\(/,
+    expect(first.body).not.toMatch(/\b(?:src|href)=|url\(|@import/);
+    // So the browser refuses every way of making HTML from a text.
+    expect(first.headers['content-security-policy']).toContain(
+      "require-trusted-types-for 'script'",
     );
   });
 });

@@ -35,11 +35,12 @@ afterAll(async () => {
 /** A node with a book, and a way to make it tell an event. */
 const serve = async () => {
   const telemetry = createBook({ now: () => performance.now() });
-  let tell: ((event: NodeEvent) => void) | undefined;
+  const listeners: ((event: NodeEvent) => void)[] = [];
+  const tell = (event: NodeEvent): void => listeners.forEach((heard) => heard(event));
   const node = Object.assign(Object.create(offline) as Node, {
     telemetry,
     watch: (heard: (event: NodeEvent) => void) => {
-      tell = heard;
+      listeners.push(heard);
       return () => undefined;
     },
   });
@@ -50,7 +51,7 @@ const serve = async () => {
     server,
     telemetry,
     control,
-    tell: (text: string) => tell?.({ event: 'failed', reason: text }),
+    tell: (text: string) => tell({ event: 'failed', reason: text }),
     url: (path: string) => `http://${server.address}${path}`,
   };
 };

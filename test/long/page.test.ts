@@ -1,18 +1,19 @@
 /**
- * The live page in a real browser, told by a node that only strangers ever wrote to: everything stays text,
- * whatever it says, and there is never more of it than the page has room for.
+ * The live page of one node in a real browser. The nodes are the reference, in the simulator, so the test decides when
+ * time passes for them.
  */
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
-import type { Node, NodeEvent } from '#contracts/node.ts';
-import type { SignedRecord } from '#contracts/records.ts';
-import { openOffline } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import type { Node } from '#contracts/node.ts';
+import { asJson } from '#contracts/records.ts';
 import { startControl, type ControlServer } from '#reference/operations/serving/control.ts';
+import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
-import { cleanUp, inProcess, temporary, until } from '#test/support/command.ts';
+import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
+import { cleanUp, temporary } from '#test/support/command.ts';
+import { foundCooperative, signEntries } from '#test/support/cooperative.ts';
+import { balancesOn, overflowPx, showing, textsOf, travelsOn } from '#test/support/live-page.ts';
+import { openNode } from '#test/support/rig.ts';
 
 const TOKEN = 't'.repeat(43);
 
@@ -37,190 +38,226 @@ const NAUGHTY = [
   '\ufeff',
   'undefined',
   '__proto__',
-  'x'.repeat(10_000),
+  'x'.repeat(250),
 ];
 
 const pages: Page[] = [];
 const servers: ControlServer[] = [];
-let node: Node | undefined;
 
 afterEach(async () => {
   await Promise.all(pages.splice(0).map((page) => page.close()));
   await Promise.all(servers.splice(0).map((server) => server.close()));
 });
-afterAll(async () => {
-  await node?.stop();
-  cleanUp();
-});
+afterAll(cleanUp);
 
-/** A node whose answers are replaced by these, and a way to make it tell an event. */
-const serve = async (answers: Partial<Node> = {}) => {
-  if (!node) {
-    const directory = temporary();
-    await inProcess('init', 'network', 'x', 'name', 'me', 'data', directory);
-    node = await openOffline(homeAt(directory), referenceLayers, readSettings());
-  }
-  let tell: ((event: NodeEvent) => void) | undefined;
-  const told = Object.assign(Object.create(node) as Node, {
-    watch: (heard: (event: NodeEvent) => void) => {
-      tell = heard;
-      return () => undefined;
-    },
-    ...answers,
-  });
-  const server = await startControl(told, TOKEN);
+const serve = async (node: Node, token = TOKEN, port = 0) => {
+  const server = await startControl(node, token, { port, dataWords: ' data ./ann' });
   servers.push(server);
-  return { server, tell: (event: NodeEvent) => tell?.(event) };
+  return server;
 };
 
-const open = async (address: string): Promise<Page> => {
-  const page = await openPage(address);
+const open = async (node: Node, fragment = `#${TOKEN}`) => {
+  const server = await serve(node);
+  const page = await openPage(`http://${server.address}/${fragment}`, { timeZone: 'Asia/Tokyo' });
   pages.push(page);
-  return page;
+  return { server, page };
 };
 
-const textOf = (page: Page, id: string): Promise<string> =>
-  page.evaluate(`document.getElementById('${id}')?.textContent ?? ''`);
+/** Three linked nodes, and the page of ann. */
+const three = async (fragment?: string) => {
+  const cluster = await startCluster('page', 3, { names: ['ann', 'ben', 'cleo'] });
+  await run(cluster, 1_000);
+  const [ann, ben, cleo] = cluster.places.map(nodeOf) as [Node, Node, Node];
+  const pay = async (from: Node, to: Node, amount: bigint, memo = '') => {
+    const payment = { currency: CURRENCY, to: to.did, amount, ...(memo && { memo }) };
+    expect(await answerOf(cluster, from.pay(payment))).toMatchObject({ ok: true });
+    await run(cluster, 200);
+  };
+  return { cluster, ann, ben, cleo, pay, ...(await open(ann, fragment)) };
+};
 
-const showing = (page: Page, id: string, words: string): Promise<true> =>
-  until(`${id} to show ${words}`, async () =>
-    (await textOf(page, id)).includes(words) ? true : undefined,
-  );
-
-const delivery = (topic: string): NodeEvent => ({
-  event: 'delivered',
-  record: { id: topic, topic, author: 'did:key:x', sequence: 1 } as unknown as SignedRecord,
-  verdict: { status: 'accepted', reason: topic },
-});
-
-describe.skipIf(browserMissing)('in a browser', () => {
-  it('shows peers, topics, balances and events as they come, and keeps the token out of sight', async () => {
-    const peer = { did: 'did:key:peer' as Did, address: '127.0.0.1:7', side: 'dialler' } as const;
-    const { server, tell } = await serve({ peers: () => [{ ...peer, roundTripMs: 1.5 }] });
-    const page = await open(`http://${server.address}/#${TOKEN}`);
-    await showing(page, 'state', 'live');
-    await showing(page, 'name', 'me in x');
-    await showing(page, 'peers', '127.0.0.1:7');
-    await showing(page, 'topics', 'ledger:hours');
-    await showing(page, 'balances', 'sum 0.00');
+describe.skipIf(browserMissing)('the page of a node', () => {
+  it('shows people, payments in words and in the time of the reader, and entries that travel', async () => {
+    const { page, server, ann, ben, pay } = await three();
+    await showing(page, 'header', 'The node of ann is linked with ben and cleo.');
+    await showing(page, '.payments', 'There is no payment in hours.');
     expect(await page.evaluate('location.href')).toBe(`http://${server.address}/`);
-    tell(delivery('ledger:hours'));
-    await showing(page, 'events', 'delivered');
+    await page.prefer({ 'prefers-reduced-motion': 'reduce' });
+    const travels = await travelsOn(page);
+
+    await pay(ben, ann, 1_000n, 'roof repair');
+    await showing(page, '.payments', 'ben paid ann 10.00 hours roof repair');
+    expect(await balancesOn(page)).toEqual(['ann +10.00', 'ben −10.00', 'cleo 0.00']);
+    // The simulator begins at midnight, UTC.
+    expect(await textsOf(page, '.payments time')).toEqual([expect.stringMatching(/2026.*9:00/)]);
+    await travels('ben#1');
+
+    const [annsBar, bensBar] = await page.evaluate<[number, number][]>(`
+      [...document.querySelectorAll('.fill')].map((fill) => {
+        const [bar, track] = [fill, fill.parentNode].map((each) => each.getBoundingClientRect());
+        return [bar.left, bar.right].map((x) => Math.round((100 * (x - track.left)) / track.width));
+      })`);
+    expect([annsBar, bensBar]).toEqual([
+      [50, 100],
+      [0, 50],
+    ]);
+
+    const shown = () => page.evaluate<string>('document.body.innerText');
+    expect(await shown()).not.toMatch(/did:key|fingerprint/);
+    await page.click('ben');
+    await showing(page, '.opened', ben.did);
+    await page.click('Details');
+    await showing(page, '.details', "ben's record 1 is accepted");
+    await showing(page, '.details', '10.0.0.2');
+    expect(await shown()).not.toMatch(/hasIssues|\d{13}\s|[{}]/);
+    // The page of a node only reads.
+    expect(await textsOf(page, '.controls')).toEqual([]);
     expect(page.complaints).toEqual([]);
   });
 
-  it('asks for the token where it has none, and again where it is wrong', async () => {
-    const { server } = await serve();
-    const page = await open(`http://${server.address}/`);
-    await until('the form', async () =>
-      (await page.evaluate<boolean>(`document.getElementById('ask')?.hidden === false`))
-        ? true
-        : undefined,
+  it('shows a cut with the command that heals it, and the entry that comes afterwards', async () => {
+    const { page, cluster, ann, ben, cleo, pay } = await three();
+    await showing(page, '.network', 'ann and ben: linked');
+    const travels = await travelsOn(page);
+    ann.cut([ben.did, cleo.did]);
+    await pay(ben, cleo, 300n);
+    await showing(page, '.attention', 'npm run node fault heal data ./ann');
+    expect(await textsOf(page, '.break')).toEqual(['×cut', '×cut']);
+    expect(await balancesOn(page)).toEqual(['ann 0.00', 'ben 0.00', 'cleo 0.00']);
+
+    ann.heal();
+    await runUntil(cluster, () => ann.balances(TOPIC).size > 0 && ann.peers().length === 2);
+    await showing(page, '.payments', 'ben paid cleo 3.00 hours');
+    await travels('ben#1');
+    expect(await textsOf(page, '.break, .attention')).toEqual([]);
+  });
+
+  it('keeps the focus on a payment while newer ones come, and one zero line for long amounts', async () => {
+    const { page, ann, ben, cleo, pay } = await three();
+    await pay(ben, ann, 9_000n, 'first');
+    await showing(page, '.payments', 'first');
+    await page.click('.payments summary');
+    for (let count = 1; count <= 9; count++) await pay(cleo, ann, 200n, `later ${count}`);
+    await showing(page, '.payments', 'later 9');
+    expect(await page.evaluate('document.activeElement.textContent')).toMatch(/^ben paid ann/);
+    const widths = await page.evaluate<number[]>(
+      `[...document.querySelectorAll('.axis, .track')].map((each) => each.offsetWidth)`,
     );
-    const type = (token: string) =>
-      page.evaluate(`(() => {
-        document.getElementById('token').value = '${token}';
-        document.querySelector('button').click();
-      })()`);
-    await type('wrong');
-    await showing(page, 'state', 'not the one of the node');
-    expect(await page.evaluate(`document.getElementById('main').hidden`)).toBe(true);
-    await type(TOKEN);
-    await showing(page, 'name', 'me in x');
+    expect(new Set(widths).size).toBe(1);
   });
 
-  it('says that a node does not answer, and goes on by itself when it does', async () => {
-    const { server } = await serve();
-    const page = await open(`http://${server.address}/#${TOKEN}`);
-    await showing(page, 'state', 'live');
-    await server.close();
-    servers.length = 0;
-    await showing(page, 'state', 'does not answer');
-    const again = await startControl(node!, TOKEN, { port: Number(server.address.split(':')[1]) });
-    servers.push(again);
-    await showing(page, 'state', 'live');
-    expect(await page.evaluate(`document.getElementById('main').hidden`)).toBe(false);
+  it('lists the links of a node that has many', async () => {
+    const names = ['ann', 'ben', 'cleo', 'dora', 'eli', 'finn', 'gus', 'hana'];
+    const cluster = await startCluster('many', names.length, { names });
+    await run(cluster, 1_000);
+    const [ann, ben, cleo] = cluster.places.map(nodeOf) as [Node, Node, Node];
+    ann.cut([cleo.did]);
+    await answerOf(cluster, ben.pay({ currency: CURRENCY, to: ann.did, amount: 1n }));
+    await run(cluster, 1_000);
+    const { page } = await open(ann);
+    await showing(page, 'header', 'is linked with 6 other nodes');
+    const rows = await textsOf(page, '.peers li');
+    expect(rows).toHaveLength(7);
+    expect(rows).toContain('cleo cut ');
+    expect(rows).toContainEqual(expect.stringMatching(/ linked ben#1$/));
   });
 
-  it('makes text of whatever strangers write', async () => {
-    const peers = NAUGHTY.map((text) => ({
-      did: text as Did,
-      address: text,
-      side: 'dialler' as const,
-      roundTripMs: undefined,
-    }));
-    const { server, tell } = await serve({ peers: () => peers });
-    const page = await open(`http://${server.address}/#${TOKEN}`);
-    await showing(page, 'state', 'live');
-    await showing(page, 'peers', NAUGHTY[0]!);
-    for (const text of NAUGHTY) tell(delivery(text));
-    await showing(page, 'events', NAUGHTY[0]!);
-    await showing(page, 'events', 'xxxxxxxx...');
+  it('asks for the token if it has none, and again if it is wrong', async () => {
+    const { page } = await three('');
+    await showing(page, 'h1', 'needs the token');
+    await page.type('#token', 'wrong €');
+    await page.press('Enter');
+    await showing(page, '[role=alert]', 'The token was refused.');
+    expect(await balancesOn(page)).toEqual([]);
+    await page.type('#token', ` ${TOKEN} `);
+    await page.press('Enter');
+    await showing(page, 'header', 'The node of ann');
+    await page.evaluate('document.body.replaceChildren(), location.reload()');
+    await showing(page, 'header', 'The node of ann');
+  });
+
+  it('keeps the last state while the node does not answer, and reconnects', async () => {
+    const { page, server, ann, ben, pay } = await three();
+    const port = Number(server.address.split(':')[1]);
+    await showing(page, 'header', 'The node of ann');
+    await servers.pop()!.close();
+    await showing(page, '[role=alert]', 'There is no answer since');
+    expect(await balancesOn(page)).toHaveLength(3);
+    await pay(ben, ann, 100n);
+    await serve(ann, TOKEN, port);
+    await showing(page, '.payments', 'ben paid ann 1.00 hours');
+    expect(await textsOf(page, '[role=alert]')).toEqual(['']);
+
+    // A node that starts again has a new token. Its address differs only after the #.
+    await servers.pop()!.close();
+    await serve(ann, 'u'.repeat(43), port);
+    await showing(page, '[role=alert]', 'new one at each start');
+    await page.evaluate(`location.hash = '${'u'.repeat(43)}'`);
+    await showing(page, 'header', 'The node of ann');
+    expect(await page.evaluate('location.hash')).toBe('');
+  });
+
+  it('makes text of whatever strangers write, and fits it on a phone', async () => {
+    const { page, cluster, ann, ben, pay } = await three();
+    await page.resize(320, 700);
+    for (const text of NAUGHTY) await pay(ben, ann, 1n, text);
+    const [{ record }] = ann.history(TOPIC, ann.did) as [ReturnType<Node['history']>[number]];
+    await answerOf(cluster, ben.dispute(TOPIC, record.id, NAUGHTY[1]!));
+    await run(cluster, 200);
+    await showing(page, '.attention', 'dispute');
+    await page.click(`Show ${NAUGHTY.length - 8} more`);
+    await page.click('Details');
+    await showing(page, '.details', NAUGHTY[1]!);
+    const memos = await textsOf(page, '.payments q');
+    expect(memos).toEqual(expect.arrayContaining(NAUGHTY.filter((text) => /^[ -~]+$/.test(text))));
+    expect(memos.join('')).not.toContain('\u202e');
     expect(await page.evaluate('window.hacked ?? null')).toBeNull();
-    const tags = await page.evaluate<string[]>(
-      `[...new Set([...document.querySelectorAll('main *')].map((each) => each.tagName))].sort()`,
-    );
-    expect(tags).toEqual(
-      [
-        'DIV',
-        'H2',
-        'LI',
-        'OL',
-        'P',
-        'SECTION',
-        'TABLE',
-        'TBODY',
-        'TD',
-        'TH',
-        'THEAD',
-        'TR',
-        'WBR',
-      ].sort(),
-    );
-    const longest = await page.evaluate<number>(
-      `Math.max(...[...document.querySelectorAll('td')].map((each) => each.textContent.length))`,
-    );
-    expect(longest).toBeLessThan(600);
+    expect(await textsOf(page, 'main :is(img, script, iframe, svg svg), q *')).toEqual([]);
+    expect(await overflowPx(page)).toBe(0);
     expect(page.complaints).toEqual([]);
-  });
-
-  it('breaks no amount and no word on a phone, only keys', async () => {
-    const { server } = await serve();
-    const page = await open(`http://${server.address}/#${TOKEN}`);
-    await page.resize(360, 800);
-    await showing(page, 'balances', 'sum 0.00');
-    const broken = await page.evaluate(`(() => {
-      const words = [...document.querySelectorAll('th, td:not(.key)')]
-        .flatMap((cell) => [...cell.childNodes].filter(({ data }) => data))
-        .flatMap((node) => [...node.data.matchAll(/\\S+/g)].map((word) => ({ node, word })));
-      return words.filter(({ node, word }) => {
-        const range = document.createRange();
-        range.setStart(node, word.index);
-        range.setEnd(node, word.index + word[0].length);
-        return range.getClientRects().length > 1;
-      }).map(({ word }) => word[0]);
-    })()`);
-    expect(broken).toEqual([]);
   });
 
   it('shows so many rows of a hundred thousand, and so many events', async () => {
+    const ann = nodeOf((await startCluster('rows', 1)).places[0]);
+    // No node can have so many links.
     const many = Array.from({ length: 100_000 }, (_, index) => ({
       did: `did:key:${index}` as Did,
       address: `127.0.0.1:${index}`,
       side: 'dialler' as const,
       roundTripMs: index,
     }));
-    const { server, tell } = await serve({ peers: () => many });
-    const page = await open(`http://${server.address}/#${TOKEN}`);
-    await showing(page, 'peers', 'and 99800 more');
-    const rows = await page.evaluate(`document.querySelectorAll('#peers tbody tr').length`);
-    expect(rows).toBe(200);
-    for (let index = 0; index < 1_000; index++) {
-      tell(delivery(`ledger:${index}`));
-      // A watcher has room for 256 at a time, and a moment to read them.
-      if (index % 100 === 99) await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    await showing(page, 'events', 'ledger:999');
-    expect(await page.evaluate(`document.querySelectorAll('#events li').length`)).toBe(200);
+    const { page } = await open(Object.assign(Object.create(ann) as Node, { peers: () => many }));
+    await showing(page, '.network', 'These are 128 of 100000 links.');
+    for (let index = 0; index < 1_000; index++)
+      ann.searching({ places: [`place ${index}`], reason: undefined });
+    await page.click('Details');
+    await showing(page, '[aria-label=Links]', 'and 99800 more');
+    await showing(page, '.details', 'place 999');
+    expect(await textsOf(page, '.peers li')).toHaveLength(128);
+    expect(await textsOf(page, '[aria-label=Links] tbody tr')).toHaveLength(200);
+    expect(await textsOf(page, '[aria-label="Latest events"] tbody tr')).toHaveLength(100);
+  });
+
+  it('stays small with ten thousand entries and three hundred people', async () => {
+    const cooperative = foundCooperative(300, { trust: false });
+    const { node, store } = await openNode({ cooperative, member: 0, folder: temporary() });
+    const entries = signEntries(cooperative, 10_001).map(asJson);
+    await node.imported(TOPIC, entries.slice(0, -1));
+    const { page } = await open(node);
+    await showing(page, '.payments h2', '10,000');
+    expect((await balancesOn(page))[0]).toContain(node.did.slice(-8));
+    await page.click('Show 92 more');
+    await page.click('Show 188 more');
+    await showing(page, '.payments', 'npm run node history all data ./ann');
+    await node.imported(TOPIC, entries.slice(-1));
+    await showing(page, '.payments li', 'entry 10000:');
+    expect(await textsOf(page, '.payments li')).toHaveLength(100);
+    expect(await page.evaluate(`document.querySelectorAll('*').length`)).toBeLessThan(4_000);
+
+    const end = cooperative.members[299]!.signer.did.slice(-8);
+    await page.type('[type=search]', end.toUpperCase());
+    await showing(page, '.people tbody tr:only-child', end);
+    await node.stop();
+    await store.close();
   });
 });

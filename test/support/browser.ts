@@ -27,6 +27,12 @@ interface Answer {
   readonly error?: { readonly message: string };
 }
 
+interface SpokenNode {
+  readonly ignored: boolean;
+  readonly role?: { readonly value: string };
+  readonly name?: { readonly value: string };
+}
+
 export interface Page {
   /** The value of an expression, in the page. */
   evaluate<Value>(expression: string): Promise<Value>;
@@ -36,6 +42,10 @@ export interface Page {
   click(target: string): Promise<void>;
   /** Presses a key: `b`, `ArrowRight`. One that is held repeats so often. */
   press(key: string, repeats?: number): Promise<void>;
+  /** Replaces the text of the field that a selector finds, as typing does. */
+  type(target: string, text: string): Promise<void>;
+  /** What a screen reader is given: the role and the name of each element that has a role. */
+  spoken(): Promise<readonly { readonly role: string; readonly name: string }[]>;
   /** The size of the window, in CSS pixels. */
   resize(width: number, height: number): Promise<void>;
   /** What a person prefers: `prefers-color-scheme` to `dark`. */
@@ -48,6 +58,8 @@ export interface Page {
 interface PageOptions {
   /** No address on any network answers. */
   readonly offline?: boolean;
+  /** The time zone of the reader: `Asia/Tokyo`. */
+  readonly timeZone?: string;
 }
 
 /** Where to click: the page scrolls there first. Undefined where nothing can be seen. */
@@ -92,7 +104,7 @@ const KEY_CODES: { readonly [key: string]: number } = {
 /** Opens an address. */
 export const openPage = async (
   address: string,
-  { offline = false }: PageOptions = {},
+  { offline = false, timeZone }: PageOptions = {},
 ): Promise<Page> => {
   const profile = mkdtempSync(join(tmpdir(), 'murmuration-browser-'));
   const child = spawn(
@@ -148,6 +160,7 @@ export const openPage = async (
     const conditions = { offline, latency: 0, downloadThroughput: -1, uploadThroughput: -1 };
     await ask('Network.emulateNetworkConditions', conditions, session);
   }
+  if (timeZone) await ask('Emulation.setTimezoneOverride', { timezoneId: timeZone }, session);
   await ask('Page.navigate', { url: address }, session);
 
   const evaluate = async <Value>(expression: string): Promise<Value> => {
@@ -181,6 +194,20 @@ export const openPage = async (
         await ask('Input.dispatchKeyEvent', { ...down, autoRepeat: true }, session);
       }
       await ask('Input.dispatchKeyEvent', { type: 'keyUp', ...params }, session);
+    },
+    async type(target, text) {
+      await evaluate(`{
+        const field = document.querySelector(${JSON.stringify(target)});
+        field.focus();
+        field.select();
+      }`);
+      await ask('Input.insertText', { text }, session);
+    },
+    async spoken() {
+      const { nodes } = await ask('Accessibility.getFullAXTree', {}, session);
+      return (nodes as readonly SpokenNode[])
+        .filter(({ ignored }) => !ignored)
+        .map(({ role, name }) => ({ role: role?.value ?? '', name: name?.value ?? '' }));
     },
     async resize(width, height) {
       const params = { width, height, deviceScaleFactor: 1, mobile: false };

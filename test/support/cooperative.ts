@@ -35,8 +35,8 @@ const memberOf = (index: number): Member => {
   return { seed, signer: createSigner(seed) };
 };
 
-/** Everybody may owe a great deal, and trusts everybody. */
-const genesisOf = (members: readonly Member[]): Genesis => {
+/** Everybody may owe a great deal. With `trust`, everybody trusts everybody. */
+const genesisOf = (members: readonly Member[], trust: boolean): Genesis => {
   const dids = members.map(({ signer }) => signer.did);
   const [steward] = dids;
   return {
@@ -52,7 +52,7 @@ const genesisOf = (members: readonly Member[]): Genesis => {
       cap: 1_000_000_000,
       untilSequence: Number.MAX_SAFE_INTEGER,
     })),
-    trust: dids.flatMap((from) =>
+    trust: (trust ? dids : []).flatMap((from) =>
       dids.filter((to) => to !== from).map((to) => ({ from, to, score: 0.6 })),
     ),
     names: {},
@@ -60,10 +60,10 @@ const genesisOf = (members: readonly Member[]): Genesis => {
 };
 
 /** A cooperative of so many members. */
-export const foundCooperative = (count: number): Cooperative => {
+export const foundCooperative = (count: number, { trust = true } = {}): Cooperative => {
   const members = Array.from({ length: count }, (_, index) => memberOf(index));
   const content = referenceLayers.content();
-  const network = networkOf(genesisOf(members), content);
+  const network = networkOf(genesisOf(members, trust), content);
   return {
     members,
     network,

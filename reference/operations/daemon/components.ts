@@ -22,6 +22,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
 import { createNode } from '#reference/node/node.ts';
 import { leaversMaxOf } from '#reference/node/peers/peering.ts';
+import { dataWords } from '../network/link-advice.ts';
 import { blockedPortAdvice, isBlockedPort } from '../serving/blocked-ports.ts';
 import type { Changes } from '../serving/changes.ts';
 import { portOf } from '../serving/client.ts';
@@ -191,6 +192,7 @@ export const componentsOf = (options: DaemonOptions) => {
         died,
         mailbox: layers.mailbox,
         store: storage.value,
+        dataWords: dataWords(home),
         ...(controlPort !== 'none' && { port: controlPort }),
         ...(changes && { changes }),
       });

@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
+import type { Scene, Wish } from '#reference/picture/live/scene.ts';
 import type { Answer } from '../method.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { olderName } from '../old-names.ts';
@@ -21,7 +22,8 @@ export interface Control {
  * Where a browser finds the live page. Behind the # the token goes to the page and to nobody else: a browser sends
  * no fragment.
  */
-export const pageOf = ({ address, token }: Control): string => `http://${address}/#${token}`;
+export const pageOf = ({ address, token }: Omit<Control, 'pid'>): string =>
+  `http://${address}/#${token}`;
 
 export const portOf = ({ address }: Pick<Control, 'address'>): number =>
   Number(address.slice(address.lastIndexOf(':') + 1));
@@ -157,9 +159,13 @@ const request = async (control: Control, method: string, params: unknown): Promi
   return answer;
 };
 
-/** What a GET of this path brings. Faults as those of `callNode`; an end before the end is one too. */
-const readPath = async (control: Control, path: string): Promise<AsyncIterable<Uint8Array>> => {
-  const response = await reach(control, path);
+/** The answer to a request for this path, by default a GET. Faults as those of `callNode`; an end before the end is one too. */
+const readPath = async (
+  control: Control,
+  path: string,
+  options?: Partial<DirectRequest>,
+): Promise<AsyncIterable<Uint8Array>> => {
+  const response = await reach(control, path, options);
   if (response.statusCode !== 200) {
     const reason = await text(response);
     throw new Fault('node_unreachable', `the node answered ${response.statusCode}: ${reason}`);
@@ -180,6 +186,21 @@ export const readStore = (control: Control): Promise<AsyncIterable<Uint8Array>> 
 /** What a running node has counted, as Prometheus reads it. */
 export const readMetrics = async (control: Control): Promise<string> =>
   text(Readable.from(await readPath(control, '/metrics')));
+
+/** The data of the live page of a running node. Throws the Faults of `callNode`. */
+export const sceneOf = async (
+  control: Control,
+  wish: Wish,
+  timeoutMs = ANSWER_TIMEOUT_MS,
+): Promise<Scene> => {
+  const body = await readPath(control, '/overview', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(wish),
+    signal: AbortSignal.timeout(timeoutMs),
+  });
+  return JSON.parse(await text(Readable.from(body))) as Scene;
+};
 
 const silent = (address: string, cause: unknown): Fault =>
   new Fault(

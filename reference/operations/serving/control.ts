@@ -7,6 +7,7 @@
  *   GET  /events   server-sent events (`events.ts`)
  *   GET  /store    the store as lines, for a backup; one reader at a time
  *   GET  /metrics  what was counted, as Prometheus reads it; HEAD too
+ *   POST /overview what the live page shows (`scenes.ts`)
  *   GET  /         the live page. It knows nothing by itself: it asks for the token, and with it the node
  *
  * Questions are answered as they come; changes go through a mailbox (`changes.ts`), and each stream of
@@ -23,10 +24,18 @@ import { create as createMailbox } from '#reference/mailbox/mailbox.ts';
 import { createExposition, EXPOSITION_TYPE } from '#reference/telemetry/exposition.ts';
 import { bindFault } from '#reference/transport/parts.ts';
 import { createChanges, type Changes } from './changes.ts';
-import { type GuardedServer, readBody, reply, type Route, startGuarded } from './guard.ts';
+import {
+  type GuardedServer,
+  jsonRoute,
+  readBody,
+  reply,
+  type Route,
+  startGuarded,
+} from './guard.ts';
 import { answerBody, type Run } from './json-rpc.ts';
 import { methodNamed, methods, runMethod } from '../methods.ts';
-import { livePage } from './page/page.ts';
+import { servePage } from './page/page.ts';
+import { createScenes, wishShape } from './scenes.ts';
 import { createEventStream, STREAMS_MAX } from './stream.ts';
 
 export const BODY_BYTES_MAX = 16_777_216;
@@ -46,6 +55,8 @@ export interface ControlOptions {
   readonly changes?: Changes;
   /** For backups; without it there is nothing to back up. */
   readonly store?: Pick<DurableStore, 'load'>;
+  /** The words that select the data directory of the node in a command: ` data DIR`. By default none. */
+  readonly dataWords?: string;
 }
 
 /** Serves a node to whoever holds the token. Port 0 lets the kernel choose. */
@@ -61,6 +72,7 @@ export const startControl = async (
     'service.name': 'murmuration',
     'service.instance.id': node.did,
   });
+  const scenes = createScenes(node, given.dataWords ?? '');
   /** An iteration keeps the files of the store as they were: one at a time costs that once. */
   let isStoreRead = false;
 
@@ -117,10 +129,8 @@ export const startControl = async (
     'HEAD /metrics': (_request, response) => {
       response.writeHead(200, { 'content-type': EXPOSITION_TYPE }).end();
     },
-    'GET /': async (_request, response) => {
-      const { headers, body } = await livePage();
-      response.writeHead(200, headers).end(body);
-    },
+    'POST /overview': jsonRoute(wishShape, scenes.of),
+    'GET /': servePage,
   };
 
   const server = await startGuarded({
@@ -131,12 +141,14 @@ export const startControl = async (
     port,
     died,
   }).catch((error: unknown) => {
+    scenes.close();
     throw bindFault(`127.0.0.1:${port}`, error);
   });
   return {
     address: server.address,
     close() {
       stream.close();
+      scenes.close();
       if (!given.changes) changes.close();
       return server.close();
     },

@@ -8,8 +8,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { timingSafeEqual } from 'node:crypto';
+import type { ZodType } from 'zod';
 import { messageOf } from '#contracts/faults.ts';
-import type { Json } from '#contracts/identifiers.ts';
 
 /** Connections at one time: the streams, and room for questions. */
 const CONNECTIONS_MAX = 64;
@@ -66,7 +66,7 @@ const objection = (
   return sameText(authorization, `Bearer ${token}`) ? undefined : [401, `expected ${tokenWords}`];
 };
 
-export const reply = (response: ServerResponse, status: number, body: Json): void => {
+export const reply = (response: ServerResponse, status: number, body: unknown): void => {
   response.writeHead(status, { 'content-type': 'application/json' });
   response.end(JSON.stringify(body));
 };
@@ -92,6 +92,27 @@ export const readBody = async (
   }
   return Buffer.concat(chunks);
 };
+
+/** The limit for the body of a `jsonRoute`. */
+const JSON_BYTES_MAX = 4_096;
+
+/** A route that answers a small JSON body of this shape with JSON. Another body gets status 400. */
+export const jsonRoute =
+  <Body>(shape: ZodType<Body>, answer: (body: Body) => Promise<unknown>): Route =>
+  async (request, response) => {
+    const body = await readBody(request, response, JSON_BYTES_MAX);
+    if (body === undefined) return;
+    let value: unknown;
+    try {
+      value = JSON.parse(body.toString('utf8'));
+    } catch {
+      return reply(response, 400, { error: 'expected JSON' });
+    }
+    const { data, error } = shape.safeParse(value);
+    if (!error) return reply(response, 200, await answer(data));
+    const { path, message } = error.issues[0]!;
+    reply(response, 400, { error: `${path.join('.') || 'body'}: ${message}` });
+  };
 
 /** Headers of a page that runs nothing but what carries this nonce, and connects only to its own server. */
 export const pageHeaders = (nonce: string): { readonly [name: string]: string } => ({

@@ -140,7 +140,8 @@ const SPOKEN: { readonly [as in Slot['as']]: string } = {
   wrong: ' is wrong',
 };
 
-const SlotBlock = ({ text, as }: Slot) => (
+/** One slot, with its state in words for a screen reader. */
+export const SlotBlock = ({ text, as }: Slot) => (
   <span class="slot" data-as={as}>
     {text}
     <span class="spoken">{SPOKEN[as]}</span>

@@ -1,0 +1,103 @@
+/** The script of the live page: it gets the token, and asks its own server for scenes. */
+import { render } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { Live } from '#reference/picture/live/live.tsx';
+import { Command } from '#reference/picture/live/parts.tsx';
+import type { Source } from '#reference/picture/live/source.ts';
+
+const KEY = 'murmuration-token';
+const PAUSE_MS_MIN = 400;
+const PAUSE_MS_MAX = 3_000;
+/** The page leaves a slow node alone for this many times as long as its answer took. */
+const PAUSE_FACTOR = 4;
+/** A node that is suspended accepts a connection and never answers. */
+const ANSWER_MS_MAX = 10_000;
+
+/** The token comes after the #, which a browser sends to nobody. It leaves the address bar at once. */
+const takeToken = (): string => {
+  const given = location.hash.slice(1);
+  history.replaceState(null, '', location.pathname);
+  return given || sessionStorage.getItem(KEY) || '';
+};
+
+const sourceOf = (token: string, refused: () => void): Source => {
+  const post = async <Answer,>(path: string, body: object): Promise<Answer> => {
+    const response = await fetch(path, {
+      method: 'POST',
+      // A typed token can have letters that no header may have.
+      headers: { authorization: `Bearer ${token.replaceAll(/[^!-~]/g, '?')}` },
+      body: JSON.stringify(body),
+      signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    });
+    if (response.status === 401) refused();
+    if (!response.ok) throw new Error(`the server answered ${response.status}`);
+    return (await response.json()) as Answer;
+  };
+  return {
+    scene: (wish) => post('/overview', wish),
+    act: (act) => post('/act', act),
+    pauseMs: (tookMs) => Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS_MIN, PAUSE_FACTOR * tookMs)),
+  };
+};
+
+interface AskProps {
+  readonly isRefused: boolean;
+  readonly use: (token: string) => void;
+}
+
+const AskForToken = ({ isRefused, use }: AskProps) => (
+  <main class="live">
+    <header>
+      <h1>This page needs the token of the node</h1>
+      <p role="alert">
+        {isRefused && 'The token was refused. A node makes a new one at each start.'}
+      </p>
+    </header>
+    <p>For the demo, open the last address that it has printed.</p>
+    <p>
+      For a node, this command prints an address with the token. Add “data DIR” if the node was
+      started with it.
+    </p>
+    <Command text="npm run node page" />
+    <p>
+      <label for="token">
+        Or paste the text of <code>control.token</code> from the data directory:
+      </label>
+    </p>
+    <form
+      class="buttons"
+      onSubmit={(event) => {
+        event.preventDefault();
+        use(String(new FormData(event.currentTarget).get('token')).trim());
+      }}
+    >
+      <input id="token" name="token" type="password" autocomplete="off" required />
+      <button class="main">Show</button>
+    </form>
+  </main>
+);
+
+const Page = () => {
+  const [{ token, isRefused }, setState] = useState(() => ({
+    token: takeToken(),
+    isRefused: false,
+  }));
+  const use = (given: string): void => setState({ token: given, isRefused: false });
+  // A new address with the same port does not load the page again.
+  useEffect(() => addEventListener('hashchange', () => use(takeToken())), []);
+  useEffect(() => sessionStorage.setItem(KEY, token), [token]);
+  const source = useMemo(
+    () => sourceOf(token, () => setState({ token: '', isRefused: true })),
+    [token],
+  );
+  if (token === '') return <AskForToken isRefused={isRefused} use={use} />;
+  const advice = (
+    <p>
+      After a new start, the page can have another address. <code>npm run node page</code> prints it
+      for a node, and the demo prints its own.
+    </p>
+  );
+  return <Live source={source} advice={advice} />;
+};
+
+render(<Page />, document.getElementById('page')!);

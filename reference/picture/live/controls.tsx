@@ -1,0 +1,86 @@
+/** What a visitor of the demo or of the playground can do: pay, cut and heal. */
+import { useState } from 'preact/hooks';
+import { Buttons } from '../page/buttons.tsx';
+import { capital } from '../sentences.ts';
+import type { Act, Overview } from './scene.ts';
+import { isCutting, namesOf } from './sides.ts';
+import type { Source } from './source.ts';
+
+interface ControlsProps {
+  readonly nodes: readonly Overview[];
+  readonly unit: string;
+  readonly act: Source['act'];
+}
+
+export const Controls = ({ nodes, unit, act }: ControlsProps) => {
+  const names = namesOf(nodes);
+  const [[from, to], setPair] = useState([names[0]!, names.at(-1)!] as const);
+  const [amount, setAmount] = useState('2');
+  const [{ done, refusal }, setResult] = useState<{ done?: string; refusal?: string }>({});
+  const isCut = nodes.some(isCutting);
+
+  /** `words` tell a screen reader that it has worked. */
+  const run = (asked: Act, words = ''): void => {
+    setResult({});
+    void act(asked).then(
+      (acted) =>
+        setResult(acted.ok ? { done: words } : { refusal: `${capital(acted.reason, names)}.` }),
+      () =>
+        setResult({ refusal: 'There was no answer. Look at the payments before you try again.' }),
+    );
+  };
+  const choice = (label: string, value: string, choose: (name: string) => void) => (
+    <select
+      aria-label={label}
+      value={value}
+      onChange={({ currentTarget }) => choose(currentTarget.value)}
+    >
+      {[...new Set([...names, value])].map((name) => (
+        <option key={name}>{name}</option>
+      ))}
+    </select>
+  );
+
+  return (
+    <section class="controls" aria-label="Pay, cut and heal">
+      <form
+        class="buttons"
+        onSubmit={(event) => {
+          event.preventDefault();
+          run(
+            { act: 'pay', from, to, amount: amount.trim() },
+            `${from} paid ${to} ${amount} ${unit}.`,
+          );
+        }}
+      >
+        {/* Nobody can pay themselves, so the same name on both sides swaps the two. */}
+        {choice('Who pays', from, (name) => setPair([name, name === to ? from : to]))}
+        <span>pays</span>
+        {choice('Who is paid', to, (name) => setPair([name === from ? to : from, name]))}
+        <input
+          aria-label={`Amount in ${unit}`}
+          inputMode="decimal"
+          maxLength={24}
+          value={amount}
+          onInput={({ currentTarget }) => setAmount(currentTarget.value)}
+        />
+        <span class="unit">{unit}</span>
+        <button class="main">Pay</button>
+      </form>
+      <Buttons
+        actions={[
+          {
+            label: 'Cut in two',
+            off: isCut,
+            run: () => run({ act: 'cut', side: names.slice(Math.ceil(names.length / 2)) }),
+          },
+          { label: 'Heal', off: !isCut, run: () => run({ act: 'heal' }) },
+        ]}
+      />
+      <span class="spoken" role="status">
+        {done}
+      </span>
+      <p role="alert">{refusal}</p>
+    </section>
+  );
+};

@@ -1,0 +1,43 @@
+/** Where the scenes of a page come from, and how the page keeps asking. */
+import { useEffect, useState } from 'preact/hooks';
+import type { Act, Acted, Scene, Wish } from './scene.ts';
+
+/** A server with real nodes, or a worker with simulated nodes. */
+export interface Source {
+  /** Rejects if there is no answer. */
+  scene(wish: Wish): Promise<Scene>;
+  act(act: Act): Promise<Acted>;
+  /** How long to wait before the next request, after an answer that took this long. */
+  pauseMs(tookMs: number): number;
+}
+
+/** The newest scene, and since when no newer one has come, if requests fail. */
+export interface Seen {
+  readonly scene?: Scene;
+  readonly failedAtMs?: number;
+}
+
+/** The pause after a request without an answer. */
+const RETRY_MS = 2_000;
+
+/** Asks again and again, one request at a time. A hidden page does not ask. A new wish is sent at once. */
+export const useScene = (source: Source, wish: Wish): Seen => {
+  const [seen, setSeen] = useState<Seen>({});
+  useEffect(() => {
+    let isOver = false;
+    const ask = async (): Promise<void> => {
+      const beganAtMs = performance.now();
+      const scene = await source.scene(wish).catch(() => undefined);
+      if (isOver) return;
+      setSeen((was) => (scene ? { scene } : { failedAtMs: Date.now(), ...was }));
+      // A browser gives no frames to a hidden page.
+      const next = (): void => void requestAnimationFrame(() => isOver || void ask());
+      setTimeout(next, scene ? source.pauseMs(performance.now() - beganAtMs) : RETRY_MS);
+    };
+    void ask();
+    return () => {
+      isOver = true;
+    };
+  }, [source, wish]);
+  return seen;
+};

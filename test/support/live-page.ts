@@ -1,0 +1,81 @@
+/** Reads the live page in a browser, and plays a partition on it. */
+import { expect } from 'vitest';
+import type { Page } from './browser.ts';
+import { until } from './command.ts';
+
+/** The text of each element that a selector finds. */
+export const textsOf = (page: Page, selector: string): Promise<string[]> =>
+  page.evaluate(
+    `[...document.querySelectorAll(${JSON.stringify(selector)})].map((each) => each.textContent)`,
+  );
+
+/** Waits until an element that the selector finds has these words. */
+export const showing = async (page: Page, selector: string, words: string): Promise<void> => {
+  let texts: string[] = [];
+  await until(
+    () => `${selector} to show "${words}"; it shows ${JSON.stringify(texts)}`,
+    async () => {
+      // A page that is loading cannot be asked.
+      texts = (await textsOf(page, selector).catch(() => undefined)) ?? [];
+      return texts.find((text) => text.includes(words));
+    },
+  );
+};
+
+/** A row for each person, with an amount for each side: `ann +1.00 −2.00`. */
+export const balancesOn = (page: Page): Promise<string[]> =>
+  page.evaluate(`[...document.querySelectorAll('.people tbody tr')].map((row) =>
+    [...row.cells].map((cell) => cell.textContent).join(' '))`);
+
+/** How much wider than the window the page is. */
+export const overflowPx = (page: Page): Promise<number> =>
+  page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth');
+
+/** Notes each block that travels from now on. Returns a function that waits until one of these entries has travelled. */
+export const travelsOn = async (page: Page) => {
+  await page.evaluate(`{
+    window.travelled = new Set();
+    new MutationObserver(() => {
+      for (const block of document.querySelectorAll('.travel .block')) travelled.add(block.textContent);
+    }).observe(document.body, { childList: true, subtree: true });
+  }`);
+  return (...entries: string[]): Promise<string> =>
+    until(`${entries.join(' or ')} to travel`, async () =>
+      (await page.evaluate<string[]>('[...travelled]')).find((each) => entries.includes(each)),
+    );
+};
+
+/**
+ * Cuts the network in two. The first member pays the last one 2 hours, and the last one pays the first one 5 hours.
+ * Then the cut heals. Returns the balances during and after the cut.
+ */
+export const playPartition = async (page: Page, first: string, last: string) => {
+  await page.click('Cut in two');
+  await showing(page, 'h1', 'The network is cut in two');
+  await page.click('Pay');
+  await showing(page, '.payments li', `${first} paid ${last} 2.00 hours`);
+  // With the keyboard: the last payer, and Enter in the field of the amount.
+  await page.evaluate(`document.querySelector('select').focus()`);
+  await page.press('End');
+  await page.type('.controls input', '5');
+  await page.press('Enter');
+  await showing(page, '.payments li', `${last} paid ${first} 5.00 hours`);
+  await showing(page, '.controls [role=status]', `${last} paid ${first} 5 hours.`);
+  await showing(page, '.payments em', `has not reached ${first}`);
+  await showing(page, 'header', 'The sides hold different entries.');
+  await until('each side to agree with itself', async () => {
+    const lacking = (await textsOf(page, '.payments em')).join(' ').match(/ and |, |reached /g);
+    return lacking?.length === (await textsOf(page, '.card')).length || undefined;
+  });
+  const during = await balancesOn(page);
+  expect(await overflowPx(page)).toBe(0);
+
+  const missing = await textsOf(page, '.payments li:has(em) .block');
+  const short = missing.map((entry) => entry.replace(/(?<=.).*#/, ''));
+  const travels = await travelsOn(page);
+  await page.click('Heal');
+  await showing(page, 'h1', 'nodes agree');
+  await travels(...missing, ...short);
+  await until('all links', async () => (await textsOf(page, '.break')).length === 0 || undefined);
+  return { during, after: await balancesOn(page) };
+};
