@@ -1,11 +1,12 @@
 /**
- * Writes the site into `site/`: the course, the manual and the API.
+ * Writes the site into `site/`: the playground, the course, the manual and the API.
  *
  *   contents.ts   the pages, in order
  *   diagrams.ts   their diagrams, drawn by mermaid-cli
  *   api.ts        the source files that get a page
  *   markdown.ts, theme.ts, site.css
  *                 how typedoc shows all of them
+ *   playground/   the pages in which the kit's code runs
  *
  * The heavy packages are installed in this folder, so that `npm ci` at the root does not install them. The build fails
  * if a diagram is wrong, if a link is broken, or if an export has no comment. Without a browser, diagrams stay code.
@@ -15,6 +16,7 @@ import { entryPoints, introduce, undocumentedIn } from './api.ts';
 import { frontPage, linksOf, readContents } from './contents.ts';
 import { blocksOf, draw } from './diagrams.ts';
 import { extendMarkdown, type Markdown } from './markdown.ts';
+import { writePlayground } from './playground/build.ts';
 import { say } from './say.ts';
 import { defineTheme } from './theme.ts';
 
@@ -72,6 +74,7 @@ for (const module of project.children ?? []) {
 const { validationWarningCount, warningCount } = app.logger;
 await app.generateDocs(project, 'site');
 const lostHeadings = app.logger.warningCount - warningCount;
+await writePlayground('site/playground', pages);
 const leftOut = pages
   .flatMap(linksOf)
   .filter((to) => to.endsWith('.md') && pages.every(({ path }) => path !== to));

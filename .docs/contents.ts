@@ -20,6 +20,12 @@ export interface Part {
   readonly pages: readonly Page[];
 }
 
+/** The pages of the playground, from the root of the site. */
+export const PLAYGROUND = {
+  Village: 'playground/index.html',
+  Predictions: 'playground/predictions.html',
+};
+
 /** The paths, from the root of the kit, of the files that a text links to. */
 export const linksOf = ({ path, text }: Pick<Page, 'path' | 'text'>): string[] =>
   [...text.matchAll(/\]\(([^:)#]+)(?:#[^)]*)?\)/g)].map(([, to = '']) => join(dirname(path), to));
@@ -68,6 +74,8 @@ export const frontPage = (parts: readonly Part[]): string => {
     parts.flatMap(({ pages }) => pages).find((page) => page.path === path)!.url;
   return [
     introduction,
+    `**[Try it in your browser](${PLAYGROUND.Village})**, with nothing to install: cut a village of five nodes in two,`,
+    `and see how they agree again. Or [predict what a program does](${PLAYGROUND.Predictions}), and then run it.\n`,
     `[Get the kit](${urlOf('README.md')}), and begin with [chapter 01](${urlOf('modules/01-environment.md')}).`,
     ...parts.map(({ title, pages }) => `\n## ${title}\n\n${pages.map(itemOf).join('\n')}`),
     '- [All modules](modules.html): the library, the interface of each layer, and the node',

@@ -1,8 +1,9 @@
-/** What the site changes in typedoc's own theme: addresses, the menu, and the links to the previous and the next page. */
+/** What the site changes in typedoc's own theme: addresses, the menu, and links to the playground and to neighbouring pages. */
 import {
   DefaultTheme,
   JSX,
   KindRouter,
+  PageEvent,
   ReflectionKind,
   type Application,
   type NavigationElement,
@@ -10,7 +11,8 @@ import {
   type Reflection,
 } from 'typedoc';
 import { PACKAGE } from './api.ts';
-import type { Page, Part } from './contents.ts';
+import { PLAYGROUND, type Page, type Part } from './contents.ts';
+import { sectionOf } from './playground/predictions/section.ts';
 
 /** The library comes first, then the interfaces of the layers, then the rest of the node. */
 const rankOf = ({ text }: NavigationElement): number => [PACKAGE, 'contracts', text].indexOf(text);
@@ -38,16 +40,30 @@ export const defineTheme = ({ renderer }: Application, parts: readonly Part[]): 
           .buildNavigation(project)
           .filter(({ kind }) => kind !== ReflectionKind.Document)
           .sort((a, b) => rankOf(a) - rankOf(b));
-        return parts.map(({ title, pages: own }) => ({
+        const playground = Object.entries(PLAYGROUND).map(([text, path]) => ({ text, path }));
+        const written = parts.map(({ title, pages: own }) => ({
           text: title,
           children: [
             ...own.map((page) => ({ text: page.title, path: page.url })),
             ...(title === 'API' ? modules : []),
           ],
         }));
+        return [{ text: 'Playground', children: playground }, ...written];
       }
     },
   );
+
+  renderer.on(PageEvent.END, (event) => {
+    const page = pageOf(event.model as Reflection);
+    const section = page && sectionOf(page);
+    if (!section) return;
+    const href = `../${PLAYGROUND.Predictions}#${section.number}`;
+    const link = `<p class="play"><a href="${href}">Play this prediction in your browser</a></p>`;
+    const heading = /<h2 id="predict-before-you-code".*?<\/h2>/s;
+    const { contents = '' } = event;
+    if (!heading.test(contents)) throw new Error(`${page.url} has no place for its link`);
+    event.contents = contents.replace(heading, `$&${link}`);
+  });
 
   renderer.hooks.on('content.end', (context) => {
     const here = pageOf(context.page.model);

@@ -1,0 +1,53 @@
+/** Makes the script that plays a prediction in a worker. */
+import { join } from 'node:path';
+import { messageOf } from '../../../reference/contracts/faults.ts';
+import { readPlan, vocabulary } from '../../../reference/commands/swarm/plan.ts';
+import { readWords } from '../../../reference/terminal/words.ts';
+import { ROOT, workerScript } from '../worker-script.ts';
+import type { Experiment, Section } from './section.ts';
+
+/** The programs that no browser can run, and what each one needs. The page shows the output that the chapter quotes. */
+const NEEDS: Readonly<Record<string, string>> = {
+  'modules/run/03-writes-and-reads.ts': 'a real TCP socket',
+};
+
+/** What the experiment needs and a browser lacks, if there is such a thing. */
+export const needsOf = (experiment: Experiment): string | undefined =>
+  experiment.kind === 'program' ? NEEDS[experiment.file] : undefined;
+
+const inWorker = (name: string): string => join(import.meta.dirname, 'worker', name);
+
+/** The file to run, and the value of its constant `given`. */
+const programOf = (experiment: Experiment): { program: string; given?: object } => {
+  switch (experiment.kind) {
+    case 'program':
+      return { program: join(ROOT, experiment.file) };
+    case 'schedule': {
+      const given = { names: experiment.names.split(' '), steps: experiment.steps.split(', ') };
+      return { program: inWorker('schedule.ts'), given };
+    }
+    case 'swarm': {
+      const given = readPlan(readWords(experiment.words.split(' '), vocabulary, 1));
+      return { program: inWorker('swarm.ts'), given };
+    }
+  }
+};
+
+/**
+ * A script for a Worker, which posts a `Report` for each thing that happens.
+ *
+ * @throws Error if the program cannot be bundled for a browser.
+ */
+export const scriptOf = async ({ chapter, experiment }: Section): Promise<string> => {
+  try {
+    const { program, given } = programOf(experiment);
+    const script = await workerScript(inWorker('main.ts'), { program });
+    return given ? `const given = ${JSON.stringify(given)};\n${script}` : script;
+  } catch (cause) {
+    throw new Error(
+      `${chapter.path}: the prediction cannot run in a browser. Add a stand-in to .docs/playground/stand-ins, ` +
+        `or add the program to NEEDS in .docs/playground/predictions/script.ts.\n${messageOf(cause)}`,
+      { cause },
+    );
+  }
+};

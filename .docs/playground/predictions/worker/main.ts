@@ -1,0 +1,13 @@
+/** Runs a program in a worker, and reports what it prints. The program has ended when its top level has ended. */
+import { unsupported } from '../../stand-ins/unsupported.ts';
+import { report } from './report.ts';
+
+const textOf = (value: unknown): string =>
+  typeof value === 'object' ? unsupported('printing an object') : String(value);
+
+Object.assign(console, {
+  log: (...values: unknown[]) => report({ on: 'print', text: `${values.map(textOf).join(' ')}\n` }),
+});
+
+await import('program');
+report({ on: 'end' });

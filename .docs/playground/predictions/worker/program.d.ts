@@ -1,0 +1,2 @@
+/** The build decides which file this is. */
+declare module 'program';

@@ -1,0 +1,16 @@
+/** Plays a chapter's schedule in the world of the labs, with the reference's gossip. */
+import { recordingOf } from '../../../../labs/world/recording.ts';
+import type { Play } from '../../../../labs/world/run.ts';
+import { linesOf } from '../../../../labs/world/words.ts';
+import { play } from '../../../../labs/world/world.ts';
+import { report } from './report.ts';
+
+declare const given: Pick<Play, 'names' | 'steps'>;
+
+const run = play({ ...given, seed: 'course' });
+// Like the chapter, the text leaves out how the nodes meet.
+const first = run.events.findIndex(({ on }) => on === 'step');
+for (const { atMs = 0, text } of linesOf(run.events.slice(first))) {
+  report({ on: 'print', text: `t=${(atMs / 1_000).toFixed(1)} s  ${text}\n` });
+}
+report({ on: 'draw', recording: { ...recordingOf(run), title: given.steps.join(', ') } });

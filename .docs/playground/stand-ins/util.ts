@@ -1,0 +1,5 @@
+/** `node:util` for a browser. The lab world imports `inspect`, and calls it only for what a learner's code prints. */
+import { unsupported } from './unsupported.ts';
+
+/** Always throws. */
+export const inspect = (): string => unsupported('inspect');

@@ -1,0 +1,90 @@
+/**
+ * Makes one script for a browser's Worker from code that was written for Node.js.
+ *
+ * Each file in `stand-ins/` replaces a module of Node.js, and exports only the names that the playground needs. An
+ * import of another module or name fails the build. A stand-in throws if it does not support an argument.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build, type Metafile, type Plugin } from 'esbuild';
+
+/** The root of the kit. */
+export const ROOT = join(import.meta.dirname, '../..');
+
+const standIn = (name: string): string => join(import.meta.dirname, 'stand-ins', `${name}.ts`);
+
+const STAND_INS = {
+  'node:assert': standIn('assert'),
+  'node:assert/strict': standIn('assert'),
+  'node:buffer': standIn('buffer'),
+  'node:crypto': standIn('crypto'),
+  'node:fs': standIn('system'),
+  'node:os': standIn('system'),
+  'node:path': standIn('path'),
+  'node:timers/promises': standIn('timers'),
+  'node:util': standIn('util'),
+  'node:zlib': standIn('zlib'),
+};
+
+/** `.docs/node_modules` has its own `chalk` and `zod`. A file of this folder must get the ones that the kit gets. */
+const packagesOfRoot: Plugin = {
+  name: 'packages of the root',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^[@a-z]/ }, ({ path, kind, resolveDir }) =>
+      resolveDir.startsWith(import.meta.dirname)
+        ? bundler.resolve(path, { kind, resolveDir: ROOT })
+        : undefined,
+    ),
+};
+
+/** A comment with the licence of each package in the script. The licences ask for it. */
+const noticesOf = ({ outputs }: Metafile): string => {
+  const folders = Object.values(outputs)
+    .flatMap(({ inputs }) => Object.keys(inputs))
+    .flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
+  const notices = [...new Set(folders)].sort().map((folder) => {
+    const file = readdirSync(join(ROOT, folder)).find((name) => /^licen[cs]e/i.test(name));
+    if (file === undefined) throw new Error(`${folder} has no licence file`);
+    const name = folder.split('node_modules/').at(-1);
+    return `/* With ${name}:\n\n${readFileSync(join(ROOT, folder, file), 'utf8')}*/\n`;
+  });
+  return notices.join('');
+};
+
+/**
+ * Bundles `entry` into a classic script. A page starts it from a Blob, because a page that is opened as a file cannot
+ * start a worker from a file.
+ *
+ * The entry may use `await` at its top level. If it throws, the Worker gets an `error` event.
+ *
+ * @param alias Further names that the entry imports, each with the path of its file.
+ * @throws Error if the entry has exports, or needs a part of Node.js that has no stand-in.
+ */
+export const workerScript = async (
+  entry: string,
+  alias: Readonly<Record<string, string>> = {},
+): Promise<string> => {
+  const { outputFiles, metafile } = await build({
+    entryPoints: [entry],
+    absWorkingDir: ROOT,
+    alias: { ...STAND_INS, ...alias },
+    // A file that uses the global `Buffer` gets the export of this name.
+    inject: [standIn('buffer')],
+    plugins: [packagesOfRoot],
+    bundle: true,
+    write: false,
+    metafile: true,
+    minify: true,
+    // Only this format allows `await` at the top level.
+    format: 'esm',
+    platform: 'browser',
+    target: 'es2022',
+    legalComments: 'none',
+    logLevel: 'silent',
+  });
+  if (Object.values(metafile.outputs).some(({ exports }) => exports.length > 0)) {
+    throw new Error(`${entry} has exports, which a classic script cannot have`);
+  }
+  const code = outputFiles[0]!.text;
+  return `${noticesOf(metafile)}(async()=>{"use strict";${code}})().catch(reportError);\n`;
+};
