@@ -11,8 +11,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
-import { pageOf, readControl } from '#reference/operations/serving/client.ts';
+import { dataWords } from '#reference/operations/network/link-advice.ts';
+import { pageOf, readControl, type Control } from '#reference/operations/serving/client.ts';
+import { openInBrowser } from '#reference/picture/show.ts';
 import { createActor, NODE_OVER_WEBTRANSPORT, type Actor } from './actor.ts';
+import { startDemoPage } from './demo-page.ts';
 import { EXIT, reportFailure } from '../terminal/exit.ts';
 import {
   addressOf,
@@ -33,7 +36,7 @@ import { describeWords, readWords, type Vocabulary } from '../terminal/words.ts'
 /** Every word of the command. */
 export const vocabulary: Vocabulary = {
   webtransport: { summary: 'links go over WebTransport instead of QUIC' },
-  stay: { summary: 'keeps the three running at the end, until Ctrl-C' },
+  stay: { summary: 'keeps the three running until Ctrl-C, and opens their live page' },
 };
 
 /** mDNS answers within milliseconds where multicast works; beyond this addresses are handed over. */
@@ -106,21 +109,31 @@ const thirdAct = async (stage: Cast): Promise<void> => {
   say('every record on every node verified again');
 };
 
-const epilogue = async ({ actors, say }: Stage, interrupted: Promise<void>): Promise<void> => {
-  say('they stay until Ctrl-C; in another terminal:');
-  for (const { home, name } of actors) {
-    console.log(
-      commandsHere(
-        `         npm run node balances data ${home.directory}   # as ${name} sees them`,
-      ),
-    );
-  }
-  say('and live, in a browser on this machine:');
+/** Prints how to look at the three, opens the page with all of them, and waits for Ctrl-C. */
+const epilogue = async (
+  { actors, charlie, say }: Cast,
+  interrupted: Promise<void>,
+): Promise<void> => {
+  const tell = (line: string): void => console.log(commandsHere(`         ${line}`));
+  const controls = new Map<string, Control>();
   for (const { home, name } of actors) {
     const control = await readControl(home.controlPath);
-    if (control) console.log(`         ${pageOf(control)}   # ${name}`);
+    if (control) controls.set(name, control);
   }
+  const page = await startDemoPage(controls);
+  say('they stay until Ctrl-C; in another terminal:');
+  for (const { home, name } of actors) {
+    tell(`npm run node balances${dataWords(home)}   # as ${name} sees them`);
+  }
+  tell(`npm run node fault cut alice bob${dataWords(charlie.home)}`);
+  tell(`npm run node fault heal${dataWords(charlie.home)}`);
+  say('and live, in a browser on this machine:');
+  for (const [name, control] of controls) tell(`${pageOf(control)}   # ${name}`);
+  say(chalk.bold('all three on one page, where you pay, cut and heal:'));
+  tell(pageOf(page));
+  await openInBrowser(pageOf(page));
   await interrupted;
+  await page.close();
 };
 
 /** Makes three keys, one genesis that names them, and a home for each. */

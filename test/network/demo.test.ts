@@ -6,6 +6,7 @@ import { readdirSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { sceneOf } from '#reference/operations/serving/client.ts';
 import {
   MAIN,
   cleanUp,
@@ -118,6 +119,13 @@ describe('npm run demo', () => {
       const answer = await run(words.split(' '));
       expect(answer).toMatchObject({ code: 0, err: '' });
       expect(answer.out).toMatch(/sum 0\.00 hours\n$/);
+      const [, address, token] = await demo.said(/cut and heal:\s+http:\/\/(\S+)\/#(\S+)\n/);
+      const control = { address: address!, token: token!, pid: 0 };
+      const names = await until('the page to show three nodes', async () => {
+        const scene = await sceneOf(control, {}).catch(() => undefined);
+        return scene?.nodes.length === 3 ? scene.nodes.map(({ name }) => name) : undefined;
+      });
+      expect(names).toEqual(['alice', 'bob', 'charlie']);
       demo.interrupt();
       const ran = await within('the end of a demo that stayed', demo.ended);
       expect(ran.code).toBe(0);

@@ -1,0 +1,93 @@
+/** The page of `npm run demo stay` in a real browser, with three real processes that link over QUIC. */
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { createActor, NODE_ALONE, type Actor } from '#reference/commands/actor.ts';
+import { startDemoPage, type Controls, type DemoPage } from '#reference/commands/demo-page.ts';
+import { foundTogether, introduce } from '#reference/commands/stage.ts';
+import { pageOf, readControl, sceneOf } from '#reference/operations/serving/client.ts';
+import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
+import { cleanUp, temporary, until } from '#test/support/command.ts';
+import { playPartition, showing, textsOf } from '#test/support/live-page.ts';
+
+describe.skipIf(browserMissing)('the page of the demo', () => {
+  let actors: Actor[] = [];
+  let controls: Controls;
+  let server: DemoPage;
+  let page: Page;
+
+  beforeAll(async () => {
+    const folder = temporary();
+    actors = await Promise.all(
+      ['alice', 'bob', 'charlie'].map((name) =>
+        createActor({ name, directory: join(folder, name), program: NODE_ALONE, heard() {} }),
+      ),
+    );
+    await foundTogether(actors, 'the corner cooperative');
+    await Promise.all(actors.map((actor) => actor.start()));
+    await introduce(actors);
+    const named = actors.map(
+      async ({ name, home }) => [name, (await readControl(home.controlPath))!] as const,
+    );
+    controls = new Map(await Promise.all(named));
+    // On a busy machine, no node may vanish from the page.
+    server = await startDemoPage(controls, 120_000);
+    page = await openPage(pageOf(server));
+    await showing(page, 'h1', 'All 3 nodes agree');
+  });
+  afterAll(async () => {
+    await page?.close();
+    await server?.close();
+    await Promise.all(actors.map((actor) => actor.stop()));
+    cleanUp();
+  });
+
+  it('shows both sides of a partition, and one ledger after it', async () => {
+    expect(await playPartition(page, 'alice', 'charlie')).toEqual({
+      during: ['alice −2.00 +5.00', 'bob 0.00 0.00', 'charlie +2.00 −5.00'],
+      after: ['alice +3.00', 'bob 0.00', 'charlie −3.00'],
+    });
+    expect(page.complaints).toEqual([]);
+  });
+
+  it('shows why a node refuses a payment', async () => {
+    await page.type('.controls input', '1,5');
+    await page.press('Enter');
+    await showing(page, '.controls [role=alert]', 'type 1.5');
+    expect(await textsOf(page, '.payments li')).toHaveLength(2);
+  });
+
+  it('does nothing without the token, or for a name that is not in the demo', async () => {
+    const act = (token: string, from: string) =>
+      fetch(`http://${server.address}/act`, {
+        method: 'POST',
+        headers: { authorization: `Bearer ${token}` },
+        body: JSON.stringify({ act: 'pay', from, to: 'bob', amount: '1' }),
+      });
+    expect((await act('wrong', 'alice')).status).toBe(401);
+    expect((await act(server.token, 'zoe')).status).toBe(400);
+  });
+
+  it('answers without a node that is suspended', async () => {
+    const impatient = await startDemoPage(controls, 500);
+    process.kill(actors[1]!.pid!, 'SIGSTOP');
+    try {
+      const names = await until('the two other nodes', async () => {
+        const scene = await sceneOf({ ...impatient, pid: 0 }, {}).catch(() => undefined);
+        return scene?.nodes.length === 2 ? scene.nodes.map(({ name }) => name) : undefined;
+      });
+      expect(names).toEqual(['alice', 'charlie']);
+    } finally {
+      process.kill(actors[1]!.pid!, 'SIGCONT');
+      await impatient.close();
+    }
+  });
+
+  it('goes on with two nodes if the third one stops', async () => {
+    await actors[2]!.stop();
+    await showing(page, 'h1', 'Both nodes agree');
+    await showing(page, '.network', 'alice and charlie: lost');
+    expect(await textsOf(page, '.card h3')).toEqual(['alice', 'bob', 'charlie']);
+    await page.click('Pay');
+    await showing(page, '.controls [role=alert]', 'The node of charlie does not answer.');
+  });
+});
