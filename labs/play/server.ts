@@ -14,7 +14,7 @@ import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { Fault } from '#contracts/faults.ts';
 import { readBody, reply, type Route, startGuarded } from '#reference/operations/serving/guard.ts';
-import { servedPage, type Page } from '#reference/operations/serving/page/page.ts';
+import { servedPage } from '#reference/operations/serving/page/page.ts';
 import type { PageBundle } from '#reference/picture/document.ts';
 import { createLatest, REPLACED } from './latest.ts';
 import type { Beginning, World } from './world.ts';
@@ -39,16 +39,6 @@ export interface PlayServerOptions {
   readonly beginning: Beginning;
   readonly died?: (reason: Error) => void;
 }
-
-/** JSON for a script element: no text in it ends the element. */
-const inScript = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
-
-const pageOf = (bundle: PageBundle, beginning: Beginning): Page =>
-  servedPage(
-    bundle,
-    'Play',
-    `<script type="application/json" id="beginning">${inScript(beginning)}</script>\n`,
-  );
 
 interface Asked {
   readonly steps: readonly string[];
@@ -124,7 +114,7 @@ export const startPlayServer = async (options: PlayServerOptions): Promise<PlayS
   const server = await startGuarded({
     routes: {
       'GET /': (_request, response) => {
-        const { headers, body } = pageOf(page, beginning);
+        const { headers, body } = servedPage(page, 'Play', beginning);
         response.writeHead(200, headers).end(body);
       },
       'POST /play': answering(({ steps, whose }) => world.play(steps, whose)),

@@ -165,6 +165,7 @@ describe.skipIf(browserMissing)('the page of a node', () => {
   it('asks for the token if it has none, and again if it is wrong', async () => {
     const { page } = await three('');
     await showing(page, 'h1', 'needs the token');
+    expect(await textsOf(page, '.command code')).toEqual(['npm run node page']);
     await page.type('#token', 'wrong €');
     await page.press('Enter');
     await showing(page, '[role=alert]', 'The token was refused.');

@@ -13,6 +13,11 @@ const PAUSE_FACTOR = 4;
 /** A node that is suspended accepts a connection and never answers. */
 const ANSWER_MS_MAX = 10_000;
 
+/** Prints the address of this page. An installed kit has another command than a clone. */
+const { command } = JSON.parse(document.getElementById('beginning')!.textContent) as {
+  readonly command: string;
+};
+
 /** The token comes after the #, which a browser sends to nobody. It leaves the address bar at once. */
 const takeToken = (): string => {
   const given = location.hash.slice(1);
@@ -58,7 +63,7 @@ const AskForToken = ({ isRefused, use }: AskProps) => (
       For a node, this command prints an address with the token. Add “data DIR” if the node was
       started with it.
     </p>
-    <Command text="npm run node page" />
+    <Command text={command} />
     <p>
       <label for="token">
         Or paste the text of <code>control.token</code> from the data directory:
@@ -93,8 +98,8 @@ const Page = () => {
   if (token === '') return <AskForToken isRefused={isRefused} use={use} />;
   const advice = (
     <p>
-      After a new start, the page can have another address. <code>npm run node page</code> prints it
-      for a node, and the demo prints its own.
+      After a new start, the page can have another address. <code>{command}</code> prints it for a
+      node, and the demo prints its own.
     </p>
   );
   return <Live source={source} advice={advice} />;

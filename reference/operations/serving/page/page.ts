@@ -6,6 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { bundlePage, type PageBundle } from '#reference/picture/document.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { pageHeaders, type Route } from '../guard.ts';
 
 const MAIN = fileURLToPath(new URL('./main.tsx', import.meta.url));
@@ -16,8 +17,18 @@ export interface Page {
   readonly body: string;
 }
 
-/** A page with a nonce of its own. The script draws into the element `page`. `title` and `data` are HTML. */
-export const servedPage = ({ script, style }: PageBundle, title: string, data = ''): Page => {
+/** JSON for a script element: no text in it ends the element. */
+const inScript = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
+
+/**
+ * A page with a nonce of its own. `title` is HTML. The script draws into the element `page`, and finds the JSON of
+ * `beginning` in the element of that name.
+ */
+export const servedPage = (
+  { script, style }: PageBundle,
+  title: string,
+  beginning: unknown,
+): Page => {
   const nonce = randomBytes(16).toString('base64');
   const body = `<!doctype html>
 <html lang="en">
@@ -28,7 +39,8 @@ export const servedPage = ({ script, style }: PageBundle, title: string, data = 
 <style nonce="${nonce}">${style}</style>
 <div id="page"></div>
 <noscript>This page needs JavaScript.</noscript>
-${data}<script nonce="${nonce}">${script}</script>
+<script type="application/json" id="beginning">${inScript(beginning)}</script>
+<script nonce="${nonce}">${script}</script>
 </html>
 `;
   return { headers: pageHeaders(nonce), body };
@@ -42,7 +54,7 @@ export const livePage = async (): Promise<Page> => {
     bundle = undefined;
     throw error;
   });
-  return servedPage(await bundle, 'Murmuration');
+  return servedPage(await bundle, 'Murmuration', { command: commandsHere('npm run node page') });
 };
 
 /** Answers with the live page. */
