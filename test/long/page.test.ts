@@ -91,6 +91,7 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     // The simulator begins at midnight, UTC.
     expect(await textsOf(page, '.payments time')).toEqual([expect.stringMatching(/2026.*9:00/)]);
     await travels('ben#1');
+    expect(await textsOf(page, '.network > .entries')).toEqual(['This node holds\u00a0b 1']);
 
     const [annsBar, bensBar] = await page.evaluate<[number, number][]>(`
       [...document.querySelectorAll('.fill')].map((fill) => {

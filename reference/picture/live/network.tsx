@@ -150,6 +150,7 @@ const Held = ({ name, nodes, look }: NetworkProps & { readonly name: string }) =
   const clock = new Map(Object.entries(node.clock));
   return (
     <div class="entries wrapped">
+      {nodes.length === 1 && clock.size > 0 && <span>This node holds&nbsp;</span>}
       {topsOf(nodes).map(([author, top]) => {
         const count = clock.get(author) ?? 0;
         return (
