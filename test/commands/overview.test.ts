@@ -27,6 +27,10 @@ import {
 } from '#test/support/clusters.ts';
 import { cleanUp, inProcess, ROOT, start, temporary, until } from '#test/support/command.ts';
 import { lines } from '#test/support/histories.ts';
+import { networkOf } from '#reference/node/genesis.ts';
+import { foundCooperative } from '#test/support/cooperative.ts';
+import { openNode } from '#test/support/rig.ts';
+import { write } from '#test/support/village.ts';
 
 afterAll(cleanUp);
 
@@ -291,6 +295,25 @@ describe('attention', () => {
     );
     if (ann.council.view().open.length > 0) await done(ann.council.vote(id));
     expect(notices(ben)).toEqual(['This node has put 1 record in quarantine. [quarantine list]']);
+  });
+
+  it('names the currency of a fork, also in the command', async () => {
+    const founded = foundCooperative(2);
+    const { genesis } = founded.network;
+    const currencies = [...genesis.currencies, { name: 'eur', decimals: 2 }];
+    const network = networkOf({ ...genesis, currencies }, founded.content);
+    const cooperative = { ...founded, network };
+    const { node, store } = await openNode({ cooperative, member: 0, folder: temporary() });
+    const twins = ['one', 'two'].map((memo) =>
+      write(founded.members[1]!.signer, { topic: 'ledger:eur', network: network.id, memo }),
+    );
+    await node.imported('ledger:eur', twins.map(asJson));
+    expect(createOverview(node).of({}).attention[0]).toEqual({
+      text: expect.stringContaining('later payments in eur do not count'),
+      command: 'npm run node ledger conflicts currency eur',
+    });
+    await node.stop();
+    await store.close();
   });
 
   it('reports a wrong clock and a foreign node', async () => {

@@ -5,6 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import { isObjection } from '#contracts/objections.ts';
 import type { DisputeBody } from '#contracts/records.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
+import { listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
@@ -22,7 +23,7 @@ export interface Situation {
 /** Looks for one kind of trouble. */
 type Check = (node: Node, situation: Situation) => Notice | undefined;
 
-const NAMES_MAX = 3;
+const NAMES_MAX = 4;
 
 /** `words` are literals of this file and codes of currencies, so a command never contains the text of a stranger. */
 const notice = (text: string, words: string): Notice => ({
@@ -31,12 +32,8 @@ const notice = (text: string, words: string): Notice => ({
 });
 
 /** `ann`, `ann and ben`, `ann, ben, cleo and 2 more`. */
-const namesOf = (node: Node, dids: readonly Did[]): string => {
-  const names = [...new Set(dids)].map((did) => nameOf(did, node.network.genesis)).sort();
-  const more = names.splice(NAMES_MAX).length;
-  const last = more > 0 ? `${more} more` : names.pop()!;
-  return names.length > 0 ? `${names.join(', ')} and ${last}` : last;
-};
+const namesOf = (node: Node, dids: readonly Did[]): string =>
+  listed([...new Set(dids)].map((did) => nameOf(did, node.network.genesis)).sort(), NAMES_MAX);
 
 const ledgersOf = (node: Node): readonly Topic[] =>
   node.network.genesis.currencies.map(({ name }) => ledgerTopic(name));
