@@ -39,6 +39,12 @@ export const vocabulary: Vocabulary = {
   stay: { summary: 'keeps the three running until Ctrl-C, and opens their live page' },
 };
 
+/** The last lines of `npm start`, which is the first command of a newcomer. */
+const NEXT = `
+The course begins with chapter 01:
+modules/01-environment.md
+Type: npm run lab 01`;
+
 /** mDNS answers within milliseconds where multicast works; beyond this addresses are handed over. */
 const MULTICAST_MS = 1_500;
 
@@ -203,6 +209,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
     }
     if (spoken.values.has('stay')) await epilogue(cast, interrupted);
     say(chalk.green.bold('done: nothing was lost, nothing was minted, nobody was in charge'));
+    if (process.env['npm_lifecycle_event'] === 'start') console.log(commandsHere(NEXT));
     return EXIT.ok;
   } catch (error) {
     if (signalled) return EXIT.interrupted;

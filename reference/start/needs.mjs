@@ -8,7 +8,8 @@ import { createRequire } from 'module';
 import { isAbsolute, join, relative } from 'path';
 import { fileURLToPath } from 'url';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+/** The folder of package.json. */
+export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
  * A file of the project as its root names it. A service starts the kit from another folder, with whole paths.

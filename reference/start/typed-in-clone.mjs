@@ -14,7 +14,7 @@ export const RUN = 'npm run';
 /** The folder that a person can copy to another place. */
 export const PROJECT = 'the kit';
 
-/** How the scripts of package.json begin that start a command. Other scripts, such as the tests, begin otherwise. */
+/** How the scripts of package.json start a command. In `npm start`, the installation comes before it. */
 export const SCRIPT = 'node reference/start/start.mjs ';
 
 /**
@@ -23,4 +23,4 @@ export const SCRIPT = 'node reference/start/start.mjs ';
  * @param {string} name what follows in the script: the file of the command
  */
 export const isByNpm = (name) =>
-  (process.env['npm_lifecycle_script'] || '').startsWith(SCRIPT + name);
+  (process.env['npm_lifecycle_script'] || '').includes(SCRIPT + name);

@@ -1,0 +1,58 @@
+/**
+ * Installs the packages of a clone if they are missing. `npm start` and `npm test` begin with this file; the other
+ * commands only advise `npm ci`. Ends with 4 if the installation fails.
+ *
+ * Old versions of Node.js read this file too, so it is written for Node.js 12.
+ */
+import { spawnSync } from 'child_process';
+import { isHalfInstalled, isNewEnough, missingPackages, ROOT } from './needs.mjs';
+import { INSTALL } from './typed-in-clone.mjs';
+
+const OPTIONS = [
+  // Labs and tests need these packages too, whatever NODE_ENV is.
+  '--include=dev',
+  // By default, npm waits more than a minute before it gives up on a registry.
+  '--fetch-retry-mintimeout=1000 --fetch-retry-maxtimeout=5000',
+  '--json --loglevel=silent',
+];
+
+/** The codes of npm for a registry that cannot be reached, is not trusted, or answers with an error. */
+const REGISTRY_ERROR = /^E(?:CONN|NOTFOUND|AI_|NET|HOST|NOTCACHED|\d{3}$)|TIME|CERT|SIGNATURE/;
+
+const areMissing = () => missingPackages(false).length > 0 || isHalfInstalled();
+
+/**
+ * Why npm failed, and what to type.
+ *
+ * @param {string} report what npm printed: JSON, unless npm itself broke
+ */
+const explain = (report) => {
+  try {
+    const { code, summary } = JSON.parse(report).error;
+    if (!REGISTRY_ERROR.test(code)) return [summary, `For the details, type: ${INSTALL}`];
+    return [
+      'The download from the registry failed:',
+      summary,
+      'Check your network and your proxy.',
+      'Then type the command again.',
+    ];
+  } catch {
+    return [`To see why, type: ${INSTALL}`];
+  }
+};
+
+// With a Node.js that is too old, start.mjs comes next and says so.
+if (isNewEnough(process.versions.node) && areMissing()) {
+  console.error(`Packages of the kit are missing.\nInstalling them with ${INSTALL} ...`);
+  const { status, stdout } = spawnSync([INSTALL, ...OPTIONS].join(' '), {
+    cwd: ROOT,
+    shell: true,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  if (status === 0 && !areMissing()) console.error('The packages are installed.\n');
+  else {
+    console.error(['The packages could not be installed.', ...explain(stdout)].join('\n'));
+    process.exitCode = 4;
+  }
+}

@@ -1,0 +1,65 @@
+/** `npm start` and `npm test` install the packages of a fresh clone, or say why they cannot. */
+import { once } from 'node:events';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { launch, ROOT, temporary } from '#test/support/command.ts';
+import { npmDone, pack } from '#test/support/installed.ts';
+
+const cloneWithoutPackages = () => {
+  const clone = join(temporary(), 'my work, Größe 1');
+  for (const name of ['package.json', 'package-lock.json', 'reference/start']) {
+    cpSync(join(ROOT, name), join(clone, name), { recursive: true });
+  }
+  return clone;
+};
+
+/** A clone that needs one package, for development, from a file. */
+const smallClone = async () => {
+  const [clone, source] = [cloneWithoutPackages(), temporary()];
+  writeFileSync(join(source, 'package.json'), '{ "name": "small", "version": "1.0.0" }');
+  const { engines } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
+  const devDependencies = { small: (await pack(source)).file };
+  writeFileSync(join(clone, 'package.json'), JSON.stringify({ engines, devDependencies }));
+  rmSync(join(clone, 'package-lock.json'));
+  await npmDone(clone, 'install', '--package-lock-only');
+  return clone;
+};
+
+const install = (clone: string, env = {}) =>
+  launch(process.execPath, [join(clone, 'reference/start/install.mjs')], { env }).ended;
+
+it('installs what is missing and says so, once, and again after an interrupted installation', async () => {
+  const clone = await smallClone();
+  const installs = { code: 0, out: '', err: expect.stringContaining('npm ci') };
+  expect(await install(clone, { NODE_ENV: 'production' })).toEqual(installs);
+  expect(existsSync(join(clone, 'node_modules/small/package.json'))).toBe(true);
+  expect(await install(clone)).toEqual({ code: 0, out: '', err: '' });
+  rmSync(join(clone, 'node_modules/.package-lock.json'));
+  expect(await install(clone)).toEqual(installs);
+});
+
+it.each(['start', 'test'])('npm %s names a registry that does not answer', async (script) => {
+  const server = createServer((socket) => socket.resetAndDestroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const env = {
+    npm_config_registry: registry,
+    npm_config_noproxy: '127.0.0.1',
+    npm_config_cache: temporary(),
+    npm_config_fetch_retries: '0',
+  };
+  const ran = await launch('npm', [script, '--silent'], { cwd: cloneWithoutPackages(), env }).ended;
+  expect(ran).toEqual({ code: 4, out: '', err: expect.stringContaining(registry) });
+  expect(ran.err).toContain('network');
+});
+
+it('does not blame the network for another failure', async () => {
+  const clone = cloneWithoutPackages();
+  rmSync(join(clone, 'package-lock.json'));
+  const { code, err } = await install(clone);
+  expect({ code, err }).toEqual({ code: 4, err: expect.stringContaining('package-lock.json') });
+  expect(err).not.toContain('network');
+});
