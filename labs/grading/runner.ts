@@ -38,7 +38,7 @@ export interface Runner {
   /** Frees the core for the bundler. `load` does this too. */
   endRehearsal(): void;
   /**
-   * Loads the parts into the child that waits.
+   * Loads the parts into the child that waits, or in place of the parts that were loaded before.
    *
    * @returns undefined if they loaded.
    * @throws Error if the kit itself does not start.
@@ -172,7 +172,15 @@ export const createRunner = (options: RunnerOptions): Runner => {
     },
     endRehearsal,
     async load(script) {
+      // A loop of the earlier parts does not shorten the time of these.
+      if (parts) patience = createPatience(limits.replyMs)();
       parts = script;
+      if (child) {
+        child.say({ ...parts, trusted, limits });
+        if ((await nextOf(child, 0, always(limits.replyMs))).kind === 'observed') return undefined;
+        // The earlier parts may be the cause, so a new child decides.
+        dismiss();
+      }
       const started = await start();
       return 'kind' in started ? started : undefined;
     },

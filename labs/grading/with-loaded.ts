@@ -8,6 +8,7 @@ import { isProblem, load, type Loaded, openRunner, subjectOf, type Target } from
  * Bundles and loads; closes all of it when `use` is done.
  *
  * @param others the same as in the target, bundled.
+ * @param open gives the child; by default, a new one.
  * @returns what `use` gives, or why the code cannot be loaded.
  * @throws Error if an edit does not apply, or the kit is at fault.
  */
@@ -15,6 +16,7 @@ export const withLoaded = async <Value>(
   target: Target,
   use: (loaded: Loaded) => Promise<Value>,
   others: readonly Bundled[] = [],
+  open: typeof openRunner = openRunner,
 ): Promise<
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: LoadProblem }
@@ -23,7 +25,7 @@ export const withLoaded = async <Value>(
   if (isProblem(subject)) return { ok: false, problem: subject };
   const bundler = await createBundler(subject);
   try {
-    const runner = await openRunner(target, subject);
+    const runner = await open(target, subject);
     try {
       const loaded = await load(target, subject, bundler, [runner], others);
       if (!loaded.ok) return { ok: false, problem: loaded.problem };

@@ -5,7 +5,8 @@
 import type { Check } from '../checkpoint.ts';
 import { gradeCheck } from '../grading/check.ts';
 import type { CheckResult } from '../grading/result.ts';
-import type { Target } from '../grading/target.ts';
+import type { Runner } from '../grading/runner.ts';
+import { type Loaded, openRunner, type Target } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 
 /** What came of one seed: a result for each check, in their order. */
@@ -14,12 +15,37 @@ export interface SeedResult {
   readonly checks: readonly CheckResult[];
 }
 
+/**
+ * Keeps one child for subjects of the same lab that are graded one after the other. Most of the time of a verdict goes to
+ * starting the child and compiling the checks.
+ */
+export interface SharedChild {
+  readonly open: typeof openRunner;
+  close(): void;
+}
+
+export const createSharedChild = (): SharedChild => {
+  let kept: { readonly lab: string; readonly runner: Runner } | undefined;
+  return {
+    async open(target, subject) {
+      if (kept?.lab !== target.lab.name) {
+        kept?.runner.close();
+        kept = { lab: target.lab.name, runner: await openRunner(target, subject) };
+      }
+      return { ...kept.runner, close() {} };
+    },
+    close: () => kept?.runner.close(),
+  };
+};
+
 /** How a subject is graded. */
 export interface BenchTerms {
   readonly checks: readonly Check[];
   readonly seeds: readonly string[];
   /** Look no further, under a seed, than the first check that does not pass. */
   readonly untilFirst: boolean;
+  /** Without it, the subject gets a new child, as a learner's code does. */
+  readonly child?: SharedChild;
 }
 
 /** The questions of a learner change with the seed as well. */
@@ -32,9 +58,9 @@ const ownSeedOf = (seed: string): string => `own${seed}`;
  */
 export const gradeSeeds = async (
   target: Target,
-  { checks, seeds, untilFirst }: BenchTerms,
+  { checks, seeds, untilFirst, child }: BenchTerms,
 ): Promise<readonly SeedResult[]> => {
-  const loaded = await withLoaded(target, async (code) => {
+  const gradeAll = async (code: Loaded): Promise<readonly SeedResult[]> => {
     const graded: SeedResult[] = [];
     for (const seed of seeds) {
       const results: CheckResult[] = [];
@@ -46,7 +72,8 @@ export const gradeSeeds = async (
       graded.push({ seed, checks: results });
     }
     return graded;
-  });
+  };
+  const loaded = await withLoaded(target, gradeAll, [], child?.open);
   if (loaded.ok) return loaded.value;
   throw new Error(loaded.problem.reason);
 };

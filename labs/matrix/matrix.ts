@@ -9,7 +9,7 @@
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '../catalog.ts';
 import type { Check, Place } from '../checkpoint.ts';
-import { gradeSeeds, type SeedResult } from './bench.ts';
+import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './bench.ts';
 import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './field.ts';
 import type { Mutant } from './mutant.ts';
 import type { CheckResult } from '../grading/result.ts';
@@ -169,11 +169,17 @@ const gather = (problems: ReadonlyMap<string, readonly string[]>): string[] =>
     return `${seeds.length === 1 ? 'seed' : `${seeds.length} seeds:`} ${few}${seeds.length > 5 ? ' ...' : ''}: ${words}`;
   });
 
-const gradeJob = async (job: Job): Promise<Row> => {
+const gradeJob = async (job: Job, child: SharedChild): Promise<Row> => {
   const { lab, kind, name, seeds, claimedBy, edited, checks, untilFirst } = job;
   const claims = claimedBy !== undefined && { claimedBy };
   const row = { lab, kind, name, seeds, ...claims, ...(edited && { edited }) };
-  const terms = { checks, seeds: seedNames(seeds), untilFirst };
+  // Correct code must keep the time limits in a new child too.
+  const terms = {
+    checks,
+    seeds: seedNames(seeds),
+    untilFirst,
+    ...(kind === 'mutant' && { child }),
+  };
   try {
     const results = await job.withTarget((target) => gradeSeeds(target, terms));
     const problems = new Map<string, string[]>();
@@ -196,12 +202,14 @@ export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
   const rows: Row[] = [];
   const open = [...jobs.entries()];
   const work = async (): Promise<void> => {
+    const child = createSharedChild();
     for (let next = open.shift(); next; next = open.shift()) {
       const [index, job] = next;
-      const row = await gradeJob(job);
+      const row = await gradeJob(job, child);
       rows[index] = row;
       onRow?.(row);
     }
+    child.close();
   };
   await Promise.all(Array.from({ length: atOnce }, work));
 

@@ -204,27 +204,29 @@ export const serve = (
     say('{"kind":"ready"}');
   };
 
+  const loadParts = (request: Load): void => {
+    limits = request.limits;
+    load = createLoader(request);
+    const besides = Object.entries(request.others ?? {}).map(([lab, script]) => [
+      lab,
+      createLoader({ ...script, trusted: false }),
+    ]);
+    loadOthers = Object.fromEntries(besides) as typeof loadOthers;
+    enqueue([{ batch: 0, act: () => void load!() }]);
+  };
+
   const receive = (line: string) => {
     if (nonce === '') {
       nonce = line;
       closeRealm(printer.console);
       say('{"kind":"ready"}');
-    } else if (load === undefined) {
-      const request = JSON.parse(line) as Load | Rehearsal;
-      if ('rehearse' in request) {
-        if (request.rehearse) rehearse();
-        else endRehearsal();
-        return;
-      }
-      limits = request.limits;
-      load = createLoader(request);
-      const besides = Object.entries(request.others ?? {}).map(([lab, script]) => [
-        lab,
-        createLoader({ ...script, trusted: false }),
-      ]);
-      loadOthers = Object.fromEntries(besides) as typeof loadOthers;
-      enqueue([{ batch: 0, act: () => void load!() }]);
-    } else ask(JSON.parse(line) as Question);
+      return;
+    }
+    const request = JSON.parse(line) as Load | Question | Rehearsal;
+    if ('check' in request) ask(request);
+    else if ('script' in request) loadParts(request);
+    else if (request.rehearse) rehearse();
+    else endRehearsal();
   };
 
   process.on('unhandledRejection', note);
