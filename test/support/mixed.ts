@@ -5,7 +5,8 @@
  *   ... anything that a cluster can do ...
  *   expect(await brokenLaws()).toEqual([]);
  *
- * The places with odd indices run the released program, unless `isOld` says otherwise.
+ * The places with odd indices run the released program, unless `isOld` says otherwise. It is the first release,
+ * unless `version` names another.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
@@ -13,7 +14,7 @@ import type { NodeCount } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { Cluster, ClusterOptions, Place } from '#reference/sim/cluster.ts';
 import { nodeOf, runUntil, startCluster } from './clusters.ts';
-import { releasedProgram } from './released.ts';
+import { FIRST_RELEASE, releasedProgram, type Version } from './released.ts';
 
 /** What no honest node ever causes at another, whatever the network does to them. */
 export const REFUSALS: ReadonlySet<string> = new Set<NodeCount>([
@@ -37,7 +38,7 @@ export interface Refusal {
 const isOdd = (index: number): boolean => index % 2 === 1;
 
 /** Options that make a cluster or a simulation a mixed one, and every refusal that its nodes count. */
-export const mixture = async (isOld = isOdd, version = '5a07bab') => {
+export const mixture = async (isOld = isOdd, version: Version = FIRST_RELEASE) => {
   const released = await releasedProgram(version);
   const refusals: Refusal[] = [];
   /** Who runs a node; nobody else is honest. */
@@ -112,12 +113,13 @@ export const brokenLaws = async (
 export interface MixedOptions extends Partial<Omit<ClusterOptions, 'log' | 'programOf'>> {
   /** Asked at each start: a place may be updated, or go back. */
   readonly isOld?: (index: number) => boolean;
+  readonly version?: Version;
 }
 
 /** A mixed cluster with every node started; nothing has run yet. */
 export const startMixed = async (seed: string, nodes: number, given: MixedOptions = {}) => {
-  const { isOld, ...more } = given;
-  const { options, refusals } = await mixture(isOld);
+  const { isOld, version, ...more } = given;
+  const { options, refusals } = await mixture(isOld, version);
   const cluster = await startCluster(seed, nodes, { ...options, ...more });
   return { cluster, brokenLaws: () => brokenLaws(cluster, refusals) };
 };

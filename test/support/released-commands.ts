@@ -1,6 +1,5 @@
 /** Command lines of programs, today's and released ones, and the data directories that the latter wrote. */
-import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
@@ -10,8 +9,9 @@ import { node, subcommands } from '#reference/commands/node.ts';
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers.ts';
-import { temporary } from './command.ts';
-import { RELEASED, releasedModule } from './released.ts';
+import { unpack } from '#test/released/archive.ts';
+import { inProcessOf, resultOf, temporary } from './command.ts';
+import { FIRST_RELEASE, layoutOf, RELEASED, releasedModule, type Version } from './released.ts';
 
 /** Today's commands, the tables that they are made of, and what runs a node. */
 export const today = {
@@ -28,24 +28,16 @@ export const today = {
 export type Commands = typeof today;
 
 /** The same of a released program. */
-export const releasedCommands = (version: string): Promise<Commands> =>
-  releasedModule(
-    version,
-    `export * from './reference/commands/exit.ts';
-     export * from './reference/commands/node/daemon/daemon.ts';
-     export * from './reference/commands/node/home/home.ts';
-     export * from './reference/commands/node/node.ts';
-     export * from './reference/commands/node/verbs/plumbing.ts';
-     export * from './reference/config.ts';
-     export * from './reference/layers.ts';`,
-  );
+export const releasedCommands = (version: Version): Promise<Commands> =>
+  releasedModule(version, layoutOf(version).commands);
 
-/** Every released version that the project keeps. They are built here, so that no test waits for it. */
-export const releases = await Promise.all(
-  readdirSync(RELEASED, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(async ({ name }) => ({ version: name, released: await releasedCommands(name) })),
-);
+/**
+ * The releases that lack added currencies and CSV tables, for tests of these features next to an older program.
+ * `VERSIONS` has all releases.
+ */
+export const releases = [
+  { version: FIRST_RELEASE, released: await releasedCommands(FIRST_RELEASE) },
+] as const;
 
 /** Runs a node on loopback in this process until the test is over. It dials these peers, and nobody finds it. */
 export const runIn = async (
@@ -67,8 +59,25 @@ export const runIn = async (
 };
 
 /** A fresh copy of the data directories of a version, in one folder. */
-export const releasedHomes = (version: string): string => {
+export const releasedHomes = (version: Version): string => {
   const folder = temporary();
-  execFileSync('tar', ['-xzf', join(RELEASED, version, 'homes.tgz')], { cwd: folder });
+  unpack(join(RELEASED, version, 'homes.tgz'), folder);
   return join(folder, 'homes');
 };
+
+/**
+ * A data directory of a version as its owner has it before an upgrade. A node notices that an unpacked directory is
+ * a copy, and signs nothing there. So the released program claims it first, if it has that subcommand.
+ */
+export const ownedHome = async (version: Version, member: string): Promise<string> => {
+  const home = join(releasedHomes(version), member);
+  const released = await releasedCommands(version);
+  if ('claim' in released.subcommands) {
+    resultOf(await inProcessOf(released)('claim', 'anyway', 'json', 'data', home));
+  }
+  return home;
+};
+
+/** A moment just after the nodes of a version stopped. No note or attestation in their directories has expired then. */
+export const stoppedAtMs = (version: Version): number =>
+  statSync(join(releasedHomes(version), 'alice/snapshot')).mtimeMs + 60_000;

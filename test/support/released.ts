@@ -2,19 +2,52 @@
  * Released programs: nodes as they run at other people's places, to run beside today's. Each lies as an
  * archive in `test/released/` and is unpacked and built at its first use; that takes about a second.
  */
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { brotliDecompressSync } from 'node:zlib';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { readSettings } from '#reference/config.ts';
 import type { createNode } from '#reference/node/node.ts';
 import { ROOT, type built, type wordsToRun } from '#start/built.mjs';
+import { unpack } from '#test/released/archive.ts';
 
 /** Where the archives are, a folder for each version. */
 export const RELEASED = join(ROOT, 'test/released');
+
+/** Every released version, the oldest first. None is ever removed. */
+export const VERSIONS = ['5a07bab', 'ca7307d'] as const;
+export type Version = (typeof VERSIONS)[number];
+
+/** The first release knows no added currency, private topic, backup or resume point. It is no npm package. */
+export const FIRST_RELEASE = VERSIONS[0];
+export const LATER_RELEASES = VERSIONS.slice(1);
+
+/** The values of a table for this version and all earlier ones. */
+export const upTo = <Value>(
+  version: Version,
+  table: { readonly [Each in Version]: readonly Value[] },
+): readonly Value[] =>
+  VERSIONS.slice(0, VERSIONS.indexOf(version) + 1).flatMap((each) => table[each]);
+
+/** A JSON file in the folder of a version. */
+export const storedJson = <Value>(version: Version, name: string): Value =>
+  JSON.parse(readFileSync(join(RELEASED, version, name), 'utf8')) as Value;
+
+/** Where a release has its modules: paths in its own archive, which stay when today's files move. */
+interface Layout {
+  /** They export `createNode`, `referenceLayers` and `readSettings`. */
+  readonly node: readonly string[];
+  /** They export what `Commands` of `released-commands.ts` has. */
+  readonly commands: readonly string[];
+  /** It exports the `methods` of the control server. */
+  readonly methods: string;
+  /** It has the routes of the control server. */
+  readonly routes: string;
+}
+
+export const layoutOf = (version: Version): Layout => storedJson(version, 'layout.json');
 
 /** Typed as today's program is: what was added since is missing. */
 export interface ReleasedProgram {
@@ -31,16 +64,16 @@ const digestOf = (...parts: readonly (string | Uint8Array)[]): string => {
 };
 
 /** The sources of a released program. Safe while other processes ask too: one of the folders gets the name. */
-export const releasedFolder = (version: string): string => {
-  const archive = readFileSync(join(RELEASED, version, 'program.tar.br'));
+export const releasedFolder = (version: Version): string => {
+  const archive = join(RELEASED, version, 'program.tar.br');
   // What is built knows its place, so a project that was moved or copied unpacks again.
-  const key = digestOf(archive, ROOT);
+  const key = digestOf(readFileSync(archive), ROOT);
   const parent = join(ROOT, '.state/released');
   const folder = join(parent, `${version}-${key}`);
   if (existsSync(folder)) return folder;
   mkdirSync(parent, { recursive: true });
   const fresh = mkdtempSync(`${folder}.`);
-  execFileSync('tar', ['-xf', '-'], { cwd: fresh, input: brotliDecompressSync(archive) });
+  unpack(archive, fresh);
   try {
     renameSync(fresh, folder);
   } catch (error) {
@@ -51,7 +84,7 @@ export const releasedFolder = (version: string): string => {
 };
 
 /** The released program's own way to build itself; packages come from today's `node_modules`. */
-const builderOf = (version: string) =>
+const builderOf = (version: Version) =>
   import(
     pathToFileURL(join(releasedFolder(version), 'reference/start/built.mjs')).href
   ) as Promise<{
@@ -59,31 +92,29 @@ const builderOf = (version: string) =>
     readonly wordsToRun: typeof wordsToRun;
   }>;
 
-/**
- * Any modules of a released program: `contents` exports them by their path from the project's root, as in
- * `export * from './reference/config.ts'`.
- */
+/** All that these files of a released program export. The paths begin at the root of its archive. */
 export const releasedModule = async <Module>(
-  version: string,
-  contents: string,
+  version: Version,
+  files: readonly string[],
 ): Promise<Module> => {
   const { built } = await builderOf(version);
-  const name = digestOf(contents);
-  return (await import(pathToFileURL(await built(name, contents)).href)) as Module;
+  const contents = files.map((file) => `export * from './${file}';`).join('\n');
+  // With `import`, vitest would translate the built script again, which takes seconds.
+  return createRequire(import.meta.url)(await built(digestOf(contents), contents)) as Module;
 };
 
-const EXPORTS = `
-  export { createNode } from './reference/node.ts';
-  export { referenceLayers as layers } from './reference/layers.ts';
-  export { readSettings } from './reference/config.ts';`;
-
 /** A released node, for use in this process. */
-export const releasedProgram = async (version: string): Promise<ReleasedProgram> => {
-  const program = await releasedModule<ReleasedProgram>(version, EXPORTS);
-  const { layers } = program;
-  return { ...program, createNode: (options) => program.createNode({ ...options, layers }) };
+export const releasedProgram = async (version: Version): Promise<ReleasedProgram> => {
+  const { referenceLayers: layers, ...program } = await releasedModule<
+    Omit<ReleasedProgram, 'layers'> & { readonly referenceLayers: NodeLayers }
+  >(version, layoutOf(version).node);
+  return {
+    ...program,
+    layers,
+    createNode: (options) => program.createNode({ ...options, layers }),
+  };
 };
 
 /** The words after which `node` runs a released command line: `node start ...` comes next. */
-export const releasedWords = async (version: string): Promise<readonly string[]> =>
+export const releasedWords = async (version: Version): Promise<readonly string[]> =>
   (await builderOf(version)).wordsToRun('reference/main.ts');

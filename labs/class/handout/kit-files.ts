@@ -44,6 +44,16 @@ const WITHOUT = [
   'test/hostile.test.ts',
   'test/labs/',
   'test/long/',
+  'test/released/5a07bab/learner.tgz',
+  'test/released/answers.ts',
+  'test/released/ca7307d/course.tgz',
+  'test/released/ca7307d/teacher-labs.tgz',
+  'test/released/class-formats.test.ts',
+  'test/released/course-folder.system.test.ts',
+  'test/released/learner.system.test.ts',
+  'test/released/other-commands.system.test.ts',
+  'test/released/record.ts',
+  'test/released/teacher-labs.system.test.ts',
   'test/solutions/',
 ];
 

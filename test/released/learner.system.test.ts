@@ -2,7 +2,6 @@
  * A learner who began with a released version goes on with today's kit: `reset` by the old program, `git pull`,
  * `undo`. The same points as before, and no file of the kit is taken.
  */
-import { execFileSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -25,6 +24,8 @@ import { restoreMissing, undo } from '#labs/commands/files.ts';
 import { seedFor } from '#labs/commands/verdict/grader.ts';
 import { grade, stop } from '#labs/grading/grade.ts';
 import { ROOT, cleanUp, temporary } from '#test/support/command.ts';
+import { RELEASED } from '#test/support/released.ts';
+import { unpack } from './archive.ts';
 
 const lab = LABS.find(({ number }) => number === '07')!;
 const OWN = ['helper.ts', 'lib/larger.ts', 'notes.md'];
@@ -40,7 +41,7 @@ const kits = (): string => join(root, 'labs', lab.name);
 beforeEach(() => {
   root = temporary();
   cpSync(join(ROOT, 'labs', lab.name), join(root, 'labs', lab.name), { recursive: true });
-  execFileSync('tar', ['-xzf', join(ROOT, 'test/released/5a07bab/learner.tgz')], { cwd: root });
+  unpack(join(RELEASED, '5a07bab/learner.tgz'), root);
   said = [];
   const note = (line: string): void => void said.push(line);
   const state = join(root, '.state');

@@ -1,5 +1,5 @@
 /**
- * The resume point, on Alice's released data directory: payments, a dispute, its refund and a certificate. A start from
+ * The resume point, on Alice's directory of the first release: payments, a dispute, its refund and a certificate. A start from
  * the point gives what a start from all records gives, and damage to either is noticed.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -22,12 +22,13 @@ import { homeAt } from '#reference/operations/home/home.ts';
 import { readHomeNetwork, readIdentity } from '#reference/operations/home/papers.ts';
 import { commitDurably, noTransport } from '#test/support/rig.ts';
 import { cleanUp, inProcess, inProcessOf, run } from '#test/support/command.ts';
-import { RELEASED } from '#test/support/released.ts';
-import { releasedHomes, releases } from '#test/support/released-commands.ts';
+import { FIRST_RELEASE, RELEASED } from '#test/support/released.ts';
+import { releasedCommands, releasedHomes } from '#test/support/released-commands.ts';
 
 const TOPIC = 'ledger:hours';
 const SAMPLE = join(RELEASED, 'point-1.json');
-const { version, released } = releases[0]!;
+const version = FIRST_RELEASE;
+const released = await releasedCommands(version);
 
 afterAll(cleanUp);
 

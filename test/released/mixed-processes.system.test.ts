@@ -16,7 +16,7 @@ import {
   type Started,
 } from '#test/support/command.ts';
 import { REFUSALS } from '#test/support/mixed.ts';
-import { releasedWords } from '#test/support/released.ts';
+import { releasedWords, VERSIONS } from '#test/support/released.ts';
 import { releasedCommands, today, type Commands } from '#test/support/released-commands.ts';
 
 interface Program {
@@ -34,14 +34,9 @@ interface Member {
 }
 
 const ours: Program = { commands: today, words: MAIN };
-const theirs: Program = {
-  commands: await releasedCommands('5a07bab'),
-  words: await releasedWords('5a07bab'),
-};
 
-const root = temporary();
-const members: Member[] = [];
-let [anna, ben, cara, dan]: Member[] = [];
+/** The network of the release that is being tested. */
+let members: Member[] = [];
 
 const ask = async <Result = unknown>(
   { program, home }: Member,
@@ -116,30 +111,36 @@ const blameOnceAgreed = async (certificates: number): Promise<readonly string[]>
   return (await Promise.all(blame)).flat();
 };
 
-beforeAll(async () => {
-  for (const [name, program] of Object.entries({
-    anna: ours,
-    ben: theirs,
-    cara: ours,
-    dan: theirs,
-  })) {
-    const member: Member = { name, program, home: join(root, name), did: '' };
-    member.did = (await ask<{ did: string }>(member, 'init')).did;
-    members.push(member);
-  }
-  [anna, ben, cara, dan] = members;
-  // The old program founds it. Dan comes later, and may owe nothing at first.
-  const names = `anna=${anna!.did},cara=${cara!.did}`;
-  await ask(ben!, 'init network coop name ben stewards anna,ben members', names);
-  for (const member of [anna!, cara!, dan!]) {
-    await ask(member, 'join', join(ben!.home, 'network.json'));
-  }
-  for (const member of members) await run(member);
-  await linked();
-});
-afterAll(cleanUp);
+describe.each(VERSIONS)('two nodes of %s and two new nodes', (version) => {
+  let theirs: Program;
+  let [anna, ben, cara, dan]: Member[] = [];
 
-describe('two old and two new nodes', () => {
+  beforeAll(async () => {
+    theirs = { commands: await releasedCommands(version), words: await releasedWords(version) };
+    const root = temporary();
+    members = [];
+    for (const [name, program] of Object.entries({
+      anna: ours,
+      ben: theirs,
+      cara: ours,
+      dan: theirs,
+    })) {
+      const member: Member = { name, program, home: join(root, name), did: '' };
+      member.did = (await ask<{ did: string }>(member, 'init')).did;
+      members.push(member);
+    }
+    [anna, ben, cara, dan] = members;
+    // The old program founds it. Dan comes later, and may owe nothing at first.
+    const names = `anna=${anna!.did},cara=${cara!.did}`;
+    await ask(ben!, 'init network coop name ben stewards anna,ben members', names);
+    for (const member of [anna!, cara!, dan!]) {
+      await ask(member, 'join', join(ben!.home, 'network.json'));
+    }
+    for (const member of members) await run(member);
+    await linked();
+  });
+  afterAll(cleanUp);
+
   it('pay each other, also while one is cut off, and agree again', async () => {
     await ask(anna!, 'pay ben 3 hours');
     await ask(ben!, 'pay cara 2 hours');
@@ -165,13 +166,13 @@ describe('two old and two new nodes', () => {
   });
 
   it('are restarted, updated and put back, and go on', async () => {
-    // Every day one of each kind is ended, and begins again with the program of the other.
-    for (const member of [anna!, ben!, cara!, dan!, anna!, ben!]) {
+    // Anna goes back to the release and upgrades again. Ben upgrades and goes back.
+    for (const member of [anna!, ben!, anna!, ben!]) {
       await end(member);
       member.program = member.program === ours ? theirs : ours;
       await run(member);
       await linked();
-      await ask(member, `pay ${member === cara ? 'anna' : 'cara'} 1 hours`);
+      await ask(member, 'pay cara 1 hours');
       expect(await blameOnceAgreed(1)).toEqual([]);
     }
   });

@@ -7,7 +7,7 @@ import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import { policyOf } from '#test/support/proof.ts';
-import { releasedProgram } from '#test/support/released.ts';
+import { releasedProgram, VERSIONS } from '#test/support/released.ts';
 import { tapped } from '#test/support/tapped.ts';
 
 /** Every message and every kind of record that released nodes know. A run in which one is missing proves little. */
@@ -33,8 +33,8 @@ const KNOWN = [
   'icn/vote/1',
 ];
 
-it('today’s nodes say nothing that a released one cannot read', async () => {
-  const { layers } = await releasedProgram('5a07bab');
+it.each(VERSIONS)('today’s nodes send nothing that %s cannot read', async (version) => {
+  const { layers } = await releasedProgram(version);
   const content = layers.content();
   const frames = layers.frames({ content });
   const seen = new Set<string>();
@@ -60,6 +60,7 @@ it('today’s nodes say nothing that a released one cannot read', async () => {
   };
 
   const { cluster, brokenLaws } = await startMixed('on the wire', 4, {
+    version,
     stewards: 2,
     // A record above this is named, and who lacks it asks.
     settings: readSettings({ pingMissesMax: 10, pushBytesMax: 512 }),

@@ -1,31 +1,44 @@
-/**
- * Data directories that released programs wrote open whole, and go on. This holds for every released version,
- * for good: a folder beside this file is added with each release, and none is ever taken away.
- */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+/** The data directories and the export of each release open whole, and go on. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
-import { RELEASED } from '#test/support/released.ts';
-import { releasedHomes, releases, runIn, today } from '#test/support/released-commands.ts';
+import { RELEASED, upTo, VERSIONS } from '#test/support/released.ts';
+import {
+  ownedHome,
+  releasedCommands,
+  releasedHomes,
+  runIn,
+  stoppedAtMs,
+  today,
+} from '#test/support/released-commands.ts';
 
-/** Together they show everything that a home holds. */
-const QUESTIONS = [
-  'balances',
-  'history alice',
-  'history bob',
-  'history charlie',
-  'verify',
-  'topics',
-  'trust',
-  'disputes',
-  'ledger merge-report',
-  'ledger conflicts',
-  'quarantine list',
-  'consensus status',
-  'consensus verify',
-  'snapshot verify',
-];
+/** Together they show everything that a home holds. A release is also asked those of earlier releases. */
+const QUESTIONS = {
+  '5a07bab': [
+    'balances',
+    'history alice',
+    'history bob',
+    'history charlie',
+    'verify',
+    'topics',
+    'trust',
+    'disputes',
+    'ledger merge-report',
+    'ledger conflicts',
+    'quarantine list',
+    'consensus status',
+    'consensus verify',
+    'snapshot verify',
+  ],
+  ca7307d: [
+    'currencies',
+    'balances eur',
+    'history all currency eur',
+    'invitations',
+    'read garden:plans',
+  ],
+};
 
 /** What a program answered, without the sentences in it: those may be written better. */
 const factsOf = (answer: unknown): unknown =>
@@ -42,30 +55,28 @@ const balancesIn = async (home: string, run = inProcess): Promise<readonly strin
 afterEach(() => void vi.useRealTimers());
 afterAll(cleanUp);
 
-describe.each(releases)('homes of $version', ({ version, released }) => {
+describe.each(VERSIONS)('homes of %s', (version) => {
   const balances = readFileSync(join(RELEASED, version, 'balances.txt'), 'utf8')
     .match(/[+-]?\d+\.\d+/g)!
     .sort();
   const members = readdirSync(releasedHomes(version)).filter((name) => !name.includes('.'));
 
   it.each(members)('%s opens whole, goes on, and could go back', async (member) => {
-    const [home, untouched] = [releasedHomes(version), releasedHomes(version)].map((homes) =>
-      join(homes, member),
-    ) as [string, string];
+    const released = await releasedCommands(version);
+    const [home, untouched] = [await ownedHome(version, member), await ownedHome(version, member)];
     const ask = async <Result>(words: string): Promise<Result> =>
       resultOf(await inProcess(...words.split(' '), 'json', 'data', home));
 
-    // Attestations expire: it is the day on which the home was left.
-    vi.setSystemTime(statSync(join(home, 'snapshot')).mtimeMs + 1_000);
+    vi.setSystemTime(stoppedAtMs(version));
     const [ours, theirs] = [await runIn(today, home), await runIn(released, untouched)];
     expect(await balancesIn(home)).toEqual(balances);
-    for (const question of QUESTIONS) {
+    for (const question of upTo(version, QUESTIONS)) {
       const words = [...question.split(' '), 'json', 'data', untouched];
       const then = factsOf(resultOf(await inProcessOf(released)(...words)));
       const now = factsOf(await ask(question));
       expect({ question, answer: now }).toMatchObject({ question, answer: then });
     }
-    // Since then an export holds the council's records too, before those of the ledger.
+    // Since the first release, an export has the council's records too, before those of the ledger.
     const [then, now] = [await inProcessOf(released)('export', 'data', untouched), await inProcess('export', 'data', home)]; // prettier-ignore
     expect(then.out).not.toBe('');
     expect(now.out.endsWith(then.out)).toBe(true);
@@ -96,19 +107,4 @@ describe.each(releases)('homes of $version', ({ version, released }) => {
     resultOf(await inProcess('import', join(homes, 'export.jsonl'), 'json', 'data', fresh));
     expect(await balancesIn(fresh)).toEqual(balances);
   });
-});
-
-it('a backup of version 1 is restored whole, with its topics and what was said there', async () => {
-  const home = join(temporary(), 'alice');
-  const ask = async <Result>(words: string): Promise<Result> =>
-    resultOf(await inProcess(...words.split(' '), 'json', 'data', home));
-  await ask(`restore ${join(RELEASED, 'backup-1')}`);
-  // What is said in a topic expires: it is the day on which the backup was made.
-  vi.setSystemTime(Date.parse('2026-12-18'));
-  const node = await runIn(today, home);
-  expect(await balancesIn(home)).toEqual(['+10.00', '-5.00', '-5.00']);
-  expect(JSON.stringify(await ask('read board:a'))).toContain('the key is under the mat');
-  expect(JSON.stringify(await ask('read garden:plans'))).toContain('beans in May');
-  expect(await ask('verify')).toMatchObject({ problems: [] });
-  await node.stop();
 });

@@ -1,39 +1,32 @@
-/** Old and new nodes in one network: a released program runs at half of the places. */
+/** Old and new nodes in one simulated network: a released program runs at half of the places. */
 import { describe, expect, it } from 'vitest';
 import type { Frames } from '#contracts/frames.ts';
 import type { Place } from '#reference/sim/cluster.ts';
 import { referenceLayers } from '#reference/layers.ts';
-import { drawMixture } from '#reference/sim/nemesis/draw.ts';
-import { simulate } from '#reference/sim/simulation.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
-import { mixture, startMixed } from '#test/support/mixed.ts';
-import { seedFrom } from '#test/support/seed.ts';
+import { startMixed } from '#test/support/mixed.ts';
+import { VERSIONS } from '#test/support/released.ts';
+import { underFaults } from './under-faults.ts';
 
-/** Every day it is one with a crash, a failing disk, a partition and a liar. */
-const seeds = everyDay(
-  ['mixed 34'],
-  Array.from({ length: 24 }, (_, index) => `${seedFrom('SIM_SEED')}-${index}`),
-);
-
-describe('old and new nodes under faults', () => {
-  it.each(seeds)('hold every law (seed %s)', async (seed) => {
-    const { options, refusals, members } = await mixture();
-    const plan = drawMixture(seed);
-    const report = await simulate({ plan, layersOf: () => referenceLayers, ...options });
-    expect(report.violations).toEqual([]);
-    expect(['held', 'unknown']).toContain(report.verdict);
-    // Liars are refused, and rightly.
-    expect(refusals.filter(({ peer }) => plan.liars === 0 || members.has(peer))).toEqual([]);
+describe.each(VERSIONS)('nodes of %s and new nodes', (version) => {
+  it('hold every law with a crash, a failing disk, a partition and a liar', async () => {
+    const verdict: unknown = expect.stringMatching(/^(?:held|unknown)$/);
+    expect(await underFaults(version, 'mixed 34')).toEqual({
+      verdict,
+      violations: [],
+      refusals: [],
+    });
   });
-});
 
-describe('old and new nodes', () => {
   it('keep one set of books, accept what stewards decide on either side, and change places', async () => {
     const old = new Set([1, 3, 5]);
     const isOld = (index: number): boolean => old.has(index);
-    const { cluster, brokenLaws } = await startMixed('one network', 6, { stewards: 4, isOld });
+    const { cluster, brokenLaws } = await startMixed('one network', 6, {
+      stewards: 4,
+      isOld,
+      version,
+    });
     const settle = async ({ index }: Place): Promise<void> => {
       await trade(cluster, 6);
       const { council } = nodeOf(cluster.places[index]);
@@ -73,7 +66,7 @@ describe('old and new nodes', () => {
       };
     };
     const layersOf = () => ({ ...referenceLayers, frames });
-    const { cluster, brokenLaws } = await startMixed('too new', 2, { layersOf });
+    const { cluster, brokenLaws } = await startMixed('too new', 2, { layersOf, version });
     await run(cluster, 2_000);
     cluster.pay(0, 1, 100n);
     expect((await brokenLaws()).join('\n')).toMatch(/node-2 counts frame_refused: .*mood/);

@@ -1,0 +1,158 @@
+/**
+ * A course folder of a release, after an upgrade to today's packed kit. The learner keeps files and points. The copied
+ * programs of the chapters, and programs that use the library, go on working.
+ */
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { Grade } from '#labs/class/document.ts';
+import { launch, temporary, within, type Ran } from '#test/support/command.ts';
+import { npm, npmDone, pack, textsIn, type Tarball } from '#test/support/installed.ts';
+import {
+  LATER_RELEASES,
+  RELEASED,
+  storedJson,
+  VERSIONS,
+  type Version,
+} from '#test/support/released.ts';
+import { unpack } from './archive.ts';
+import { typeErrors } from './type-errors.ts';
+
+/** Programs of the chapters that take half a second, and import different parts of the kit. */
+const CHEAP = ['02-names.ts', '09-first-hole.ts', '10-settled.ts', '11-power-cut.ts'];
+
+/** A module that imports every value and type that a release has promised to programs and labs. */
+const importsOf = (version: Version): string =>
+  Object.entries(
+    storedJson<{ readonly [path: string]: readonly string[] }>(version, 'exports.json'),
+  )
+    .map(([path, names], index) => {
+      const renamed = names.map((name) => `${name} as ${name}${index}_`);
+      return `import type { ${renamed.join(', ')} } from '${path}';\n`;
+    })
+    .join('');
+
+const pointsOf = ({ student, questions, labs }: Grade) => ({
+  student,
+  questions,
+  checks: labs.flatMap(({ checks }) =>
+    checks.map(({ id, verdict, points }) => ({ id, verdict, points })),
+  ),
+});
+
+let tarball: Tarball;
+beforeAll(async () => {
+  tarball = await pack();
+});
+
+describe.each(LATER_RELEASES)('a course folder of %s after an upgrade', (version) => {
+  let course: string;
+  let before: ReturnType<typeof textsIn>;
+  const reported = (): Grade => JSON.parse(before[join('reports', 'grade.json')]!) as Grade;
+  const filesIn = (folder: string): readonly string[] =>
+    readdirSync(join(course, folder))
+      .filter((name) => name.endsWith('.ts'))
+      .map((name) => `${folder}/${name}`);
+  const type = (...words: readonly string[]): Promise<Ran> => npm(course, 'run', '-s', ...words);
+  const run = (file: string): Promise<Ran> =>
+    within(file, launch(process.execPath, ['--import', 'tsx', file], { cwd: course }).ended);
+
+  beforeAll(async () => {
+    const folder = temporary();
+    unpack(join(RELEASED, version, 'course.tgz'), folder);
+    course = join(folder, 'course');
+    before = textsIn(course);
+    copyFileSync(tarball.file, join(course, 'new-kit.tgz'));
+    await npmDone(course, 'install', './new-kit.tgz');
+    unpack(join(RELEASED, version, 'library-programs.tgz'), course);
+  });
+
+  it('has the same progress, and every file of the learner', async () => {
+    const { code, out } = await type('lab', 'json');
+    const { student, labs } = JSON.parse(out) as {
+      readonly student: string;
+      readonly labs: readonly { points: number }[];
+    };
+    expect({ code, student }).toEqual({ code: 0, student: reported().student });
+    const begun = reported().labs.map(({ points }) => ({ points }));
+    expect(labs.filter(({ points }) => points > 0)).toMatchObject(begun);
+
+    const isOfLearner = (name: string): boolean =>
+      !/^(?:package(?:-lock)?\.json$|\.state)/.test(name);
+    const changed = Object.keys(before)
+      .filter(isOfLearner)
+      .filter((name) => readFileSync(join(course, name), 'latin1') !== before[name]);
+    expect(changed).toEqual([]);
+  });
+
+  it('gets the same points, also for answers that fit only the questions of this student', async () => {
+    const { out } = await type('grade', 'json');
+    expect(pointsOf(JSON.parse(out) as Grade)).toEqual(pointsOf(reported()));
+  });
+
+  it('replays the failure that its report names', async () => {
+    const { id, token } = reported()
+      .labs.flatMap(({ checks }) => checks)
+      .find(({ verdict }) => verdict === 'fail')!;
+    const { code, out } = await type('lab', 'replay', token!, 'json');
+    expect([code, JSON.parse(out)]).toMatchObject([
+      1,
+      { check: id, verdict: 'fail', sameCode: true },
+    ]);
+  });
+
+  it('resolves the imports of every program of the chapters, and the imports of those', async () => {
+    const { errors } = await build({
+      absWorkingDir: course,
+      entryPoints: [...filesIn('modules/run')],
+      outdir: 'unwritten',
+      write: false,
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      platform: 'node',
+      // Native code cannot be bundled.
+      external: ['@chainsafe/*', 'classic-level'],
+      logLevel: 'silent',
+    });
+    expect(errors).toEqual([]);
+  });
+
+  it('compiles its labs and programs, and finds every name that a release exported', () => {
+    const imports = VERSIONS.map((each) => {
+      writeFileSync(join(course, `${each}.ts`), importsOf(each));
+      return `${each}.ts`;
+    });
+    const labs = readdirSync(course).filter((name) => name.startsWith('lab-'));
+    // `programs/list.mts` is left out, because it had a type error in its own release.
+    const files = [...[...labs, 'modules/run'].flatMap(filesIn), 'programs/embed.mts'];
+    expect(typeErrors(course, [...files, ...imports])).toEqual([]);
+  });
+
+  it.each(CHEAP)('runs modules/run/%s', async (name) => {
+    expect(await run(`modules/run/${name}`)).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('runs a program with two nodes of the library', async () => {
+    const { code, out, err } = await run('programs/embed.mts');
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    // The program prints the code of each refusal, and at last the entry of its one payment.
+    expect(out.match(/\b[a-z]+_[a-z]+(?=: )/g)).toEqual([
+      'paid_already',
+      'over_limit',
+      'params_invalid',
+      'store_locked',
+      'paid_already',
+      'network_other',
+    ]);
+    expect(out).toMatch(/balance: '\+3\.00',[^]*memo: 'invoice 7'/);
+  });
+
+  it('runs a program with two replicas of the library', async () => {
+    const { code, out, err } = await run('programs/list.mts');
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    // After each step, the program prints how many records each replica has.
+    expect(out.match(/(?<= ms )\d+ \d+/g)).toEqual(['1 1', '2 2', '5 5', '1005 1005', '1305 1305']);
+  });
+});

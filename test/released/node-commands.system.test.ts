@@ -1,0 +1,220 @@
+/**
+ * The subcommands of `node` keep the words, exit codes, statuses and JSON fields of each release: names may be added,
+ * and none may go. The stored program itself shows what it promised.
+ */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { Vocabulary } from '#reference/terminal/words.ts';
+import { currentName } from '#reference/operations/old-names.ts';
+import { inProcessOf, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
+import {
+  ownedHome,
+  releasedCommands,
+  runIn,
+  today,
+  type Commands,
+} from '#test/support/released-commands.ts';
+import { releasedFolder, upTo, VERSIONS, type Version } from '#test/support/released.ts';
+import { lost, namesIn } from './json-names.ts';
+
+/** A contract, in the archive of a release. */
+const GARDEN = 'reference/contract-language/examples/shared-garden.json';
+
+const linesOf = (text: string): readonly string[] => text.trim().split('\n');
+
+/**
+ * What is typed in Alice's home while she and Bob run: every subcommand, right and wrong. ENTRY is one that she
+ * may dispute, FILE is written and read, FRESH is an empty directory. A release is also given the lines of earlier
+ * releases.
+ */
+const TYPED = {
+  '5a07bab': linesOf(`
+status
+peers
+balances
+balances eur
+history
+history nobody
+pay bob 1 hours memo thanks
+pay alice 1
+pay bob 0
+pay bob 100000
+pay nobody 1
+verify
+topics
+open garden:tools
+open ledger:eur
+publish garden:tools hammer
+publish garden:nowhere hammer
+read garden:tools
+close garden:tools
+close ledger:hours
+trust
+trust of bob
+trust set bob 0.5
+trust set bob 7
+ledger merge-report
+ledger conflicts
+quarantine list
+quarantine get ${'0'.repeat(64)}
+quarantine release ${'0'.repeat(64)}
+quarantine drop ${'0'.repeat(64)}
+quarantine purge
+dispute ENTRY reason again
+dispute ${'0'.repeat(64)} reason none
+disputes
+refund ENTRY
+refund ${'0'.repeat(64)}
+consensus status
+consensus propose checkpoint
+consensus vote ${'0'.repeat(64)}
+consensus verify
+consensus export FILE
+consensus verify FILE
+snapshot save
+snapshot verify
+export
+export FILE
+import FILE
+contract check GARDEN
+contract run GARDEN worked helper=bob time=1
+contract run GARDEN worked helper=bob time=1 dry
+contract run GARDEN nothing
+contract state GARDEN
+page
+stats
+spans
+spans otlp
+fault cut bob
+fault heal
+fault
+dial 127.0.0.1
+init
+join FRESH/network.json
+nonsense
+pay
+pay bob 1 hours nonsense
+`),
+  ca7307d: linesOf(`
+currencies
+currencies leave eur
+currencies follow eur
+currencies follow nothing
+pay bob 1 eur
+pay from FRESH/list.csv dry
+pay from FRESH/list.csv
+history all
+history bob currency eur limit 1
+invitations
+open board:tools for bob
+read board:keys
+council status
+council propose ruling
+council verify
+council export FRESH/certificates
+council verify FRESH/certificates
+dial 127.0.0.1:1 forget
+backup FRESH/backup
+restore FRESH/backup
+restore FRESH/backup data FRESH/restored
+claim data FRESH/restored
+claim anyway data FRESH/restored
+init network shop data FRESH/shop
+join FRESH/shop/network.json data FRESH/joined
+council propose currency beans decimals 0
+freeze account
+`),
+};
+
+/** They do not end by themselves, and have tests of their own. */
+const ENDLESS = ['start', 'watch'];
+
+/** The exit code, and what a script can read: the names in an answer, or the status of a refusal. */
+const seenBy = ({ code, out }: Ran) => {
+  const [line = ''] = out.split('\n', 1);
+  const answer = JSON.parse(line) as { readonly status?: string };
+  return { code, status: answer.status, names: namesIn(answer) };
+};
+
+/** True once no proposal is open, and every certificate is accepted. */
+const isDecided = async (run: ReturnType<typeof inProcessOf>, home: string) => {
+  type Status = {
+    readonly open: readonly unknown[];
+    readonly certified: number;
+    readonly accepted: number;
+  };
+  const { open, certified, accepted } = resultOf<Status>(
+    await run('council', 'status', 'json', 'data', home),
+  );
+  return (open.length === 0 && certified === accepted) || undefined;
+};
+
+/** Types all of it to one program, and gives what is seen. */
+const typeAll = async (version: Version, program: Commands) => {
+  const [home, fresh] = [await ownedHome(version, 'alice'), temporary()];
+  writeFileSync(join(fresh, 'list.csv'), 'to,amount,memo\nbob,2,seeds\n');
+  const run = inProcessOf(program);
+  const bob = await runIn(program, await ownedHome(version, 'bob'));
+  const alice = await runIn(program, home, [bob.address]);
+  await until('a link', () => alice.node.peers().length > 0 || undefined);
+  const entry = [...alice.node.exported('ledger:hours')]
+    .map((line) => JSON.parse(line) as { readonly id: string; readonly author: string })
+    .find(({ author }) => author === bob.node.did)!;
+  const seen = new Map<string, ReturnType<typeof seenBy>>();
+  for (const typed of upTo(version, TYPED)) {
+    const words = typed.split(' ').map((word) =>
+      word
+        .replace(/^ENTRY/, entry.id)
+        .replace(/^FILE/, join(fresh, 'file'))
+        .replace(/^FRESH/, fresh)
+        .replace(/^GARDEN/, join(releasedFolder(version), GARDEN)),
+    );
+    // The node votes for its checkpoint by itself. Until then, the status has more fields.
+    if (typed === 'council status') await until('the certificate', () => isDecided(run, home));
+    const data = words.includes('data') ? [] : ['data', home];
+    seen.set(typed, seenBy(await run(...words, 'json', ...data)));
+  }
+  await Promise.all([alice.stop(), bob.stop()]);
+  return seen;
+};
+
+/** A word, and whether a value follows it. */
+const wordsOf = (vocabulary: Vocabulary): readonly string[] =>
+  Object.entries(vocabulary).map(([word, { value }]) => (value === undefined ? word : `${word} _`));
+
+describe.each(VERSIONS)('of %s', (version) => {
+  it('every subcommand of node is there, with its words', async () => {
+    const released = await releasedCommands(version);
+    for (const [name, then] of Object.entries(released.subcommands)) {
+      const now = today.subcommands[currentName(name)]!;
+      const words = wordsOf({ ...now.words, ...(await now.moreWords?.()) });
+      expect({ name, words }).toEqual({
+        name,
+        words: expect.arrayContaining([
+          ...wordsOf({ ...then.words, ...(await then.moreWords?.()) }),
+        ]) as unknown,
+      });
+      expect(now.restMin).toBeLessThanOrEqual(then.restMin);
+      expect(now.restMax).toBeGreaterThanOrEqual(then.restMax);
+    }
+    const plumbing = Object.keys(released.plumbing.commands);
+    expect(Object.keys(today.plumbing.commands)).toEqual(expect.arrayContaining(plumbing));
+    expect(today.EXIT).toMatchObject(released.EXIT);
+  });
+
+  it('every command ends as it did, and its answer has every name that it had', async () => {
+    const released = await releasedCommands(version);
+    const tried = new Set(upTo(version, TYPED).map((typed) => typed.split(' ', 1)[0]));
+    const all = Object.keys(released.subcommands).filter((name) => !ENDLESS.includes(name));
+    expect(all.filter((name) => !tried.has(name))).toEqual([]);
+
+    const then = await typeAll(version, released);
+    const now = await typeAll(version, today);
+    for (const [typed, { code, status, names }] of then) {
+      const seen = now.get(typed)!;
+      const kept = { typed, code: seen.code, status: seen.status, lost: lost(names, seen.names) };
+      expect.soft(kept).toEqual({ typed, code, status, lost: [] });
+    }
+  });
+});

@@ -1,0 +1,47 @@
+/**
+ * Labs that were written for a release, in a copy of today's kit: lab 14 of a teacher, and lab 90, the small lab that
+ * teachers copy to begin.
+ */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { copyKit } from '#test/labs/small-lab/kit.ts';
+import { temporary } from '#test/support/command.ts';
+import { npm } from '#test/support/installed.ts';
+import { LATER_RELEASES, RELEASED } from '#test/support/released.ts';
+import { unpack } from './archive.ts';
+import { typeErrors } from './type-errors.ts';
+
+describe.each(LATER_RELEASES)('labs that were written for %s', (version) => {
+  const archive = join(RELEASED, version, 'teacher-labs.tgz');
+  let kit: string;
+
+  beforeAll(() => {
+    // Its catalogue has the row of lab 90 already.
+    kit = copyKit();
+    unpack(archive, kit);
+    const catalog = join(kit, 'labs/catalog.ts');
+    const rows = readFileSync(join(kit, 'rows.txt'), 'utf8');
+    const endOfLastList = /^(?=\];$(?![^]*^\];$))/m;
+    writeFileSync(catalog, readFileSync(catalog, 'utf8').replace(endOfLastList, rows));
+  });
+
+  it('compile, with their rows of the catalogue', () => {
+    const alone = temporary();
+    unpack(archive, alone);
+    const files = readdirSync(alone, { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.ts'),
+    );
+    expect(typeErrors(kit, [...files, 'labs/catalog.ts'])).toEqual([]);
+  });
+
+  it('give all points to the solution of lab 90', async () => {
+    const { code, out } = await npm(kit, 'run', '-s', 'lab', '90', 'of', 'solution', 'json');
+    expect([code, JSON.parse(out)]).toMatchObject([0, { lab: '90', points: 100 }]);
+  });
+
+  it('pass the matrix of lab 14, with both mutants caught', async () => {
+    const { code, out } = await npm(kit, 'run', '-s', 'matrix', 'lab', '14', 'seeds', '1');
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('mutants 2/2') });
+  });
+});

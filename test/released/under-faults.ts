@@ -1,0 +1,20 @@
+/** One simulated run of old and new nodes, with the faults that a seed chooses. */
+import { referenceLayers } from '#reference/layers.ts';
+import { drawMixture } from '#reference/sim/nemesis/draw.ts';
+import { simulate } from '#reference/sim/simulation.ts';
+import { mixture } from '#test/support/mixed.ts';
+import type { Version } from '#test/support/released.ts';
+
+/** Gives the verdict, the broken laws, and what honest nodes refused from each other. */
+export const underFaults = async (version: Version, seed: string) => {
+  const { options, refusals, members } = await mixture(undefined, version);
+  const plan = drawMixture(seed);
+  const { verdict, violations } = await simulate({
+    plan,
+    layersOf: () => referenceLayers,
+    ...options,
+  });
+  // It is right to refuse what a liar sends.
+  const ofHonest = refusals.filter(({ peer }) => plan.liars === 0 || members.has(peer));
+  return { verdict, violations, refusals: ofHonest };
+};
