@@ -1,41 +1,68 @@
-/** The everyday tests: everything but `test/long`. */
-import { defineConfig, mergeConfig } from 'vitest/config';
-import { common } from './test/support/vitest/common.ts';
+/**
+ * The name of a test file says where it runs:
+ *
+ *   NAME.test.ts          `npm test`
+ *   NAME.system.test.ts   `npm run test:system`, in CI for each commit
+ *   NAME.long.test.ts     `npm run test:long`, every night
+ *
+ * package.json sets the number of workers: one for each core, and more for the system tests, which often wait.
+ */
+import { defineConfig } from 'vitest/config';
 import { startingWith } from './test/support/vitest/order.ts';
+import { plainImports } from './test/support/vitest/plain-imports.ts';
+
+const SYSTEM = 'test/**/*.system.test.ts';
+const LONG = 'test/**/*.long.test.ts';
 
 /**
  * Files that get a process of their own: they replace modules or the terminal, leave or count listeners of the process,
  * or open real networks. All other files share processes, because a new one loads and compiles the same modules again.
  */
 const ALONE = [
-  'test/commands/{node,prompt}.test.ts',
-  'test/labs/grading/runner.test.ts',
-  'test/library/{node,reconciliation-cost}.test.ts',
-  'test/network/**/*.test.ts',
+  'test/commands/{node,prompt}.system.test.ts',
+  'test/labs/grading/runner.system.test.ts',
+  'test/library/{node,reconciliation-cost}.system.test.ts',
+  'test/network/**/*.system.test.ts',
 ];
 
-export default mergeConfig(
-  common,
-  defineConfig({
-    test: {
-      // Two cores are what CI has. Many tests wait for a network or a child, so a third process has room.
-      maxWorkers: 3,
-      // Most code here runs too briefly to repay the compiler for inlining: this saves a tenth of the processor time.
-      execArgv: ['--no-turbo-inlining'],
-      // The longest file keeps both cores busy while the files of the project `alone` wait for networks.
-      sequence: { sequencer: startingWith(['test/labs/capstone.test.ts']) },
-      projects: [
-        { extends: true, test: { name: 'alone', include: ALONE } },
-        {
-          extends: true,
-          test: {
-            name: 'shared',
-            include: ['test/**/*.test.ts'],
-            exclude: ['test/long/**', ...ALONE],
-            isolate: false,
-          },
-        },
-      ],
-    },
-  }),
-);
+/** The longest files. If one of them started last, it would leave a core idle. */
+const FIRST = [
+  'test/labs/every-lab.test.ts',
+  'test/labs/matrix.system.test.ts',
+  'test/labs/capstone.system.test.ts',
+  'test/commands/install.system.test.ts',
+  'test/labs/every-graft.system.test.ts',
+  'test/labs/gate.system.test.ts',
+  'test/labs/small-lab.system.test.ts',
+  'test/reference/kill.long.test.ts',
+];
+
+const project = (name: string, include: string[], exclude: string[] = []) => ({
+  extends: true as const,
+  test: { name, include, exclude, isolate: include === ALONE },
+});
+
+export default defineConfig({
+  plugins: [plainImports],
+  test: {
+    projects: [
+      project('quick', ['test/**/*.test.ts'], [SYSTEM, LONG]),
+      project('system', [SYSTEM], ALONE),
+      project('alone', ALONE),
+      project('long', [LONG]),
+    ],
+    // They end what hangs, after the deadline of a single wait (test/support/deadline.ts). No test fails
+    // because a shared machine was slow.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    // A golden that is not there is a failing test, not a file to be written: `vitest run -u` writes it.
+    update: 'none',
+    // Packages are imported as Node.js imports them, without a proxy around each one.
+    deps: { interopDefault: false },
+    globalSetup: 'test/support/vitest/run-folder.ts',
+    setupFiles: ['test/support/vitest/properties.ts', 'test/support/vitest/tidy.ts'],
+    // Most code here runs too briefly to repay the compiler for inlining: this saves a tenth of the processor time.
+    execArgv: ['--no-turbo-inlining'],
+    sequence: { sequencer: startingWith(FIRST) },
+  },
+});

@@ -40,10 +40,10 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
       'reference/packing.test.ts',
       'is refused as malformed, and the stream goes on',
     ],
-    ['before a Hello', 'long/hostile-peer.test.ts', 'gossip before a Hello'],
+    ['before a Hello', 'network/hostile-peer.system.test.ts', 'gossip before a Hello'],
     [
       '10 000 streams',
-      'network/quic.test.ts',
+      'network/quic.system.test.ts',
       'a second stream is never granted, were ten thousand asked for',
     ],
     ['never read', 'suites/link.ts', 'answers full to a sender who does not wait'],
@@ -54,15 +54,15 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
     ],
     [
       'capsules that the protocol does not have',
-      'network/webtransport-guests.test.ts',
+      'network/webtransport-guests.system.test.ts',
       'is shown out',
     ],
   ],
   'JSON entries': [
-    ['ninety hostile files', 'commands/plumbing.test.ts', 'HOSTILE_JSON'],
+    ['ninety hostile files', 'commands/plumbing.system.test.ts', 'HOSTILE_JSON'],
     [
       'keys of prototypes',
-      'simulation/faults/input.test.ts',
+      'simulation/faults/input.system.test.ts',
       'leaves the prototype of everything as it was',
     ],
     ['deep nesting', 'support/hostile-json.ts', '500 000 arrays that nobody closes'],
@@ -72,7 +72,7 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
       'reference/records.test.ts',
       'that names itself as a parent is refused',
     ],
-    ['a forged id', 'simulation/quarantine.test.ts', 'lies beside the true one that comes'],
+    ['a forged id', 'simulation/quarantine.system.test.ts', 'lies beside the true one that comes'],
   ],
   'signed envelope': [
     [
@@ -85,13 +85,17 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
       'reference/records.test.ts',
       'with S beyond the order of the group is none',
     ],
-    ['a recorded Hello', 'network/cluster.test.ts', 'but not with a recorded one'],
+    ['a recorded Hello', 'network/cluster.system.test.ts', 'but not with a recorded one'],
     [
       'the same again',
       'reference/gossip/search.test.ts',
       'of a whole conversation, three times over',
     ],
-    ['dates ahead, on a clock that jumps', 'network/clock.test.ts', 'set ahead and back by hours'],
+    [
+      'dates ahead, on a clock that jumps',
+      'network/clock.system.test.ts',
+      'set ahead and back by hours',
+    ],
   ],
   'did:key': [
     [
@@ -129,95 +133,123 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
     ['every byte, every end', 'reference/snapshot.test.ts', 'is noticed at every byte'],
     [
       'folders, pipes, links, 2 GiB',
-      'reference/snapshot-file.test.ts',
+      'reference/snapshot-file.system.test.ts',
       'is damage, and the one before is taken',
     ],
     [
       'a newer version, another owner',
-      'reference/snapshot-file.test.ts',
+      'reference/snapshot-file.system.test.ts',
       'of a newer program is neither read nor replaced',
     ],
-    ['no room', 'commands/hostile-disk.test.ts', 'is told to whoever opens or closes a topic'],
+    [
+      'no room',
+      'commands/hostile-disk.system.test.ts',
+      'is told to whoever opens or closes a topic',
+    ],
   ],
   backups: [
     [
       'cut, changed, newer, of other files',
-      'commands/backup.test.ts',
+      'commands/backup.system.test.ts',
       'of a file that no home has',
     ],
   ],
   exports: [
-    ['cut, packed, in any encoding', 'commands/books.test.ts', 'is refused in a line'],
+    ['cut, packed, in any encoding', 'commands/books.system.test.ts', 'is refused in a line'],
     ['records that name each other', 'commands/causes-first.test.ts', 'names itself over others'],
   ],
   'quarantine store': [
     ['one too many, holes, time', 'reference/quarantine/items.test.ts', 'hold at the one too many'],
-    ['all from one', 'simulation/quarantine.test.ts', 'fill a quarter, push out no evidence'],
-    ['two releases at once', 'simulation/quarantine.test.ts', 'of two at once exactly one does'],
+    [
+      'all from one',
+      'simulation/quarantine.system.test.ts',
+      'fill a quarter, push out no evidence',
+    ],
+    [
+      'two releases at once',
+      'simulation/quarantine.system.test.ts',
+      'of two at once exactly one does',
+    ],
   ],
   'command line': [
-    ['words', 'commands/node.test.ts', 'means nothing here'],
+    ['words', 'commands/node.system.test.ts', 'means nothing here'],
     ['a word in the place of a value', 'commands/words.test.ts', 'is the next word'],
     [
       'strange folders',
-      'commands/hostile-home.test.ts',
+      'commands/hostile-home.system.test.ts',
       'is a home like any other, and moves no cursor',
     ],
     [
       'a key that others may read',
-      'reference/key-file.test.ts',
+      'reference/key-file.system.test.ts',
       'that others may read or write is refused',
     ],
     [
       'a disk without room',
-      'commands/hostile-disk.test.ts',
+      'commands/hostile-disk.system.test.ts',
       'that finds no room leaves what was there',
     ],
-    ['a home that may not be written', 'commands/hostile-disk.test.ts', 'a start says so and ends'],
-    ['nobody reads', 'commands/node.test.ts', 'stops quietly when its reader has seen enough'],
-    ['signals', 'network/daemon.test.ts', "'SIGINT', 'SIGTERM', 'SIGHUP'"],
+    [
+      'a home that may not be written',
+      'commands/hostile-disk.system.test.ts',
+      'a start says so and ends',
+    ],
+    [
+      'nobody reads',
+      'commands/node.system.test.ts',
+      'stops quietly when its reader has seen enough',
+    ],
+    ['signals', 'network/daemon.system.test.ts', "'SIGINT', 'SIGTERM', 'SIGHUP'"],
   ],
   'lab stubs': [
     [
       'loops, exits, bombs, patches, promises',
-      'labs/grading/cheats.test.ts',
+      'labs/grading/cheats.system.test.ts',
       'an allocation without an end',
     ],
-    ['a wait for ever', 'labs/grading/cheats.test.ts', 'Atomics.wait'],
+    ['a wait for ever', 'labs/grading/cheats.system.test.ts', 'Atomics.wait'],
   ],
   metrics: [
     [
       'fifty at once, slow, HEAD',
-      'commands/watching.test.ts',
+      'commands/watching.system.test.ts',
       'a scraper that reads nothing keeps nobody waiting',
     ],
     [
       'hostile labels',
-      'reference/telemetry/exposition.test.ts',
+      'reference/telemetry/exposition.system.test.ts',
       'lets none of them out of its quotes',
     ],
   ],
   RPC: [
-    ['not JSON, no request, ids, batches', 'commands/control.test.ts', 'is no request: -32600'],
-    ['Host and Origin', 'commands/control.test.ts', 'a name rebound to loopback'],
-    ['slow, large, many', 'commands/control.test.ts', 'half a head, a byte a second'],
-    ['ids that look like paths', 'commands/control.test.ts', '../../key.json'],
+    [
+      'not JSON, no request, ids, batches',
+      'commands/control.system.test.ts',
+      'is no request: -32600',
+    ],
+    ['Host and Origin', 'commands/control.system.test.ts', 'a name rebound to loopback'],
+    ['slow, large, many', 'commands/control.system.test.ts', 'half a head, a byte a second'],
+    ['ids that look like paths', 'commands/control.system.test.ts', '../../key.json'],
   ],
   'browser page': [
-    ['strange texts', 'long/page.test.ts', 'makes text of whatever strangers write'],
-    ['100 000 rows', 'long/page.test.ts', 'shows so many rows of a hundred thousand'],
+    ['strange texts', 'browser/page.system.test.ts', 'makes text of whatever strangers write'],
+    ['100 000 rows', 'browser/page.system.test.ts', 'shows so many rows of a hundred thousand'],
   ],
   mDNS: [
-    ['garbage, loops', 'network/mdns.test.ts', 'garbage does no harm'],
-    ['a thousand that are not there', 'network/mdns.test.ts', 'take 256 places'],
+    ['garbage, loops', 'network/mdns.system.test.ts', 'garbage does no harm'],
+    ['a thousand that are not there', 'network/mdns.system.test.ts', 'take 256 places'],
     [
       'addresses of others',
-      'network/mdns.test.ts',
+      'network/mdns.system.test.ts',
       'an address that its sender does not have is ignored',
     ],
   ],
   'a whole node': [
-    ['floods over QUIC', 'long/hostile-peer.test.ts', 'a node and an honest peer under a flood of'],
+    [
+      'floods over QUIC',
+      'network/hostile-peer.system.test.ts',
+      'a node and an honest peer under a flood of',
+    ],
   ],
 };
 

@@ -1,4 +1,4 @@
-/** The live page as a document; `test/long/page.test.ts` has it in a browser. */
+/** The live page as a document; `test/browser/page.system.test.ts` has it in a browser. */
 import { describe, expect, it } from 'vitest';
 import { livePage } from '#reference/operations/serving/page/page.ts';
 

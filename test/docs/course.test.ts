@@ -6,17 +6,14 @@
  *                                       a line `// ...` in it leaves something out
  *   <!-- played: NAMES | STEPS -->      the fence below is that run of correct nodes, in the labs' words;
  *                                       `UPDATE_COURSE=1 npx vitest run test/docs` writes it
- *   <!-- ran: FILE -->                  the fence below is what `npx tsx FILE` prints; the same variable writes it.
- *                                       After `ran, figures vary:`, digits are not compared
  *   Change `FILE`: `SYMBOL` (N lines)   so long is that function in the plain solution
  *   | effect `NAME` | `FIELD` |         a lab page lists the fields of effects and messages; so with `message`
  *
- * The mistakes of a chapter quote messages as they stand in the lab's folder of `test/labs/feedback`.
+ * The mistakes of a chapter quote messages as they stand in the lab's file in `test/labs/feedback`.
  * The table of `modules/README.md` links to the chapters and labs that are there, and to no others.
  */
 import { readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path/posix';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
@@ -25,7 +22,6 @@ import { readRequest } from '#labs/commands/request.ts';
 import { readStep, type Name, type Step } from '#labs/world/step.ts';
 import { linesOf } from '#labs/world/words.ts';
 import { play } from '#labs/world/world.ts';
-import { launch, within } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { MANUAL_PAGES } from './pages.ts';
 
@@ -107,28 +103,6 @@ const blockOf = (names: string, steps: string): string => {
   const run = runOf(nodes, schedule);
   return `<!-- played: ${names} | ${steps} -->\n\n\`\`\`text\n${run}\`\`\``;
 };
-
-// --- Programs -----------------------------------------------------------------------------------------
-
-const RAN = /<!-- ran(, figures vary)?: (\S+) -->\n\n```text\n.*?^```$/gms;
-
-/** What the reader sees who runs it as the chapter says. */
-const outputOf = async (file: string): Promise<string> => {
-  const { code, out, err } = await within(
-    file,
-    launch(process.execPath, ['--import', 'tsx', file], { cwd: fileURLToPath(ROOT) }).ended,
-  );
-  if (code !== 0) throw new Error(`${file} ends with ${code}: ${err}`);
-  return out;
-};
-
-/** The block as it should be, its comment included. */
-const printedBy = async (file: string, varies = ''): Promise<string> =>
-  `<!-- ran${varies}: ${file} -->\n\n\`\`\`text\n${await outputOf(file)}\`\`\``;
-
-/** A block without the figures that may vary. */
-const steady = (block: string, varies: string | undefined): string =>
-  varies === undefined ? block : block.replace(/\d+/g, 'N');
 
 // --- Commands -----------------------------------------------------------------------------------------
 
@@ -225,9 +199,6 @@ describe.each(pages)('%s', async (page) => {
   let text = textOf(page);
   if (process.env['UPDATE_COURSE'] !== undefined) {
     text = text.replace(PLAYED, (_, names: string, steps: string) => blockOf(names, steps));
-    for (const [block, varies, file = ''] of text.matchAll(RAN)) {
-      text = text.replace(block, await printedBy(file, varies));
-    }
     await writeFile(new URL(page, ROOT), text);
   }
 
@@ -245,15 +216,6 @@ describe.each(pages)('%s', async (page) => {
     const runs = [...text.matchAll(PLAYED)];
     for (const [block, names = '', steps = ''] of runs) expect(block).toBe(blockOf(names, steps));
     expect(runs).toHaveLength(text.match(/<!-- played/g)?.length ?? 0);
-  });
-
-  it('shows what its programs print', async () => {
-    const blocks = [...text.matchAll(RAN)];
-    for (const [block, varies, file = ''] of blocks) {
-      expect(steady(block, varies)).toBe(steady(await printedBy(file, varies), varies));
-      expect(text).toContain(`npx tsx ${file}`);
-    }
-    expect(blocks).toHaveLength(text.match(/<!-- ran/g)?.length ?? 0);
   });
 
   it('links to nothing and names no file that is not there', () => {
@@ -336,17 +298,14 @@ describe.each(LABS)('the pages of $name', async (lab) => {
     expect(laws).toEqual(implemented.map(({ id, law }) => ({ id, law })));
   });
 
-  it('the chapter quotes messages that learners get', async () => {
-    const folder = `test/labs/feedback/${lab.number}`;
-    const names = await readdir(new URL(folder, ROOT));
-    const texts = names.map((name) => textOf(`${folder}/${name}`));
+  it('the chapter quotes messages that learners get', () => {
     // Whose entry it is hangs on the seed.
     const anyOf = (text: string): string =>
       text
         .replace(/\s+/g, ' ')
         .replace(/\b(?:ann|ben|cleo)\b/g, 'NAME')
         .replace(/\d+/g, 'N');
-    const given = anyOf(texts.join(' '));
+    const given = anyOf(textOf(`test/labs/feedback/${lab.number}.txt`));
     const quotes = [...chapter.matchAll(/^\|.*\| \d\d\.\d+ `([^`]+)`/gm)].map(
       ([, text = '']) => text,
     );

@@ -1,4 +1,4 @@
-/** A process that runs a daemon, stops it, and says what is still open: for daemon.test.ts. */
+/** A process that runs a daemon, stops it, and says what is still open: for daemon.system.test.ts. */
 import { startDaemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';

@@ -11,7 +11,6 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { create as createReference } from '#reference/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { alice, build, dora, emil, genesis, movesOf, observe, type Move } from '#test/support/histories.ts'; // prettier-ignore
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -122,7 +121,7 @@ describe('entries and the records of the council', () => {
         }
         seen.settled += expected.settled.filter(Boolean).length;
       }), // prettier-ignore
-      { numRuns: everyDay(20, 200) },
+      { numRuns: 200 },
     );
     expect(Math.min(seen.settled, seen.bought, seen.vain)).toBeGreaterThan(0);
   });
@@ -148,7 +147,7 @@ describe('entries and the records of the council', () => {
           if (new Set(statuses).size === 2) apart += 1;
         }
       }),
-      { numRuns: everyDay(15, 100) },
+      { numRuns: 100 },
     );
     expect(apart).toBeGreaterThan(0);
   });

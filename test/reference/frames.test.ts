@@ -23,7 +23,11 @@ const id = 'a'.repeat(64) as RecordId;
 const nonce = 'AAAAAAAAAAAAAAAAAAAAAA';
 const topic = 'ledger:hours';
 
-/** One of every type. */
+/**
+ * One of every type.
+ *
+ * @typeTest
+ */
 const samples: { readonly [Type in Message['type']]: Extract<Message, { type: Type }> } = {
   hello: { type: 'hello', did: alice, network: id, protocol: 'icn/gossip/1', nonce },
   'hello-proof': { type: 'hello-proof', nonce, signature: 'A'.repeat(86) },

@@ -29,7 +29,6 @@ import {
   observe,
   type Move,
 } from '#test/support/histories.ts';
-import { everyDay } from '#test/support/depth.ts';
 
 const LENGTH = 40;
 
@@ -91,7 +90,7 @@ describe('the reference ledger and the plain fold', () => {
         states.set(state, (states.get(state) ?? 0) + 1);
       }
     });
-    fc.assert(alike, { numRuns: everyDay(40, 200) });
+    fc.assert(alike, { numRuns: 200 });
     // A test that never saw a dispute of each kind would be silent about it. Few histories settle one;
     // none is ruled where nothing is certified (ledger-certificates.test.ts).
     const reachable = DISPUTE_STATES.filter((state) => state !== 'ruled');
@@ -129,7 +128,7 @@ describe('the reference ledger and the plain fold', () => {
       feedBoth([...records].reverse(), reference, plain);
       expect(observe(reference, records)).toEqual(observe(plain, records));
     });
-    fc.assert(alike, { numRuns: everyDay(30, 100) });
+    fc.assert(alike, { numRuns: 100 });
     // A test that never reached the case would be silent about it. Few histories do.
     for (let lot = 0; lot < 50; lot++) {
       if (forgotten > 0) break;
@@ -157,7 +156,7 @@ describe('the reference ledger and the plain fold', () => {
         const [reference, plain] = [after(createReference, records), after(createPlain, records)];
         expect(observe(reference, records)).toEqual(observe(plain, records));
       }),
-      { numRuns: everyDay(1, 2), endOnFailure: true },
+      { numRuns: 2, endOnFailure: true },
     );
   });
 });
@@ -172,7 +171,7 @@ describe('any order, split and duplication of delivery', () => {
         expect(observe(after(createReference, deliver(records, one)), records)).toEqual(inOrder);
         expect(observe(after(createReference, deliver(records, other)), records)).toEqual(inOrder);
       }),
-      { numRuns: everyDay(50, 200) },
+      { numRuns: 200 },
     );
   });
 });

@@ -13,7 +13,6 @@ import type { Ledger } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createReference } from '#reference/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
-import { everyDay } from '#test/support/depth.ts';
 import {
   alice,
   bob,
@@ -136,7 +135,7 @@ describe('grants by certificate', () => {
           else if (status === 'pending') seen.pending += 1;
         }
       }),
-      { numRuns: everyDay(25, 300) },
+      { numRuns: 300 },
     );
     // A test in which nothing waited, or nothing was freed, would be silent about it.
     expect(Math.min(seen.pending, seen.bought)).toBeGreaterThan(0);
@@ -165,7 +164,7 @@ describe('grants by certificate', () => {
         if (first > 0) needed += 1;
       }
     });
-    fc.assert(never, { numRuns: everyDay(20, 200) });
+    fc.assert(never, { numRuns: 200 });
     // A test in which nobody ever needed a certificate would be silent about it.
     for (let lot = 0; lot < 50; lot++) {
       if (needed > 0) break;

@@ -438,7 +438,7 @@ describe('bounds', () => {
     const ledger = createReference({ genesis });
     const absent = pay(bob, alice, 1);
     const waiting = Array.from({ length: PENDING_MAX + 1 }, (_, index) =>
-      pay(charlie, alice, 1, { seeing: [absent], id: `${index}`.padStart(64, '0') }),
+      pay(charlie, alice, 1, { seeing: [absent], id: `${index}a`.padEnd(64, '0') }),
     );
     addAll(ledger, ...waiting);
     const oldest: RecordId = waiting[0]!.id;

@@ -16,6 +16,7 @@ const [ann, ben] = [signerOf('ann'), signerOf('ben')];
 const nonce = nonceOf('limits');
 const BURST = BUDGETS.Isolated.messagesBurstMax;
 
+/** @typeTest */
 const words: { readonly [Type in GossipMessage['type']]: GossipMessage } = {
   subscribe: { type: 'subscribe', topics: [HOURS] },
   unsubscribe: { type: 'unsubscribe', topics: [HOURS] },

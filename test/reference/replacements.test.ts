@@ -14,7 +14,6 @@ import { newestKey, replacementKind, replacementsIn } from '#reference/council/r
 import { create as createReference } from '#reference/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { alice, bob, build, DIDS, emil, genesis, HOURS, movesOf, pay } from '#test/support/histories.ts'; // prettier-ignore
 
 vi.setConfig({ testTimeout: 90_000 });
@@ -176,7 +175,7 @@ describe('a replaced key', () => {
         const sum = expected.balances.reduce((total, [, balance]) => total + balance, 0n);
         expect(sum).toBe(0n);
       }),
-      { numRuns: everyDay(20, 100) },
+      { numRuns: 100 },
     );
     // A test in which nothing ever moved would be silent about it.
     expect(Math.min(seen.moved, seen.granted, seen.late)).toBeGreaterThan(0);

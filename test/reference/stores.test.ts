@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -465,48 +464,5 @@ describe('LevelDB in a bad place', () => {
       code: 'store_failed',
       message: expect.stringContaining('choose another data directory'),
     });
-  });
-
-  it('holds, after kill -9 in the middle of writing, every answered commit and no half one', async () => {
-    const url = import.meta.resolve('#reference/host/level-store.ts');
-    const program = `
-      const { openStore } = await import(${JSON.stringify(url)});
-      const store = await openStore(${JSON.stringify(store())});
-      let number = 0;
-      const next = () => {
-        const mine = number++;
-        const writes = ['x', 'y', 'z'].map((part) => ({ key: mine + '/' + part, value: 'v'.repeat(300) }));
-        store.commit(writes, () => { process.stdout.write(mine + '\\n'); next(); });
-      };
-      for (let writer = 0; writer < 8; writer++) next();`;
-    const child = spawn(process.execPath, [
-      '--import',
-      'tsx',
-      '--input-type=module',
-      '-e',
-      program,
-    ]);
-    const answered: string[] = [];
-    let errors = '';
-    child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
-    await new Promise<void>((resolve) => {
-      let rest = '';
-      child.stdout.on('data', (text: Buffer) => {
-        const lines = (rest + text.toString()).split('\n');
-        rest = lines.pop()!;
-        answered.push(...lines);
-        if (answered.length > 300) child.kill('SIGKILL');
-      });
-      child.on('close', () => resolve());
-    });
-    expect(errors).toBe('');
-    expect(answered.length).toBeGreaterThan(300);
-    const opened = await openStore(store());
-    const found = new Set(await keys(opened));
-    for (const number of answered) expect(found).toContain(`${number}/x`);
-    for (const key of found) {
-      for (const part of ['x', 'y', 'z']) expect(found).toContain(key.replace(/.$/, part));
-    }
-    await opened.close();
   });
 });

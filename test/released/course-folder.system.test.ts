@@ -8,7 +8,7 @@ import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Grade } from '#labs/class/document.ts';
 import { launch, temporary, within, type Ran } from '#test/support/command.ts';
-import { npm, npmDone, pack, textsIn, type Tarball } from '#test/support/installed.ts';
+import { npm, npmDone, packedKit, textsIn, type Tarball } from '#test/support/installed.ts';
 import {
   LATER_RELEASES,
   RELEASED,
@@ -43,7 +43,7 @@ const pointsOf = ({ student, questions, labs }: Grade) => ({
 
 let tarball: Tarball;
 beforeAll(async () => {
-  tarball = await pack();
+  tarball = await packedKit();
 });
 
 describe.each(LATER_RELEASES)('a course folder of %s after an upgrade', (version) => {

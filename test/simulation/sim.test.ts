@@ -6,7 +6,6 @@ import { canaries } from '#reference/sim/canary/canary.ts';
 import { GUARDED, guarded } from '#reference/sim/guard.ts';
 import { drawMixture, NEMESES, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';
 import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
-import { everyDay } from '#test/support/depth.ts';
 
 const reference = () => referenceLayers;
 
@@ -43,7 +42,7 @@ afterEach(() => {
 });
 
 describe('a simulated cluster', () => {
-  for (const seed of everyDay(['test-1', 'test-2'], ['test-1', 'test-2', 'test-3', 'test-4'])) {
+  for (const seed of ['test-1', 'test-2', 'test-3', 'test-4']) {
     it(`under the mixture of seed ${seed} holds every law and agrees soon after`, async () => {
       const report = await mixture(seed);
       expect(report.violations).toEqual([]);
@@ -131,7 +130,7 @@ describe('the guard', () => {
 });
 
 describe('a canary', () => {
-  // Those whose faults are rare have their turn in test/long and in every `sim many`.
+  // Those whose faults are rare have their turn in mixtures.system.test.ts and in every `sim many`.
   for (const name of ['mint', 'floats', 'disorder', 'stale']) {
     it(`(${canaries[name]!.summary}) is caught`, async () => {
       const seeds: number[] = [];

@@ -1,9 +1,18 @@
 /** npm as a stranger uses it: packs the kit, installs it in new projects, and starts its commands there. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { launch, ROOT, temporary, within, type Ran } from './command.ts';
+import { inject } from 'vitest';
+import { launch, ROOT, temporary, until, within, type Ran } from './command.ts';
 
 /** The name of the package, and of its command. */
 export const KIT = 'murmuration-kit';
@@ -45,9 +54,11 @@ export interface Tarball {
   readonly names: readonly string[];
 }
 
-/** Packs a folder. */
-export const pack = async (folder = ROOT, ...more: readonly string[]): Promise<Tarball> => {
-  const place = temporary();
+const packInto = async (
+  place: string,
+  folder: string,
+  ...more: readonly string[]
+): Promise<Tarball> => {
   const out = await npmDone(folder, 'pack', '--json', '--pack-destination', place, ...more);
   const [packed] = JSON.parse(out.slice(out.search(/^\[/m))) as readonly {
     readonly filename: string;
@@ -56,6 +67,29 @@ export const pack = async (folder = ROOT, ...more: readonly string[]): Promise<T
   }[];
   const { filename, size, files } = packed!;
   return { file: join(place, filename), bytes: size, names: files.map(({ path }) => path) };
+};
+
+/** Packs a folder. */
+export const pack = (folder: string, ...more: readonly string[]): Promise<Tarball> =>
+  packInto(temporary(), folder, ...more);
+
+/**
+ * This kit, packed once for all test files of a run. Packing takes half a minute, and two at once would remove each
+ * other's `dist/`.
+ */
+export const packedKit = async (): Promise<Tarball> => {
+  const folder = join(inject('runFolder'), 'packed');
+  const note = join(folder, 'tarball.json');
+  // Only the first caller makes the folder, and gets its name back.
+  if (mkdirSync(folder, { recursive: true }) !== undefined) {
+    const packed = await packInto(folder, ROOT).catch((error) => ({ error: String(error) }));
+    writeFileSync(`${note}.new`, JSON.stringify(packed));
+    renameSync(`${note}.new`, note);
+  }
+  await until('the kit to be packed', () => existsSync(note) || undefined, NPM_MS);
+  const packed = JSON.parse(readFileSync(note, 'utf8'));
+  if (packed.error) throw new Error(packed.error);
+  return packed;
 };
 
 /** The address of a new repository that has what git would take of this folder now. */

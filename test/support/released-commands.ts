@@ -11,7 +11,7 @@ import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers.ts';
 import { unpack } from '#test/released/archive.ts';
 import { inProcessOf, resultOf, temporary } from './command.ts';
-import { FIRST_RELEASE, layoutOf, RELEASED, releasedModule, type Version } from './released.ts';
+import { layoutOf, RELEASED, releasedModule, type Version } from './released.ts';
 
 /** Today's commands, the tables that they are made of, and what runs a node. */
 export const today = {
@@ -30,14 +30,6 @@ export type Commands = typeof today;
 /** The same of a released program. */
 export const releasedCommands = (version: Version): Promise<Commands> =>
   releasedModule(version, layoutOf(version).commands);
-
-/**
- * The releases that lack added currencies and CSV tables, for tests of these features next to an older program.
- * `VERSIONS` has all releases.
- */
-export const releases = [
-  { version: FIRST_RELEASE, released: await releasedCommands(FIRST_RELEASE) },
-] as const;
 
 /** Runs a node on loopback in this process until the test is over. It dials these peers, and nobody finds it. */
 export const runIn = async (

@@ -38,26 +38,22 @@ const WITHOUT = [
   'modules/manual/development.md',
   'modules/teaching.md',
   'test/bench/',
-  'test/commands/package.test.ts',
-  'test/commands/working-folder.test.ts',
   'test/docs/',
   'test/hostile.test.ts',
   'test/labs/',
-  'test/long/',
-  'test/released/5a07bab/learner.tgz',
-  'test/released/answers.ts',
-  'test/released/ca7307d/course.tgz',
-  'test/released/ca7307d/teacher-labs.tgz',
-  'test/released/class-formats.test.ts',
-  'test/released/course-folder.system.test.ts',
-  'test/released/learner.system.test.ts',
-  'test/released/other-commands.system.test.ts',
-  'test/released/record.ts',
-  'test/released/teacher-labs.system.test.ts',
+  'test/released/',
+  'test/simulation/faults/faults.test.ts',
   'test/solutions/',
+  'test/support/mixed.ts',
+  'test/support/released-commands.ts',
+  'test/support/released.ts',
 ];
 
+/** Students get the tests of `npm test`. */
+const SLOW_TEST = /\.(?:system|long)\.test\.ts$/;
+
 const isForStudents = (path: string): boolean =>
+  !SLOW_TEST.test(path) &&
   !WITHOUT.some((left) => (left.endsWith('/') ? path.startsWith(left) : path === left));
 
 export interface KitFiles {

@@ -3,7 +3,7 @@ import { CLASS_FILE } from '../class-file.ts';
 import { COMPILED } from './programs.ts';
 
 /** They need solutions or tests that students do not have. */
-const SCRIPTS = ['bench', 'ci', 'matrix', 'test:long'];
+const SCRIPTS = ['bench', 'ci', 'matrix', 'test:long', 'test:system'];
 
 interface Manifest {
   readonly files: readonly string[];

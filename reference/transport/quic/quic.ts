@@ -12,7 +12,7 @@
  * and a dial that names whom it expects compares. Whoever answers in another's place is left before a
  * byte is said, and its listener never hears of a link.
  *
- * Rules that a trap taught us, each with its test in test/network/quic.test.ts: many accepts outstanding
+ * Rules that a trap taught us, each with its test in test/network/quic.system.test.ts: many accepts outstanding
  * (a stalled handshake blocks nobody); a deadline of our own on every step of a dial; one stream a
  * connection and none more granted; every rejection of the native layer caught.
  *

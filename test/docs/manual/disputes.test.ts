@@ -18,6 +18,7 @@ import { found, idIn, type Cooperative } from './worked.ts';
 
 const PAGE = 'disputes';
 
+/** @typeTest */
 const MEANINGS: { readonly [Reason in QuarantineReason]: string } = {
   InvariantViolation: 'The entry breaks a rule for its lines, or for its place in the chain',
   ConflictingTimestamp: "The entry is dated before its author's previous record",

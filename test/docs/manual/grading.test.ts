@@ -58,6 +58,7 @@ const printedBy = (file: string): string[] => {
     .map((field) => field.split(':')[0]!);
 };
 
+/** @typeTest */
 describe('its tables of fields', () => {
   const ofMap = printedBy('map.ts').flatMap((name) =>
     name === '...more' ? ['class', 'due', 'student'] : name,

@@ -521,6 +521,7 @@ describe('the tables of fields', () => {
 
   // The types make sure that no kind and no field is left out.
   const place = { epoch: 0, number: 1 };
+  /** @typeTest */
   const bodies: { readonly [Kind in keyof RecordBodies]: Required<RecordBodies[Kind]> } = {
     'icn/entry/1': { accounts: [], memo: '', contract: network, refunds: entry.id },
     'icn/dispute/1': { entry: entry.id, reason: '' },
@@ -529,6 +530,7 @@ describe('the tables of fields', () => {
     'icn/proposal/1': { ...place, certificate: null, decision: checkpoint },
     'icn/vote/1': { ...place, proposal: entry.id },
   };
+  /** @typeTest */
   const decisions: { readonly [Each in Decision as Each['kind']]: Required<Each> } = {
     checkpoint,
     grant: { kind: 'grant', grants: [grant] },

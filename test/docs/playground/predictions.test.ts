@@ -1,4 +1,4 @@
-/** How the playground reads the predictions of the chapters. `test/long/predictions.test.ts` plays them. */
+/** How the playground reads the predictions of the chapters. `test/browser/predictions.system.test.ts` plays them. */
 import { describe, expect, it } from 'vitest';
 import { readContents } from '../../../.docs/contents.ts';
 import { scriptOf } from '../../../.docs/playground/predictions/script.ts';

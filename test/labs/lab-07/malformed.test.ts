@@ -16,6 +16,7 @@ import { create } from '#solutions/lab-07-gossip-sync/gossip.ts';
 const nonce = 'A'.repeat(22);
 const author = signerOf('ann').did;
 
+/** @typeTest */
 const RIGHT: { readonly [Type in TopicMessage['type']]: Extract<TopicMessage, { type: Type }> } = {
   announce: { type: 'announce', topic: TOPIC, records: [], ids: [] },
   request: { type: 'request', topic: TOPIC, ids: [] },

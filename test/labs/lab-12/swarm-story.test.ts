@@ -1,10 +1,9 @@
-/** What is told before the nodes of a graft start: swarms with as many liars as allowed, and with one more. */
+/** The swarms that a graft plays before its nodes start find wrong agents. every-graft.system.test.ts plays the solution. */
 import { expect, it } from 'vitest';
 import type { Memory, Vote } from '#given/lab-12-swarm-consensus';
 import { swarmStory } from '#labs/lab-12-swarm-consensus/swarm-story.ts';
 import * as agent from '#solutions/lab-12-swarm-consensus/agent.ts';
 import * as quorum from '#solutions/lab-12-swarm-consensus/quorum.ts';
-import { inLongRun } from '#test/support/depth.ts';
 
 const tell = async (own: object = {}): Promise<readonly string[]> => {
   const said: string[] = [];
@@ -33,14 +32,4 @@ it('ends where some agents are left behind', async () => {
 it('ends where nobody decides', async () => {
   const accepts = () => undefined;
   await expect(tell({ accepts })).rejects.toThrow('some of your agents have decided nothing');
-});
-
-inLongRun(() => {
-  it('shows that 333 liars of 1 000 change nothing, and 334 do', async () => {
-    const said = (await tell()).join('\n');
-    expect(said).toMatch(/^1000 agents, 333 are silent: all 667 others accept the same state/m);
-    expect(said).toMatch(/^1000 agents, 333 sign twice: all 667 others accept the same state/m);
-    expect(said).toMatch(/^1000 agents, 334 are silent: nobody accepts a state/m);
-    expect(said).toMatch(/^1000 agents, 334 sign twice: split: 333 accept one state, 333 another/m);
-  }, 600_000);
 });

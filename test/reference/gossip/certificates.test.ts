@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { announce, facing, mallory, quinn, trudy, villageOf } from '#test/support/facing.ts';
 import {
   asJson,
@@ -176,7 +175,7 @@ it('in any order of records and certificates all members hold the same in the en
       vain += never.size;
       entered += written.filter(({ id, certificate }) => certificate && held.has(id)).length;
     }),
-    { numRuns: everyDay(12, 100) },
+    { numRuns: 100 },
   );
   expect(Math.min(vain, entered)).toBeGreaterThan(0);
 });

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { announce, facing, mallory, quinn, trudy, villageOf } from '#test/support/facing.ts';
 import {
   HOURS,
@@ -174,7 +173,7 @@ describe('forks', () => {
         }
         expect(new Set(village.members.map((member) => orderOf(member).join())).size).toBe(1);
       }),
-      { numRuns: everyDay(15, 60) },
+      { numRuns: 60 },
     );
   });
 

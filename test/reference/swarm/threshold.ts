@@ -1,5 +1,5 @@
 /**
- * The bounds of the relayed vote, by size and number of liars: what the everyday tests look at for the
+ * The bounds of the relayed vote, by size and number of liars: what the quick tests look at for the
  * small sizes, and the long ones for a thousand.
  *
  * Two things are asked apart. Safety: no two correct agents accept different states of one version.

@@ -222,6 +222,7 @@ describe('a node that has been through everything', () => {
     const told = [...events].map(([name, keys]) => [name, [...keys].sort()]);
     expect(Object.fromEntries(told)).toEqual(Object.fromEntries(declared));
     // Whoever adds an event sees here that it must be declared.
+    /** @typeTest */
     const kinds: Record<NodeEvent['event'] | 'missed', true> = {
       connected: true,
       disconnected: true,

@@ -35,27 +35,27 @@ const FAULTS: { readonly [number: string]: Row } = {
   },
   F5: {
     fault: 'partition, then heal',
-    file: 'test/simulation/faults/network.test.ts',
+    file: 'test/simulation/faults/network.system.test.ts',
     title: 'stops nobody from paying, and all agree within two digest rounds after it',
   },
   F6: {
     fault: 'loss, duplication, reordering, delay',
-    file: 'test/simulation/faults/network.test.ts',
+    file: 'test/simulation/faults/network.system.test.ts',
     title: 'of any kind leaves the same books as a clear sky',
   },
   F7: {
     fault: 'swizzle-clog, pause, slow peer',
-    file: 'test/simulation/faults/network.test.ts',
+    file: 'test/simulation/faults/network.system.test.ts',
     title: 'keeps nobody else waiting, fills no queue, and catches up',
   },
   F8: {
     fault: 'clock skew, jump, freeze',
-    file: 'test/simulation/faults/network.test.ts',
+    file: 'test/simulation/faults/network.system.test.ts',
     title: 'decides nothing: same books, same verdicts, same pace',
   },
   F9: {
     fault: 'flooding by strangers',
-    file: 'test/simulation/pull-flood.test.ts',
+    file: 'test/simulation/pull-flood.system.test.ts',
     title:
       'leaves a Partner within 10 % of its throughput alone, and takes a tenth of the bytes at most',
   },
@@ -66,7 +66,7 @@ const FAULTS: { readonly [number: string]: Row } = {
   },
   F11: {
     fault: 'a forged id',
-    file: 'test/simulation/quarantine.test.ts',
+    file: 'test/simulation/quarantine.system.test.ts',
     title: 'lies beside the true one that comes',
   },
   F12: {
@@ -86,22 +86,22 @@ const FAULTS: { readonly [number: string]: Row } = {
   },
   F15: {
     fault: 'prototype pollution',
-    file: 'test/simulation/faults/input.test.ts',
+    file: 'test/simulation/faults/input.system.test.ts',
     title: 'leaves the prototype of everything as it was',
   },
   F16: {
     fault: 'Unicode and numbers at their edges',
-    file: 'test/simulation/faults/input.test.ts',
+    file: 'test/simulation/faults/input.system.test.ts',
     title: 'never give two texts one id',
   },
   F17: {
     fault: 'huge clocks',
-    file: 'test/simulation/faults/input.test.ts',
+    file: 'test/simulation/faults/input.system.test.ts',
     title: 'cost twice the work for twice the authors',
   },
   F18: {
     fault: 'an old snapshot, records gone',
-    file: 'test/reference/gossip-persistence.test.ts',
+    file: 'test/reference/gossip-persistence.system.test.ts',
     title:
       'crashed at every operation of the disk, with every snapshot that may be left, a node reuses no number',
   },
@@ -112,17 +112,17 @@ const FAULTS: { readonly [number: string]: Row } = {
   },
   F20: {
     fault: 'parents that are missing',
-    file: 'test/simulation/faults/input.test.ts',
+    file: 'test/simulation/faults/input.system.test.ts',
     title: 'waits whole, is asked for, and is delivered in order',
   },
   F21: {
     fault: 'quarantine spam',
-    file: 'test/simulation/quarantine.test.ts',
+    file: 'test/simulation/quarantine.system.test.ts',
     title: 'fill a quarter, push out no evidence, and hold up nobody',
   },
   F22: {
     fault: 'disconnect storms',
-    file: 'test/simulation/storms.test.ts',
+    file: 'test/simulation/storms.system.test.ts',
     title: 'disconnects leave no timer, no link and no peer behind',
   },
   F23: {

@@ -10,7 +10,6 @@ import {
   runUntil,
   startCluster,
 } from '#test/support/clusters.ts';
-import { everyDay } from '#test/support/depth.ts';
 import { sumOf } from '#test/support/lives.ts';
 
 type Strike = (place: Place, crash: (survivors: number) => void) => void;
@@ -73,7 +72,7 @@ describe('F2: the end of a process', () => {
     expect(operations).toBeGreaterThanOrEqual(10);
     for (let operation = 1; operation <= operations; operation++) {
       // That nothing survives is tried in test/reference/node.test.ts.
-      for (const survivors of everyDay([operation % 2 === 0 ? 1 : 9], [1, 9])) {
+      for (const survivors of [1, 9]) {
         const story = await live(({ disk }, crash) =>
           disk.atOperation(operation, () => crash(survivors)),
         );

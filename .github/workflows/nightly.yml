@@ -1,0 +1,51 @@
+# What is too slow for each commit: more seeds, larger sizes, and all of CI on current Node.js.
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  seeds:
+    name: npm run ${{ matrix.script }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        script: ['test:long', 'matrix', 'sim many 200 seed 1']
+    steps:
+      - name: Get the sources
+        uses: actions/checkout@1af3b93b6815bc44a9784bd300feb67ff0d1eeb3 # v6.0.0
+        with:
+          persist-credentials: false
+      - name: Get Node.js
+        uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+        with:
+          node-version: '20'
+      - name: Install the development tools
+        run: npm ci
+      - name: Search
+        run: npm run ${{ matrix.script }}
+
+  current-node:
+    name: CI on Node.js 24
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The system tests need Debian's packages, and the rights to make network namespaces and to mount disks.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    steps:
+      - name: Get the sources
+        uses: actions/checkout@1af3b93b6815bc44a9784bd300feb67ff0d1eeb3 # v6.0.0
+        with:
+          persist-credentials: false
+      - name: Let the tests list the files of a clone that another user owns
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Run CI
+        run: bash .ci/run

@@ -1,0 +1,277 @@
+/** The kit as a package: what is in it, and that its commands and its library work where npm installs it. */
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import ts from 'typescript';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';
+import {
+  install,
+  KIT,
+  nextVersion,
+  npm,
+  npmDone,
+  packedKit,
+  repository,
+  textsIn,
+  type Project,
+  type Tarball,
+} from '#test/support/installed.ts';
+import { examples } from '#test/library/examples.ts';
+
+let tarball: Tarball;
+let project: Project;
+/** npm compiles the kit meanwhile. */
+let fromGit: Promise<Project>;
+beforeAll(async () => {
+  tarball = await packedKit();
+  project = await install(tarball.file);
+  fromGit = install(repository());
+  // The tests of it tell why it failed.
+  fromGit.catch(() => undefined);
+});
+afterAll(cleanUp);
+
+const MB = 1_000_000;
+
+describe('the package', () => {
+  it('has what is needed, and nothing else', () => {
+    const kinds = [
+      /^(?:LICENSE|README\.md|manual\.md|package\.json|tsconfig\.json)$/,
+      /^dist\/[\w.-]+\.mjs$/,
+      /^dist\/types\/(?:labs|reference)\/.+\.d\.m?ts(?:\.map)?$/,
+      /^(?:labs|modules|reference)\/.+\.(?:css|html|js|json|md|mjs|ts|tsx|yaml)$/,
+      /^solutions\/lab-\d\d-[\w-]+\/[\w-]+\.ts$/,
+      // Programs of the chapters compare these with the solution.
+      /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,
+    ];
+    const unwanted =
+      /^labs\/(?:class|commands|grading|matrix|mine)\/|(?:^|\/)(?:\.|key\.json)|\.test\.ts$|\.backup/;
+    const strange = tarball.names.filter(
+      (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
+    );
+    expect(strange).toEqual([]);
+    expect(tarball.bytes).toBeLessThan(2.6 * MB);
+    expect(tarball.names.length).toBeLessThan(1_520);
+  });
+
+  it('has what its sources import', () => {
+    const isForReading =
+      /^(?:labs\/(?:[^/]+\/stub|play\/page)|modules|reference|solutions)\/.+\.tsx?$|\/given\.ts$/;
+    const roots = tarball.names.filter((name) => isForReading.test(name));
+    const module = ts.ModuleKind.NodeNext;
+    const options = { module, jsx: ts.JsxEmit.Preserve, noLib: true, types: [] };
+    const program = ts.createProgram(
+      roots.map((name) => join(ROOT, name)),
+      options,
+    );
+    const imported = program
+      .getSourceFiles()
+      .map(({ fileName }) => relative(ROOT, fileName).replaceAll('\\', '/'))
+      .filter((name) => !/^\.\.|^node_modules/.test(name));
+    expect(imported).toContain('labs/gates/stage.ts');
+    expect(imported.filter((name) => !tarball.names.includes(name))).toEqual([]);
+  });
+
+  it('leaves no programs in the clone, where they would grow old', () => {
+    expect(existsSync(join(ROOT, 'dist'))).toBe(false);
+  });
+
+  it('names no place of the computer that packed it', () => {
+    const { kit } = project;
+    const texts = tarball.names.filter((name) => readFileSync(join(kit, name)).includes(ROOT));
+    expect(texts).toEqual([]);
+  });
+
+  it('has maps that lead to its sources', () => {
+    const { kit } = project;
+    const textOf = (name: string): string => readFileSync(join(kit, name), 'utf8');
+    // Some programs hold such a line as text: that of a script is its last.
+    const MAP = /\n\/\/# sourceMappingURL=data:application\/json;base64,(.+)\n$/;
+    const sourcesOf = (name: string): readonly string[] => {
+      const text = textOf(name);
+      const inside = MAP.exec(text)?.[1];
+      const map = inside === undefined ? text : Buffer.from(inside, 'base64').toString();
+      const { sources } = JSON.parse(map) as { readonly sources: readonly string[] };
+      return sources.map((source) => resolve(kit, dirname(name), source));
+    };
+    const isMapped = (name: string): boolean => name.endsWith('.map') || MAP.test(textOf(name));
+    const mapped = tarball.names.filter((name) => name.startsWith('dist/')).filter(isMapped);
+    expect(mapped.length).toBeGreaterThan(100);
+    const reference = join(kit, 'reference');
+    const sources = mapped.flatMap(sourcesOf).filter((file) => file.startsWith(reference));
+    expect(sources.length).toBeGreaterThan(500);
+    expect(sources.filter((file) => !existsSync(file))).toEqual([]);
+  });
+});
+
+/** Runs a command. What a person has is elsewhere, so the package may not change. */
+const typed = async (
+  { kit, run }: Project,
+  words: string,
+): Promise<Ran & { changed: string[] }> => {
+  const before = textsIn(kit);
+  const ran = await run(...words.split(' '));
+  const after = textsIn(kit);
+  const names = Object.keys({ ...before, ...after });
+  return { ...ran, changed: names.filter((name) => before[name] !== after[name]) };
+};
+
+describe('installed from a tarball', () => {
+  // What a person types, the exit code, and a part of what is printed.
+  it.each([
+    ['node help', 0, /SUBCOMMAND/],
+    ['demo', 0, /nothing was lost/],
+    ['sim seed 1', 0, /^held/m],
+    ['swarm 1000', 0, /^trace [0-9a-f]{64}$/m],
+    ['lab 01', 3, /lab 01/],
+    ['grade 01 of solution', 0, /100 of 100/],
+    ['lab 07 of solution', 0, /100/],
+  ] as const)('runs %s', async (words, code, printed) => {
+    const out: unknown = expect.stringMatching(printed);
+    expect(await typed(project, words)).toMatchObject({ code, out, changed: [] });
+  });
+});
+
+/** Compiles the examples of the library as a stranger would, with the compiler and the types of Node.js of this clone. */
+const compile = (folder: string, options: object): Promise<Ran> => {
+  const strict = { strict: true, exactOptionalPropertyTypes: true, noUncheckedIndexedAccess: true };
+  const types = { types: ['node'], typeRoots: [join(ROOT, 'node_modules/@types')] };
+  const settings = {
+    compilerOptions: { ...strict, ...types, target: 'es2023', outDir: 'out', ...options },
+    include: ['*.ts'],
+  };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settings));
+  const words = [join(ROOT, 'node_modules/typescript/bin/tsc'), '--project', folder];
+  return within('the compiler', launch(process.execPath, words, { cwd: folder }).ended);
+};
+
+describe('the library', () => {
+  const folder = (): string => join(project.folder, 'library');
+  beforeAll(() => {
+    mkdirSync(folder());
+    for (const { name, code } of examples) writeFileSync(join(folder(), `${name}.ts`), code);
+  });
+
+  it('has an example for each path', () => {
+    const text = readFileSync(join(ROOT, 'package.json'), 'utf8');
+    const { exports } = JSON.parse(text) as {
+      readonly exports: { readonly [path: string]: unknown };
+    };
+    const paths = Object.keys(exports).filter((path) => typeof exports[path] === 'object');
+    const shown = new Set(examples.map((example) => `./${example.path}`));
+    expect([...shown].sort()).toEqual(paths.sort());
+  });
+
+  it.each([{ module: 'esnext', moduleResolution: 'bundler' }, { module: 'nodenext' }])(
+    'has types that a strict project accepts: %o',
+    async (options) => {
+      expect(await compile(folder(), options)).toEqual({ code: 0, out: '', err: '' });
+    },
+  );
+
+  it.each(examples)('runs the example of $name', async ({ name, output }) => {
+    const { ended } = launch(process.execPath, [`out/${name}.js`], { cwd: folder() });
+    expect(await within(name, ended)).toEqual({ code: 0, out: output, err: '' });
+  });
+
+  it('names the line that a person wrote where it throws', async () => {
+    const program = `import { compare } from '${KIT}/clocks'; compare(undefined, undefined);`;
+    const words = ['--enable-source-maps', '--input-type=module', '--eval', program];
+    const { err } = await within('it', launch(process.execPath, words, { cwd: folder() }).ended);
+    const [, file = '', line = ''] =
+      /^ +at .*[/\\]murmuration-kit[/\\](reference.+\.ts):(\d+)/m.exec(err) ?? [];
+    expect(file || err).toBe('reference/gossip/vector-clock.ts');
+    const lines = readFileSync(join(project.kit, file), 'utf8').split('\n');
+    expect(lines[Number(line) - 1]).toContain('of left)');
+  });
+});
+
+describe('a course folder', () => {
+  let folder: string;
+  const type = (...words: readonly string[]): Promise<Ran> => npm(folder, 'run', '-s', ...words);
+  const compiles = async (): Promise<void> => {
+    const words = ['exec', '--offline', '--', 'tsc'];
+    expect(await npm(folder, ...words)).toEqual({ code: 0, out: '', err: '' });
+  };
+  beforeAll(async () => {
+    await npmDone(project.folder, 'exec', '--offline', '--', KIT, 'new', 'my course');
+    folder = join(project.folder, 'my course');
+    await npmDone(folder, 'install');
+  });
+
+  it('has the files of a lab after its first start', async () => {
+    const kit = join(folder, 'node_modules', KIT);
+    const before = textsIn(kit);
+    const { code, out } = await type('lab', '07');
+    expect({ code, out }).toEqual({ code: 3, out: expect.stringContaining('npm run lab') });
+    expect(out).toMatch(/ lab-07-gossip-sync\/clock\.ts:\d+/);
+    expect(textsIn(kit)).toEqual(before);
+    await compiles();
+  });
+
+  it('runs the programs of the chapters, and keeps what the learner changes in them', async () => {
+    // They import from the reference, and from the labs.
+    const programs = ['03-errors.ts', '06-who-knew.ts'];
+    const run = (cwd: string, name: string): Promise<Ran> =>
+      npm(cwd, 'exec', '--offline', '--', 'tsx', `modules/run/${name}`);
+    for (const name of programs) {
+      const ran = await run(folder, name);
+      expect(ran).toMatchObject({ code: 0, err: '' });
+      expect(ran).toEqual(await run(ROOT, name));
+    }
+    const file = join(folder, 'modules/run/02-names.ts');
+    writeFileSync(file, "console.log('mine');\n");
+    expect(await type('lab')).toMatchObject({ code: 0 });
+    expect(await run(folder, '02-names.ts')).toEqual({ code: 0, out: 'mine\n', err: '' });
+  });
+
+  it('can be installed on another computer', async () => {
+    const other = temporary();
+    const names = readdirSync(folder).filter((name) => name !== 'node_modules');
+    for (const name of names) cpSync(join(folder, name), join(other, name), { recursive: true });
+    const place = dirname(project.folder);
+    const texts = Object.entries(textsIn(other));
+    const naming = [place, tarball.file].flatMap((path) =>
+      texts.filter(([, text]) => text.includes(path)).map(([name]) => name),
+    );
+    expect(naming).toEqual([]);
+    await npmDone(other, 'install');
+    expect(await npm(other, 'run', '-s', 'lab')).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('gives all points to the solution, and names what is wrong after a mistake', async () => {
+    const lab = join(folder, 'lab-07-gossip-sync');
+    const solution = join(folder, 'node_modules', KIT, 'solutions/lab-07-gossip-sync');
+    cpSync(solution, lab, { recursive: true });
+    const { code, out } = await type('lab', '07');
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('100 of 100 points') });
+    await compiles();
+    const clock = join(lab, 'clock.ts');
+    const text = readFileSync(clock, 'utf8');
+    expect(text).toContain('Math.max(');
+    writeFileSync(clock, text.replace('Math.max(', 'Math.min('));
+    const wrong = await type('lab', '07');
+    expect(wrong.code).toBe(1);
+    expect(wrong.out).toMatch(/npm run lab replay 07\.1-\S+\n$/);
+  });
+
+  it('keeps every file of the learner after an upgrade', async () => {
+    const { kit } = project;
+    const isOfNpm = (name: string): boolean => /^package(?:-lock)?\.json$/.test(name);
+    const own = (): readonly (readonly [string, string])[] =>
+      Object.entries(textsIn(folder)).filter(([name]) => !isOfNpm(name));
+    const before = own();
+    expect(before.map(([name]) => name)).toContain(join('lab-07-gossip-sync', 'clock.ts'));
+    expect(await npm(folder, 'install', (await nextVersion(kit)).file)).toMatchObject({ code: 0 });
+    expect(own()).toEqual(before);
+    expect(await type('sim', 'seed', '1')).toMatchObject({ code: 0 });
+    const installed = join(folder, 'node_modules', KIT, 'package.json');
+    expect(readFileSync(installed, 'utf8')).toContain('1.999.0');
+  });
+});
+
+describe('installed from a git address', () => {
+  it('has the same files as from a tarball', async () => {
+    expect(textsIn((await fromGit).kit)).toEqual(textsIn(project.kit));
+  });
+});

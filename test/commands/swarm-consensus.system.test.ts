@@ -1,0 +1,164 @@
+/** `npm run swarm` with `algorithm`, `compare` and `advise`, as a stranger types them. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { tableLines } from '#reference/commands/swarm/consensus/drawing.ts';
+import { swarm } from '#reference/commands/swarm/swarm.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { fitted } from '#reference/terminal/fitted.ts';
+import { cleanUp, inProcessOf, refusal, run, temporary } from '#test/support/command.ts';
+
+afterAll(cleanUp);
+
+const say = (words: string) =>
+  inProcessOf({ node: swarm, reportFailure })(...words.replace('npm run swarm ', '').split(' '));
+const jsonOf = async (words: string) => JSON.parse((await say(`${words} json`)).out);
+
+describe('algorithm', () => {
+  it.each([
+    ['algorithm raft', 0, 'all 7 correct agents decided "plan 0" after 3 rounds'],
+    ['2 algorithm pbft leader silent', 6, 'PBFT needs 2 of 2 agents, and only 1 can answer'],
+    ['algorithm raft leader lying', 1, 'Raft among 7 agents survives no liar'],
+    ['algorithm raft lie forge liars 1', 1, 'VALIDITY IS BROKEN: agent 1 decided "forged plan"'],
+    ['algorithm hotstuff lie equivocate liars 3', 1, 'survives 2 liars, and this run has 3'],
+    ['algorithm gossip leader silent', 6, 'gossip does not replace a faulty writer'],
+    ['4 algorithm pbft isolate canary forget-prepared', 0, 'the canary was caught'],
+    ['4 algorithm pbft canary forget-prepared', 1, 'the canary was not caught in this run'],
+    ['4 algorithm raft many 20', 0, 'agreement, validity and progress held in 20 runs'],
+    ['4 algorithm gossip many 20', 0, 'the writer was faulty'],
+    ['4 algorithm hotstuff many 2 canary no-lock', 1, 'the canary was not caught in 2 runs'],
+  ])('%s', async (words, exit, sentence) => {
+    const { code, out } = await say(`${words} seed 1`);
+    expect(out).toContain(sentence);
+    expect(code).toBe(exit);
+  });
+
+  it.each([
+    'algorithm raft leader slow liars 1 loss 0.25 delay 2 partitions 2 crashes 3 isolate calm 50 timeout 9',
+    'algorithm gossip lie flood liars 2 fanout 2 loss 0.00000012345678',
+    '5 algorithm hotstuff mixture canary amnesia',
+  ])('replays %s by the command that it prints', async (words) => {
+    const first = await jsonOf(`${words} seed 5`);
+    expect(await jsonOf(first.again)).toEqual(first);
+  });
+
+  it('names the run in which a search caught a canary', async () => {
+    const found = await jsonOf('4 algorithm raft many 1000 canary stale-leader seed 1');
+    expect(found.runs).toBeLessThan(1_000);
+    expect(await jsonOf(found.again)).toMatchObject({ broken: 'agreement', reason: found.reason });
+  });
+
+  it('answers in an envelope', async () => {
+    const { code, out } = await run(['swarm', 'algorithm', 'raft', 'leader', 'lying', 'envelope']);
+    expect(JSON.parse(out)).toMatchObject({
+      status: 'law_broken',
+      result: { broken: 'agreement' },
+    });
+    expect(code).toBe(1);
+  });
+});
+
+it.each(['compare help', '7 algorithm help'])('%s prints the help', async (words) => {
+  expect(await say(words)).toEqual(await say('help'));
+});
+
+describe('compare', () => {
+  it('has in each cell the run of its command', async () => {
+    const { ok, algorithms } = await jsonOf('4 compare loss 0.1 fanout 2 timeout 25 seed 3');
+    expect(ok).toBe(true);
+    for (const { algorithm, ...trials } of algorithms) {
+      for (const { liars: _, ...trial } of Object.values<{ liars: number; again: string }>(
+        trials,
+      )) {
+        expect(trial.again).toContain(`algorithm ${algorithm}`);
+        expect(await jsonOf(trial.again)).toMatchObject(trial);
+      }
+    }
+  });
+
+  it.each([2, 3, 4, 7, 31, 100])('keeps every promise among %i agents', async (agents) => {
+    expect((await say(`${agents} compare seed 1`)).code).toBe(0);
+    expect(
+      (await say(`${agents} compare loss 0.2 delay 2 partitions 2 crashes 2 seed 1`)).code,
+    ).toBe(0);
+  });
+
+  it('draws its table into a file', async () => {
+    const file = join(temporary(), 'table.svg');
+    await say(`4 compare seed 1 svg ${file}`);
+    expect(readFileSync(file, 'utf8')).toMatch(/^<svg [^]*>HotStuff<[^]*>24<[^]*>agreement</);
+  });
+
+  it.each([40, 78])('fits a terminal of %i columns', (columns) => {
+    const cells = Array.from({ length: 4 }, () => ({ text: 'agreement', share: 1 }));
+    const rows = [{ label: 'one more breaks', cells }];
+    const lines = tableLines(['a', 'b', 'c', 'd'], [{ heading: 'liars', rows }], columns);
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
+  });
+});
+
+describe('advise', () => {
+  const SITUATIONS = [
+    ['5 advise delay 100 faults crash', 'raft'],
+    ['1000 advise delay 100 faults crash', 'raft'],
+    ['20000 advise delay 100 faults crash', 'gossip'],
+    ['advise size 4 delay 5', 'pbft'],
+    ['100 advise delay 1000 roundtrip 200', 'pbft'],
+    ['1000 advise delay 150 faults byzantine', 'gossip'],
+    ['1001 advise delay 500 faults byzantine', 'hotstuff'],
+    ['1000000 advise delay 1000 faults byzantine', 'gossip'],
+  ] as const;
+
+  it.each(SITUATIONS)(
+    '%s chooses %s, and its command runs as it says',
+    async (words, algorithm) => {
+      const [advice, { out }] = [await jsonOf(words), await say(words)];
+      const ran = await jsonOf(`${advice.command} seed 1`);
+      expect([advice.algorithm, ran.ok]).toEqual([algorithm, true]);
+      expect(out).toContain(advice.command);
+      const rounds = Number(/Expect (?:about )?(\d+) rounds/.exec(out)![1]);
+      if (algorithm === 'gossip')
+        expect(Math.abs(ran.rounds.length - rounds)).toBeLessThanOrEqual(1);
+      else expect(ran).toMatchObject({ rounds, messages: advice.messages });
+    },
+  );
+
+  it('never ends a line inside a number', () => {
+    expect(fitted(['a load of 5 996 000 messages'], 14)).toEqual([
+      'a load of',
+      '5 996 000',
+      'messages',
+    ]);
+  });
+
+  it('says so if nothing fits, or if its choice is too large to simulate', async () => {
+    expect((await say('4 advise delay 5')).out).toContain('No algorithm fits');
+    expect((await say('5000 advise faults crash')).out).toMatch(
+      /largest run[^]*swarm 2000 algorithm raft/,
+    );
+  });
+});
+
+it.each([
+  ['algorithm paxos', /expected raft or pbft or hotstuff or gossip/],
+  ['1001 algorithm pbft', /at most 1000 agents.*1001 advise/],
+  ['raft', /type "algorithm raft"/],
+  ['1 algorithm raft', /from 2 to 2000,/],
+  ['1 advise', /from 2 to 2000000,/],
+  ['251 compare', /at most 250 agents/],
+  ['2000001 advise', /at most 2000000 agents/],
+  ['7 advise size 9', /given twice/],
+  ['loss 0.2', /"loss" means nothing without "algorithm" or "compare"/],
+  ['algorithm raft rule committee', /"rule" cannot be used with "algorithm"/],
+  ['algorithm raft compare', /"algorithm" cannot be used with "compare"/],
+  ['algorithm raft fanout 2', /"fanout" cannot be used with "algorithm raft"/],
+  ['algorithm raft calm 50', /without a fault/],
+  ['algorithm raft many 5 loss 0.1', /the seed draws the faults/],
+  ['algorithm raft canary no-lock', /expected stale-leader or/],
+  ['algorithm pbft lie forge', /there are no liars/],
+  ['algorithm pbft lie forge liars 1 leader slow', /the leader is one of those liars/],
+  ['4 algorithm pbft leader silent liars 3', /at most 2/],
+  ['4 compare liars 3', /at most 2/],
+])('refuses %s', async (words, reason) => {
+  expect(await say(words)).toEqual(refusal(64, 'usage', reason));
+});

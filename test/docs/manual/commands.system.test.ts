@@ -1,0 +1,381 @@
+/** The page on commands agrees with the code, and with the answers of real commands. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Json } from '#contracts/identifiers.ts';
+import { groups, subcommands } from '#reference/commands/node.ts';
+import type { Founded } from '#reference/operations/home/membership.ts';
+import { methods, type ResultOf } from '#reference/operations/methods.ts';
+import { currentName, olderName } from '#reference/operations/old-names.ts';
+import { plumbing } from '#reference/operations/plumbing/commands.ts';
+import { plumbs } from '#reference/operations/plumbing/layers.ts';
+import { subcommand, type Subcommand } from '#reference/operations/subcommand.ts';
+import { createSigner } from '#reference/records/signer.ts';
+import { EXIT, exitOf } from '#reference/terminal/exit.ts';
+import { cleanUp, inProcess, ROOT, start, temporary, until } from '#test/support/command.ts';
+import { textOf } from '#test/support/text.ts';
+import {
+  code,
+  codesIn,
+  hasTables,
+  namesUnder,
+  pageOf,
+  rowsUnder,
+  sectionOf,
+  table,
+  tablesIn,
+  wordsOf,
+  type Row,
+} from './page.ts';
+import { startHere } from './worked.ts';
+
+afterAll(cleanUp);
+
+const COMMON = subcommand({ summary: '', run: () => Promise.resolve(EXIT.ok) }).words;
+
+/** A subcommand as it is typed: one form for each of its second words, and one without if that is allowed. */
+const formsOf = (name: string, command: Subcommand): (readonly [string, Subcommand])[] => [
+  ...(command.verbs === undefined || command.restMin === 0 ? [[name, command] as const] : []),
+  ...Object.entries(command.verbs ?? {}).map(([verb, each]) => [`${name} ${verb}`, each] as const),
+];
+
+const tablesOf = (group: { readonly [name: string]: Subcommand }): string => {
+  const rows = Object.entries(group)
+    .flatMap(([name, command]) => formsOf(name, command))
+    .map(([typed, { usage, summary, verbs }]): Row => [
+      code(verbs ? typed : `${typed} ${usage}`.trim()),
+      summary,
+    ]);
+  const words = Object.entries(group).flatMap(([name, command]) => {
+    const own = Object.entries(command.words).filter(([word]) => !(word in COMMON));
+    return own.length === 0 ? [] : [`Words of ${code(name)}:`, wordsOf(Object.fromEntries(own))];
+  });
+  return [table(['subcommand', 'what it does'], rows), ...words].join('\n\n');
+};
+
+hasTables('commands', {
+  common: () => wordsOf(COMMON),
+  plumbing: () => wordsOf(plumbing.vocabulary),
+  ...Object.fromEntries(
+    Object.entries(groups).map(([heading, group]) => [heading, () => tablesOf(group)]),
+  ),
+});
+
+it('has every exit code, with the statuses that lead to it', () => {
+  const rows = rowsUnder('commands', 'Exit codes');
+  expect(rows.map(([exit]) => Number(exit))).toEqual(Object.values(EXIT));
+  for (const [exit, meaning = ''] of rows) {
+    for (const status of codesIn(meaning))
+      expect([status, exitOf(status)]).toEqual([status, Number(exit)]);
+  }
+});
+
+it('has every environment variable of the kit that a node command reads', () => {
+  const sources = readdirSync(join(ROOT, 'reference/operations'), {
+    recursive: true,
+    encoding: 'utf8',
+  })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => textOf(`reference/operations/${name}`));
+  const read = [...sources, textOf('reference/main.ts')]
+    .join()
+    .match(/(?<=process\.env\[')[A-Z_]+/g);
+  expect(new Set(namesUnder('commands', 'Environment variables'))).toEqual(new Set(read));
+});
+
+it('has every older name', () => {
+  const older = [...Object.keys(subcommands), ...Object.keys(methods)].flatMap(
+    (name) => olderName(name) ?? [],
+  );
+  const rows = rowsUnder('commands', 'Older names').map((row) => codesIn(row.join()));
+  expect(new Set(rows)).toEqual(new Set(older.map((name) => [name, currentName(name)])));
+});
+
+const SEED = '07'.repeat(32);
+const cleo = createSigner(Buffer.from(SEED, 'hex'));
+
+type Fields = { readonly [name: string]: Json };
+
+const plumb = (name: keyof typeof plumbs, input: Json): Fields => {
+  const result = plumbs[name](Buffer.from(JSON.stringify(input)));
+  if (!result.ok) throw new Error(`${name}: ${result.reason}`);
+  return result.value;
+};
+
+/** A first entry of Cleo, unsigned. Two with different amounts are a fork. */
+const draftOf = (network: string, to: string, amount: string): Fields => ({
+  kind: 'icn/entry/1',
+  network,
+  topic: 'ledger:hours',
+  author: cleo.did,
+  sequence: 1,
+  previous: null,
+  parents: [],
+  timestamp: 1_767_225_600_000,
+  body: {
+    accounts: [
+      { account: to, debit: amount },
+      { account: cleo.did, credit: amount },
+    ],
+  },
+});
+
+const forkOf = (network: string, to: string): readonly Json[] =>
+  ['100', '200'].map(
+    (amount) => plumb('sign', { seed: SEED, record: draftOf(network, to, amount) })['record']!,
+  );
+
+/** The page does not describe what is inside these. */
+const OPAQUE = new Set(
+  'attributes body claim counters quarantined records resourceSpans state'.split(' '),
+);
+
+const fieldsIn = (value: unknown): readonly string[] => {
+  if (Array.isArray(value)) return value.flatMap(fieldsIn);
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, inner]) => [
+    name,
+    ...(OPAQUE.has(name) ? [] : fieldsIn(inner)),
+  ]);
+};
+
+/** The names of the fields of a type, at any depth. */
+type FieldOf<Value> = Value extends string | number | boolean | null | undefined
+  ? never
+  : Value extends readonly (infer Item)[]
+    ? FieldOf<Item>
+    : { [Name in keyof Value]-?: Name | FieldOf<Value[Name]> }[keyof Value];
+
+const typed = <Value>(...names: readonly FieldOf<Value>[]): readonly FieldOf<Value>[] => names;
+
+/**
+ * Fields that need several stewards, a wrong clock or a damaged store. The compiler checks these names.
+ *
+ * @typeTest
+ */
+const RARE: { readonly [command: string]: readonly string[] } = {
+  init: typed<Founded>('unnamed', 'account', 'name'),
+  status: typed<ResultOf<'network.status'>>('status', 'aheadMs', 'sure', 'proven'),
+  topics: typed<ResultOf<'gossip.topics'>>('outdated'),
+  'ledger merge-report': typed<ResultOf<'ledger.merge.report'>>('id', 'status'),
+  'quarantine release': typed<ResultOf<'ledger.quarantine.release'>>('key', 'released'),
+  'council status': typed<ResultOf<'council.status'>>('missing', 'reason', 'by', 'state', 'votes', 'abstention', 'why', 'name', 'replaces', 'account', 'number', 'step', 'left', 'proposals', 'steward', 'records'), // prettier-ignore
+  'council vote': typed<ResultOf<'council.vote'>>('id', 'proposal', 'gist', 'peers'),
+  'snapshot verify': typed<ResultOf<'snapshot.verify'>>('reason'),
+  watch: [],
+};
+
+/** The items of the lists under "JSON": the commands in bold, and the fields that their text names. */
+const ITEMS = [
+  ...sectionOf('commands', 'JSON').matchAll(/^- \*\*(.+?)\*\*: (.*(?:\n {2}.*)*)/gm),
+].map(([, commands = '', text = '']) => ({
+  commands: codesIn(commands),
+  fields: codesIn(text).filter((each) => /^\w+$/.test(each)),
+}));
+const DESCRIBED = ITEMS.flatMap(({ commands }) => commands);
+
+const NEED_A_NODE = codesIn(/need a running node: (.+?)\n\n/s.exec(pageOf('commands'))![1]!);
+
+/** Typed by Alice, in this order. */
+const SCRIPT = `
+pay bob 1 €
+pay bob 1 €
+pay from ./list.csv
+import ./fork.jsonl
+ledger merge-report
+ledger conflicts
+quarantine list
+quarantine get ITEM
+quarantine drop ITEM
+quarantine purge
+dispute ENTRY reason wrong
+disputes currency €
+refund ENTRY
+balances €
+history all currency €
+history all
+currencies
+currencies leave €
+currencies follow €
+contract check GARDEN
+contract run GARDEN worked helper=bob time=1
+contract state GARDEN
+council propose checkpoint
+council status
+council export ./certificates.json
+council verify ./certificates.json
+export ./all.jsonl
+verify
+snapshot save
+snapshot verify
+backup ./alice.backup
+claim
+trust
+trust of bob
+trust set bob 0.9
+open garden:plans for bob
+open garden:notes local
+publish garden:notes beans
+read garden:notes
+topics
+close garden:plans
+invitations
+peers
+dial BOB
+status
+dial BOB forget
+stats
+spans
+spans otlp
+page
+fault cut bob
+fault heal
+freeze account
+`
+  .trim()
+  .split('\n');
+
+const LOOPBACK = ['host', '127.0.0.1', 'alone'];
+
+/** The longest of some commands with which a line begins. */
+const commandIn = (commands: readonly string[], line: string): string | undefined =>
+  commands
+    .filter((each) => `${line} `.startsWith(`${each} `))
+    .sort((one, other) => other.length - one.length)[0];
+
+describe('with real commands', () => {
+  const root = temporary();
+  const seen = new Map<string, readonly string[]>();
+  /** What stands for a word of the script. */
+  const places = new Map([
+    ['GARDEN', join(ROOT, 'reference/contract-language/examples/shared-garden.json')],
+  ]);
+  const refusedWithoutNode = new Set<string | undefined>();
+  let founded: Required<Founded>;
+
+  const answerTo = async <Result>(who: string, line: string) => {
+    const words = line
+      .split(' ')
+      .map((word) => places.get(word) ?? (word.startsWith('./') ? join(root, word) : word));
+    const { out } = await inProcess(...words, 'json', 'data', join(root, who));
+    return JSON.parse(out) as { readonly status?: string; readonly result: Result };
+  };
+  const note = (line: string, result: unknown): void => {
+    const command = commandIn(DESCRIBED, line) ?? line;
+    seen.set(command, [...(seen.get(command) ?? []), ...fieldsIn(result)]);
+  };
+  const ask = async <Result>(who: string, line: string): Promise<Result> => {
+    const answer = await answerTo<Result>(who, line);
+    if (answer.status !== undefined) throw new Error(`${line}: ${JSON.stringify(answer)}`);
+    note(line, answer.result);
+    return answer.result;
+  };
+
+  const found = async (): Promise<void> => {
+    const bob = await ask<Founded>('bob', 'init');
+    founded = await ask(
+      'alice',
+      `init network coop name alice members bob=${bob.did},cleo=${cleo.did} currency hours,€`,
+    );
+    await ask('bob', 'join ./alice/network.json');
+    places.set('ENTRY', (await ask<ResultOf<'ledger.pay'>>('bob', 'pay alice 2 €')).id);
+    await ask('bob', 'export ./bob.jsonl');
+    await ask('alice', 'import ./bob.jsonl');
+    writeFileSync(join(root, 'list.csv'), 'to,amount,currency\nbob,3,€\n');
+    const fork = forkOf(founded.network, founded.did) as readonly { readonly id: string }[];
+    writeFileSync(join(root, 'fork.jsonl'), fork.map((each) => JSON.stringify(each)).join('\n'));
+    places.set('ITEM', fork.map(({ id }) => id).sort()[1]!);
+  };
+
+  /** Alice runs as a process, because `start` ends only by a signal. */
+  const withNodes = async (lines: readonly string[]): Promise<void> => {
+    const alice = start(['node', 'start', ...LOOPBACK, 'json', 'data', join(root, 'alice')]);
+    const [first] = await alice.said(/^.*\n/);
+    const { result } = JSON.parse(first) as { readonly result: { readonly address: string } };
+    note('start', result);
+    const bob = await startHere(join(root, 'bob'));
+    try {
+      places.set('BOB', bob.address);
+      await ask('bob', 'open garden:tools for alice');
+      // A new link brings the invitation at once.
+      await ask('bob', `dial ${result.address}`);
+      await until(
+        'an invitation',
+        async () => (await ask<readonly Json[]>('alice', 'invitations'))[0],
+      );
+      for (const line of lines) await ask('alice', line);
+    } finally {
+      alice.child.kill('SIGTERM');
+      await Promise.all([bob.stop(), alice.ended]);
+    }
+  };
+
+  beforeAll(async () => {
+    await found();
+    const first = SCRIPT.findIndex((line) => commandIn(NEED_A_NODE, line));
+    for (const line of SCRIPT.slice(0, first)) await ask('alice', line);
+    await ask('again', 'restore ./alice.backup');
+    for (const line of [...SCRIPT.slice(first), 'watch']) {
+      const { status } = await answerTo('again', line);
+      if (status === 'node_not_running')
+        refusedWithoutNode.add(commandIn(NEED_A_NODE, line) ?? line);
+    }
+    await withNodes(SCRIPT.slice(first));
+  });
+
+  it('describes the JSON of every subcommand', () => {
+    const forms = Object.entries(subcommands).flatMap(([name, each]) => formsOf(name, each));
+    expect(DESCRIBED.toSorted()).toEqual([...forms.map(([form]) => form), 'pay from'].sort());
+    expect(DESCRIBED.filter((command) => !seen.has(command) && !(command in RARE))).toEqual([]);
+  });
+
+  it.each(ITEMS)('names exactly the fields of $commands', ({ commands, fields }) => {
+    const real = commands.flatMap((each) => [...(seen.get(each) ?? []), ...(RARE[each] ?? [])]);
+    expect(new Set(fields)).toEqual(new Set(real));
+  });
+
+  it('names exactly the subcommands that need a running node', () => {
+    expect(refusedWithoutNode).toEqual(new Set(NEED_A_NODE));
+  });
+
+  it('shows real answers', async () => {
+    const shown = [
+      ...sectionOf('commands', 'JSON').matchAll(/^ {4}npm run -s node (.+) json\n {4}(.+)/gm),
+    ];
+    expect(shown).toHaveLength(2);
+    await ask('new', `init network coop members bob=${cleo.did}`);
+    places.set('books.jsonl', join(root, 'books.jsonl'));
+    for (const [, line = '', answer = ''] of shown) {
+      const wanted = answer.replace('"books.jsonl"', JSON.stringify(places.get('books.jsonl')));
+      expect(JSON.stringify(await answerTo('new', line))).toBe(wanted);
+    }
+  });
+
+  it('names the output of each plumbing command', () => {
+    const { network, did, networkFile } = founded;
+    const records = forkOf(network, did);
+    const signed = plumb('sign', { seed: SEED, message: 'ab' });
+    const genesis = JSON.parse(readFileSync(networkFile, 'utf8')) as Json;
+    const inputs: readonly (readonly [keyof typeof plumbs, Json])[] = [
+      ['canon', 1],
+      ['hash', {}],
+      ['did', did],
+      ['sign', { seed: SEED, message: 'ab' }],
+      ['sign', { seed: SEED, record: draftOf(network, did, '1') }],
+      ['verify', { ...signed, message: 'ab' }],
+      ['verify', records[0]!],
+      ['conflict', { records }],
+      ['validate', { genesis, records }],
+    ];
+    expect(new Set(inputs.map(([name]) => name))).toEqual(new Set(Object.keys(plumbing.commands)));
+    const [rows = []] = tablesIn(sectionOf('commands', 'Plumbing'));
+    expect(rows.map(([name, , output = '']) => [name, new Set(codesIn(output))])).toEqual(
+      inputs.map(([name, input]) => [code(name), new Set(Object.keys(plumb(name, input)))]),
+    );
+  });
+});
+
+it('shows the real output of canon', () => {
+  const [, input = '', canonical] = /echo '(.+)' \| .* canon\n {4}(.+)/.exec(pageOf('commands'))!;
+  expect(plumbs.canon(Buffer.from(input))).toEqual({ ok: true, value: { canonical } });
+});

@@ -1,0 +1,235 @@
+/**
+ * `npm run lab capstone` as a learner has it: all solutions pass, and a layer with a fault is named.
+ *
+ * Most mutants of the labs are found by the checks of their labs. Some faults here are such that no check of a lab sees
+ * them: they show only in a simulated week, or only in a real node.
+ */
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { suspectsByHalves, suspectsOneByOne } from '#labs/capstone/suspects.ts';
+import { LABS } from '#labs/catalog.ts';
+import type { Mutant } from '#labs/matrix/mutant.ts';
+import {
+  ROOT,
+  cleanUp,
+  launch,
+  temporary,
+  until,
+  type Ran,
+  type Started,
+} from '#test/support/command.ts';
+
+afterAll(cleanUp);
+
+/** `npm run lab capstone ...` */
+const start = (
+  words: string,
+  env: { readonly [name: string]: string } = {},
+  detached = false,
+): Started => {
+  const program = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', 'capstone'];
+  const home = temporary();
+  return launch(process.execPath, [...program, ...words.split(' ').filter(Boolean)], {
+    env: { MURMURATION_STATE: join(home, 'state'), COLUMNS: '80', ...env },
+    // A group of its own: Ctrl-C reaches everybody in it.
+    detached,
+  });
+};
+const capstone = (words: string): Promise<Ran> => start(words).ended;
+
+const NODES = ['yours', 'ann', 'ben'];
+
+const isAlive = (pid: number): boolean => {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+};
+
+type Edit = Mutant['edits'][number];
+
+/** All solutions in one folder, with these edits in one of them. */
+const folderWith = (name: string, edits: readonly Edit[]): string => {
+  const root = temporary();
+  for (const { name: lab, files } of LABS) {
+    mkdirSync(join(root, lab));
+    for (const file of files) cpSync(join(ROOT, 'solutions', lab, file), join(root, lab, file));
+  }
+  for (const { file, find, replace } of edits) {
+    const path = join(root, name, file);
+    const text = readFileSync(path, 'utf8');
+    expect(text.split(find)).toHaveLength(2);
+    writeFileSync(
+      path,
+      text.replace(find, () => replace),
+    );
+  }
+  return root;
+};
+
+describe('the solutions', () => {
+  it('pass all stages together, and each layer has done something', async () => {
+    const { code, out } = await capstone('of solution seed a');
+    expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
+    expect(out).toContain(`\nPASS  a node with ${LABS.length} layers of ${LABS.length} yours\n`);
+    expect(out).not.toContain('not used');
+    expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(25);
+    expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);
+    expect(code).toBe(0);
+  });
+});
+
+/** One mutant of a lab, of those that change code. */
+const mutantOf = async (lab: string): Promise<Mutant> => {
+  const { mutants } = (await import(`../../solutions/${lab}/mutants/mutants.ts`)) as {
+    readonly mutants: readonly Mutant[];
+  };
+  const ofCode = mutants.filter(({ edits }) => edits.every(({ file }) => file !== 'answers.ts'));
+  return ofCode[Math.floor(ofCode.length * 0.6)]!;
+};
+
+describe('one layer with a fault among solutions', () => {
+  // The roll call runs the checks of the labs, and the matrix plays these with every mutant.
+  it.each([LABS[6]!, ...LABS.slice(-3)])(
+    'is named in the roll call: $layer',
+    async ({ name, layer, number }) => {
+      const { edits } = await mutantOf(name);
+      const { code, out } = await capstone(
+        `with frames,${layer} of ${folderWith(name, edits)} seed a`,
+      );
+      expect(out).toMatch(/\nFAIL {2}1 roll call /);
+      expect(out).toContain(`\n     at fault  ${layer} (lab ${number})\n`);
+      expect(out).toMatch(new RegExp(`\\n     where     \\S*${name}/\\w+\\.ts:\\d+`));
+      expect(out).toMatch(new RegExp(`\\n     next      npm run lab ${number}\\n$`));
+      expect(code).toBe(1);
+    },
+  );
+
+  it('is named if only a simulated week shows it', async () => {
+    const name = 'lab-05-mini-ledger';
+    const edit = {
+      file: 'ledger.ts',
+      find: 'balancesOf(accepted),',
+      replace: 'balancesOf(accepted.slice(0, 25)),',
+    };
+    const folder = folderWith(name, [edit]);
+    const { code, out } = await capstone(`with ledger,records,gossip of ${folder} seed a`);
+    expect(out).toMatch(/\nPASS {2}1 roll call [^]*\nFAIL {2}2 a bad week /);
+    expect(out).toContain('\n     at fault  ledger (lab 05)\n');
+    expect(out).toMatch(/\n {5}where {5}\S*lab-05-mini-ledger\/ledger\.ts:\d+/);
+    expect(out).toMatch(/\n {5}next {6}npm run lab capstone with ledger of \S+ seed a\n$/);
+    // Chapter 15 shows this report.
+    const page = readFileSync(join(ROOT, 'modules/15-capstone.md'), 'utf8');
+    const [, shown = ''] = /```text\n(capstone {2}seed a\n[^]*?)```/.exec(page) ?? [];
+    const withoutFolder = out
+      .replaceAll(/\/\S+(?=\/lab-05)/g, 'labs/mine')
+      .replace(/ of \S+(?= seed)/, '');
+    expect(withoutFolder).toBe(shown);
+    expect(code).toBe(1);
+  });
+
+  it('is named if only a real node shows it, with the line that throws', async () => {
+    const name = 'lab-03-mailbox';
+    const edit = {
+      file: 'mailbox.ts',
+      find: '    post(now, message) {\n',
+      replace:
+        "    post(now, message) {\n      if (now % 1 !== 0) throw new RangeError('time is a whole number');\n",
+    };
+    const { code, out } = await capstone(
+      `with frames,mailbox of ${folderWith(name, [edit])} seed a`,
+    );
+    expect(out).toMatch(/\nPASS {2}2 a bad week [^]*\nFAIL {2}3 a real day /);
+    expect(out).toContain('\n     at fault  mailbox (lab 03)\n');
+    expect(out).toMatch(/\n {5}where {5}\S*mailbox\.ts:28/);
+    expect(code).toBe(1);
+  });
+
+  it('is named if only a real node shows it, after a few more runs', async () => {
+    const name = 'lab-10-snapshot';
+    const edit = {
+      file: 'store.ts',
+      find: 'export const save = (disk: Disk, text: string): void => {\n',
+      replace:
+        "export const save = (disk: Disk, text: string): void => {\n  if (text.includes('garden:plans')) return;\n",
+    };
+    const { code, out } = await capstone(
+      `with frames,snapshot of ${folderWith(name, [edit])} seed a`,
+    );
+    expect(out).toMatch(/\nFAIL {2}3 a real day /);
+    expect(out).toContain('\n     at fault  snapshot (lab 10)\n');
+    expect(out).toMatch(/\n {5}where {5}\S*lab-10-snapshot\/store\.ts:\d+/);
+    expect(code).toBe(1);
+  });
+});
+
+describe('Ctrl-C', () => {
+  it('ends every process and removes every folder', async () => {
+    const folder = temporary();
+    const started = start('with frames of solution seed a', { TMPDIR: folder }, true);
+    /** Folders of homes: each has the process of a node that can be asked. */
+    const homes = (): readonly string[] =>
+      readdirSync(folder).flatMap((graft) =>
+        NODES.map((name) => join(folder, graft, name, 'control.json')).filter(existsSync),
+      );
+    await until('three nodes to run', () => (homes().length === NODES.length ? true : undefined));
+    const pids = homes().map(
+      (home) => (JSON.parse(readFileSync(home, 'utf8')) as { pid: number }).pid,
+    );
+    process.kill(-started.child.pid!, 'SIGINT');
+    expect((await started.ended).code).toBe(130);
+    await until('the nodes to end', () => (pids.some(isAlive) ? undefined : true));
+    expect(readdirSync(folder).filter((name) => !name.startsWith('tsx-'))).toEqual([]);
+  });
+});
+
+describe('suspects', () => {
+  const failing =
+    (...faults: readonly (readonly string[])[]) =>
+    (layers: readonly string[]): Promise<boolean> =>
+      Promise.resolve(faults.some((fault) => fault.every((layer) => layers.includes(layer))));
+  const layers = ['content', 'frames', 'ledger', 'gossip', 'quarantine'];
+
+  it('are both named if two layers fail, and a pair if none fails without the other', async () => {
+    const one = suspectsOneByOne;
+    expect(await one(layers, failing(['ledger'], ['gossip']))).toEqual({
+      layers: ['ledger', 'gossip'],
+      how: 'alone',
+    });
+    expect(await one(layers, failing(['frames', 'gossip']))).toEqual({
+      layers: ['frames', 'gossip'],
+      how: 'together',
+    });
+  });
+
+  it('are found by halves, or not for sure', async () => {
+    for (const layer of layers) {
+      expect(await suspectsByHalves(layers, failing([layer]))).toEqual({
+        layers: [layer],
+        how: 'alone',
+      });
+    }
+    expect(await suspectsByHalves(layers, failing(['content', 'quarantine']))).toEqual({
+      layers,
+      how: 'together',
+    });
+    expect(await suspectsByHalves(layers, failing())).toEqual({ layers, how: 'unsure' });
+  });
+});
+
+describe('what cannot be played', () => {
+  it('is told before anything runs', async () => {
+    const { code, out } = await capstone('');
+    expect(out).toContain('no lab of yours has passed yet');
+    expect(code).toBe(3);
+    const wrong = await capstone('with gosip');
+    expect(wrong.err).toContain('usage: with: "gosip" is not one of content, frames, ');
+    expect(wrong.code).toBe(64);
+    const typo = await capstone('wiht gossip');
+    expect(typo.err).toContain('usage: "wiht" means nothing here; did you mean "with"?');
+    const spaced = await capstone('with gossip, ledger');
+    expect(spaced.err).toContain('usage: write the layers without spaces: gossip,ledger');
+  });
+});

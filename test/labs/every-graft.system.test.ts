@@ -1,0 +1,23 @@
+/** `npm run lab NN graft`: the solution of each lab runs in real nodes. Lab 07 is in graft.system.test.ts. */
+import { expect, it } from 'vitest';
+import { LABS } from '#labs/catalog.ts';
+import { launch, temporary, within } from '#test/support/command.ts';
+
+/** What a story must have shown besides its exit code. */
+const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
+  '11': [/yours +dials dora[^]*are linked again/],
+  '12': [
+    /1000 agents, 333 are silent: all 667 others accept/,
+    /1000 agents, 333 sign twice: all 667 others accept/,
+    /1000 agents, 334 are silent: nobody accepts/,
+    /1000 agents, 334 sign twice: split: 333 accept one state, 333 another/,
+  ],
+};
+
+it.each(LABS.filter(({ number }) => number !== '07'))('$name', async ({ number, name }) => {
+  const words = `reference/start/start.mjs labs/cli.ts ${number} graft of solutions/${name}`;
+  const env = { MURMURATION_STATE: temporary() };
+  const ran = await within(words, launch(process.execPath, words.split(' '), { env }).ended);
+  expect(ran).toEqual({ code: 0, err: '', out: expect.stringContaining('done: ') });
+  for (const line of SHOWN[number] ?? []) expect(ran.out.replaceAll(/\s+/g, ' ')).toMatch(line);
+});

@@ -1,0 +1,20 @@
+/** Programs that do not do their work, in the cage that this computer offers: no points, and one line that says why. */
+import { expect, it } from 'vitest';
+import { findCage } from '#labs/grading/cage.ts';
+import { grade } from '#labs/grading/grade.ts';
+import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
+import { TRICKS } from './fixture/tricks.ts';
+
+const cage = await findCage();
+
+it.each(TRICKS)('a program that $what', async ({ sum, reason }) => {
+  const folder = makeFolder({ 'sum.ts': sum });
+  const result = await grade({ ...targetOf(folder), ...TERMS, cage });
+  const check = checkOf(result, '01.1');
+  const line = check.reason ?? check.finding?.headline;
+  expect(check).toMatchObject({ verdict: 'fail', points: 0 });
+  expect(line).toMatch(reason);
+  expect(line).toMatch(/^.{10,200}$/);
+  // A file that cannot be loaded takes the points of the others with it.
+  expect(result.points).toBe(result.problem ? 0 : 8);
+});

@@ -1,0 +1,233 @@
+/**
+ * The matrix with one seed, its red control, and the feedback for each mutant. `npm run matrix` plays more seeds.
+ *
+ * The feedback is recorded in `feedback/`, a file for each lab. After a change of lab 07, record it again and read the
+ * difference as a learner would:
+ *
+ *     npx vitest run test/labs/matrix -t lab-07 --update
+ */
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { feedback } from '#labs/commands/verdict/feedback.ts';
+import { plain } from '#labs/commands/desk/layout.ts';
+import { gradeSeeds } from '#labs/matrix/bench.ts';
+import { mutantsOf, solutionOf, wheatsOf } from '#labs/matrix/field.ts';
+import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/matrix/matrix.ts';
+import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { CheckResult } from '#labs/grading/result.ts';
+import { wordsToRun } from '#start/built.mjs';
+
+const PROGRAM = await wordsToRun('labs/matrix/main.ts');
+const TERMS = { seeds: 1, mutantSeeds: 1, atOnce: 2 };
+
+const fields = await Promise.all(
+  LABS.map(async (lab) => {
+    const { checks } = await lab.checkpoint();
+    return { lab, checks, mutants: await mutantsOf(lab) };
+  }),
+);
+
+/** A lab is graded when the first test asks for it, so `-t` grades only the labs that it selects. */
+const matrices = new Map<Lab, Promise<Matrix>>();
+const matrixOf = (lab: Lab): Promise<Matrix> => {
+  if (!matrices.has(lab)) matrices.set(lab, runMatrix({ labs: [lab], ...TERMS }));
+  return matrices.get(lab)!;
+};
+
+describe('the red control', () => {
+  const { lab, checks, mutants } = fields.find((field) => field.lab === findLab('07'))!;
+
+  it.each(['07.2', '07.4'])('misses what %s catches, if that is left out', async (dropped) => {
+    const { rows } = await runMatrix({
+      labs: [lab],
+      ...TERMS,
+      without: [dropped],
+      only: (row) => [dropped, '07.3'].includes(row.claimedBy ?? ''),
+    });
+    const missed = rows.filter(({ problems }) => problems.length > 0).map(({ name }) => name);
+    const claimed = mutants.filter(({ killedBy }) => killedBy === dropped);
+    expect(missed).toEqual(claimed.map(({ name }) => name));
+    expect(isClean({ rows, idle: [] })).toBe(false);
+  });
+
+  it('refuses an edit that does not apply exactly once', async () => {
+    const grade = (find: string) =>
+      gradeSeeds(
+        {
+          lab,
+          subject: 'mutant',
+          folder: solutionOf(lab),
+          edits: [{ file: 'clock.ts', find, replace: '' }],
+        },
+        { checks: checks.slice(0, 1), seeds: ['1'], untilFirst: true },
+      );
+    await expect(grade('nowhere to be found')).rejects.toThrow(/does not apply: 0 times/);
+    await expect(grade('const')).rejects.toThrow(/does not apply: \d+ times/);
+  });
+
+  it.each([['without', '99.9'], ['lab', '99'], ['seeds', 'many'], ['quickly']])(
+    'is not misunderstood: %s %s',
+    (...words) => {
+      const { status, stderr } = spawnSync(process.execPath, [...PROGRAM, ...words], {
+        encoding: 'utf8',
+      });
+      expect(stderr).toMatch(/^usage: /);
+      expect(status).toBe(64);
+    },
+  );
+});
+
+// --- What a learner reads -----------------------------------------------------------------------------
+
+const folderOf = ({ name }: Lab): string => `solutions/${name}`;
+
+/** The feedback about one check, as it is printed; a token changes with every letter of the code. */
+const printed = (lab: Lab, check: CheckResult): readonly string[] =>
+  feedback(
+    {
+      schema: 'murmuration/result/1',
+      lab: lab.number,
+      subject: 'mine',
+      seed: '1',
+      code: '',
+      checks: [check],
+      points: 0,
+      pointsMax: check.pointsMax,
+      notCovered: '',
+    },
+    {
+      lab,
+      ofWords: '',
+      pathOf: (file) => `${folderOf(lab)}/${file}`,
+      afterPass: '',
+      watching: false,
+      paint: plain,
+    },
+  )
+    .map((line) => line.replace(/(npm run lab replay) \S+/, '$1 TOKEN'))
+    .slice(3);
+
+/** The check that killed a mutant. */
+const killOf = async (lab: Lab, { name }: Mutant): Promise<CheckResult> => {
+  const { rows } = await matrixOf(lab);
+  const row = rows.find((each) => each.kind === 'mutant' && each.name === name);
+  const check = row?.first?.checks.at(-1);
+  if (!check?.finding) throw new Error(`${name} is not found out`);
+  return check;
+};
+
+const linesOf = async (lab: Lab, mutant: Mutant) => printed(lab, await killOf(lab, mutant));
+
+/** A file of the solution with the edits of a mutant. */
+const edited = (lab: Lab, { edits }: Mutant, file: string): string =>
+  edits
+    .filter((edit) => file === `${folderOf(lab)}/${edit.file}`)
+    .reduce(
+      (text, { find, replace }) => text.split(find).join(replace),
+      readFileSync(file, 'utf8'),
+    );
+
+const BANNED = /\b(?:just|simply|obviously|easy|easily|you forgot)\b/i;
+const INSIDE =
+  /node_modules|node:internal|\/(?:home|Users|work|root|tmp)\/|\b(?:observe|judge|harness|vitest|mutant|specimen|demands)\b/;
+
+const RUN_WORDS = 12;
+
+/** Every run of so many words in a text. */
+const runsOf = (text: string): readonly string[] => {
+  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  return words.slice(RUN_WORDS - 1).map((_, end) => words.slice(end, end + RUN_WORDS).join(' '));
+};
+
+const layers = new Set([
+  ...LABS.map(({ layer }) => `reference/${layer}`),
+  'reference/reconciliation',
+]);
+const sources = [...layers].flatMap((layer) =>
+  readdirSync(layer, { encoding: 'utf8', recursive: true })
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => `${layer}/${file}`),
+);
+const known = new Set(sources.flatMap((file) => runsOf(readFileSync(file, 'utf8'))));
+
+describe.for(fields.map((field) => [field.lab.name, field] as const))(
+  '%s',
+  ([, { lab, checks, mutants }]) => {
+    it('finds every subject as it should be, and no check idle', async () => {
+      const { rows, idle } = await matrixOf(lab);
+      const wrong = rows.filter(({ problems }) => problems.length > 0);
+      expect(wrong.map(({ name, problems }) => ({ name, problems }))).toEqual([]);
+      expect(idle).toEqual([]);
+      const subjects = [...wheatsOf(lab), ...mutants.map(({ name }) => name)];
+      expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(subjects));
+    });
+
+    it('has at least three wheats, eight mutants, and one for every check', () => {
+      expect(wheatsOf(lab).length).toBeGreaterThanOrEqual(3);
+      expect(mutants.length).toBeGreaterThanOrEqual(8);
+      expect(new Set(mutants.map(({ killedBy }) => killedBy))).toEqual(
+        new Set(checks.map(({ id }) => id)),
+      );
+      expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
+    });
+
+    it('gives the last mutant of a shared child the feedback that a new child gives it', async () => {
+      const mutant = mutants.at(-1)!;
+      const [alone] = await gradeSeeds(
+        { lab, subject: mutant.name, folder: solutionOf(lab), edits: mutant.edits },
+        {
+          checks: checks.filter(({ id }) => id === mutant.killedBy),
+          seeds: ['1'],
+          untilFirst: true,
+        },
+      );
+      expect(await linesOf(lab, mutant)).toEqual(printed(lab, alone!.checks[0]!));
+    });
+
+    it('gives the recorded feedback', async () => {
+      const byName = mutants.toSorted((left, right) => (left.name < right.name ? -1 : 1));
+      const texts = byName.map(async (mutant) =>
+        [`== ${mutant.name}`, ...(await linesOf(lab, mutant)), ''].join('\n'),
+      );
+      const text = (await Promise.all(texts)).join('\n');
+      await expect(text).toMatchFileSnapshot(`feedback/${lab.number}.txt`);
+    });
+
+    describe.each(mutants)('$name', (mutant) => {
+      it('is told it shortly, with what was seen, where, and nothing of the kit', async () => {
+        const lines = await linesOf(lab, mutant);
+        const text = lines.join('\n');
+        expect(lines.length).toBeLessThanOrEqual(25);
+        expect(lines.filter((line) => line.length > 100)).toEqual([]);
+        expect(text).toMatch(/^[\n -~]*$/);
+        expect(text).not.toMatch(BANNED);
+        expect(text).not.toMatch(INSIDE);
+        expect(text).toMatch(/^ {5}saw {7}\S/m);
+        expect(text).toMatch(/^ {5}expected {2}\S/m);
+        expect(text).toMatch(/^ {5}(?:input|t=)/m);
+        expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab replay TOKEN$/);
+        expect(runsOf(text).filter((run) => known.has(run))).toEqual([]);
+      });
+
+      it('has a headline of one line, and a place that is there', async () => {
+        expect((await killOf(lab, mutant)).finding!.headline.length).toBeLessThanOrEqual(90);
+        const where = /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)$/m.exec(
+          (await linesOf(lab, mutant)).join('\n'),
+        )!.groups!;
+        expect(where['file']).toMatch(new RegExp(`^${folderOf(lab)}/\\w+\\.ts$`));
+        const line = edited(lab, mutant, where['file']!).split('\n')[Number(where['line']) - 1];
+        expect(line).toMatch(new RegExp(`\\b${where['symbol']}\\b`));
+      });
+    });
+  },
+);
+
+it('the function that is wrong is shown for nine of ten mutants', async () => {
+  const rows = (await Promise.all(LABS.map(matrixOf))).flatMap((matrix) => matrix.rows);
+  const killed = rows.filter(({ kind }) => kind === 'mutant');
+  expect(killed).toHaveLength(fields.flatMap(({ mutants }) => mutants).length);
+  const astray = killed.filter((row) => !isWellPlaced(row));
+  expect(astray.length / killed.length).toBeLessThanOrEqual(0.1);
+});

@@ -1,0 +1,234 @@
+import { existsSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import type { Json } from '#contracts/identifiers.ts';
+import { openStore } from '#reference/host/level-store.ts';
+import {
+  createReader,
+  EVENTS_WAITING_MAX,
+  type NodeEvent,
+} from '#reference/library/nodes/events.ts';
+import {
+  createHome,
+  foundNetwork,
+  joinNetwork,
+  startNode,
+  type NodeErrorCode,
+  type NodeMethods,
+  type NodeOptions,
+  type RunningNode,
+} from '#reference/library/node.ts';
+import { homeAt } from '#reference/operations/home/home.ts';
+import type { MethodName, methods, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
+import { callNode, readControl } from '#reference/operations/serving/client.ts';
+import { temporary } from '#test/support/command.ts';
+
+/** The type without `readonly`: answers are copies, and methods change no parameters. */
+type Mutable<Value> = [Json] extends [Value]
+  ? Value
+  : Value extends string | number | boolean | null | undefined
+    ? Value
+    : { -readonly [Name in keyof Value]: Mutable<Value[Name]> };
+type Kept<Name extends MethodName & keyof NodeMethods> =
+  Mutable<Exclude<Parameters<NodeMethods[Name]>[0], undefined>> extends ParamsOf<Name>
+    ? Mutable<ResultOf<Name>> extends ReturnType<NodeMethods[Name]>
+      ? 'kept'
+      : 'answers less'
+    : 'takes less';
+/** What the library promises and the methods do not keep. */
+type Broken = {
+  [Name in keyof NodeMethods as Kept<Name> extends 'kept' ? never : Name]: Kept<Name>;
+};
+/** @typeTest */
+export const broken: Broken = {};
+
+type StatusOf<Name extends MethodName> = Extract<
+  Awaited<ReturnType<(typeof methods)[Name]['run']>>,
+  { readonly ok: false }
+>['status'];
+/** Statuses of the methods that are no code of the library. */
+type Uncoded = {
+  [
+    Name in MethodName & keyof NodeMethods as [StatusOf<Name>] extends [NodeErrorCode]
+      ? never
+      : Name
+  ]: Exclude<StatusOf<Name>, NodeErrorCode>;
+};
+/** @typeTest */
+export const uncoded: Uncoded = {};
+
+const nodes: RunningNode[] = [];
+const start = async (directory: string, options?: NodeOptions): Promise<RunningNode> => {
+  const node = await startNode(directory, options);
+  nodes.push(node);
+  return node;
+};
+afterEach(async () => {
+  await Promise.all(nodes.splice(0).map((node) => node.stop()));
+});
+
+/** The homes of Ann and Ben, who are the members of one network. */
+const twoHomes = async (): Promise<readonly [ann: string, ben: string]> => {
+  const [ann, ben] = [join(temporary(), 'ann'), join(temporary(), 'ben')];
+  const { did } = await createHome(ben);
+  const founded = await foundNetwork(ann, {
+    network: 'orchard',
+    name: 'ann',
+    members: { ben: did },
+  });
+  await joinNetwork(ben, founded.networkFile);
+  return [ann, ben];
+};
+
+const balanceOf = async (node: RunningNode, name: string): Promise<string | undefined> =>
+  (await node.ask('ledger.balance')).accounts.find((each) => each.name === name)?.balance;
+
+/** Reads on until so many payments have come. */
+const deliveries = async (events: AsyncIterable<NodeEvent>, count: number): Promise<void> => {
+  let left = count;
+  for await (const { event } of events) if (event === 'delivered' && --left === 0) return;
+};
+
+describe('nodes in one process', () => {
+  it('trade while they have no link, and agree when they have one', async () => {
+    const [annsHome, bensHome] = await twoHomes();
+    const [ann, ben] = [await start(annsHome), await start(bensHome)];
+    const [atAnn, atBen] = [ann.events(), ben.events()];
+    await ann.ask('ledger.pay', { to: 'ben', amount: '10' });
+    await ben.ask('ledger.pay', { to: 'ann', amount: '4' });
+    expect(await balanceOf(ann, 'ben')).toBe('+10.00');
+    expect(await balanceOf(ben, 'ben')).toBe('-4.00');
+    await ben.ask('network.dial', { address: ann.address });
+    await Promise.all([deliveries(atAnn, 2), deliveries(atBen, 2)]);
+    expect(await balanceOf(ann, 'ben')).toBe('+6.00');
+    expect(await balanceOf(ben, 'ben')).toBe('+6.00');
+  });
+
+  it('keep what was confirmed over a restart', async () => {
+    const [home] = await twoHomes();
+    const first = await start(home);
+    const { id } = await first.ask('ledger.pay', { to: 'ben', amount: '1.5', memo: 'cherries' });
+    await first.stop();
+    const { entries } = await (await start(home)).ask('ledger.history');
+    expect(entries).toMatchObject([{ id, to: 'ben', amount: '1.50', memo: 'cherries' }]);
+  });
+
+  it('pay once, if a program repeats a payment whose answer it has lost', async () => {
+    const [home] = await twoHomes();
+    const invoice = { to: 'ben', amount: '2', memo: 'invoice 17', once: { since: 0, nth: 1 } };
+    const first = await start(home);
+    const { id } = await first.ask('ledger.pay', invoice);
+    await first.stop();
+    const again = await start(home);
+    const repeated = again.ask('ledger.pay', invoice);
+    await expect(repeated).rejects.toMatchObject({ code: 'paid_already' });
+    await expect(repeated).rejects.toThrow(id);
+    expect(await balanceOf(again, 'ben')).toBe('+2.00');
+    await again.ask('ledger.pay', { ...invoice, memo: 'invoice 18' });
+    expect(await balanceOf(again, 'ben')).toBe('+4.00');
+  });
+
+  it('answer the commands of this computer only if they were told to', async () => {
+    const [annsHome, bensHome] = await twoHomes();
+    await start(annsHome);
+    expect(existsSync(homeAt(annsHome).controlPath)).toBe(false);
+    const ben = await start(bensHome, { control: true });
+    const control = await readControl(homeAt(bensHome).controlPath);
+    expect(await callNode(control!, 'network.status')).toMatchObject({ value: { did: ben.did } });
+  });
+});
+
+describe('a node says why not', () => {
+  it('with a code for the program and a sentence for people', async () => {
+    const node = await start((await twoHomes())[0]);
+    const pay = (amount: string) => node.ask('ledger.pay', { to: 'ben', amount });
+    await expect(pay('101')).rejects.toMatchObject({ name: 'NodeError', code: 'over_limit' });
+    await expect(pay('much')).rejects.toThrow(/much/);
+    await node.stop();
+    await expect(pay('1')).rejects.toMatchObject({ code: 'node_not_running' });
+  });
+
+  it('if it cannot start', async () => {
+    const [home] = await twoHomes();
+    const { did } = await createHome(join(temporary(), 'new'));
+    await expect(startNode(join(temporary(), 'none'))).rejects.toMatchObject({
+      code: 'network_missing',
+    });
+    await expect(startNode(home, { settings: { digestIntervallMs: 9 } })).rejects.toThrow(
+      'there is no setting digestIntervallMs',
+    );
+    await expect(startNode(home, { peers: ['somewhere'] })).rejects.toThrow(
+      'peers: expected host:port',
+    );
+    const other = { network: 'vineyard', members: { eve: did } };
+    await expect(foundNetwork(home, other)).rejects.toMatchObject({ code: 'network_other' });
+    const { address } = await start(home);
+    await expect(startNode(home)).rejects.toThrow(/runs already/);
+    const link = join(temporary(), 'link');
+    symlinkSync(home, link, 'junction');
+    await expect(startNode(link)).rejects.toThrow(/runs already/);
+    const [, second] = await twoHomes();
+    const taken = startNode(second, { listen: address });
+    await expect(taken).rejects.toMatchObject({ code: 'port_in_use' });
+    await start(second);
+  });
+
+  it('if a text of the founding would add members or currencies', async () => {
+    const home = join(temporary(), 'home');
+    const { did } = await createHome(join(temporary(), 'ben'));
+    const founding = (options: object) => foundNetwork(home, { network: 'orchard', ...options });
+    const members = { ben: `${did},eve=${did}` };
+    await expect(founding({ members })).rejects.toThrow(/^members: ben: expected a text without ,/);
+    await expect(founding({ members: { [`eve=${did},ben`]: did } })).rejects.toThrow(/^members: /);
+    await expect(founding({ members: { ben: 'README.md' } })).rejects.toThrow(/expected a DID/);
+    const currencies = [{ name: 'hours,eur' }];
+    await expect(founding({ currencies })).rejects.toThrow(/^currencies: .* got "hours,eur"$/);
+    expect(existsSync(homeAt(home).networkPath)).toBe(false);
+  });
+
+  it('if another program has its home open', async () => {
+    const [home] = await twoHomes();
+    const store = await openStore(homeAt(home).storePath);
+    await expect(startNode(home)).rejects.toMatchObject({ code: 'store_locked' });
+    await store.close();
+    await start(home);
+  });
+
+  it('if its key is sealed, and asks nobody for the passphrase', async () => {
+    const home = join(temporary(), 'sealed');
+    await foundNetwork(home, { network: 'orchard', passphrase: 'cherry' });
+    await expect(startNode(home)).rejects.toMatchObject({ code: 'passphrase_wrong' });
+    await start(home, { passphrase: 'cherry' });
+    const plain = join(temporary(), 'plain');
+    await createHome(plain);
+    const sealing = foundNetwork(plain, { network: 'orchard', passphrase: 'cherry' });
+    await expect(sealing).rejects.toThrow(/is not sealed/);
+  });
+});
+
+describe('the events of a node', () => {
+  const event = (number: number): NodeEvent => ({ event: 'connected', peer: `${number}` });
+
+  it('say how many are missing if the program reads too slowly', async () => {
+    const reader = createReader(() => undefined);
+    for (let number = 0; number < EVENTS_WAITING_MAX + 12; number++) reader.tell(event(number));
+    await reader.events.next();
+    reader.tell(event(-1));
+    reader.end();
+    const read: NodeEvent[] = [];
+    for await (const each of reader.events) read.push(each);
+    expect(read).toHaveLength(EVENTS_WAITING_MAX + 1);
+    expect(read.slice(-2)).toEqual([{ event: 'overflow', lost: 12 }, event(-1)]);
+  });
+
+  it('end with the node, and with a loop that was left or never began', async () => {
+    const node = await start((await twoHomes())[0]);
+    const [waiting, unread] = [node.events().next(), node.events()];
+    await unread.return?.();
+    expect(await unread.next()).toEqual({ done: true, value: undefined });
+    await node.stop();
+    expect(await waiting).toEqual({ done: true, value: undefined });
+    expect(await node.events().next()).toEqual({ done: true, value: undefined });
+    expect(await node.stopped).toBeUndefined();
+  });
+});

@@ -1,0 +1,57 @@
+/** The demo as a process group with its own folder for temporary files. */
+import { readdirSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { MAIN, launch, temporary, until, type Started } from '#test/support/command.ts';
+
+interface Demo extends Started {
+  /** What lies in its directory for temporary files. */
+  files(): readonly string[];
+  /** Whether any process of its group lives. */
+  alive(): boolean;
+  /** Ctrl-C: the terminal tells every process of the group. */
+  interrupt(): void;
+}
+
+/** What Node and its loader keep for themselves: translated sources, and from Node 22 on compiled ones of npm. */
+const isLoader = (name: string): boolean =>
+  name.startsWith('tsx-') || name === 'node-compile-cache';
+
+/** Without npm in between, which answers a signal in its own way. */
+export const DIRECT = [process.execPath, ...MAIN, 'demo'] as const;
+export const NPM = ['npm', 'run', '--silent', 'demo'] as const;
+
+export const play = (
+  [program, ...first]: readonly [string, ...string[]],
+  ...words: string[]
+): Demo => {
+  const directory = temporary();
+  // The loader keeps what it has translated; in an empty directory every process would do it again.
+  for (const name of readdirSync(tmpdir()).filter(isLoader)) {
+    symlinkSync(join(tmpdir(), name), join(directory, name));
+  }
+  const started = launch(program, [...first, ...words], {
+    env: { TMPDIR: directory },
+    detached: true,
+  });
+  const group = -started.child.pid!;
+  const tell = (signal: NodeJS.Signals | 0): boolean => {
+    try {
+      return process.kill(group, signal);
+    } catch {
+      return false; // Nobody is left to be told.
+    }
+  };
+  return {
+    ...started,
+    files: () => readdirSync(directory).filter((name) => !isLoader(name)),
+    alive: () => tell(0),
+    interrupt: () => void tell('SIGINT'),
+  };
+};
+
+export const expectNothingLeft = async (demo: Demo): Promise<void> => {
+  await until('the last process to end', () => !demo.alive() || undefined);
+  expect(demo.files()).toEqual([]);
+};

@@ -1,0 +1,38 @@
+/** The laws hold under mixtures of faults, and the same mixtures catch every planted bug. */
+import { expect, it } from 'vitest';
+import {
+  ALGORITHMS,
+  CANARIES,
+  type Canary,
+  type CanaryName,
+} from '#reference/swarm/consensus/catalog.ts';
+import { runConsensus } from '#reference/swarm/consensus/engine.ts';
+import { breaksPromise } from '#reference/swarm/consensus/run.ts';
+import { describeLaws, seedsUpTo } from './mixtures.ts';
+import { mixtureOf } from './runs.ts';
+
+describeLaws(4, 100);
+describeLaws(7, 20);
+
+const planted = (Object.entries(CANARIES) as [CanaryName, Canary][]).flatMap(
+  ([canary, { algorithms }]) => algorithms.map((algorithm) => [canary, algorithm] as const),
+);
+
+it.each(planted)('the canary %s in %s is caught', (canary, algorithm) => {
+  const runOf = (seed: number) => runConsensus({ ...mixtureOf(algorithm, 4, seed), canary });
+  const seed = seedsUpTo(1_000).find((each) =>
+    breaksPromise(mixtureOf(algorithm, 4, each), runOf(each)),
+  );
+  expect(seed).toBeDefined();
+  expect(runOf(seed!).violation?.law).toBe(canary === 'credulous' ? 'validity' : 'agreement');
+  const healthy = mixtureOf(algorithm, 4, seed!);
+  expect(breaksPromise(healthy, runConsensus(healthy))).toBe(false);
+});
+
+it.each(ALGORITHMS)('a seed names one run of %s', (algorithm) => {
+  const [first, again, other] = [2, 2, 3].map((seed) =>
+    runConsensus(mixtureOf(algorithm, 7, seed)),
+  );
+  expect(again).toEqual(first);
+  expect(other!.traceHash).not.toBe(first!.traceHash);
+});
