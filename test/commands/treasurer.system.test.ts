@@ -171,6 +171,8 @@ describe('a list of payments', () => {
     const file = saveList('again', [heading, ...rows], ';');
     expect(await pay(file, 'dry')).toBe(0);
     expect((await ask('ben', 'pay', 'cem', '2')).code).toBe(0);
+    const rest = resultOf(await ask('ben', 'pay', 'from', file, 'dry', 'json'));
+    expect(rest).toMatchObject({ totals: [{ count: 2, sum: '3.50' }] });
     expect(await pay(file)).toBe(2);
     expect(await pay(file)).toBe(0);
     expect((await ask('ben', 'pay', 'from', file)).out).toMatch(/paid already[^]*nothing is left/);

@@ -60,6 +60,9 @@ describe('an allowance', () => {
     expect(allowances.pull(0, 'did:key:z6MkAnn' as Did)).toEqual({ answer: 'served' });
     expect(allowances.pull(15_000, BEN)).toEqual({ answer: 'served' });
     expect(allowances.left(15_000, BEN)).toBe(2 * 65_536);
+    // The back-off begins at the shortest again.
+    allowances.charge(60_000, BEN, 3 * 65_536);
+    expect(allowances.pull(60_000, BEN)).toEqual({ answer: 'wait', waitMs: 1_500 });
   });
 
   it('never lets anybody wait longer than its class says, whatever it drew and when', () => {

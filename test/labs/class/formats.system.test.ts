@@ -117,6 +117,10 @@ describe('a result', () => {
       const bad = elements(xml, 'failure').length + elements(xml, 'error').length;
       expect(elements(xml, 'testcase').length - bad).toBe(passesOf(grade));
       expect(elements(xml, 'skipped')).toEqual([]);
+      for (const kind of ['failure', 'error']) {
+        const counts = elements(xml, 'testsuite').map((suite) => Number(suite[`${kind}s`]));
+        expect(sum(counts)).toBe(elements(xml, kind).length);
+      }
     });
   });
 

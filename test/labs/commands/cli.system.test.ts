@@ -234,7 +234,8 @@ describe('hints', () => {
     ]);
     expect(said[1]).toMatch(/next {6}npm run lab 07\n$/);
     expect(said[2]).toMatch(/lab 07 give-up" opens[^]*next {6}npm run lab 07\n$/);
-    expect(state()).toMatchObject({ hints: { '07.1': 3 } });
+    await run('07 hint 07.2');
+    expect(state()).toMatchObject({ hints: { '07.1': 3, '07.2': 1 } });
   });
 });
 

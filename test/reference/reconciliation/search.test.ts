@@ -108,6 +108,18 @@ describe('an answer', () => {
     expect({ skipped, truncated }).toEqual({ skipped: [unreadable], truncated: false });
   });
 
+  it('has each record once where ranges overlap', () => {
+    const records = branchOf(eve, 6, 'chain');
+    const { reconciliation, log, read } = holdingOf(records);
+    const { author } = records[0]!;
+    const ranges = [
+      { author, from: 1, to: 4 },
+      { author, from: 3, to: 6 },
+    ];
+    const answer = reconciliation.serve(log, { topic: log.topic, ranges }, 1e6, read);
+    expect(answer.records).toMatchObject(records.map(({ id }) => ({ id })));
+  });
+
   it('goes on behind its cursor, whatever was added meanwhile', () => {
     const records = chainsOf(3, 40);
     const holder = holdingOf(records);

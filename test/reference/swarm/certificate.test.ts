@@ -27,7 +27,9 @@ describe('a quorum certificate', () => {
 
   it('with one voter too few, or one twice, does not', () => {
     expect(statusOf(certify(state, seven.slice(1)))).toBe('quorum_short');
-    expect(statusOf(certify(state, [...seven.slice(1), seven[1]!]))).toBe('signer_repeated');
+    const six = seven.slice(1);
+    for (const twice of six)
+      expect(statusOf(certify(state, [...six, twice]))).toBe('signer_repeated');
     expect(statusOf({ state, votes: good.votes.toReversed() })).toBe('signer_repeated');
   });
 
