@@ -1,10 +1,10 @@
 /**
  * Installs the packages of a clone if they are missing. `npm start` and `npm test` begin with this file; the other
- * commands only advise `npm ci`. Ends with 4 if the installation fails.
+ * commands only advise `npm ci`. Ends with 4 if the installation fails, and with 130 after Ctrl-C.
  *
  * Old versions of Node.js read this file too, so it is written for Node.js 12.
  */
-import { spawnSync } from 'child_process';
+import { exec } from 'child_process';
 import { isHalfInstalled, isNewEnough, missingPackages, ROOT } from './needs.mjs';
 import { INSTALL } from './typed-in-clone.mjs';
 
@@ -41,18 +41,23 @@ const explain = (report) => {
   }
 };
 
-// With a Node.js that is too old, start.mjs comes next and says so.
-if (isNewEnough(process.versions.node) && areMissing()) {
+const install = () => {
   console.error(`Packages of the kit are missing.\nInstalling them with ${INSTALL} ...`);
-  const { status, stdout } = spawnSync([INSTALL, ...OPTIONS].join(' '), {
-    cwd: ROOT,
-    shell: true,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
+  // After Ctrl-C, npm goes on for some seconds and takes its changes back. A second start must not run next to that.
+  let isInterrupted = false;
+  process.on('SIGINT', () => {
+    isInterrupted = true;
+    console.error('Waiting for npm to stop ...');
   });
-  if (status === 0 && !areMissing()) console.error('The packages are installed.\n');
-  else {
-    console.error(['The packages could not be installed.', ...explain(stdout)].join('\n'));
-    process.exitCode = 4;
-  }
-}
+  exec([INSTALL, ...OPTIONS].join(' '), { cwd: ROOT }, (error, report) => {
+    if (isInterrupted) process.exitCode = 130;
+    else if (!error && !areMissing()) console.error('The packages are installed.\n');
+    else {
+      console.error(['The packages could not be installed.', ...explain(report)].join('\n'));
+      process.exitCode = 4;
+    }
+  });
+};
+
+// With a Node.js that is too old, start.mjs comes next and says so.
+if (isNewEnough(process.versions.node) && areMissing()) install();

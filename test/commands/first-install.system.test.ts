@@ -30,6 +30,20 @@ const smallClone = async () => {
 const install = (clone: string, env = {}) =>
   launch(process.execPath, [join(clone, 'reference/start/install.mjs')], { env }).ended;
 
+/** A registry that resets each connection, and the settings with which npm asks it. */
+const brokenRegistry = async () => {
+  const server = createServer((socket) => socket.resetAndDestroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const env = {
+    npm_config_registry: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    npm_config_noproxy: '127.0.0.1',
+    npm_config_cache: temporary(),
+    npm_config_fetch_retries: '0',
+  };
+  return { server, env };
+};
+
 it('installs what is missing and says so, once, and again after an interrupted installation', async () => {
   const clone = await smallClone();
   const installs = { code: 0, out: '', err: expect.stringContaining('npm ci') };
@@ -41,18 +55,9 @@ it('installs what is missing and says so, once, and again after an interrupted i
 });
 
 it.each(['start', 'test'])('npm %s names a registry that does not answer', async (script) => {
-  const server = createServer((socket) => socket.resetAndDestroy()).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  const env = {
-    npm_config_registry: registry,
-    npm_config_noproxy: '127.0.0.1',
-    npm_config_cache: temporary(),
-    npm_config_fetch_retries: '0',
-  };
+  const { env } = await brokenRegistry();
   const ran = await launch('npm', [script, '--silent'], { cwd: cloneWithoutPackages(), env }).ended;
-  expect(ran).toEqual({ code: 4, out: '', err: expect.stringContaining(registry) });
+  expect(ran).toEqual({ code: 4, out: '', err: expect.stringContaining(env.npm_config_registry) });
   expect(ran.err).toContain('network');
 });
 
@@ -61,5 +66,16 @@ it('does not blame the network for another failure', async () => {
   rmSync(join(clone, 'package-lock.json'));
   const { code, err } = await install(clone);
   expect({ code, err }).toEqual({ code: 4, err: expect.stringContaining('package-lock.json') });
+  expect(err).not.toContain('network');
+});
+
+it('waits for npm after Ctrl-C, and reports no failure', async () => {
+  const { server, env } = await brokenRegistry();
+  const program = join(cloneWithoutPackages(), 'reference/start/install.mjs');
+  const { child, ended } = launch(process.execPath, [program], { env, detached: true });
+  // Before the connection is reset, so npm is still at work.
+  server.prependOnceListener('connection', () => process.kill(-child.pid!, 'SIGINT'));
+  const { code, err } = await ended;
+  expect([code, child.signalCode]).toEqual([130, null]);
   expect(err).not.toContain('network');
 });

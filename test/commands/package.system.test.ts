@@ -204,29 +204,31 @@ describe('the package as a link to a clone', () => {
   });
 });
 
-it.each(['reference/start/start.mjs', COMMAND, '.package/prepare.mjs'])(
-  '%s can be read by Node.js 12, which then names the version it needs',
-  async (name) => {
-    const textFor = async (target: string): Promise<string> => {
-      const { outputFiles } = await build({
-        entryPoints: [join(ROOT, name)],
-        bundle: true,
-        write: false,
-        platform: 'node',
-        format: 'esm',
-        target,
-        // Node.js 12 reads it; esbuild minds that it cannot load every module by it.
-        supported: { 'dynamic-import': true },
-        external: ['./run.mjs', './check-tests.mjs'],
-      });
-      return outputFiles[0]!.text;
-    };
-    // esbuild rewrites what a target cannot read.
-    const text = await textFor('esnext');
-    expect(await textFor('node12')).toBe(text);
-    expect(text).not.toMatch(/from "node:/);
-  },
-);
+it.each([
+  'reference/start/install.mjs',
+  'reference/start/start.mjs',
+  COMMAND,
+  '.package/prepare.mjs',
+])('%s can be read by Node.js 12, which then names the version it needs', async (name) => {
+  const textFor = async (target: string): Promise<string> => {
+    const { outputFiles } = await build({
+      entryPoints: [join(ROOT, name)],
+      bundle: true,
+      write: false,
+      platform: 'node',
+      format: 'esm',
+      target,
+      // Node.js 12 reads it; esbuild minds that it cannot load every module by it.
+      supported: { 'dynamic-import': true },
+      external: ['./run.mjs', './check-tests.mjs'],
+    });
+    return outputFiles[0]!.text;
+  };
+  // esbuild rewrites what a target cannot read.
+  const text = await textFor('esnext');
+  expect(await textFor('node12')).toBe(text);
+  expect(text).not.toMatch(/from "node:/);
+});
 
 it('has no solution, test or package of others in its scripts', async () => {
   const { metafile } = await bundle();
