@@ -1,6 +1,6 @@
 /**
  * Disputes by hand: who may file one, what settles it, and that nothing but the set decides. That reference
- * and plain fold agree on random ones is in ledger-differential.test.ts.
+ * and plain fold agree on random ones is in ledger-differential.system.test.ts.
  */
 import { describe, expect, it } from 'vitest';
 import type { CreateLedger, Ledger } from '#contracts/ledger.ts';
