@@ -8,12 +8,12 @@ const CONTRACTS = 'reference/contracts';
 const LIBRARY = 'reference/library';
 export const PACKAGE = 'murmuration-kit';
 /** Entry points besides the library, the contracts and the factories of the layers. */
-const OTHERS = ['node/node.ts', 'layers.ts', 'config.ts', 'host/host.ts', 'sim/cluster.ts'];
+const OTHERS = ['node/node.ts', 'layers/layers.ts', 'config.ts', 'host/host.ts', 'sim/cluster.ts'];
 
 /** What the reference opens to others: the factories of `layers.ts`, and what the pages point at. */
 export const entryPoints = async (pages: readonly Page[]): Promise<string[]> => {
-  const layers = await readFile('reference/layers.ts', 'utf8');
-  const factories = [...layers.matchAll(/from '\.\/(.+)'/g)].map(([, path = '']) => path);
+  const layers = await readFile('reference/layers/layers.ts', 'utf8');
+  const factories = [...layers.matchAll(/from '\.\/(.+)'/g)].map(([, path]) => `layers/${path}`);
   const linked = pages.flatMap(linksOf).filter((path) => path.endsWith('.ts'));
   const others = [...factories, ...OTHERS].map((path) => `reference/${path}`);
   const library = (await readdir(LIBRARY)).filter((name) => name.endsWith('.ts'));

@@ -2,18 +2,18 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { LABS, PHASES } from '#labs/catalog.ts';
-import { kitProgram } from '#labs/grading/kit.ts';
+import { kitProgram } from '#labs/harness/grading/kit.ts';
 import { ROOT } from '#start/bundle.mjs';
 
 /** Files that are started as processes. A test compares them with the code that starts them. */
 export const PROGRAMS: readonly string[] = [
   'reference/main.ts',
   'reference/commands/sim/worker.ts',
-  'labs/course/command.ts',
-  'labs/graft/agents.ts',
-  'labs/graft/member.ts',
-  'labs/graft/watchdog.ts',
-  'labs/commands/verdict/types-child.ts',
+  'labs/harness/course/command.ts',
+  'labs/harness/graft/agents.ts',
+  'labs/harness/graft/member.ts',
+  'labs/harness/graft/watchdog.ts',
+  'labs/harness/commands/verdict/types-child.ts',
 ];
 
 /** What other programs import: `murmuration-kit/clocks` is `reference/library/clocks.ts`. */
@@ -24,8 +24,8 @@ export const LIBRARY: readonly string[] = readdirSync(path.join(ROOT, 'reference
 /** What a learner's code is checked by. */
 const CHECKPOINTS = [
   ...LABS.map(({ name }) => `labs/${name}/checkpoint.ts`),
-  ...PHASES.map(({ number }) => `labs/gates/gate-${number}.ts`),
-  'labs/capstone/week.ts',
+  ...PHASES.map(({ number }) => `labs/harness/gates/gate-${number}.ts`),
+  'labs/harness/capstone/week.ts',
 ];
 
 /** The programs that check a learner's code. No file has their text: `kitProgram` writes it. */

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { decode, encode, type SourceMapLine } from '@jridgewell/sourcemap-codec';
 import { build, type Plugin } from 'esbuild';
 import { programOf, ROOT, scriptOptions } from '#start/bundle.mjs';
-import { hashOfChecks } from '#labs/class/checks.ts';
+import { hashOfChecks } from '#labs/harness/class/checks.ts';
 import { KITS, LIBRARY, PROGRAMS } from './programs.ts';
 
 export const DIST = path.join(ROOT, 'dist');
@@ -43,10 +43,10 @@ const packed: Plugin = {
 const grading: Plugin = {
   name: 'grading',
   setup({ onLoad }) {
-    onLoad({ filter: /[/\\]labs[/\\]class[/\\]checks\.ts$/ }, async () => ({
+    onLoad({ filter: /[/\\]harness[/\\]class[/\\]checks\.ts$/ }, async () => ({
       contents: `export const hashOfChecks = () => Promise.resolve('${await hashOfChecks()}');`,
     }));
-    onLoad({ filter: /[/\\]labs[/\\]class[/\\]teachers\.ts$/ }, () => ({
+    onLoad({ filter: /[/\\]harness[/\\]class[/\\]teachers\.ts$/ }, () => ({
       contents: 'export const TEACHERS = {};',
     }));
   },

@@ -1,12 +1,12 @@
-/** `npm run lab`: the learner's command line. What each command does is a file in `commands/`. */
+/** `npm run lab`: the learner's command line. What each command does is a file in `harness/commands/`. */
 import { refuseDashes } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { openDesk } from './commands/desk/open.ts';
-import { readRequest, vocabulary } from './commands/request.ts';
-import { endOnSignals, signalsHandled } from './commands/desk/signals.ts';
-import { troubleOf } from './commands/desk/trouble.ts';
-import { addPrograms } from './course/programs.ts';
+import { openDesk } from './harness/context/open.ts';
+import { readRequest, vocabulary } from './harness/commands/request.ts';
+import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
+import { troubleOf } from './harness/context/trouble.ts';
+import { addPrograms } from './harness/course/programs.ts';
 
 const typed = process.argv.slice(2);
 openEnvelope(typed, vocabulary);
@@ -26,7 +26,7 @@ const main = async (): Promise<number> => {
     const isOrderly = request.isPlayed || ['graft', 'versus'].includes(request.action);
     if (!isOrderly) endOnSignals();
     addPrograms(desk.places, desk.note);
-    const { perform } = await import('./commands/perform.ts');
+    const { perform } = await import('./harness/commands/perform.ts');
     return await perform(request, desk);
   } catch (error) {
     await signalsHandled();

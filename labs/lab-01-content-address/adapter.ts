@@ -8,8 +8,8 @@
 import type { Content, ContentStatus } from '#contracts/content.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { clip } from '#reference/content/canonical.ts';
-import { create as createReference } from '#reference/content/content.ts';
+import { clip } from '#reference/layers/content/canonical.ts';
+import { create as createReference } from '#reference/layers/content/content.ts';
 import type { Adapter } from '../checkpoint.ts';
 import { contentOf } from './parts.ts';
 

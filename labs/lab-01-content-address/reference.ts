@@ -1,7 +1,7 @@
 /** The reference's content layer behind the learner's interface. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Outcome } from '#contracts/outcome.ts';
-import { create } from '#reference/content/content.ts';
+import { create } from '#reference/layers/content/content.ts';
 
 const content = create();
 

@@ -7,9 +7,9 @@
 import type { Adapter } from '#checkpoint';
 import { FRAME_BYTES_MAX, type CreateFrames, type FrameDecoder } from '#contracts/frames.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
-import { create as createReference } from '#reference/frames/frames.ts';
-import { createDecoder, LENGTH_BYTES } from '#reference/frames/decoder.ts';
-import { readBody } from '#reference/frames/message.ts';
+import { create as createReference } from '#reference/layers/frames/frames.ts';
+import { createDecoder, LENGTH_BYTES } from '#reference/layers/frames/decoder.ts';
+import { readBody } from '#reference/layers/frames/message.ts';
 import type { Decoder } from './given.ts';
 
 interface Yours {

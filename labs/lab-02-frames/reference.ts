@@ -1,7 +1,7 @@
 /** The reference behind the learner's interface: its decoder without the messages in the bodies. */
 import type { Message } from '#contracts/messages.ts';
 import { accepted } from '#contracts/outcome.ts';
-import { createDecoder as createReference, frameFor, LENGTH_BYTES } from '#reference/frames/decoder.ts';
+import { createDecoder as createReference, frameFor, LENGTH_BYTES } from '#reference/layers/frames/decoder.ts';
 import type { Decoder, Found } from './given.ts';
 
 /** `encode` of the reference fills the same frame with the text of a message. */

@@ -2,7 +2,7 @@
 import type { Adapter } from '#checkpoint';
 import type { CreateMailboxCore, Effect, MailboxCore } from '#contracts/mailbox-core.ts';
 import type { CreateQueue } from '#given/lab-03-mailbox';
-import { mailboxWith } from '#reference/mailbox/shell.ts';
+import { mailboxWith } from '#reference/layers/mailbox/shell.ts';
 
 const numbering =
   (create: CreateQueue): CreateMailboxCore =>

@@ -1,6 +1,6 @@
 /** The checkpoint of lab 03, mailbox: a queue that decides who waits and who is told, and two questions. */
 import type { Checkpoint } from '#checkpoint';
-import { create } from '#reference/mailbox/core.ts';
+import { create } from '#reference/layers/mailbox/core.ts';
 import { loadCheck } from './checks/load.ts';
 import { questionChecks } from './checks/questions.ts';
 import { queueChecks } from './checks/queue.ts';

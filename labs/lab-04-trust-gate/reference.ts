@@ -1,7 +1,7 @@
 /** The reference behind the learner's interface. Its three functions compare the names of keys, so any name will do. */
 import type { CreateLimiter, Peer, Rule, TrustClass } from '#given/lab-04-trust-gate';
-import { createLimiter as createRates } from '#reference/trust/rates.ts';
-import * as trust from '#reference/trust/trust.ts';
+import { createLimiter as createRates } from '#reference/layers/trust/rates.ts';
+import * as trust from '#reference/layers/trust/trust.ts';
 
 export const { classOf } = trust;
 

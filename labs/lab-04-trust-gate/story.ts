@@ -9,7 +9,7 @@ import { Fault } from '#contracts/faults.ts';
 import { RATES } from '#given/lab-04-trust-gate';
 import { within } from '#reference/commands/actor.ts';
 import { agree, balancesOf, pad, pay } from '#reference/commands/stage.ts';
-import { finding, type Cast, type Story } from '../graft/story.ts';
+import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 
 const TOPIC = 'garden:notes';
 const FLOOD_MS = 4_000;

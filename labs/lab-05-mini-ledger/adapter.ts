@@ -9,9 +9,9 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange, LedgerOptions, Verdict } from '#contracts/ledger.ts';
 import { amountOf, linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { CreateLedger, Entry, Past, Ledger as Rules } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/ledger/evidence.ts';
-import { referenceJudge } from '#reference/ledger/judgement.ts';
-import { ledgerWith } from '#reference/ledger/ledger.ts';
+import type { Evidence } from '#reference/layers/ledger/evidence.ts';
+import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import type { Adapter } from '../checkpoint.ts';
 
 /** Verdicts that the learner's code gives. */

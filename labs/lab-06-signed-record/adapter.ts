@@ -9,9 +9,9 @@
  */
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { CreateRecords, HelloFacts, Records, SignedRecord } from '#contracts/records.ts';
-import { helloMessage } from '#reference/records/hello.ts';
-import { create as createReference } from '#reference/records/records.ts';
-import { encodeSignature } from '#reference/records/signature.ts';
+import { helloMessage } from '#reference/layers/records/hello.ts';
+import { create as createReference } from '#reference/layers/records/records.ts';
+import { encodeSignature } from '#reference/layers/records/signature.ts';
 import type { Adapter } from '../checkpoint.ts';
 import type { Verdict } from './given.ts';
 import { functionsOf, wordsOf } from './parts.ts';

@@ -1,5 +1,5 @@
 /** Given: the tools and types of lab 06. The lab page explains them. */
-export { decodeBase58 as fromBase58, encodeBase58 as toBase58 } from '#reference/records/base58.ts';
+export { decodeBase58 as fromBase58, encodeBase58 as toBase58 } from '#reference/layers/records/base58.ts';
 
 /** Your code can import nothing that hashes or checks signatures, so both come as an argument. */
 export interface Tools {

@@ -1,5 +1,5 @@
 /** All three nodes run the learner's layer: a Hello convinces only nodes that make the same text of it. */
-import { story as common, type Story } from '../graft/story.ts';
+import { story as common, type Story } from '../harness/graft/story.ts';
 
 export const story: Story = {
   everywhere: true,

@@ -7,9 +7,9 @@
  */
 import { Point, verify } from '@noble/ed25519';
 import type { NetworkId } from '#contracts/identifiers.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createRecords } from '#reference/records/records.ts';
-import { decodeSignature } from '#reference/records/signature.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
+import { decodeSignature } from '#reference/layers/records/signature.ts';
 import type { Tools } from './given.ts';
 
 const content = createContent();

@@ -1,10 +1,10 @@
 /** The checkpoint of lab 07, gossip sync: vector clocks, a log, push, wait, pull, and three questions. */
 import type { Checkpoint } from '#checkpoint';
-import { create as createGossip } from '#reference/gossip/gossip.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import * as clock from '#reference/gossip/vector-clock.ts';
-import { inWorlds } from '#labs/versus/worlds.ts';
-import { MEMBER_LAYERS } from '#labs/world/member.ts';
+import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import * as clock from '#reference/layers/gossip/vector-clock.ts';
+import { inWorlds } from '#labs/harness/versus/worlds.ts';
+import { MEMBER_LAYERS } from '#labs/harness/gossip-world/member.ts';
 import { adapter } from './adapter.ts';
 import { clockChecks } from './checks/clocks.ts';
 import { debugCheck } from './checks/debug.ts';

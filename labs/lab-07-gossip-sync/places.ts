@@ -1,5 +1,5 @@
 /** Where the learner looks first, by what was found: the function in which such a fault usually is. */
-import type { Places } from '#labs/world/diagnosis.ts';
+import type { Places } from '#labs/harness/gossip-world/diagnosis.ts';
 
 export const places: Places = {
   'took-what-is-not-genuine': { file: 'gossip.ts', symbol: 'open' },

@@ -10,15 +10,15 @@ import type { Knowledge } from '#contracts/knowledge.ts';
 import { BATCH_MAX, sizeOf, type SequenceRange } from '#contracts/messages.ts';
 import type { CreateReconciliation, Pull, Reconciliation } from '#contracts/reconciliation.ts';
 import { asJson } from '#contracts/records.ts';
-import { askable, fingerprintOf } from '#reference/reconciliation/clocks.ts';
-import { FILTER_IDS_MAX } from '#reference/reconciliation/filter.ts';
-import { create as createReference } from '#reference/reconciliation/reconciliation.ts';
+import { askable, fingerprintOf } from '#reference/layers/reconciliation/clocks.ts';
+import { FILTER_IDS_MAX } from '#reference/layers/reconciliation/filter.ts';
+import { create as createReference } from '#reference/layers/reconciliation/reconciliation.ts';
 import {
   ANSWER_RECORDS_MAX,
   cursorOf,
   placedByRuns,
   placeIn,
-} from '#reference/reconciliation/serving.ts';
+} from '#reference/layers/reconciliation/serving.ts';
 import type { Adapter } from '../checkpoint.ts';
 import type { Clock, Entry } from './given.ts';
 import { inMessage } from './message.ts';

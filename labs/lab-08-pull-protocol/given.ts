@@ -1,5 +1,5 @@
 /** Given: the types of lab 08, and the places of an id in a filter. The lab page explains them. */
-import { keyOf, saltedHash } from '#reference/reconciliation/salted.ts';
+import { keyOf, saltedHash } from '#reference/layers/reconciliation/salted.ts';
 
 /** How many entries of each author a node has: `{ ann: 4, ben: 2 }`. An author that is not in it has 0. */
 export type Clock = { readonly [author: string]: number };

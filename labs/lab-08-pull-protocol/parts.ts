@@ -1,6 +1,6 @@
 /** The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so. */
 import type { Parts } from '#checkpoint';
-import { calling, type Returns } from '../world/calling.ts';
+import { calling, type Returns } from '../harness/checks/calling.ts';
 import type { Clock, Entry, Filter, Run, Shape } from './given.ts';
 
 const isFields = (value: unknown): value is { readonly [name: string]: unknown } =>

@@ -8,12 +8,12 @@ import chalk from 'chalk';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/actor.ts';
 import { pad } from '#reference/commands/stage.ts';
-import { create as createContent } from '#reference/content/content.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/papers.ts';
 import { readControl, readMetrics } from '#reference/operations/serving/client.ts';
-import { create as createRecords } from '#reference/records/records.ts';
-import { counted } from '../commands/desk/layout.ts';
-import { finding, type Cast, type Story } from '../graft/story.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
+import { counted } from '../harness/context/layout.ts';
+import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 
 const PAYMENTS = 300;
 const BRANCH = 60;

@@ -10,9 +10,9 @@
 import type { Json } from '#contracts/identifiers.ts';
 import type { CreateQuarantine, QuarantineLimits, QuarantineRecord } from '#contracts/quarantine.ts';
 import type { CreateInbox, Rule } from '#given/lab-09-merge-quarantine';
-import { create as createReference } from '#reference/ledger/ledger.ts';
-import type { Items } from '#reference/quarantine/items.ts';
-import { createWith } from '#reference/quarantine/quarantine.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
+import type { Items } from '#reference/layers/quarantine/items.ts';
+import { createWith } from '#reference/layers/quarantine/quarantine.ts';
 import type { Adapter } from '../checkpoint.ts';
 import { ledgerBy } from './ledger.ts';
 

@@ -8,11 +8,11 @@ import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/actor.ts';
 import { agree, balancesOf, introduce, pad, type Sums } from '#reference/commands/stage.ts';
-import { create as createContent } from '#reference/content/content.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/papers.ts';
-import { create as createRecords } from '#reference/records/records.ts';
-import { counted } from '../commands/desk/layout.ts';
-import { finding, type Cast, type Story } from '../graft/story.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
+import { counted } from '../harness/context/layout.ts';
+import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 
 const AGREE_MS = 6_000;
 /** Each of the two entries pays so many. */

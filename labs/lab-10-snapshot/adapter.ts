@@ -15,7 +15,7 @@ import type {
   SnapshotStore,
 } from '#contracts/snapshot.ts';
 import { otherFault } from '#reference/host/snapshot-file.ts';
-import { create as createReference } from '#reference/snapshot/snapshot.ts';
+import { create as createReference } from '#reference/layers/snapshot/snapshot.ts';
 import type { Adapter } from '../checkpoint.ts';
 import { openFolder } from './folder.ts';
 import { killerOf } from './killing.ts';

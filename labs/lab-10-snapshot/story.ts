@@ -6,7 +6,7 @@ import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 import { agree, introduce, pad } from '#reference/commands/stage.ts';
-import { finding, type Cast, type Story } from '../graft/story.ts';
+import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 import { killAt, killedAt } from './killing.ts';
 
 /** For a `save` that makes many calls: the rest of them is not tried. */

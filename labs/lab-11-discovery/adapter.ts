@@ -4,7 +4,7 @@
  * The rest is given: own announcements, malformed DIDs and addresses that cannot be dialled never reach the table, and the
  * node is told what has changed in it.
  */
-import { discoveryWith, type TableRules } from '#reference/discovery/discovery.ts';
+import { discoveryWith, type TableRules } from '#reference/layers/discovery/discovery.ts';
 import type { Adapter } from '../checkpoint.ts';
 import { functionsOf } from './parts.ts';
 

@@ -1,6 +1,6 @@
 /** The checkpoint of lab 11, discovery: a table of claims that expire, and two questions. */
 import type { Checkpoint } from '#checkpoint';
-import * as table from '#reference/discovery/table.ts';
+import * as table from '#reference/layers/discovery/table.ts';
 import { crowdChecks } from './checks/crowd.ts';
 import { currentCheck } from './checks/current.ts';
 import { explainCheck } from './checks/explain.ts';

@@ -2,7 +2,7 @@
 import { CANDIDATES_MAX } from '#contracts/discovery.ts';
 
 /** The host in an address: `10.0.0.7` in `10.0.0.7:7001`. */
-export { hostOf } from '#reference/discovery/dialable.ts';
+export { hostOf } from '#reference/layers/discovery/dialable.ts';
 
 /** A table has room for so many peers. */
 export const PEERS_MAX = CANDIDATES_MAX;

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { PROTOCOL } from '#contracts/messages.ts';
-import { create } from '#reference/discovery/discovery.ts';
-import { startMdns } from '#reference/discovery/mdns.ts';
+import { create } from '#reference/layers/discovery/discovery.ts';
+import { startMdns } from '#reference/host/mdns/mdns.ts';
 
 const LOOPBACK = '127.0.0.1';
 

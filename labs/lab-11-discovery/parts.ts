@@ -1,6 +1,6 @@
 /** The functions that a learner writes in this lab, as the kit calls them. If one returns no table, it says so. */
 import type { Parts } from '#checkpoint';
-import { calling } from '../world/calling.ts';
+import { calling } from '../harness/checks/calling.ts';
 import type { Claim, Sighting, Table } from './given.ts';
 
 interface Functions {

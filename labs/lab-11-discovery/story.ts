@@ -6,8 +6,8 @@ import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
 import { addressOf, agree, allLinked, pad, pay } from '#reference/commands/stage.ts';
 import { within } from '#reference/commands/actor.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import type { Cast, Story } from '../graft/story.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import type { Cast, Story } from '../harness/graft/story.ts';
 import { announce } from './impostor.ts';
 
 /** A node dials as soon as it hears of a peer. */

@@ -22,7 +22,7 @@ import {
   type Seat,
   type Taken,
 } from '#reference/swarm/agents/holding.ts';
-import { judgePlace } from '#reference/swarm/state.ts';
+import { judgePlace } from '#reference/layers/swarm/state.ts';
 import { signVote } from '#reference/swarm/vote.ts';
 import type { Memory, Vote } from './given.ts';
 import type { Mind } from './parts.ts';

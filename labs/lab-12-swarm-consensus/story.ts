@@ -11,10 +11,10 @@ import { Fault } from '#contracts/faults.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/actor.ts';
 import { pad } from '#reference/commands/stage.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createRecords } from '#reference/records/records.ts';
-import { createSigner } from '#reference/records/signer.ts';
-import { finding, type Story } from '../graft/story.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
+import { finding, type Story } from '../harness/graft/story.ts';
 
 const STEWARDS = 5;
 const MAJORITY = 3;

@@ -5,8 +5,8 @@
  */
 import { Fault } from '#contracts/faults.ts';
 import { committeeOf } from '#reference/swarm/sizing/committee.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
-import type { SwarmStory } from '../graft/story.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import type { SwarmStory } from '../harness/graft/story.ts';
 import { costOf, costText, playSwarm, type Setting } from './checks/swarm.ts';
 import { functionsOf, type Mind } from './parts.ts';
 

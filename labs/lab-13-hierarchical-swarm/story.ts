@@ -3,7 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { barOf, grouped, percent } from '#reference/commands/swarm/chart.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
-import type { SwarmStory } from '../graft/story.ts';
+import type { SwarmStory } from '../harness/graft/story.ts';
 import { designText } from './curve.ts';
 import { functionsOf } from './parts.ts';
 import { farPerRoundIn, largestIn, overlayOf, rankBy, SILENT_SHARE, spread } from './swarm.ts';

@@ -172,7 +172,7 @@ export interface PromisedCredit {
 }
 
 /**
- * The name of an account. Names that people would confuse have the same `look` (see `lookOf` in `names/names.ts`). Each
+ * The name of an account. Names that people would confuse have the same `look` (see `lookOf` in `layers/shared/names/names.ts`). Each
  * look belongs to one account.
  */
 export interface GivenName {

@@ -4,7 +4,7 @@
  * A clock is a `Map` from names to counts. A count is a whole number that only grows, and a missing name counts as 0.
  * These functions never change their arguments, and never throw.
  */
-import { compare, merge } from '#reference/gossip/vector-clock.ts';
+import { compare, merge } from '#reference/layers/gossip/vector-clock.ts';
 
 export type { ClockOrder } from '#contracts/clock.ts';
 export { compare, merge };

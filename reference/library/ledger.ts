@@ -12,7 +12,7 @@ import {
 } from '#contracts/identifiers.ts';
 import { AMOUNT_MAX, type LedgerStatus } from '#contracts/ledger.ts';
 import type { SignedRecord as LayerRecord } from '#contracts/records.ts';
-import { create } from '#reference/ledger/ledger.ts';
+import { create } from '#reference/layers/ledger/ledger.ts';
 import { isDid, type EntryBody, type SignedRecord } from './records.ts';
 
 /** What the ledger decided about a record. */

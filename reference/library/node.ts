@@ -8,7 +8,7 @@ import { realpath } from 'node:fs/promises';
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { END_MS_MAX, startDaemon } from '#reference/operations/daemon/daemon.ts';
 import { checkPeers, TRANSPORTS } from '#reference/operations/daemon/transports.ts';
 import { methodNamed, methods, runMethod } from '#reference/operations/methods.ts';

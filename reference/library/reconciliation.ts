@@ -7,10 +7,15 @@
 import { randomBytes } from 'node:crypto';
 import { HASH_PATTERN, type RecordId } from '#contracts/identifiers.ts';
 import { PREFIXES_MAX, type RangeClaims } from '#contracts/messages.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { rangeClaims } from '#reference/frames/schemas.ts';
-import { createIdTree } from '#reference/reconciliation/id-tree.ts';
-import { claimsAt, differingIn, refusalOf, unnamedIn } from '#reference/reconciliation/ranges.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { rangeClaims } from '#reference/layers/frames/schemas.ts';
+import { createIdTree } from '#reference/layers/reconciliation/id-tree.ts';
+import {
+  claimsAt,
+  differingIn,
+  refusalOf,
+  unnamedIn,
+} from '#reference/layers/reconciliation/ranges.ts';
 
 /** What one set asks the other. */
 interface Question {

@@ -6,8 +6,8 @@ import { randomBytes } from 'node:crypto';
 import type { EntryBody, NoteBody } from '#contracts/bodies.ts';
 import { HASH_PATTERN, type Did, type Json, type RecordId } from '#contracts/identifiers.ts';
 import { asJson, type Draft, type RecordStatus, type Signer } from '#contracts/records.ts';
-import { decodeDid } from '#reference/records/did.ts';
-import { createSigner as signerOf } from '#reference/records/signer.ts';
+import { decodeDid } from '#reference/layers/records/did.ts';
+import { createSigner as signerOf } from '#reference/layers/records/signer.ts';
 import { openNetwork } from './replicas/network.ts';
 import { checkTopic } from './replicas/topic.ts';
 

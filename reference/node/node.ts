@@ -12,7 +12,7 @@
  *   node/own/publisher.ts          waits until the node knows all records that Bob's key has signed. If two records
  *                                  had one number, Bob's account would stop
  *   node/own/author.ts             signs the payment as a record, if Bob's own ledger accepts it
- *   gossip/gossip.ts               `publish` turns the record into effects: store, deliver, broadcast
+ *   layers/gossip/gossip.ts               `publish` turns the record into effects: store, deliver, broadcast
  *   node/durable/performer.ts      performs the effects. To deliver an entry is to add it to the ledger, which gives
  *                                  the new balances. All writes are collected
  *   node/durable/steps.ts          commits the writes together, and only then sends messages
@@ -20,10 +20,10 @@
  *   node/peers/herald.ts           joins announcements that follow each other closely
  *   node/peers/sending.ts          encodes the message as frames, for peers that may read the topic
  *
- *   transport/stream-link.ts       bytes arrive on Alice's node
+ *   host/transport/stream-link.ts       bytes arrive on Alice's node
  *   node/peers/session.ts          cuts them into messages. The peer has proven its DID before (Hello)
  *   node/topics/receiving.ts       checks that the topic is open, and that the peer is within its limits
- *   gossip/gossip.ts               `receive` checks each record (admission.ts) and turns it into effects again. They
+ *   layers/gossip/gossip.ts               `receive` checks each record (admission.ts) and turns it into effects again. They
  *                                  are performed as above, and Alice's ledger has the new balances
  */
 import type { Host } from '#contracts/host.ts';

@@ -8,7 +8,7 @@
 import { Point } from '@noble/ed25519';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { decodeDid } from '#reference/records/did.ts';
+import { decodeDid } from '#reference/layers/records/did.ts';
 import { distance } from '#reference/terminal/words.ts';
 import { membersOf } from './people.ts';
 

@@ -1,7 +1,7 @@
 /** Amounts between people and the ledger: `10.5` hours at two decimals are 1050 minor units. */
 import { AMOUNT_MAX, type Credit } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 
 /** `10,5`, `1.000,50` and `1,000.50`, as people write amounts. */
 const WRITTEN = [/^(\d+|\d{1,3}(?:[.'’\s]\d{3})+),(\d+)$/u, /^(\d{1,3}(?:[,'’\s]\d{3})+)\.(\d+)$/u];

@@ -25,7 +25,7 @@ const openStoreOf = async (home: Home): Promise<Node> => {
     printError(`${meant}. This answer is from its store.`);
   }
   const { openOffline } = await import('./daemon/daemon.ts');
-  const { referenceLayers } = await import('#reference/layers.ts');
+  const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { readSettings } = await import('#reference/config.ts');
   return openOffline(home, referenceLayers, readSettings());
 };

@@ -4,8 +4,8 @@ import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Accepted, type Outcome, type Refused } from '#contracts/outcome.ts';
 import { MEMO_BYTES_MAX } from '#contracts/records.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
-import { currencyNamed } from '#reference/names/currency.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
 import { knownTo } from './accounts.ts';
 import { resolvePerson, type PersonStatus } from './resolve-person.ts';
 

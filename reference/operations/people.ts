@@ -2,7 +2,7 @@
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { foldedName } from '#reference/names/names.ts';
+import { foldedName } from '#reference/layers/shared/names/names.ts';
 
 /** Characters of a DID that tables show of somebody without a name. */
 export const END_LENGTH = 8;

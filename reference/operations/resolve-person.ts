@@ -2,8 +2,8 @@
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
-import { foldedName, lookOf, looksOf, plainName } from '#reference/names/names.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { foldedName, lookOf, looksOf, plainName } from '#reference/layers/shared/names/names.ts';
 import { nearest } from '#reference/terminal/words.ts';
 import { COMMON_LENGTH, isPossibleKey, similarTo } from './accounts.ts';
 import { END_LENGTH, nameOf, personNamed, someOf } from './people.ts';

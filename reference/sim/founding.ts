@@ -14,7 +14,7 @@ import { accepted } from '#contracts/outcome.ts';
 import type { Records, Signer } from '#contracts/records.ts';
 import { withFoundingTrust } from '#reference/node/founding-trust.ts';
 import { networkOf } from '#reference/node/genesis.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 
 /** The currency of simulated cooperatives. */
 export const CURRENCY = 'hours';

@@ -11,7 +11,7 @@ import { areOtherVersions, isOlderThanSources } from './needs.mjs';
 import { obstacle } from './ready.mjs';
 import { INSTALL } from './typed-in-package.mjs';
 
-const PROGRAM = 'dist/labs.course.command.mjs';
+const PROGRAM = 'dist/labs.harness.course.command.mjs';
 const ROOT = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 
 const NOT_BUILT = [

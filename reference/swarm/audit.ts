@@ -11,9 +11,15 @@
 import type { AgentNumber, StateId, SwarmKeys } from '#contracts/swarm.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { SIGNATURE_BYTES } from './certificate.ts';
-import { fromHex, HASH_BYTES, isHash, toHex } from './hash.ts';
-import { LEAVES_MAX, rootOf, siblingsCount, treeOver, type MerkleTree } from './merkle.ts';
-import { isCount, VERSION_MAX } from './state.ts';
+import { fromHex, HASH_BYTES, isHash, toHex } from '#reference/layers/swarm/hash.ts';
+import {
+  LEAVES_MAX,
+  rootOf,
+  siblingsCount,
+  treeOver,
+  type MerkleTree,
+} from '#reference/layers/swarm/merkle.ts';
+import { isCount, VERSION_MAX } from '#reference/layers/swarm/state.ts';
 
 /** What one agent reported. */
 export interface Report {

@@ -13,8 +13,8 @@ import {
   type Vote,
 } from '#contracts/swarm.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { fromHex, HASH_BYTES, toHex } from './hash.ts';
-import { isAuthentic, isWellFormed, stateId } from './state.ts';
+import { fromHex, HASH_BYTES, toHex } from '#reference/layers/swarm/hash.ts';
+import { isAuthentic, isWellFormed, stateId } from '#reference/layers/swarm/state.ts';
 import { isVoteAuthentic } from './vote.ts';
 
 export const SIGNATURE_BYTES = 64;

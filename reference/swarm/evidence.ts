@@ -3,7 +3,7 @@
  * itself: whoever has the keys needs to trust nobody, and a correct agent never gives it.
  */
 import type { Equivocation, SwarmKeys } from '#contracts/swarm.ts';
-import { isAuthentic } from './state.ts';
+import { isAuthentic } from '#reference/layers/swarm/state.ts';
 import { isVoteAuthentic } from './vote.ts';
 
 /** What evidence proves, or why it proves nothing; in order of precedence. */

@@ -1,8 +1,8 @@
 /** A vote: one member vouches for one state of a version, with its signature. */
 import type { AgentNumber, SignedState, SwarmKeys, Vote } from '#contracts/swarm.ts';
-import { fromHex, HASH_BYTES, isHash } from './hash.ts';
-import { MEMBERS_MAX } from './quorum.ts';
-import { isCount, VERSION_MAX } from './state.ts';
+import { fromHex, HASH_BYTES, isHash } from '#reference/layers/swarm/hash.ts';
+import { MEMBERS_MAX } from '#reference/layers/swarm/quorum.ts';
+import { isCount, VERSION_MAX } from '#reference/layers/swarm/state.ts';
 
 /** What a voter signs: tag, epoch, version, id. The tag keeps a vote from ever being read as a state. */
 export const voteMessage = ({

@@ -1,6 +1,6 @@
 /** The bytes of a digest on a link, whole and as a delta: a part of the benchmark `digest`. */
 import type { NodeLayers } from '#contracts/layers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { run, startCluster } from '#test/support/clusters.ts';
 import { createAuthors, createDigestTap, withoutDeltas } from '#test/support/many-authors.ts';
 import type { Figure } from './report.ts';

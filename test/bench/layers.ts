@@ -8,7 +8,7 @@
 import { createHash, createPublicKey, verify as verifyBare } from 'node:crypto';
 import type { Json } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { TOPIC, foundCooperative, signEntries } from '#test/support/cooperative.ts';
 import { mailboxFigure } from './mailbox.ts';
 import { compare, type Pair } from './measure.ts';

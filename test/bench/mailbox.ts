@@ -1,6 +1,6 @@
 /** The mailbox beside a bare array: the same messages, filled to 32 and emptied, again and again. */
 import { MAILBOX_LENGTH_MAX } from '#contracts/mailbox.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { median, sink, timedAsync } from './measure.ts';
 import type { Figure } from './report.ts';
 

@@ -9,7 +9,7 @@ import { readSettings } from '#reference/config.ts';
 import { runDaemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { eventLine, eventView } from '#reference/operations/serving/events.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { CURRENCY } from '#test/support/cooperative.ts';
 import { sink } from './measure.ts';
 import { BEGIN } from './soak.ts';

@@ -10,7 +10,7 @@ import type { CreateGossip } from '#contracts/gossip.ts';
 import type { Message, TopicMessage } from '#contracts/messages.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 
 export interface SpreadingOptions {

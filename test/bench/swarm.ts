@@ -11,11 +11,11 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { bareLoop } from '#reference/commands/swarm/play.ts';
-import { blake3, sameHash } from '#reference/swarm/blake3.ts';
+import { blake3, sameHash } from '#reference/layers/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, flatOverlay } from '#reference/swarm/engines/draws.ts';
 import { skippingRun } from '#reference/swarm/engines/skipping.ts';
-import { createTree, merkle } from '#reference/swarm/merkle.ts';
+import { createTree, merkle } from '#reference/layers/swarm/merkle.ts';
 import { compare, exponentOf, timedAsync, timedOnProcessor } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 

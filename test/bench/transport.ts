@@ -6,9 +6,9 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { Link, SendStatus, Transport } from '#contracts/transport.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
-import { createWebTransport } from '#reference/transport/webtransport/webtransport.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
+import { createWebTransport } from '#reference/host/transport/webtransport/webtransport.ts';
 import { median, timedAsync } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 

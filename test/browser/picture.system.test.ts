@@ -9,7 +9,7 @@ import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { pageFile } from '#reference/picture/document.ts';
 import { momentsOf } from '#reference/picture/moments.ts';
 import type { Recording, Take } from '#reference/picture/recording.ts';
-import type { Step } from '#labs/world/step.ts';
+import type { Step } from '#labs/harness/gossip-world/step.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 import { recorded } from '#test/support/recordings.ts';

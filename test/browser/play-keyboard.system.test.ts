@@ -3,9 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { bundlePage } from '#reference/picture/document.ts';
 import { findLab } from '#labs/catalog.ts';
-import { openWorld } from '#labs/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/play/play.ts';
-import { startPlayServer } from '#labs/play/server.ts';
+import { openWorld } from '#labs/harness/play/open-world.ts';
+import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import { startPlayServer } from '#labs/harness/play/server.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, ROOT, until } from '#test/support/command.ts';
 
@@ -25,7 +25,7 @@ const start = async (ready?: Promise<void>): Promise<Page> => {
   });
   closing.push(() => world.close());
   const page = await bundlePage(
-    fileURLToPath(new URL('../../labs/play/page/main.tsx', import.meta.url)),
+    fileURLToPath(new URL('../../labs/harness/play/page/main.tsx', import.meta.url)),
   );
   const beginning = {
     title: 'Lab 07',

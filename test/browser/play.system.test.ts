@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { bundlePage, type PageBundle } from '#reference/picture/document.ts';
 import { findLab } from '#labs/catalog.ts';
-import { openWorld } from '#labs/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/play/play.ts';
-import { startPlayServer } from '#labs/play/server.ts';
+import { openWorld } from '#labs/harness/play/open-world.ts';
+import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import { startPlayServer } from '#labs/harness/play/server.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, ROOT, temporary, until } from '#test/support/command.ts';
 
@@ -22,7 +22,7 @@ let bundle: PageBundle;
 beforeAll(async () => {
   if (browserMissing) return;
   bundle = await bundlePage(
-    fileURLToPath(new URL('../../labs/play/page/main.tsx', import.meta.url)),
+    fileURLToPath(new URL('../../labs/harness/play/page/main.tsx', import.meta.url)),
   );
 });
 afterEach(async () => {

@@ -6,11 +6,11 @@ import type { Did, Json } from '#contracts/identifiers.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { memoOf } from '#reference/operations/agreements/agreements.ts';
 import { cleanUp, inProcess, refusal, resultOf, ROOT, temporary } from '#test/support/command.ts';
 
-const GARDEN = join(ROOT, 'reference/contract-language/examples/shared-garden.json');
+const GARDEN = join(ROOT, 'reference/operations/contract-language/examples/shared-garden.json');
 let home = '';
 let alice = '';
 

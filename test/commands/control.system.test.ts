@@ -10,10 +10,10 @@ import type { Json } from '#contracts/identifiers.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { refused } from '#contracts/outcome.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import { create } from '#reference/mailbox/mailbox.ts';
+import { create } from '#reference/layers/mailbox/mailbox.ts';
 import { callNode, readStore, watchNode } from '#reference/operations/serving/client.ts';
 import {
   BODY_BYTES_MAX,

@@ -9,7 +9,7 @@ afterAll(cleanUp);
 const [START] = MAIN;
 const PROGRAMS: { readonly [name: string]: readonly string[] } = {
   lab: [START, 'labs/cli.ts'],
-  grade: [START, 'labs/class/cli.ts'],
+  grade: [START, 'labs/harness/class/cli.ts'],
 };
 const folder = temporary();
 const env = { MURMURATION_LABS: join(folder, 'mine'), MURMURATION_STATE: join(folder, 'state') };

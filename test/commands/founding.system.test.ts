@@ -9,8 +9,8 @@ import type { Did } from '#contracts/identifiers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
 import { networkText, readNetwork } from '#reference/node/genesis.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -45,7 +45,7 @@ describe('the package', () => {
       /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,
     ];
     const unwanted =
-      /^labs\/(?:class|commands|grading|matrix|mine)\/|(?:^|\/)(?:\.|key\.json)|\.test\.ts$|\.backup/;
+      /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine)\/|(?:^|\/)(?:\.|key\.json)|\.test\.ts$|\.backup/;
     const strange = tarball.names.filter(
       (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
     );
@@ -56,7 +56,7 @@ describe('the package', () => {
 
   it('has what its sources import', () => {
     const isForReading =
-      /^(?:labs\/(?:[^/]+\/stub|play\/page)|modules|reference|solutions)\/.+\.tsx?$|\/given\.ts$/;
+      /^(?:labs\/(?:[^/]+\/stub|harness\/play\/page)|modules|reference|solutions)\/.+\.tsx?$|\/given\.ts$/;
     const roots = tarball.names.filter((name) => isForReading.test(name));
     const module = ts.ModuleKind.NodeNext;
     const options = { module, jsx: ts.JsxEmit.Preserve, noLib: true, types: [] };
@@ -68,7 +68,7 @@ describe('the package', () => {
       .getSourceFiles()
       .map(({ fileName }) => relative(ROOT, fileName).replaceAll('\\', '/'))
       .filter((name) => !/^\.\.|^node_modules/.test(name));
-    expect(imported).toContain('labs/gates/stage.ts');
+    expect(imported).toContain('labs/harness/gates/stage.ts');
     expect(imported.filter((name) => !tarball.names.includes(name))).toEqual([]);
   });
 
@@ -180,7 +180,7 @@ describe('the library', () => {
     const { err } = await within('it', launch(process.execPath, words, { cwd: folder() }).ended);
     const [, file = '', line = ''] =
       /^ +at .*[/\\]murmuration-kit[/\\](reference.+\.ts):(\d+)/m.exec(err) ?? [];
-    expect(file || err).toBe('reference/gossip/vector-clock.ts');
+    expect(file || err).toBe('reference/layers/gossip/vector-clock.ts');
     const lines = readFileSync(join(project.kit, file), 'utf8').split('\n');
     expect(lines[Number(line) - 1]).toContain('of left)');
   });

@@ -35,7 +35,7 @@ it('the node command loads neither zod nor a layer until a subcommand needs them
   const loaded = await loadedBy(`import './reference/commands/node.ts';`);
   expect(loaded).toContain('reference/operations/payments/balances-command.ts');
   const heavy =
-    /^zod$|^classic-level$|^@|^reference\/(layers|config|content|council|gossip|ledger|node|quarantine|snapshot|trust)\b/;
+    /^zod$|^classic-level$|^@|^reference\/(config|node|layers\/(layers|content|council|gossip|ledger|quarantine|snapshot|trust))\b/;
   expect(loaded.filter((file) => heavy.test(file))).toEqual([]);
   expect(loaded.filter((file) => file.endsWith('/methods.ts'))).toEqual([]);
   expect(await loadedBy(`import './reference/operations/methods.ts';`)).toContain('zod');

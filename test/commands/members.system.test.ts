@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
 import { spellFounding } from '#reference/operations/council/founding.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 
 const [anna, jorg, eve, tom] = [temporary(), temporary(), temporary(), temporary()];
 const ask = (...words: readonly string[]) => inProcess(...words, 'data', anna);

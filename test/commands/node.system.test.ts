@@ -24,9 +24,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import type { EntryLine } from '#contracts/records.ts';
 import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { countBeats } from '#test/support/beats.ts';
 import {
   MAIN,

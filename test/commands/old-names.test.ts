@@ -8,7 +8,7 @@ import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { cleanUp, inProcess, refusal, temporary } from '#test/support/command.ts';
 
 const home = temporary();

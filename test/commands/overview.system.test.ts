@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { asJson } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { NO_TRAFFIC, withMessage } from '#reference/node/peers/traffic.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { createOverview, LOST_MS } from '#reference/operations/overview/overview.ts';
@@ -14,7 +14,7 @@ import { noteOf } from '#reference/operations/phrases.ts';
 import { readControl, sceneOf } from '#reference/operations/serving/client.ts';
 import { createScenes } from '#reference/operations/serving/scenes.ts';
 import type { Wish } from '#reference/picture/live/scene.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { CURRENCY, TOPIC, type ClusterOptions } from '#reference/sim/cluster.ts';
 import {
   allAgree,

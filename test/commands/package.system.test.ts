@@ -54,7 +54,7 @@ const projectWith = ({ packages = Object.keys(dependencies), isBuilt = true } = 
       import { RUN } from '../reference/start/typed-in-package.mjs';
       console.log(JSON.stringify({ words: process.argv.slice(2), project: COURSE, run: RUN }));
       if (process.argv[2] === 'hangs') await new Promise(() => {});`;
-    write(join(kit, 'dist/labs.course.command.mjs'), program);
+    write(join(kit, 'dist/labs.harness.course.command.mjs'), program);
   }
   return project;
 };
@@ -133,7 +133,7 @@ describe('the command of the package', () => {
     const start = join(kit, 'reference/start');
     // As in the scripts of the package.
     cpSync(join(start, 'typed-in-package.mjs'), join(start, 'typed-in-clone.mjs'));
-    write(join(kit, 'dist/labs.course.command.mjs'), program);
+    write(join(kit, 'dist/labs.harness.course.command.mjs'), program);
     // Stands for npm: it is killed, and can tell nobody.
     const parent = `require('node:child_process').spawn(process.execPath, process.argv.slice(1), { stdio: 'inherit' })`;
     const words = ['--eval', parent, join(kit, COMMAND), 'node', 'start'];
@@ -188,14 +188,14 @@ describe('the package as a link to a clone', () => {
       code: 4,
       err: expect.stringContaining(advice),
     });
-    write(join(clone, 'dist/labs.course.command.mjs'), "console.log('runs')");
+    write(join(clone, 'dist/labs.harness.course.command.mjs'), "console.log('runs')");
     // What a learner writes is in no program.
     write(join(clone, 'labs/mine/lab-01/content.ts'), '');
     const later = new Date(Date.now() + 60_000);
     utimesSync(join(clone, 'labs/mine/lab-01/content.ts'), later, later);
     expect(await run(project, [])).toEqual({ code: 0, out: 'runs\n', err: '' });
-    write(join(clone, 'labs/world/links.ts'), '');
-    utimesSync(join(clone, 'labs/world/links.ts'), later, later);
+    write(join(clone, 'labs/harness/gossip-world/links.ts'), '');
+    utimesSync(join(clone, 'labs/harness/gossip-world/links.ts'), later, later);
     expect(await run(project, [])).toMatchObject({
       code: 4,
       out: '',
@@ -252,6 +252,6 @@ it('has a script for each program that the code starts', () => {
     .filter((text) => /\bwordsToRun\(|\bcreateActor\(/.test(text))
     .flatMap((text) => text.match(/(?<=')(?:labs|reference)\/[^'*]+\.ts(?=')/g) ?? []);
   expect(started.length).toBeGreaterThan(0);
-  const command = 'labs/course/command.ts';
+  const command = 'labs/harness/course/command.ts';
   expect([...new Set([...started, command])].sort()).toEqual([...PROGRAMS].sort());
 });

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Did, Json, Topic } from '#contracts/identifiers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { plumbs } from '#reference/operations/plumbing/layers.ts';
 import { networkOf } from '#reference/node/genesis.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, refusal, run, start, within, type Started } from '#test/support/command.ts';
 import { HOSTILE_JSON } from '#test/support/hostile-json.ts';
 

@@ -9,9 +9,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ledgerTopic, type Json } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, refusal, resultOf, run, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -45,7 +45,7 @@ describe.each(SAVED)('a file saved %s', (name, save) => {
   });
 
   it('is a contract', async () => {
-    const garden = join(ROOT, 'reference/contract-language/examples/shared-garden.json');
+    const garden = join(ROOT, 'reference/operations/contract-language/examples/shared-garden.json');
     saveAgain(garden, at('garden.json'));
     expect(await inProcess('contract', 'check', at('garden.json'))).toEqual(
       await inProcess('contract', 'check', garden),
@@ -85,7 +85,7 @@ it('a list of members in an old encoding is refused, and not read with wrong let
 });
 
 it('a text with letters that nobody can tell from others is read with a warning', async () => {
-  const garden = join(ROOT, 'reference/contract-language/examples/shared-garden.json');
+  const garden = join(ROOT, 'reference/operations/contract-language/examples/shared-garden.json');
   const contract = readFileSync(garden, 'utf8').replace('shared garden', 'shared\u00A0garden');
   writeFileSync(at('odd.json'), contract);
   const checked = await inProcess('contract', 'check', at('odd.json'));

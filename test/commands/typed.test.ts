@@ -6,8 +6,8 @@ import type { Did } from '#contracts/identifiers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { publicKeyOf } from '#reference/operations/home/papers.ts';
 import { resolvePerson } from '#reference/operations/resolve-person.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
 import { similarTo } from '#test/support/similar-did.ts';
 

@@ -17,11 +17,11 @@ import { dirname, join } from 'node:path/posix';
 import { describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
-import { FORMATS } from '#labs/class/formats/formats.ts';
-import { readRequest } from '#labs/commands/request.ts';
-import { readStep, type Name, type Step } from '#labs/world/step.ts';
-import { linesOf } from '#labs/world/words.ts';
-import { play } from '#labs/world/world.ts';
+import { FORMATS } from '#labs/harness/class/formats/formats.ts';
+import { readRequest } from '#labs/harness/commands/request.ts';
+import { readStep, type Name, type Step } from '#labs/harness/gossip-world/step.ts';
+import { linesOf } from '#labs/harness/gossip-world/words.ts';
+import { play } from '#labs/harness/gossip-world/world.ts';
 import { textOf } from '#test/support/text.ts';
 import { MANUAL_PAGES } from './pages.ts';
 

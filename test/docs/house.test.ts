@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { DurableStore, Host } from '#contracts/host.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
 import { textOf } from '#test/support/text.ts';
 
@@ -79,7 +79,7 @@ describe('the house', () => {
   it('has a room, a contract and a factory for every layer', () => {
     expect(COURSE).toHaveLength(13);
     for (const layer of LAYERS)
-      expect(textOf(`reference/${layer}/${layer}.ts`)).toMatch(/^export const create\b/m);
+      expect(textOf(`reference/layers/${layer}/${layer}.ts`)).toMatch(/^export const create\b/m);
     expect(Object.keys(referenceLayers).sort()).toEqual(
       LAYERS.filter((layer) => layer !== 'hierarchy').sort(),
     );

@@ -1,7 +1,7 @@
 /** The specification in chapter 09 is complete: a node that was written from it alone agrees with the reference. */
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
-import { fill, openFilter } from '#reference/reconciliation/filter.ts';
+import { fill, openFilter } from '#reference/layers/reconciliation/filter.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { filterOf, isRefused } from './pull-protocol/filter.ts';
 import { authorOf, chainOf, hash, historyOf, saltOf, without } from './pull-protocol/histories.ts';

@@ -7,9 +7,9 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { suspectsByHalves, suspectsOneByOne } from '#labs/capstone/suspects.ts';
+import { suspectsByHalves, suspectsOneByOne } from '#labs/harness/capstone/suspects.ts';
 import { LABS } from '#labs/catalog.ts';
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import {
   ROOT,
   cleanUp,

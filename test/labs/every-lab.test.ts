@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Check, Parts } from '#labs/checkpoint.ts';
-import { drawFor } from '#labs/grading/target.ts';
+import { drawFor } from '#labs/harness/grading/target.ts';
 
 /** These measure costs on large inputs, and would take more than half of the time. */
 const LEFT_TO_MATRIX = ['02.8', '04.7', '05.8'];

@@ -7,12 +7,12 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LABS, PHASES, type Lab } from '#labs/catalog.ts';
-import { gate, labsOf, type Graded } from '#labs/commands/gate.ts';
-import { plain } from '#labs/commands/desk/layout.ts';
-import { mineOf, placesFor } from '#labs/commands/desk/places.ts';
-import { createStateFile } from '#labs/commands/desk/state.ts';
-import { grade } from '#labs/grading/grade.ts';
-import type { Result } from '#labs/grading/result.ts';
+import { gate, labsOf, type Graded } from '#labs/harness/commands/gate.ts';
+import { plain } from '#labs/harness/context/layout.ts';
+import { mineOf, placesFor } from '#labs/harness/context/places.ts';
+import { createStateFile } from '#labs/harness/context/state.ts';
+import { grade } from '#labs/harness/grading/grade.ts';
+import type { Result } from '#labs/harness/grading/result.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
 
 let home: string;

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { stubOf } from '#labs/matrix/field.ts';
+import { stubOf } from '#labs/harness/matrix/field.ts';
 import { ROOT } from '#start/built.mjs';
 import { LAB, layOut, ownFolder, RECEIVE_LINE } from './variants.ts';
 
@@ -102,7 +102,7 @@ describe.concurrent('a graft', () => {
       const { code, text } = await graft(folder, layer);
       const place = `${layer}/gossip.ts:${RECEIVE_LINE + 1}`;
       expect(text).toContain(`${place} throws TypeError: no announcements today\n`);
-      expect(text).not.toContain('labs/graft');
+      expect(text).not.toContain('labs/harness/graft');
       expect(code).toBe(1);
     }));
 
@@ -129,10 +129,12 @@ describe.concurrent('a graft', () => {
   it('of one that reaches for the reference is refused by name', ({ expect }) =>
     inFolder(async (folder) => {
       const layer = layOut(folder, 'never pulls');
-      const text = "export { create } from '#reference/gossip/gossip.ts';\n";
+      const text = "export { create } from '#reference/layers/gossip/gossip.ts';\n";
       writeFileSync(join(layer, 'gossip.ts'), text);
       const ended = await graft(folder, layer);
-      expect(ended.text).toContain(`${layer}/gossip.ts:1 imports #reference/gossip/gossip.ts`);
+      expect(ended.text).toContain(
+        `${layer}/gossip.ts:1 imports #reference/layers/gossip/gossip.ts`,
+      );
       expect(ended.code).toBe(1);
     }));
 

@@ -1,6 +1,6 @@
 /** A watched layer is the same layer, however it is written and whoever copies it. */
 import { describe, expect, it } from 'vitest';
-import { guarded, type Watch } from '#labs/graft/guard.ts';
+import { guarded, type Watch } from '#labs/harness/graft/guard.ts';
 
 class Counter {
   readonly #step: number;

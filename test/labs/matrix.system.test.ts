@@ -10,16 +10,16 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
-import { feedback } from '#labs/commands/verdict/feedback.ts';
-import { plain } from '#labs/commands/desk/layout.ts';
-import { gradeSeeds } from '#labs/matrix/bench.ts';
-import { mutantsOf, solutionOf, wheatsOf } from '#labs/matrix/field.ts';
-import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/matrix/matrix.ts';
-import type { Mutant } from '#labs/matrix/mutant.ts';
-import type { CheckResult } from '#labs/grading/result.ts';
+import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
+import { plain } from '#labs/harness/context/layout.ts';
+import { gradeSeeds } from '#labs/harness/matrix/bench.ts';
+import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/field.ts';
+import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import type { CheckResult } from '#labs/harness/grading/result.ts';
 import { wordsToRun } from '#start/built.mjs';
 
-const PROGRAM = await wordsToRun('labs/matrix/main.ts');
+const PROGRAM = await wordsToRun('labs/harness/matrix/main.ts');
 const TERMS = { seeds: 1, mutantSeeds: 1, atOnce: 2 };
 
 const fields = await Promise.all(
@@ -142,8 +142,8 @@ const runsOf = (text: string): readonly string[] => {
 };
 
 const layers = new Set([
-  ...LABS.map(({ layer }) => `reference/${layer}`),
-  'reference/reconciliation',
+  ...LABS.map(({ layer }) => `reference/layers/${layer}`),
+  'reference/layers/reconciliation',
 ]);
 const sources = [...layers].flatMap((layer) =>
   readdirSync(layer, { encoding: 'utf8', recursive: true })

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { CreateLedger } from '#contracts/ledger.ts';
 import { findLab, type Lab } from '#labs/catalog.ts';
-import { playPairs, type Pair } from '#labs/matrix/pairs.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { playPairs, type Pair } from '#labs/harness/matrix/pairs.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 
 const [frames, ledger] = [findLab('02')!, findLab('05')!];
 

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
-import { questionsSeed } from '#labs/class/class-file.ts';
-import { drawFor } from '#labs/grading/target.ts';
+import { questionsSeed } from '#labs/harness/class/class-file.ts';
+import { drawFor } from '#labs/harness/grading/target.ts';
 
 const CLASS = { seed: '0123456789abcdef0123456789abcdef' };
 const OTHERS = Array.from({ length: 16 }, (_, index) => `student ${index + 2}`);

@@ -1,11 +1,11 @@
 /** Two layers in lockstep: the correct ones show no difference, the wrong ones a small one. */
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { solutionOf, stubOf, wheatsOf, withWheat } from '#labs/matrix/field.ts';
-import { withLoaded } from '#labs/grading/with-loaded.ts';
-import { placesFor, subjectOf, type FolderSubject } from '#labs/commands/desk/places.ts';
-import { versus } from '#labs/versus/versus.ts';
-import { lockstep } from '#labs/versus/lockstep.ts';
+import { solutionOf, stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/field.ts';
+import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
+import { placesFor, subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
+import { versus } from '#labs/harness/versus/versus.ts';
+import { lockstep } from '#labs/harness/versus/lockstep.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { LAB, layOut, ownFolder, RECEIVE_LINE, type Variant } from './variants.ts';
 

@@ -1,9 +1,9 @@
 /** Worlds in which nodes keep books: a ledger and a quarantine under the reference's gossip. */
 import { describe, expect, it } from 'vitest';
-import { create as createLedger } from '#reference/ledger/ledger.ts';
+import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
 import { firstCome } from '#reference/sim/canary/ledger.ts';
-import type { Step } from '#labs/world/step.ts';
-import { play, type LayersOf } from '#labs/world/world.ts';
+import type { Step } from '#labs/harness/gossip-world/step.ts';
+import { play, type LayersOf } from '#labs/harness/gossip-world/world.ts';
 
 const NAMES = ['ann', 'ben', 'cleo'] as const;
 const booksAfter = (steps: readonly Step[], layersOf?: LayersOf) => {

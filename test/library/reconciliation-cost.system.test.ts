@@ -2,12 +2,12 @@
 import { createHash } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
 import { createIdSet } from '#reference/library/reconciliation.ts';
-import type * as IdTree from '#reference/reconciliation/id-tree.ts';
+import type * as IdTree from '#reference/layers/reconciliation/id-tree.ts';
 
 const counted = vi.hoisted(() => ({ ids: 0 }));
 
 // The real index, with a counter at the door.
-vi.mock('#reference/reconciliation/id-tree.ts', async (importOriginal) => {
+vi.mock('#reference/layers/reconciliation/id-tree.ts', async (importOriginal) => {
   const original = await importOriginal<typeof IdTree>();
   return {
     ...original,

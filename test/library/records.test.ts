@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { create as createContent } from '#reference/content/content.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
 import {
   createRecords,
   createSigner,

@@ -9,7 +9,7 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import { startDaemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { cleanUp, inProcess, launch, MAIN, ROOT, temporary, until } from '#test/support/command.ts';
 

@@ -14,13 +14,13 @@ import type { Link, Transport } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
 import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { run, startCluster } from '#test/support/clusters.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 

@@ -10,12 +10,12 @@ import type { Node } from '#contracts/node.ts';
 import { readSettings } from '#reference/config.ts';
 import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -2,7 +2,7 @@
 import { startDaemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 
 /** What holds the loop until it is closed. A request ends by itself: the loader of modules has some under way. */
 const held = () =>

@@ -16,10 +16,10 @@ import {
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
 import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { countBeats } from '#test/support/beats.ts';
 import { cleanUp, launch, start, temporary, until, within } from '#test/support/command.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { CANDIDATES_MAX } from '#contracts/discovery.ts';
 import type { Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { create } from '#reference/discovery/discovery.ts';
+import { create } from '#reference/layers/discovery/discovery.ts';
 
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const didOfNumber = (number: number): Did => {

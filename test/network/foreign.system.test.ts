@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { NodeEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
 import { TRANSPORTS, type TransportKind } from '#reference/operations/daemon/transports.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';

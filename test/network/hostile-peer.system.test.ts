@@ -14,11 +14,11 @@ import type { HelloFacts, Records } from '#contracts/records.ts';
 import type { DialResult, Link } from '#contracts/transport.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readHomeNetwork } from '#reference/operations/home/papers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { createSigner } from '#reference/records/signer.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import {
   cleanUp,
   inProcess,

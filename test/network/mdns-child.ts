@@ -1,9 +1,9 @@
 /** A node's mDNS alone, for another machine: `mdns-child.ts HOST:PORT [CERTIFICATE]`. It prints what it finds, and where it looks. */
 import { randomBytes } from 'node:crypto';
 import { PROTOCOL } from '#contracts/messages.ts';
-import { create } from '#reference/discovery/discovery.ts';
-import { startMdns } from '#reference/discovery/mdns.ts';
-import { publicKeyOf } from '#reference/transport/quic/identity.ts';
+import { create } from '#reference/layers/discovery/discovery.ts';
+import { startMdns } from '#reference/host/mdns/mdns.ts';
+import { publicKeyOf } from '#reference/host/transport/quic/identity.ts';
 import { didOf } from './quic-pair.ts';
 
 const [address = '', certificate] = process.argv.slice(2);

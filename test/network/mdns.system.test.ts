@@ -11,12 +11,12 @@ import { CANDIDATES_MAX } from '#contracts/discovery.ts';
 import type { DiscoveryEvent } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Search } from '#contracts/surroundings.ts';
-import { create } from '#reference/discovery/discovery.ts';
-import { startMdns } from '#reference/discovery/mdns.ts';
-import type { Mdns, MdnsOptions } from '#reference/discovery/mdns.ts';
-import { recordsOf, sightingsIn, speaksFor } from '#reference/discovery/service.ts';
+import { create } from '#reference/layers/discovery/discovery.ts';
+import { startMdns } from '#reference/host/mdns/mdns.ts';
+import type { Mdns, MdnsOptions } from '#reference/host/mdns/mdns.ts';
+import { recordsOf, sightingsIn, speaksFor } from '#reference/host/mdns/service.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
-import { publicKeyOf } from '#reference/transport/quic/identity.ts';
+import { publicKeyOf } from '#reference/host/transport/quic/identity.ts';
 import { didOf, until } from './quic-pair.ts';
 
 /** Time that passes when it is told to, and not before all that was sent has arrived. */

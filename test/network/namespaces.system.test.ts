@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { messageOf } from '#contracts/faults.ts';
-import { publicKeyOf as publicKeyOfSeed } from '#reference/transport/quic/identity.ts';
+import { publicKeyOf as publicKeyOfSeed } from '#reference/host/transport/quic/identity.ts';
 import { didOf } from '#test/network/quic-pair.ts';
 import { cleanUp, until, type Started } from '#test/support/command.ts';
 import {

@@ -4,9 +4,9 @@ import { networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Transport } from '#contracts/transport.ts';
-import { publicKeyOf } from '#reference/transport/quic/identity.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
-import type { QuicSettings } from '#reference/transport/quic/settings.ts';
+import { publicKeyOf } from '#reference/host/transport/quic/identity.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
+import type { QuicSettings } from '#reference/host/transport/quic/settings.ts';
 import type { LinkPair } from '#test/suites/link.ts';
 import { DEADLINE_MS } from '#test/support/deadline.ts';
 

@@ -1,12 +1,20 @@
 import { randomBytes } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { addressOfMultiaddr, formatAddress, parseAddress } from '#reference/transport/address.ts';
-import { privateKeyProto, provenKey, publicKeyOf } from '#reference/transport/quic/identity.ts';
-import { loadNative } from '#reference/transport/quic/native.ts';
-import { CHUNK_BYTES, createOutbox } from '#reference/transport/outbox.ts';
-import { bindFault } from '#reference/transport/parts.ts';
-import { createQuicTransport } from '#reference/transport/quic/quic.ts';
+import {
+  addressOfMultiaddr,
+  formatAddress,
+  parseAddress,
+} from '#reference/host/transport/address.ts';
+import {
+  privateKeyProto,
+  provenKey,
+  publicKeyOf,
+} from '#reference/host/transport/quic/identity.ts';
+import { loadNative } from '#reference/host/transport/quic/native.ts';
+import { CHUNK_BYTES, createOutbox } from '#reference/host/transport/outbox.ts';
+import { bindFault } from '#reference/host/transport/parts.ts';
+import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { didOf } from './quic-pair.ts';
 
 /** RFC 8032 section 7.1, test 1. */

@@ -1,10 +1,10 @@
 /** All addresses of a name, in virtual time. That real peers are reached so is in quic.system.test.ts and webtransport.system.test.ts. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { DialResult } from '#contracts/transport.ts';
-import type { Refusal } from '#reference/transport/dials.ts';
-import { addressesOf, addressToBind, inTurn } from '#reference/transport/names.ts';
-import { race } from '#reference/transport/race.ts';
-import type { Reached } from '#reference/transport/race.ts';
+import type { Refusal } from '#reference/host/transport/dials.ts';
+import { addressesOf, addressToBind, inTurn } from '#reference/host/transport/names.ts';
+import { race } from '#reference/host/transport/race.ts';
+import type { Reached } from '#reference/host/transport/race.ts';
 
 /** What a greeting answers here: which address won. */
 const won = (ip: string): DialResult => ({ status: 'refused', reason: `greeted ${ip}` });

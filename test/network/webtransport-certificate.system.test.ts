@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openTransport } from '#reference/operations/daemon/transports.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { makeCertificate } from '#reference/transport/webtransport/certificate.ts';
+import { makeCertificate } from '#reference/host/transport/webtransport/certificate.ts';
 import { until } from './quic-pair.ts';
 import { cleanUp, cleanups } from './webtransport-pair.ts';
 

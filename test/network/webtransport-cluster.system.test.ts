@@ -12,7 +12,7 @@ import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
 import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
 import { checkPeers } from '#reference/operations/daemon/transports.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 
 const TOPIC = 'ledger:hours' as Topic;

@@ -8,7 +8,7 @@ import { createSecureServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Link } from '#contracts/transport.ts';
-import { makeCertificate } from '#reference/transport/webtransport/certificate.ts';
+import { makeCertificate } from '#reference/host/transport/webtransport/certificate.ts';
 import { pattern, witness } from '#test/suites/link.ts';
 import { until } from './quic-pair.ts';
 import { cleanUp, cleanups, dial, dialOpen, listen, LOOPBACK, peer } from './webtransport-pair.ts';

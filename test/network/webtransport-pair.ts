@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DialResult, Link, Transport } from '#contracts/transport.ts';
-import { createWebTransport } from '#reference/transport/webtransport/webtransport.ts';
-import type { WebTransportOptions } from '#reference/transport/webtransport/webtransport.ts';
-import type { CertificateKeeper } from '#reference/transport/webtransport/keeping.ts';
-import type { WebTransportSettings } from '#reference/transport/webtransport/settings.ts';
+import { createWebTransport } from '#reference/host/transport/webtransport/webtransport.ts';
+import type { WebTransportOptions } from '#reference/host/transport/webtransport/webtransport.ts';
+import type { CertificateKeeper } from '#reference/host/transport/webtransport/keeping.ts';
+import type { WebTransportSettings } from '#reference/host/transport/webtransport/settings.ts';
 import type { LinkPair } from '#test/suites/link.ts';
 import { DEADLINE_MS } from '#test/support/deadline.ts';
 import { until } from './quic-pair.ts';

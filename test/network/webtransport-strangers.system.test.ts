@@ -10,7 +10,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Link } from '#contracts/transport.ts';
-import { makeCertificate } from '#reference/transport/webtransport/certificate.ts';
+import { makeCertificate } from '#reference/host/transport/webtransport/certificate.ts';
 import { pattern, witness } from '#test/suites/link.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { DEADLINE_MS } from '#test/support/deadline.ts';

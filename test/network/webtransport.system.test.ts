@@ -9,7 +9,10 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Link } from '#contracts/transport.ts';
-import { makeCertificate, readCertificate } from '#reference/transport/webtransport/certificate.ts';
+import {
+  makeCertificate,
+  readCertificate,
+} from '#reference/host/transport/webtransport/certificate.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { linkSuite, pattern, witness } from '#test/suites/link.ts';
 import { countBeats } from '#test/support/beats.ts';

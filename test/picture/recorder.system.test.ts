@@ -1,7 +1,7 @@
 /** Recorded runs of the simulator. */
 import { describe, expect, it } from 'vitest';
 import { planOfTrial, runTrial, type Trial } from '#reference/commands/sim/trial.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { momentsOf } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { fitting } from '#reference/sim/recorder/fitting.ts';

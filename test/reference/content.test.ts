@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CONTENT_BYTES_MAX, CONTENT_STATUSES, DEPTH_MAX } from '#contracts/content.ts';
-import { create } from '#reference/content/content.ts';
+import { create } from '#reference/layers/content/content.ts';
 
 const content = create();
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);

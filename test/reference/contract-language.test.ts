@@ -15,9 +15,9 @@ import {
   type RunStatus,
 } from '#contracts/contract-language.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create } from '#reference/contract-language/contract-language.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create } from '#reference/operations/contract-language/contract-language.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 
 const content = createContent();
 const people = Array.from({ length: 4 }, () => createSigner(randomBytes(32)).did);
@@ -611,7 +611,7 @@ describe('laws', () => {
 
   it('the example that comes with the node is a contract', () => {
     const path = new URL(
-      '../../reference/contract-language/examples/shared-garden.json',
+      '../../reference/operations/contract-language/examples/shared-garden.json',
       import.meta.url,
     );
     const parsed = content.parse(readFileSync(path));

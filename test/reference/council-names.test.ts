@@ -7,8 +7,8 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Decision, Statement } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { createCredits, grantsAfter } from '#reference/council/promises.ts';
-import { create as createLedger } from '#reference/ledger/ledger.ts';
+import { createCredits, grantsAfter } from '#reference/layers/council/promises.ts';
+import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { genesis } from '#test/support/histories.ts';
 

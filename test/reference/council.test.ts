@@ -7,8 +7,8 @@ import { describe, expect, test } from 'vitest';
 import { type Council, type Decision, type Office } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { RecordBodies, RecordKind, SignedRecord } from '#contracts/records.ts';
-import { createChain } from '#reference/council/chain.ts';
-import { create as createSwarm } from '#reference/swarm/swarm.ts';
+import { createChain } from '#reference/layers/council/chain.ts';
+import { create as createSwarm } from '#reference/layers/swarm/swarm.ts';
 import { councilRecord } from '#test/support/council-records.ts';
 
 const stewards = ['anna', 'ben', 'cleo', 'dan'].map((name) => `did:key:z6Mk-${name}` as Did);

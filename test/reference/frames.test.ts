@@ -11,8 +11,8 @@ import {
   type Message,
 } from '#contracts/messages.ts';
 import type { Outcome } from '#contracts/outcome.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create } from '#reference/frames/frames.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create } from '#reference/layers/frames/frames.ts';
 
 const content = createContent();
 const frames = create({ content });

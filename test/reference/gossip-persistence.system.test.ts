@@ -10,7 +10,7 @@ import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { readSettings } from '#reference/config.ts';
 import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, type Cluster } from '#reference/sim/cluster.ts';
 import { createFiles, type DiskImage } from '#reference/sim/files.ts';
 import { wordsToRun } from '#start/built.mjs';

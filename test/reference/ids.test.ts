@@ -1,7 +1,7 @@
 /** The table of ids answers as a Map does. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Ids } from '#reference/columns/ids.ts';
+import { Ids } from '#reference/layers/shared/columns/ids.ts';
 
 /** Hashes that share their slot, that differ in one digit or in letter case, and texts that are no hashes. */
 const TEXTS = [

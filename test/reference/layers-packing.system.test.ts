@@ -5,9 +5,9 @@ import type { Json, RecordId } from '#contracts/identifiers.ts';
 import { AMOUNT_MAX } from '#contracts/ledger.ts';
 import type { Packing } from '#contracts/packing.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import { create as createLog, type Log } from '#reference/gossip/topic-log.ts';
-import { referenceJudge } from '#reference/ledger/judgement.ts';
-import { create, ledgerWith } from '#reference/ledger/ledger.ts';
+import { create as createLog, type Log } from '#reference/layers/gossip/topic-log.ts';
+import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import { create, ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import {
   alice,

@@ -16,7 +16,7 @@ import {
 } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createReference } from '#reference/ledger/ledger.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import {
   DIDS,

@@ -7,7 +7,7 @@ import type { CreateLedger, Ledger } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { reasonAbout } from '#contracts/objections.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createReference } from '#reference/ledger/ledger.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import {
   alice,

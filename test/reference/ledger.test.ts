@@ -14,7 +14,7 @@ import {
   type LedgerStatus,
 } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createReference } from '#reference/ledger/ledger.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import {
   EUROS,

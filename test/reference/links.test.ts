@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { PARENTS_MAX, type SignedRecord } from '#contracts/records.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import { createWindowLog } from '#reference/gossip/window-log.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import { createWindowLog } from '#reference/layers/gossip/window-log.ts';
 import { linksAfter, linksFor } from '#reference/node/own/links.ts';
 import { HOURS, chain, idOf, siblings, signerOf, write } from '#test/support/village.ts';
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAILBOX_LENGTH_MAX, type MessageEnding } from '#contracts/mailbox.ts';
-import { create } from '#reference/mailbox/mailbox.ts';
+import { create } from '#reference/layers/mailbox/mailbox.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 

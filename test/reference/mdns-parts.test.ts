@@ -1,10 +1,10 @@
 /** The parts of mDNS: the rules of RFC 6762 on repeating, in virtual time, and what people read of each network. */
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
-import { createActiveNetworks } from '#reference/discovery/active-networks.ts';
-import type { Network } from '#reference/discovery/interfaces.ts';
-import { createRecordCache } from '#reference/discovery/record-cache.ts';
-import { createSchedule } from '#reference/discovery/schedule.ts';
+import { createActiveNetworks } from '#reference/host/mdns/active-networks.ts';
+import type { Network } from '#reference/host/mdns/interfaces.ts';
+import { createRecordCache } from '#reference/host/mdns/record-cache.ts';
+import { createSchedule } from '#reference/host/mdns/schedule.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 

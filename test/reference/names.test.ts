@@ -1,7 +1,7 @@
 /** Names and currencies as people write them. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { currencyNamed, currencyOfText } from '#reference/names/currency.ts';
+import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
 import {
   foldedName,
   lookOf,
@@ -9,7 +9,7 @@ import {
   nameFault,
   normalName,
   plainName,
-} from '#reference/names/names.ts';
+} from '#reference/layers/shared/names/names.ts';
 
 const areConfused = (one: string, other: string): boolean =>
   looksOf(one).some((look) => looksOf(other).includes(look));

@@ -5,10 +5,10 @@ import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Message } from '#contracts/messages.ts';
 import { readSettings } from '#reference/config.ts';
-import { create as createFrames } from '#reference/frames/frames.ts';
-import { RATIO_MAX } from '#reference/frames/packing.ts';
-import { referenceLayers } from '#reference/layers.ts';
-import { fill } from '#reference/reconciliation/filter.ts';
+import { create as createFrames } from '#reference/layers/frames/frames.ts';
+import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { fill } from '#reference/layers/reconciliation/filter.ts';
 import { createCluster, TOPIC } from '#reference/sim/cluster.ts';
 import { saltOf } from '#test/support/holdings.ts';
 import {

@@ -10,7 +10,7 @@ import {
   READERS_MAX,
 } from '#contracts/topics.ts';
 import { printTopics } from '#reference/operations/topics/commands.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createBook } from '#reference/node/topics/private/book.ts';
 import { createRules, type Rule } from '#reference/node/topics/private/rule.ts';
 import { createRandom } from '#reference/sim/random.ts';

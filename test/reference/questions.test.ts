@@ -4,10 +4,10 @@ import type { Gossip } from '#contracts/gossip.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { createQuestions } from '#reference/node/operator/questions.ts';
-import { create as createLedger } from '#reference/ledger/ledger.ts';
-import { create as createReconciliation } from '#reference/reconciliation/plain.ts';
+import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
+import { create as createReconciliation } from '#reference/layers/reconciliation/plain.ts';
 import { councilOver } from '#test/support/council-records.ts';
 import { HOURS, NETWORK, content, records, signerOf } from '#test/support/village.ts';
 

@@ -14,9 +14,9 @@ import {
   type SignedRecord,
   type Signer,
 } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create } from '#reference/records/records.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create } from '#reference/layers/records/records.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 
 const content = createContent();
 const network = 'b'.repeat(64) as NetworkId;

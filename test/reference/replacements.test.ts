@@ -7,11 +7,15 @@ import { describe, expect, test, vi } from 'vitest';
 import { COUNCIL_TOPIC, type Certified, type Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { createRegistry } from '#reference/council/names.ts';
-import { noticeOf, noticesIn } from '#reference/council/notices.ts';
-import { newestKey, replacementKind, replacementsIn } from '#reference/council/replacements.ts';
-import { create as createReference } from '#reference/ledger/ledger.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { createRegistry } from '#reference/layers/council/names.ts';
+import { noticeOf, noticesIn } from '#reference/layers/council/notices.ts';
+import {
+  newestKey,
+  replacementKind,
+  replacementsIn,
+} from '#reference/layers/council/replacements.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { alice, bob, build, DIDS, emil, genesis, HOURS, movesOf, pay } from '#test/support/histories.ts'; // prettier-ignore

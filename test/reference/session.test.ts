@@ -13,7 +13,7 @@ import type { Foreigner } from '#contracts/surroundings.ts';
 import type { HelloFacts, Signer } from '#contracts/records.ts';
 import type { CloseReason, Link, LinkEvents, SendStatus } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
-import { create as createFrames } from '#reference/frames/frames.ts';
+import { create as createFrames } from '#reference/layers/frames/frames.ts';
 import { createDeltas, type Deltas } from '#reference/node/peers/deltas.ts';
 import {
   createForeigners,

@@ -8,11 +8,11 @@ import { asJson, type CheckAhead, type SignedRecord, type Signer } from '#contra
 import { readSettings } from '#reference/config.ts';
 import { createHost } from '#reference/host/host.ts';
 import { createSignatureThreads } from '#reference/host/signature-threads.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
-import { EXPECTED_MIN } from '#reference/records/expected.ts';
-import { create } from '#reference/records/records.ts';
-import { recordText } from '#reference/records/signature.ts';
+import { EXPECTED_MIN } from '#reference/layers/records/expected.ts';
+import { create } from '#reference/layers/records/records.ts';
+import { recordText } from '#reference/layers/records/signature.ts';
 import { foundCooperative, signEntries, TOPIC } from '#test/support/cooperative.ts';
 import { noTransport, openStore, withFolder } from '#test/support/rig.ts';
 

@@ -20,7 +20,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SnapshotStore } from '#contracts/snapshot.ts';
 import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
-import { createFormat } from '#reference/snapshot/snapshot.ts';
+import { createFormat } from '#reference/layers/snapshot/snapshot.ts';
 import { content, didOf, generationOf, snapshot, stateOf } from '#test/support/snapshots.ts';
 
 let directory: string;

@@ -11,7 +11,7 @@ import {
 } from '#contracts/snapshot.ts';
 import { TOPIC_SCOPES, type TopicAccess } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
-import { createFormat } from '#reference/snapshot/snapshot.ts';
+import { createFormat } from '#reference/layers/snapshot/snapshot.ts';
 import { content, didOf, OWNER, snapshot, stateOf } from '#test/support/snapshots.ts';
 
 /** A file with a checksum that fits, whatever is in it: whoever can write the file can do that too. */

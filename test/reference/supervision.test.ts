@@ -5,13 +5,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createScheduler } from '#reference/sim/scheduler.ts';
-import { createComponent, type Component } from '#reference/supervision/component.ts';
+import { createComponent, type Component } from '#reference/host/supervision/component.ts';
 import {
   createSupervision,
   type RestartPolicy,
   type SupervisionEvent,
-} from '#reference/supervision/supervision.ts';
-import { createSupervisor, type Ending } from '#reference/supervision/supervisor.ts';
+} from '#reference/host/supervision/supervision.ts';
+import { createSupervisor, type Ending } from '#reference/host/supervision/supervisor.ts';
 
 const END_MS_MAX = 5_000;
 const RESTARTS: RestartPolicy = {

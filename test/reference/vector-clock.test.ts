@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClockOrder, VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { compare, merge, ofRecord } from '#reference/gossip/vector-clock.ts';
+import { compare, merge, ofRecord } from '#reference/layers/gossip/vector-clock.ts';
 
 const authors = ['ann', 'ben', 'cem', 'dia'].map((name) => `did:key:z6Mk-${name}` as Did);
 

@@ -6,7 +6,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Grade } from '#labs/class/document.ts';
+import type { Grade } from '#labs/harness/class/document.ts';
 import { launch, temporary, within, type Ran } from '#test/support/command.ts';
 import { npm, npmDone, packedKit, textsIn, type Tarball } from '#test/support/installed.ts';
 import {

@@ -1,7 +1,7 @@
 /** Networks that are large enough for feeders: next to released nodes, and under faults. */
 import { describe, expect, it } from 'vitest';
 import type { CreateGossip } from '#contracts/gossip.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { run } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Frames } from '#contracts/frames.ts';
 import type { Place } from '#reference/sim/cluster.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';

@@ -13,7 +13,7 @@ import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
 import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { storeLines } from '#reference/host/store-lines.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { NodeOptions } from '#reference/node/options.ts';
 import { startControl } from '#reference/operations/serving/control.ts';

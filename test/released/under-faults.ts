@@ -1,5 +1,5 @@
 /** One simulated run of old and new nodes, with the faults that a seed chooses. */
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { drawMixture } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { mixture } from '#test/support/mixed.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import { progressLine } from '#reference/commands/sim/progress.ts';
 import { sim } from '#reference/commands/sim/sim.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { foundCooperative } from '#reference/sim/founding.ts';
 import { withChurn } from '#reference/sim/nemesis/churn.ts';

@@ -13,7 +13,7 @@ import {
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { RecordBodies, RecordKind, SignedRecord } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Cluster, Place } from '#reference/sim/cluster.ts';
 import { nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';

@@ -18,7 +18,7 @@ import {
   runUntil,
   startCluster,
 } from '#test/support/clusters.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { verifyCertificates } from '#reference/operations/council/certificate-file.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import type { Answer } from '#reference/operations/method.ts';

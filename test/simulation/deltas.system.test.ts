@@ -5,7 +5,7 @@ import type { Gossip } from '#contracts/gossip.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Digest } from '#contracts/messages.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { allAgree, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import {

@@ -7,7 +7,7 @@ import type { Write } from '#contracts/host.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';

@@ -1,7 +1,7 @@
 /** The journal of a currency that the stewards added: its lines come to the balances, also after a ruling. */
 import { expect, test, vi } from 'vitest';
-import { noticeOf } from '#reference/council/notices.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { noticeOf } from '#reference/layers/council/notices.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC, type Place } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';

@@ -1,7 +1,7 @@
 /** Every lie is really told, costs honest nodes what is counted here, and moves none of them. */
 import { describe, expect, it } from 'vitest';
 import type { NodeCount } from '#contracts/node.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createLiar } from '#reference/sim/adversary/liar.ts';
 import { LIES } from '#reference/sim/adversary/lies.ts';
 import { createCluster } from '#reference/sim/cluster.ts';

@@ -6,9 +6,9 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Statement } from '#contracts/certificates.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
 import { allAgree, answerOf, nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts'; // prettier-ignore
 import { startMixed } from '#test/support/mixed.ts';

@@ -7,7 +7,7 @@ import type { NoteBody } from '#contracts/records.ts';
 import { RETENTION_DEFAULT, type TopicAccess, type TopicPolicy } from '#contracts/topics.ts';
 import type { Link } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import {
   createCluster,
   type Cluster,

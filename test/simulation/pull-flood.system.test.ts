@@ -7,7 +7,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { BUDGETS, type Budget } from '#contracts/trust.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { flooding, type Loot } from '#test/support/flooder.ts';
 

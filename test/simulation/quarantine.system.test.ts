@@ -13,8 +13,8 @@ import {
   type QuarantineRecord,
 } from '#contracts/quarantine.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
-import { checkProof } from '#reference/quarantine/proof.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { checkProof } from '#reference/layers/quarantine/proof.ts';
 import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
 import {
   balancesOf,

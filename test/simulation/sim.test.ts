@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sim } from '#reference/commands/sim/sim.ts';
 import { runTrial, succeeded, type Trial } from '#reference/commands/sim/trial.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { GUARDED, guarded } from '#reference/sim/guard.ts';
 import { drawMixture, NEMESES, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';

@@ -15,7 +15,7 @@ import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { inProcess, until, within } from '#test/support/command.ts';

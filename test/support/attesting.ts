@@ -4,7 +4,7 @@ import { TRUST_TOPIC, type Did, type RecordId, type Topic } from '#contracts/ide
 import type { SignedRecord } from '#contracts/records.ts';
 import type { TopicAccess } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
-import { create } from '#reference/trust/trust.ts';
+import { create } from '#reference/layers/trust/trust.ts';
 import { NETWORK } from './village.ts';
 
 /** Names instead of keys: the layer compares DIDs and reads nothing in them. */

@@ -3,7 +3,7 @@ import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import {
   createCluster,
   TOPIC,

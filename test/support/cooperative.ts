@@ -7,10 +7,10 @@ import type { Content } from '#contracts/content.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Records, SignedRecord, Signer } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Network } from '#contracts/node.ts';
 import { networkOf } from '#reference/node/genesis.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 
 export const CURRENCY = 'hours';
 export const TOPIC: Topic = `ledger:${CURRENCY}`;

@@ -1,8 +1,8 @@
 /** Records of the council as a core is given them: ids and signatures were checked before. */
 import type { CouncilLayer, CouncilLayerOptions } from '#contracts/council.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create } from '#reference/council/council.ts';
-import { create as createSwarm } from '#reference/swarm/swarm.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create } from '#reference/layers/council/council.ts';
+import { create as createSwarm } from '#reference/layers/swarm/swarm.ts';
 import { createHash } from 'node:crypto';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Did, NetworkId, RecordId } from '#contracts/identifiers.ts';

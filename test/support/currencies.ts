@@ -2,8 +2,8 @@
 import type { Decision } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { noticeOf } from '#reference/council/notices.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { noticeOf } from '#reference/layers/council/notices.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, runUntil } from './clusters.ts';
 

@@ -7,7 +7,7 @@ import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
-import { fill } from '#reference/reconciliation/filter.ts';
+import { fill } from '#reference/layers/reconciliation/filter.ts';
 
 /** What a flooder got. */
 export interface Loot {

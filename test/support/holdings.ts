@@ -8,9 +8,9 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { TopicLog } from '#contracts/knowledge.ts';
 import type { Pull, Reconciliation, Summary } from '#contracts/reconciliation.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import { create as createReconciliation } from '#reference/reconciliation/reconciliation.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 
 const content = createContent();
 const TOPIC = 'ledger:hours';

@@ -1,6 +1,6 @@
 /** Everything hostile, in front of everything that reads: content, frames, records, and a gossip's door. */
 import type { Json } from '#contracts/identifiers.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { announce, facing, mallory } from './facing.ts';
 import { HOSTILE_JSON } from './hostile-json.ts';
 import { asJson, HOURS, NETWORK, write } from './village.ts';

@@ -3,7 +3,7 @@ import type { GossipMessage } from '#contracts/messages.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createLiar as createMember } from '#reference/sim/adversary/liar.ts';
 import type { Cluster, Place } from '#reference/sim/cluster.ts';
 

@@ -3,7 +3,7 @@ import type { Host } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { DigestOnLink } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf } from './clusters.ts';
 import { tapped } from './tapped.ts';

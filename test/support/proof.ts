@@ -9,7 +9,7 @@ import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import { RETENTION_DEFAULT, type TopicPolicy } from '#contracts/topics.ts';
 import { readSettings } from '#reference/config.ts';
 import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, type Cluster } from '#reference/sim/cluster.ts';
 import { nodeOf, run } from './clusters.ts';
 import { snapshot } from './snapshots.ts';

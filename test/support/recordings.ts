@@ -1,7 +1,7 @@
 /** Runs of the labs' world as recordings, for tests of what is drawn from them. */
-import type { Play } from '#labs/world/run.ts';
-import { recordingOf } from '#labs/world/recording.ts';
-import { play, type LayersOf } from '#labs/world/world.ts';
+import type { Play } from '#labs/harness/gossip-world/run.ts';
+import { recordingOf } from '#labs/harness/gossip-world/recording.ts';
+import { play, type LayersOf } from '#labs/harness/gossip-world/world.ts';
 import type { Found, Recording } from '#reference/picture/recording.ts';
 
 /** Plays a schedule. With `layersOf`, on layers that are not the reference's. */

@@ -8,7 +8,7 @@ import { homeAt } from '#reference/operations/home/home.ts';
 import { node, subcommands } from '#reference/commands/node.ts';
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { unpack } from '#test/released/archive.ts';
 import { inProcessOf, resultOf, temporary } from './command.ts';
 import { layoutOf, RELEASED, releasedModule, type Version } from './released.ts';

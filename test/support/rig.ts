@@ -11,7 +11,7 @@ import type { Transport } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
 import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Node } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { NodeOptions } from '#reference/node/options.ts';

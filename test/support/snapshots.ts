@@ -1,9 +1,9 @@
 /** What tests of snapshots share: states to save, and whose they are. */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { CoordinationState, Snapshot } from '#contracts/snapshot.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { create as createSnapshot } from '#reference/snapshot/snapshot.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { create as createSnapshot } from '#reference/layers/snapshot/snapshot.ts';
 
 export const content = createContent();
 export const snapshot: Snapshot = createSnapshot({ content });

@@ -12,7 +12,7 @@ import type { Node } from '#contracts/node.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 
 const [home = '', backup = '', file = '', first, step] = process.argv.slice(2);
 

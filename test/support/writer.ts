@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 
 const STDOUT = 1;
 

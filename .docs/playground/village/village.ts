@@ -4,7 +4,7 @@
  */
 import type { Did } from '../../../reference/contracts/identifiers.ts';
 import { readSettings } from '../../../reference/config.ts';
-import { referenceLayers } from '../../../reference/layers.ts';
+import { referenceLayers } from '../../../reference/layers/layers.ts';
 import { formatAmount, parseAmount } from '../../../reference/operations/amounts.ts';
 import { createOverview } from '../../../reference/operations/overview/overview.ts';
 import type { Act, Acted, Scene } from '../../../reference/picture/live/scene.ts';

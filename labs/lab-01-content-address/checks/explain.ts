@@ -1,7 +1,7 @@
 /** 01.9: for each of two wrong ways to write a text, two values that show what is wrong. Any such values count. */
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import { shown } from './texts.ts';

@@ -1,6 +1,6 @@
 /** 01.6: what the name of a record covers. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { create } from '#reference/content/content.ts';
+import { create } from '#reference/layers/content/content.ts';
 import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import { contentOf, given, type Given } from '../parts.ts';

@@ -1,7 +1,7 @@
 /** 01.7: which texts are accepted, and what it costs to refuse the others. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { create } from '#reference/content/content.ts';
+import { create } from '#reference/layers/content/content.ts';
 import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import {

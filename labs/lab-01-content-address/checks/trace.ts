@@ -1,7 +1,7 @@
 /** 01.8: which pairs of records share a name. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { comparing, printed } from '#labs/world/answering.ts';
+import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 

@@ -1,6 +1,6 @@
 /** What your content layer and the reference must show alike: texts and names, and what they read back. */
 import { comparison } from '#checkpoint';
-import { create } from '#reference/content/content.ts';
+import { create } from '#reference/layers/content/content.ts';
 import { contentOf, given } from '../parts.ts';
 import { shown, shownGiven } from './texts.ts';
 import { drawRecord, smallerThan } from './values.ts';

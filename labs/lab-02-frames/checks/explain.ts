@@ -1,6 +1,6 @@
 /** 02.10: cuts with which one wrong decoder loses a frame, and neither a correct one nor the other wrong one. */
 import type { Check, Finding } from '#checkpoint';
-import { printed, witnessing, type Played } from '#labs/world/answering.ts';
+import { printed, witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import type { Cuts, Fault } from '../given.ts';
 import { hints } from '../hints.ts';
 import { createRight, FAULTS } from './specimens.ts';

@@ -1,6 +1,6 @@
 /** Hands the pieces of a stream to a decoder, and says what it gives for each, in words. */
 import type { Parts, TraceLine } from '#checkpoint';
-import { textOf, whileHearing } from '#labs/grading/child/printed.ts';
+import { textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
 import type { Decoder } from '../given.ts';
 import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from './streams.ts';
 

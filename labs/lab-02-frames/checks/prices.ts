@@ -11,7 +11,7 @@ import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { hints } from '../hints.ts';
 import type { Decoder, Found } from '../given.ts';
 import * as reference from '../reference.ts';
-import { allocatedBy, heldByEach } from '#labs/world/memory.ts';
+import { allocatedBy, heldByEach } from '#labs/harness/checks/memory.ts';
 import { decoderOf } from './feeding.ts';
 
 type Case = 'copying' | 'waiting' | 'idle' | 'announced';

@@ -1,7 +1,7 @@
 /** 02.9: 20 bytes in three pieces, and which bodies each piece completes. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { hints } from '../hints.ts';
 import {
   bytesIn,

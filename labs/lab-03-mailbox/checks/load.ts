@@ -1,8 +1,8 @@
 /** 03.7: more messages than the handler can do. How many callers are served in time is the learner's decision. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
-import { remembering } from '#labs/world/remembering.ts';
-import { create as referenceCreate } from '#reference/mailbox/core.ts';
+import { remembering } from '#labs/harness/checks/remembering.ts';
+import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { createOf, play, type Event, type Story } from './play.ts';

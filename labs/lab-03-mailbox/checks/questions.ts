@@ -1,9 +1,15 @@
 /** 03.8 and 03.9: who is told what when a handler waits for itself, and schedules that show two faults. */
 import type { Check } from '#checkpoint';
-import { comparing, fields, printed, witnessing, type Part } from '#labs/world/answering.ts';
-import { readSteps } from '#labs/world/steps.ts';
+import {
+  comparing,
+  fields,
+  printed,
+  witnessing,
+  type Part,
+} from '#labs/harness/checks/answering.ts';
+import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Ending } from '#given/lab-03-mailbox';
-import { create } from '#reference/mailbox/core.ts';
+import { create } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { breachesIn } from './laws.ts';

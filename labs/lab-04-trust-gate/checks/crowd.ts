@@ -1,7 +1,7 @@
 /** 04.7: one person with many keys. The learner decides whom the limiter forgets. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
-import { remembering } from '#labs/world/remembering.ts';
+import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';

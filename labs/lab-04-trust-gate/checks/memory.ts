@@ -1,7 +1,7 @@
 /** How much memory a limiter keeps after many keys, measured: what it says of itself proves nothing. */
 import { Buffer } from 'node:buffer';
 import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
-import { heldBytes } from '#labs/world/memory.ts';
+import { heldBytes } from '#labs/harness/checks/memory.ts';
 
 /** Names so long that the memory of each key is seen among everything else. */
 const NAME_LENGTH = 1_000;

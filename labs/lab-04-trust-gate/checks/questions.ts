@@ -1,8 +1,8 @@
 /** 04.8 and 04.9: which messages are heard, and schedules that show two faults. */
 import type { Check } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
-import { comparing, printed, witnessing, type Part } from '#labs/world/answering.ts';
-import { readSteps } from '#labs/world/steps.ts';
+import { comparing, printed, witnessing, type Part } from '#labs/harness/checks/answering.ts';
+import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { createAccount } from './accounts.ts';

@@ -3,7 +3,7 @@
  * of the processor, because a busy machine makes the other one longer.
  */
 import type { Past } from '#given/lab-05-mini-ledger';
-import { heldByEach } from '#labs/world/memory.ts';
+import { heldByEach } from '#labs/harness/checks/memory.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { drawMoves, entriesOf } from './history.ts';
 

@@ -1,7 +1,13 @@
 /** 05.9 and 05.10: verdicts by hand, and two nodes that disagree because they judge by what they hold. */
 import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { CreateLedger, Payment } from '#given/lab-05-mini-ledger';
-import { comparing, fields, printed, witnessing, type Part } from '#labs/world/answering.ts';
+import {
+  comparing,
+  fields,
+  printed,
+  witnessing,
+  type Part,
+} from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { balancesOf, create } from '../reference/ledger.ts';

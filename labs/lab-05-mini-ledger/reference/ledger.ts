@@ -9,10 +9,10 @@ import type {
   Objection,
   Verdict,
 } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/ledger/evidence.ts';
-import { referenceJudge } from '#reference/ledger/judgement.ts';
-import { ledgerWith } from '#reference/ledger/ledger.ts';
-import { createWaiting } from '#reference/ledger/waiting.ts';
+import type { Evidence } from '#reference/layers/ledger/evidence.ts';
+import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
+import { createWaiting } from '#reference/layers/ledger/waiting.ts';
 import { NO_GRANTS } from './genesis.ts';
 import { createRecordOf, linesOf, TOPIC } from './records.ts';
 

@@ -1,8 +1,8 @@
 /** 06.4: a signature that fits every text, and an honest one beside it. */
 import { Point } from '@noble/ed25519';
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import { encodeSignature } from '#reference/records/signature.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { encodeSignature } from '#reference/layers/records/signature.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import type { Tools } from '../given.ts';
 import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';

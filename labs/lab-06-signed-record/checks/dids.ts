@@ -1,6 +1,6 @@
 /** 06.1 and 06.2: a DID is a key, and each key has one. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { decodeBase58, encodeBase58 } from '#reference/records/base58.ts';
+import { decodeBase58, encodeBase58 } from '#reference/layers/records/base58.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { fromBase58 } from '../given.ts';
 import { hints } from '../hints.ts';

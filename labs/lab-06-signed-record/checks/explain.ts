@@ -1,6 +1,6 @@
 /** 06.9: what cleo must say so that a Hello that forgets a fact convinces ben. What is answered is played. */
 import type { Check } from '#checkpoint';
-import { comparing, fields, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 

@@ -1,6 +1,6 @@
 /** 06.7: what the signature of a Hello covers. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { create as createContent } from '#reference/content/content.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
 import type { Facts } from '../given.ts';
 import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';

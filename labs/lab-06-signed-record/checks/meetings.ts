@@ -4,7 +4,7 @@
  * ben is convinced if the text that he makes of his meeting is the text that ann has signed. Nothing else is needed to
  * judge an attack: neither keys nor signatures.
  */
-import { encodeDid } from '#reference/records/did.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Facts } from '../given.ts';
 import { drawHex } from './people.ts';

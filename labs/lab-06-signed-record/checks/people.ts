@@ -1,10 +1,10 @@
 /** People with keys, and a record of ann's. */
 import type { NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { Draft, SignedRecord, Signer } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createRecords } from '#reference/records/records.ts';
-import { encodeSignature } from '#reference/records/signature.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
+import { encodeSignature } from '#reference/layers/records/signature.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { bytesOf } from '../tools.ts';
 

@@ -1,6 +1,6 @@
 /** 06.3: a signature fits one text of one author. */
 import { check, type Check, type Finding, TOP } from '#checkpoint';
-import { encodeSignature } from '#reference/records/signature.ts';
+import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf } from '../reference/did.ts';

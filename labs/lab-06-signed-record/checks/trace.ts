@@ -1,6 +1,6 @@
 /** 06.8: what `open` says of records that ben has had in his hands. */
 import type { Check } from '#checkpoint';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Deed, Verdict } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,5 +1,5 @@
 /** The DIDs of the reference behind the learner's interface. */
-import { decodeDid, encodeDid } from '#reference/records/did.ts';
+import { decodeDid, encodeDid } from '#reference/layers/records/did.ts';
 
 export const didOf: (key: Uint8Array) => string = encodeDid;
 

@@ -1,7 +1,7 @@
 /** The Hello of the reference behind the learner's interface. */
 import type { Did, Json } from '#contracts/identifiers.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { helloMessage } from '#reference/records/hello.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { helloMessage } from '#reference/layers/records/hello.ts';
 import type { Facts } from '../given.ts';
 
 const content = createContent();

@@ -1,9 +1,9 @@
 /** The signed records of the reference behind the learner's interface. It brings its own tools. */
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create } from '#reference/records/records.ts';
-import { decodeSignature } from '#reference/records/signature.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create } from '#reference/layers/records/records.ts';
+import { decodeSignature } from '#reference/layers/records/signature.ts';
 import type { Tools, Verdict } from '../given.ts';
 
 const content = createContent();

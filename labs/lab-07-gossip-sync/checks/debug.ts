@@ -1,8 +1,8 @@
 /** 07.14: which of three nodes has a fault, in which part of gossip, and which one. */
 import type { Check } from '#checkpoint';
-import { debugging } from '#labs/world/debugging.ts';
-import type { Step } from '#labs/world/step.ts';
-import { TRIO } from '#labs/world/trio.ts';
+import { debugging } from '#labs/harness/gossip-world/debugging.ts';
+import type { Step } from '#labs/harness/gossip-world/step.ts';
+import { TRIO } from '#labs/harness/gossip-world/trio.ts';
 import { FAULTS } from './specimens.ts';
 import { hints } from '../hints.ts';
 

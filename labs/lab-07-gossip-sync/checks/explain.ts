@@ -1,6 +1,6 @@
 /** 07.13: for each of two faults a schedule that harms nodes with this fault, and no others. */
 import type { Check } from '#checkpoint';
-import { explaining } from '#labs/world/explaining.ts';
+import { explaining } from '#labs/harness/gossip-world/explaining.ts';
 import { FAULTS } from './specimens.ts';
 import { hints } from '../hints.ts';
 

@@ -1,7 +1,7 @@
 /** 07.5 to 07.10: gossip in worlds of two and three nodes. */
 import type { Check, Finding, Place } from '#checkpoint';
-import { ownSchedules } from '#labs/world/own.ts';
-import { playingWith } from '#labs/world/playing.ts';
+import { ownSchedules } from '#labs/harness/gossip-world/own.ts';
+import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
 import { hints } from '../hints.ts';

@@ -10,9 +10,9 @@ import {
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { TOPIC, write } from '#labs/world/entries.ts';
-import { countersOf } from '#labs/world/speech.ts';
-import { clockText, listText } from '#labs/world/words.ts';
+import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
+import { countersOf } from '#labs/harness/gossip-world/speech.ts';
+import { clockText, listText } from '#labs/harness/gossip-world/words.ts';
 import { hints } from '../hints.ts';
 import {
   clockOf,

@@ -1,7 +1,13 @@
 /** What is played in 07.5 to 07.10: of each kind plain schedules first, then some drawn from the seed. */
 import type { Random } from '#reference/sim/random.ts';
-import { drawSteps, healed, wholePlay, type Kind, type Schedule } from '#labs/world/draw.ts';
-import type { Name, Step } from '#labs/world/step.ts';
+import {
+  drawSteps,
+  healed,
+  wholePlay,
+  type Kind,
+  type Schedule,
+} from '#labs/harness/gossip-world/draw.ts';
+import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
 
 const TWO: readonly Name[] = ['ann', 'ben'];
 const THREE: readonly Name[] = ['ann', 'ben', 'cleo'];

@@ -6,8 +6,8 @@ import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import { create as createReference } from '#reference/gossip/gossip.ts';
-import type { Specimens } from '#labs/world/trio.ts';
+import { create as createReference } from '#reference/layers/gossip/gossip.ts';
+import type { Specimens } from '#labs/harness/gossip-world/trio.ts';
 import { changing, hearing, saying } from '#reference/sim/canary/gossip.ts';
 
 /** Counts the largest number that it has seen of an author as everything up to there. */

@@ -1,11 +1,11 @@
 /** 07.12: what everybody holds at the end, and which of two entries came first. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { comparing, fields, printed, type Part } from '#labs/world/answering.ts';
-import type { Counters, Run } from '#labs/world/run.ts';
-import type { Name, Step } from '#labs/world/step.ts';
-import { TRIO, playTrio } from '#labs/world/trio.ts';
-import { clockText } from '#labs/world/words.ts';
+import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
+import type { Counters, Run } from '#labs/harness/gossip-world/run.ts';
+import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
+import { TRIO, playTrio } from '#labs/harness/gossip-world/trio.ts';
+import { clockText } from '#labs/harness/gossip-world/words.ts';
 import { hints } from '../hints.ts';
 
 interface TraceQuestion {

@@ -1,6 +1,6 @@
 /** 08.7: how much of a long answer fits into one message. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';

@@ -1,7 +1,7 @@
 /** 08.10: a small log that a node with one salt never completes. */
 import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { Name, Places, Tables } from '#given/lab-08-pull-protocol';
-import { fields, printed, witnessing } from '#labs/world/answering.ts';
+import { fields, printed, witnessing } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 

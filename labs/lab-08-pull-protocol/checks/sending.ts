@@ -1,6 +1,6 @@
 /** 08.5 and 08.6: the entries that an answer must have, and their order. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { short, thousands } from './ids.ts';

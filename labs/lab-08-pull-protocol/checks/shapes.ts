@@ -2,7 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { bestHashes, HASHES, thousands, wrongShare } from './ids.ts';

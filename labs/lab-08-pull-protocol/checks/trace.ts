@@ -1,7 +1,7 @@
 /** 08.9: what a node asks for after a digest. */
 import type { Check } from '#checkpoint';
 import type { Clock, Digest } from '#given/lab-08-pull-protocol';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { lacking } from '../reference/clocks.ts';

@@ -2,7 +2,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
-import { lacking as referenceLacking } from '#reference/reconciliation/clocks.ts';
+import { lacking as referenceLacking } from '#reference/layers/reconciliation/clocks.ts';
 import type { Clock, Run } from '../given.ts';
 
 export const lacking = (held: Clock, claimed: Clock): readonly Run[] => {

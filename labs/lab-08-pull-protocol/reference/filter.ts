@@ -1,6 +1,6 @@
 /** The filter of the reference behind the learner's interface. */
 import type { RecordId } from '#contracts/identifiers.ts';
-import { fill as referenceFill, lookIn, shapeOf } from '#reference/reconciliation/filter.ts';
+import { fill as referenceFill, lookIn, shapeOf } from '#reference/layers/reconciliation/filter.ts';
 import type { Filter, Shape } from '../given.ts';
 
 export const shape = (count: number): Shape => shapeOf(count);

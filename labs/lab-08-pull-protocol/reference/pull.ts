@@ -1,9 +1,9 @@
 /** The answers of the reference behind the learner's interface. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { lookIn } from '#reference/reconciliation/filter.ts';
-import { lackedByOwner } from '#reference/reconciliation/reconciliation.ts';
-import { withinBytes } from '#reference/reconciliation/serving.ts';
+import { lookIn } from '#reference/layers/reconciliation/filter.ts';
+import { lackedByOwner } from '#reference/layers/reconciliation/reconciliation.ts';
+import { withinBytes } from '#reference/layers/reconciliation/serving.ts';
 import type { Entry, Filter } from '../given.ts';
 
 export const unseen = (log: readonly Entry[], filter: Filter): readonly Entry[] => {

@@ -1,7 +1,7 @@
 /** 09.10: nodes for which the first rival counts do not agree. What is answered is played. */
 import type { Check, TraceLine } from '#checkpoint';
-import { printed, witnessing } from '#labs/world/answering.ts';
-import { readSteps } from '#labs/world/steps.ts';
+import { printed, witnessing } from '#labs/harness/checks/answering.ts';
+import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Split } from '#given/lab-09-merge-quarantine';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';

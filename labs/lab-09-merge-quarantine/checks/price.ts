@@ -3,7 +3,7 @@
  * 10 hours with each. They come to a node one by one, in several orders. The worst one is shown, and not judged.
  */
 import { createRandom } from '#reference/sim/random.ts';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Entry, Rule } from '../given.ts';
 import { createLedger, recordsOf } from '../reference/ledger.ts';
 import { signs } from './histories.ts';

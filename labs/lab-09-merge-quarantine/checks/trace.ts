@@ -1,6 +1,6 @@
 /** 09.9: balances on two nodes that were shown different entries, before and after they meet. */
 import type { Check } from '#checkpoint';
-import { comparing, fields, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Entry, Payment } from '../given.ts';
 import { hints } from '../hints.ts';

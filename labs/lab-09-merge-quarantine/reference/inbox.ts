@@ -2,8 +2,8 @@
 import type { Write } from '#contracts/host.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { QuarantineRecord } from '#contracts/quarantine.ts';
-import { createItems } from '#reference/quarantine/items.ts';
-import { numberIn } from '#reference/quarantine/stored.ts';
+import { createItems } from '#reference/layers/quarantine/items.ts';
+import { numberIn } from '#reference/layers/quarantine/stored.ts';
 import type { CreateInbox } from '../given.ts';
 
 export const createInbox: CreateInbox = ({ itemsMax, ttlMs }, saved = []) => {

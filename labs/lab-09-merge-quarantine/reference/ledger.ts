@@ -2,7 +2,7 @@
 import type { Did, NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerOptions } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create } from '#reference/ledger/ledger.ts';
+import { create } from '#reference/layers/ledger/ledger.ts';
 import type { Entry, Rule } from '../given.ts';
 import { ledgerBy } from '../ledger.ts';
 

@@ -1,7 +1,7 @@
 /** The merge report of the reference behind the interface of lab 09. */
 import type { Entry, Report, Rule } from '../given.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { createBatch } from '#reference/quarantine/merge.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { createBatch } from '#reference/layers/quarantine/merge.ts';
 import { createLedger, recordsOf } from './ledger.ts';
 
 const content = createContent();

@@ -1,6 +1,6 @@
 /** 10.8: two programs that are right at their end, and lose both states in the middle. What is answered is run. */
 import type { Check } from '#checkpoint';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Ends, Step } from '../given.ts';
 import { hints } from '../hints.ts';
 import { cutsOf } from '../programs.ts';

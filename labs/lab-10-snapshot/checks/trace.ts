@@ -1,6 +1,6 @@
 /** 10.7: what the file `state` can contain after a power cut. The disk of this lab knows the answer. */
 import type { Check } from '#checkpoint';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Step } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,6 +1,6 @@
 /** The header of the reference's snapshots behind the learner's interface. */
-import { create as createContent } from '#reference/content/content.ts';
-import { seal as sealBody, unseal as unsealBody } from '#reference/snapshot/header.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { seal as sealBody, unseal as unsealBody } from '#reference/layers/snapshot/header.ts';
 
 const content = createContent();
 

@@ -1,7 +1,7 @@
 /** 11.10: five false claims hide a peer from a node that believes the newest one. What is answered is played. */
 import type { Check, TraceLine } from '#checkpoint';
-import { printed, witnessing } from '#labs/world/answering.ts';
-import { take } from '#reference/discovery/table.ts';
+import { printed, witnessing } from '#labs/harness/checks/answering.ts';
+import { take } from '#reference/layers/discovery/table.ts';
 import { hints } from '../hints.ts';
 
 const SECONDS = 200;

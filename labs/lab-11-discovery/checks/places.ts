@@ -1,6 +1,6 @@
 /** 11.7: the decision. Worlds with one liar have a limit; the others show what the rule costs. */
 import { check, type Check } from '#checkpoint';
-import { take as referenceTake } from '#reference/discovery/table.ts';
+import { take as referenceTake } from '#reference/layers/discovery/table.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Claim, Table } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,6 +1,6 @@
 /** 11.8: two nodes on one computer. Most packets were recorded; some of them are lost, and others come twice or later. */
 import { check, type Check } from '#checkpoint';
-import { sightingsIn } from '#reference/discovery/service.ts';
+import { sightingsIn } from '#reference/host/mdns/service.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
 import { recording } from '../recording/recording.ts';

@@ -1,6 +1,6 @@
 /** 11.9: when each of three peers leaves the table. */
 import type { Check } from '#checkpoint';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Packet } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -6,7 +6,7 @@
  * and the time at which it came.
  */
 import type { Did } from '#contracts/identifiers.ts';
-import type { Answer } from '#reference/discovery/service.ts';
+import type { Answer } from '#reference/host/mdns/service.ts';
 import avahi from './avahi.json' with { type: 'json' };
 
 /** Something that was done on the other machine. */

@@ -1,8 +1,8 @@
 /** 12.3: an agent hears votes, one after the other. Some agents are silent, or vote for another state. Nobody votes twice. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';

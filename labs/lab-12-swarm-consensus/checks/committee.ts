@@ -1,7 +1,7 @@
 /** 12.7: how many agents vote for all. The number is the decision of the learner. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { certificateBytes } from '#reference/swarm/certificate.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { unsafeChance } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,6 +1,6 @@
 /** 12.10: ann hears votes by way of others. One agent has signed for two states. */
 import type { Check } from '#checkpoint';
-import { comparing, printed } from '#labs/world/answering.ts';
+import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Heard } from '../given.ts';
 import { hints } from '../hints.ts';

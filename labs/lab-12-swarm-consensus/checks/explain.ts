@@ -1,8 +1,8 @@
 /** 12.9: agents that accept a state after three of five votes do not agree. What is answered is played. */
 import type { Check, TraceLine } from '#checkpoint';
-import { printed, witnessing } from '#labs/world/answering.ts';
-import { readSteps } from '#labs/world/steps.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { printed, witnessing } from '#labs/harness/checks/answering.ts';
+import { readSteps } from '#labs/harness/checks/steps.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { hints } from '../hints.ts';
 
 const AGENTS = ['ann', 'ben', 'cleo', 'dan'] as const;

@@ -1,7 +1,7 @@
 /** 12.1 and 12.4: how many votes decide, and what they prove to a stranger. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { counted } from '#labs/harness/context/layout.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Vote } from '../given.ts';
 import { hints } from '../hints.ts';

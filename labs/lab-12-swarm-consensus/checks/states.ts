@@ -1,5 +1,5 @@
 /** States as the checks show them: two ids of eight digits, in either order, and the votes for each. */
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId } from '../given.ts';
 

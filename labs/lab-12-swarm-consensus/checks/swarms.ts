@@ -1,8 +1,8 @@
 /** 12.5 and 12.6: whole swarms, with as many liars as allowed. They are silent, or they sign twice. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
-import { remembering } from '#labs/world/remembering.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { counted } from '#labs/harness/context/layout.ts';
+import { remembering } from '#labs/harness/checks/remembering.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,7 +1,7 @@
 /** 12.8: how many votes each of two states gets if the liars sign for both. */
 import type { Check } from '#checkpoint';
-import { comparing, fields, printed, type Part } from '#labs/world/answering.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { OUTCOMES, type Outcome, type Swarm } from '../given.ts';
 import { hints } from '../hints.ts';

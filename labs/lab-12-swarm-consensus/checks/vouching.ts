@@ -1,6 +1,6 @@
 /** 12.2: an agent hears of two states, and of votes for both. It must sign for one of them. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { hints } from '../hints.ts';

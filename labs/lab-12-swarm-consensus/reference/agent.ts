@@ -1,5 +1,5 @@
 /** An agent of the reference behind the interface of lab 12. */
-import { MEMBERS_MAX } from '#reference/swarm/quorum.ts';
+import { MEMBERS_MAX } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { decidedBy } from './quorum.ts';
 

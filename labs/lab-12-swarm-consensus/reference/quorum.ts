@@ -1,7 +1,7 @@
 /** The quorum, the tally and the committee of the reference behind the interface of lab 12. */
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { smallestCommittee } from '#reference/swarm/sizing/committee.ts';
-import { createTally } from '#reference/swarm/tally.ts';
+import { createTally } from '#reference/layers/swarm/tally.ts';
 import type { StateId, Vote } from '../given.ts';
 
 /** The reference lets too many voters lie in one draw of so many. */

@@ -1,6 +1,6 @@
 /** 13.2: which members of a group are ambassadors. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group, Rank } from '../given.ts';
 import { hints } from '../hints.ts';

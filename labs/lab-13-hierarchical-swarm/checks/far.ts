@@ -1,6 +1,6 @@
 /** 13.6: how often the news leaves a site, and the curve on which the design lies. */
 import { check, type Check, type Finding, type Place } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
   AGENTS,

@@ -1,6 +1,6 @@
 /** 13.1: each member is in one group. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,7 +1,7 @@
 /** 13.3: which agents take part in each level. */
 import { LEVELS_MAX } from '#contracts/hierarchy.ts';
 import { check, type Check, type Finding } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Design, Group } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,7 +1,7 @@
 /** 13.8: which groups never hear a message, because their ambassadors are silent. The right answer is a real run. */
 import type { Check } from '#checkpoint';
 import type { Letter, Swarm } from '#given/lab-13-hierarchical-swarm';
-import { comparing, printed, type Part } from '#labs/world/answering.ts';
+import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
 import { hints } from '../hints.ts';

@@ -1,6 +1,6 @@
 /** What two correct hierarchies do alike: the number of groups and ambassadors, and how many agents hear the news. */
 import { comparison, type Comparison } from '#checkpoint';
-import { counted } from '#labs/commands/desk/layout.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { farPerRoundIn, overlayOf, rankBy, spread } from '../swarm.ts';

@@ -1,6 +1,6 @@
 /** The hierarchy of the reference behind the learner's interface. */
 import { AMBASSADORS_DEFAULT, GROUP_SIZE_DEFAULT, type Level } from '#contracts/hierarchy.ts';
-import { firstBy, membersOf, overlayBy, startsOf } from '#reference/hierarchy/hierarchy.ts';
+import { firstBy, membersOf, overlayBy, startsOf } from '#reference/layers/hierarchy/hierarchy.ts';
 import type { Design, Group, Rank } from '../given.ts';
 
 const groupsIn = (level: Level): readonly Group[] =>

@@ -1,6 +1,6 @@
 /** Pictures of a run: `html`, `text` and `mermaid`. */
 import { Fault } from '#contracts/faults.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Found } from '#reference/picture/recording.ts';
 import { createRecorder, type Recorder } from '#reference/sim/recorder/recorder.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';

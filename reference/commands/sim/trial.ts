@@ -1,5 +1,5 @@
 /** A trial: one run as words say it, and what became of it. */
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries, type Canary } from '#reference/sim/canary/canary.ts';
 import { withChurn, type ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { drawMixture, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';

@@ -5,7 +5,7 @@ import { AMBASSADORS_DEFAULT } from '#contracts/hierarchy.ts';
 import { ACCEPTANCE_RULES, LIES, type AcceptanceRule, type Lie } from '#contracts/swarm.ts';
 import { LIAR_SHARE_BOUND, smallestCommittee } from '#reference/swarm/sizing/committee.ts';
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { envelope } from '../../terminal/envelope.ts';
 import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
 import { telemetryWords } from './telemetry/words.ts';

@@ -1,7 +1,7 @@
 /** What a run of the swarm looks like to people and to programs. */
 import chalk from 'chalk';
 import { closedFormRounds } from '#reference/swarm/sizing/oracle.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { table } from '../../terminal/text.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { grouped, percent, sizeOf, textChart } from './chart.ts';

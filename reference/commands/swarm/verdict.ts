@@ -1,5 +1,5 @@
 /** What came of a run, said plainly: safety (no two states) and liveness (everybody, in the end) apart. */
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { grouped, percent } from './chart.ts';

@@ -7,7 +7,7 @@ import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { isPlainKey } from '#reference/host/key-file.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { homeAt, type Home as HomeFiles } from '#reference/operations/home/home.ts';
 import { init } from '#reference/operations/home/membership.ts';
 import { ensureIdentity, parseNetwork, writeNetwork } from '#reference/operations/home/papers.ts';

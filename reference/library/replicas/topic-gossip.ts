@@ -5,11 +5,11 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Records, SignedRecord } from '#contracts/records.ts';
 import { BUDGETS } from '#contracts/trust.ts';
 import { readSettings } from '#reference/config.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { readMessage } from '#reference/frames/message.ts';
-import { create } from '#reference/gossip/gossip.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { readMessage } from '#reference/layers/frames/message.ts';
+import { create } from '#reference/layers/gossip/gossip.ts';
 import { partsOf } from '#reference/node/peers/parts.ts';
-import { create as createReconciliation } from '#reference/reconciliation/reconciliation.ts';
+import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 
 /** What the gossip of a replica needs to know. */
 export interface TopicGossipOptions {

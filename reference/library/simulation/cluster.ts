@@ -1,6 +1,6 @@
 /** The real node, many times, in virtual time: what `murmuration-kit sim` runs. */
 import { setImmediate } from 'node:timers/promises';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { inRange, seedText, whole } from './ranges.ts';

@@ -10,9 +10,9 @@ import type { Content } from '#contracts/content.ts';
 import type { AddedCurrencies, AddedDecision } from '#contracts/council.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
-import { faultOf } from '#reference/council/decisions.ts';
-import { NOTICE_HEADS_MAX, noticeIn } from '#reference/council/notices.ts';
-import { decisionOf } from '#reference/records/shape.ts';
+import { faultOf } from '#reference/layers/council/decisions.ts';
+import { NOTICE_HEADS_MAX, noticeIn } from '#reference/layers/council/notices.ts';
+import { decisionOf } from '#reference/layers/records/shape.ts';
 
 const NOTICE_LINES_MAX = 20;
 

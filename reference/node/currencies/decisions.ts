@@ -13,7 +13,7 @@ import {
 } from '#contracts/identifiers.ts';
 import type { NodeCurrencies } from '#contracts/currencies.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { BODY_BYTES_MAX, noticeOf } from '#reference/council/notices.ts';
+import { BODY_BYTES_MAX, noticeOf } from '#reference/layers/council/notices.ts';
 import { faultIn } from './added-decision.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';

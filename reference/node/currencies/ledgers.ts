@@ -12,9 +12,9 @@ import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/ide
 import type { CreateLedger, Ledger, LedgerChange } from '#contracts/ledger.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { Merkle } from '#contracts/swarm.ts';
-import { checkpointOf, examine } from '#reference/council/checkpoint.ts';
-import { createHeads, type Heads } from '#reference/council/heads.ts';
-import { NOTICE_HEADS_MAX } from '#reference/council/notices.ts';
+import { checkpointOf, examine } from '#reference/layers/council/checkpoint.ts';
+import { createHeads, type Heads } from '#reference/layers/council/heads.ts';
+import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
 import { createQueue, type Queue } from './queue.ts';
 
 export interface LedgersOptions {

@@ -8,7 +8,7 @@ import type { Certified } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange } from '#contracts/ledger.ts';
 import type { Merkle } from '#contracts/swarm.ts';
-import { examine } from '#reference/council/checkpoint.ts';
+import { examine } from '#reference/layers/council/checkpoint.ts';
 
 export interface Queue {
   /** A decision was certified. Gives what it changed, if it could enter at once. */

@@ -14,7 +14,7 @@ import {
   type DigestOnLink,
 } from '#contracts/messages.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { createBucket } from '#reference/gossip/pacing.ts';
+import { createBucket } from '#reference/layers/gossip/pacing.ts';
 
 /** Sent clocks that a link keeps for each topic. A base is unknown only if so many newer clocks have not arrived. */
 export const BASES_MAX = 4;

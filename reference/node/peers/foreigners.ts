@@ -7,7 +7,7 @@
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
-import { createBucket } from '#reference/gossip/pacing.ts';
+import { createBucket } from '#reference/layers/gossip/pacing.ts';
 
 /** Foreigners in memory. The one that was met longest ago is forgotten first. */
 export const FOREIGNERS_MAX = 64;

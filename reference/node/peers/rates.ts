@@ -10,7 +10,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
-import { createBucket, type Bucket } from '#reference/gossip/pacing.ts';
+import { createBucket, type Bucket } from '#reference/layers/gossip/pacing.ts';
 
 /** How many messages about subscriptions the node takes from one session at once. */
 export const SUBSCRIPTION_WORDS_MAX = 64;

@@ -30,7 +30,7 @@ import type { Foreigner } from '#contracts/surroundings.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 import type { CloseReason, Link } from '#contracts/transport.ts';
-import { createBucket } from '#reference/gossip/pacing.ts';
+import { createBucket } from '#reference/layers/gossip/pacing.ts';
 import type { Deltas } from './deltas.ts';
 import { createHandshake, type HandshakeOptions } from './handshake.ts';
 import { createOutbox } from './outbox.ts';

@@ -20,8 +20,8 @@ import { AMOUNT_MAX } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createLanguage } from '#reference/contract-language/contract-language.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createLanguage } from '#reference/operations/contract-language/contract-language.ts';
 
 const content = createContent();
 

@@ -10,7 +10,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import { storeLines } from '#reference/host/store-lines.ts';
 import { callNode, readStore, type Control } from '../serving/client.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { openNode, runningOr } from '../ask.ts';
 import { notWritten } from '../books/target.ts';
 import type { Home } from '../home/home.ts';

@@ -155,7 +155,7 @@ const verifyFile = async (home: Home, spoken: Spoken): Promise<number> => {
     throw new Fault('usage', `${file}: ${messageOf(error)}. Expected a file that "council export" wrote`); // prettier-ignore
   });
   const { readHomeNetwork } = await import('../home/papers.ts');
-  const { referenceLayers } = await import('#reference/layers.ts');
+  const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { verifyCertificates } = await import('./certificate-file.ts');
   const network = await readHomeNetwork(home);
   return show(verifyCertificates(referenceLayers, network, bytes), spoken, printProven);

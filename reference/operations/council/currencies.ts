@@ -2,8 +2,8 @@
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
-import { currencyNamed, currencyOfText } from '#reference/names/currency.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
 import { ok } from '../method.ts';
 import { creditOf, limits } from './grants.ts';
 import { announce } from './notices.ts';

@@ -6,7 +6,7 @@ import type { DisputeView, Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
 import { MEMO_BYTES_MAX, type DisputeBody } from '#contracts/records.ts';
-import { NO_DISPUTE } from '#reference/council/notices.ts';
+import { NO_DISPUTE } from '#reference/layers/council/notices.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { currency, currencyOf, person, who } from '../method.ts';

@@ -2,7 +2,7 @@
 import type { Spellings } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { openOffline } from '../daemon/daemon.ts';
 import type { Home } from '../home/home.ts';
 

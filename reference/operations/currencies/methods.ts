@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { CurrencyView } from '#contracts/currencies.ts';
 import type { Node } from '#contracts/node.ts';
-import { currencyNamed } from '#reference/names/currency.ts';
+import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
 import { change, method, none, ok } from '../method.ts';
 
 const viewOf = ({

@@ -15,7 +15,7 @@ import {
   type Spoken,
   type Vocabulary,
 } from '#reference/terminal/words.ts';
-import { formatAddress } from '#reference/transport/address.ts';
+import { formatAddress } from '#reference/host/transport/address.ts';
 import { commandsHere } from '../council/here.ts';
 import type { Home } from '../home/home.ts';
 import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
@@ -152,7 +152,7 @@ const run = async (home: Home, spoken: Spoken): Promise<number> => {
   const controlPort = wholeNumber(spoken, 'control', 0, [0, 65_535]);
   const { runDaemon } = await import('./daemon.ts');
   const { createCalls } = await import('../council/calls.ts');
-  const { referenceLayers } = await import('#reference/layers.ts');
+  const { referenceLayers } = await import('#reference/layers/layers.ts');
   let endAdvice: Cancel | undefined;
   const hosts = await ownHosts();
   const ran = await runDaemon(

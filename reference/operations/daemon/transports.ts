@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Transport } from '#contracts/transport.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
-import { encodeDid } from '#reference/records/did.ts';
-import { addressHint, parseAddress } from '#reference/transport/address.ts';
-import type { CertificateKeeper } from '#reference/transport/webtransport/keeping.ts';
+import { encodeDid } from '#reference/layers/records/did.ts';
+import { addressHint, parseAddress } from '#reference/host/transport/address.ts';
+import type { CertificateKeeper } from '#reference/host/transport/webtransport/keeping.ts';
 import type { Home } from '../home/home.ts';
 
 export const TRANSPORTS = ['quic', 'webtransport'] as const;
@@ -46,10 +46,11 @@ export const openTransport = async (choice: TransportChoice): Promise<Transport>
   const settings = { inboundLinksMax: choice.inboundLinksMax };
   // Loaded when asked for: the command line knows their names, and most of the time opens neither.
   if (choice.kind === 'quic') {
-    const { createQuicTransport } = await import('#reference/transport/quic/quic.ts');
+    const { createQuicTransport } = await import('#reference/host/transport/quic/quic.ts');
     return createQuicTransport({ seed: choice.seed, didOf: encodeDid, settings });
   }
-  const { createWebTransport } = await import('#reference/transport/webtransport/webtransport.ts');
+  const { createWebTransport } =
+    await import('#reference/host/transport/webtransport/webtransport.ts');
   return createWebTransport({ settings, keeper: keeperIn(choice.home), tell: choice.warned });
 };
 

@@ -2,8 +2,8 @@
 import type { PromisedCredit } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Currency } from '#contracts/genesis.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
-import { currencyNamed, currencyOfText } from '#reference/names/currency.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
 import { listed } from '#reference/terminal/words.ts';
 import { creditOf } from '../council/grants.ts';
 

@@ -6,8 +6,13 @@ import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Records } from '#contracts/records.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
-import { foldedName, looksOf, nameFault, normalName } from '#reference/names/names.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import {
+  foldedName,
+  looksOf,
+  nameFault,
+  normalName,
+} from '#reference/layers/shared/names/names.ts';
 import { similarTo } from '../accounts.ts';
 import { readNamedText } from '../read-input.ts';
 

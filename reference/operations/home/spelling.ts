@@ -7,7 +7,7 @@
 import type { Spellings } from '#contracts/certificates.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { plainName } from '#reference/names/names.ts';
+import { plainName } from '#reference/layers/shared/names/names.ts';
 
 /** The form of `network.json`, and what is missing in it. */
 export const spelledPlainly = (

@@ -1,12 +1,12 @@
 /** Addresses that people give to dial: which of them lead nowhere, and why. */
 import { isIPv4 } from 'node:net';
-import { ownAddresses } from '#reference/discovery/interfaces.ts';
+import { ownAddresses } from '#reference/host/mdns/interfaces.ts';
 import {
   addressHint,
   formatAddress,
   isAnywhere,
   parseAddress,
-} from '#reference/transport/address.ts';
+} from '#reference/host/transport/address.ts';
 
 /** Whether a host is this computer, for a node that listens at `listening`. */
 const isHere = (host: string, listening: string): boolean => {

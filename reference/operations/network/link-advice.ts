@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { parseAddress, type HostPort } from '#reference/transport/address.ts';
+import { parseAddress, type HostPort } from '#reference/host/transport/address.ts';
 import { homeAt, type Home } from '../home/home.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';

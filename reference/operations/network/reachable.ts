@@ -1,6 +1,6 @@
 /** The addresses that others can dial, for a node that listens at all addresses of its computer. */
-import { listNetworks } from '#reference/discovery/interfaces.ts';
-import { formatAddress, isAnywhere, parseAddress } from '#reference/transport/address.ts';
+import { listNetworks } from '#reference/host/mdns/interfaces.ts';
+import { formatAddress, isAnywhere, parseAddress } from '#reference/host/transport/address.ts';
 
 /** The addresses of this computer, the most useful first. Without a network, only this computer itself can dial a node. */
 export const ownHosts = async (): Promise<readonly string[]> => {

@@ -2,7 +2,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { accountsOf, knownTo } from '../accounts.ts';
 import { replacedAlready } from '../council/replacements.ts';
 import { who } from '../method.ts';

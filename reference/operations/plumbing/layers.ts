@@ -3,10 +3,10 @@ import type { Genesis } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type Json, type NetworkId } from '#contracts/identifiers.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { asJson, type Draft } from '#contracts/records.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
-import { checkProof } from '#reference/quarantine/proof.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { checkProof } from '#reference/layers/quarantine/proof.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { contentLayer, publicKeyOf } from '../home/papers.ts';
 
 export type Result = Outcome<{ readonly [name: string]: Json }, string>;

@@ -20,9 +20,9 @@ import type { DurableStore } from '#contracts/host.ts';
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import type { Node } from '#contracts/node.ts';
 import { storeLines } from '#reference/host/store-lines.ts';
-import { create as createMailbox } from '#reference/mailbox/mailbox.ts';
-import { createExposition, EXPOSITION_TYPE } from '#reference/telemetry/exposition.ts';
-import { bindFault } from '#reference/transport/parts.ts';
+import { create as createMailbox } from '#reference/layers/mailbox/mailbox.ts';
+import { createExposition, EXPOSITION_TYPE } from '#reference/host/telemetry/exposition.ts';
+import { bindFault } from '#reference/host/transport/parts.ts';
 import { createChanges, type Changes } from './changes.ts';
 import {
   type GuardedServer,

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Reading } from '#contracts/telemetry.ts';
-import { otlpOf } from '#reference/telemetry/otlp.ts';
+import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { method, none, ok } from '../method.ts';
 
 /** Of a label with a value the value is in the name, as Prometheus writes it. */

@@ -18,8 +18,8 @@ import type {
   Vote,
 } from '#contracts/swarm.ts';
 import { addVoter, noVoters, type Goods } from './holding.ts';
-import { blake3, toHex } from '../hash.ts';
-import { signState, stateId, stateMessage, VERSION_MAX } from '../state.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
+import { signState, stateId, stateMessage, VERSION_MAX } from '#reference/layers/swarm/state.ts';
 import { signVote, voteMessage } from '../vote.ts';
 
 /** Who lies in a run, and how. */

@@ -11,7 +11,7 @@ import type {
 } from '#contracts/swarm.ts';
 import { isValueOf } from '../engines/checks.ts';
 import type { Holding, Seat } from './holding.ts';
-import { isWellFormed, judgePlace, stateId } from '../state.ts';
+import { isWellFormed, judgePlace, stateId } from '#reference/layers/swarm/state.ts';
 
 type PlainRule = Extract<AcceptanceRule, 'highest-version' | 'signed-writer' | 'version-votes'>;
 

@@ -27,8 +27,8 @@ import {
   type Seat,
   type Taken,
 } from './holding.ts';
-import { judgePlace } from '../state.ts';
-import { createTally } from '../tally.ts';
+import { judgePlace } from '#reference/layers/swarm/state.ts';
+import { createTally } from '#reference/layers/swarm/tally.ts';
 import { signVote } from '../vote.ts';
 
 /** The second state of a version is evidence against its writer; a third would add nothing. */

@@ -1,6 +1,6 @@
 /** The four algorithms: what each one promises, how a liar plays it, and the bugs that can be planted in it. */
 import { MESSAGE_AGENTS_MAX } from '../engines/options.ts';
-import { quorumOf } from '../quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Algorithm, Seat } from './algorithm.ts';
 import { createGossip, GOSSIP_RULES } from './gossip.ts';
 import { createHotStuff, HOTSTUFF_RULES } from './hotstuff.ts';

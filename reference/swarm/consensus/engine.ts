@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { CALLS_PER_VICTIM_DEFAULT } from '../agents/adversaries.ts';
-import { blake3, toHex } from '../hash.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import type { Algorithm, Message, Replica, Seat } from './algorithm.ts';
 import { CANARIES, CATALOG, type Canary } from './catalog.ts';
 import { chanceOf } from './faults.ts';

@@ -11,8 +11,8 @@ import type { Holding } from '../agents/holding.ts';
 import { createHolding } from '../agents/ladder.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
 import { messageBytes } from '../engines/messages.ts';
-import { quorumOf } from '../quorum.ts';
-import { genesis } from '../state.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import { genesis } from '#reference/layers/swarm/state.ts';
 import type { Algorithm, Replica, Seat } from './algorithm.ts';
 import type { Request } from './signing.ts';
 

@@ -7,8 +7,8 @@
  * its view-change until the view starts, because the paper assumes that lost messages are sent again.
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { HASH_BYTES } from '../hash.ts';
-import { quorumOf } from '../quorum.ts';
+import { HASH_BYTES } from '#reference/layers/swarm/hash.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import {
   HEADER_BYTES,
   leaderOf,

@@ -9,7 +9,7 @@ import { SIGNATURE_BYTES } from '../certificate.ts';
 import { createChecks, type Checks } from '../engines/checks.ts';
 import { createKeys, keysOf } from '../engines/keys.ts';
 import { MESSAGE_AGENTS_MAX } from '../engines/options.ts';
-import { blake3, toHex } from '../hash.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 
 export interface Signature {
   readonly signer: AgentNumber;

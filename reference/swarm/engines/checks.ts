@@ -6,8 +6,8 @@
  * was asked, which is what a thousand agents on a thousand machines would pay, and what was done.
  */
 import type { Proposal, SwarmKeys, Vote } from '#contracts/swarm.ts';
-import { blake3, toHex } from '../hash.ts';
-import { isAuthentic } from '../state.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
+import { isAuthentic } from '#reference/layers/swarm/state.ts';
 import { noSwarmTelemetry } from '../telemetry/signals.ts';
 import { isVoteAuthentic } from '../vote.ts';
 

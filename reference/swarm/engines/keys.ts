@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import type { AgentNumber, SwarmKeys } from '#contracts/swarm.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
-import { blake3 } from '../hash.ts';
+import { blake3 } from '#reference/layers/swarm/hash.ts';
 
 /** Keys for `agents`, all of them in one hand: what an agent may sign with is up to who hands them on. */
 export const createKeys = (agents: number): SwarmKeys => {

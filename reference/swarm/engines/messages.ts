@@ -1,6 +1,6 @@
 /** How many bytes a message takes: the engine hands objects over, and counts what a wire would carry. */
 import type { SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
-import { HASH_BYTES } from '../blake3.ts';
+import { HASH_BYTES } from '#reference/layers/swarm/blake3.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
 
 /** Type, length, epoch. */

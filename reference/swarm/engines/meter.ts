@@ -2,7 +2,7 @@
 import { blake3 } from '@noble/hashes/blake3.js';
 import type { AgentNumber, RoundReport, SwarmMessage, SwarmMessageType } from '#contracts/swarm.ts';
 import type { MessageOptions } from './options.ts';
-import { fromHex, toHex } from '../hash.ts';
+import { fromHex, toHex } from '#reference/layers/swarm/hash.ts';
 import { messageBytes } from './messages.ts';
 import type { Stage } from './stage.ts';
 import { levelSpan } from '../telemetry/reports.ts';

@@ -7,8 +7,8 @@ import type { Seat } from '../agents/holding.ts';
 import { createKeys, keysOf } from './keys.ts';
 import { createHolding, isFinal } from '../agents/ladder.ts';
 import { refuseNonsense, type MessageOptions } from './options.ts';
-import { quorumOf } from '../quorum.ts';
-import { genesis } from '../state.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import { genesis } from '#reference/layers/swarm/state.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 export interface Stage {

@@ -8,7 +8,7 @@
  */
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { blake3 } from '../blake3.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 
 /** From this share of liars on, a committee is refused: for 10^-9 it would be larger than 6 800. */
 export const LIAR_SHARE_BOUND = 0.3;

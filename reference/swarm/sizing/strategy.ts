@@ -6,7 +6,7 @@
  */
 import assert from 'node:assert/strict';
 import { ALGORITHMS, type AlgorithmName } from '../consensus/catalog.ts';
-import { quorumOf } from '../quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { closedFormRounds } from './oracle.ts';
 
 /** crash: agents stop. byzantine: they lie. */

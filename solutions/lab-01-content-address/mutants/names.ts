@@ -1,5 +1,5 @@
 /** Mutants of 01.6: names of records. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const file = 'content.ts';
 const strip = 'const { id: _id, signature: _signature, ...named } = record;';

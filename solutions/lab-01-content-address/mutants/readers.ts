@@ -1,5 +1,5 @@
 /** Mutants of 01.7 to 01.9: texts from outside, and answers. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const file = 'content.ts';
 const accepts = 'return canonical(value) === text ? value : undefined;';

@@ -1,6 +1,6 @@
 /** Mutants of 01.1 to 01.5: texts of values. */
-import type { Edit } from '#labs/grading/subject.ts';
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const file = 'content.ts';
 

@@ -2,8 +2,8 @@
  * Mutants of lab 02: what people write who have misunderstood something, as edits of the solution. Each
  * is caught first by the check that it names, for the reason that it names.
  */
-import type { Edit } from '#labs/grading/subject.ts';
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inFrames = (find: string, replace: string): Edit => ({ file: 'frames.ts', find, replace });
 const inAnswers = (find: string, replace: string): Edit => ({ file: 'answers.ts', find, replace });

@@ -1,5 +1,5 @@
 /** Mutants of lab 03: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const REFUSAL =
   "if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';";

@@ -1,5 +1,5 @@
 /** Mutants of lab 04: wrong answers to its questions (04.8, 04.9). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inAnswers = (find: string, replace: string) => [{ file: 'answers.ts', find, replace }];
 

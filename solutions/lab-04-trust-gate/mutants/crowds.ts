@@ -1,5 +1,5 @@
 /** Mutants of lab 04 about more keys than there is memory for (04.7). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inTrust } from './edits.ts';
 
 const LEAVE = "for (const [peer, { trust }] of buckets) if (trust === 'Isolated') return peer;";

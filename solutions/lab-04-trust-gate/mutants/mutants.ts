@@ -1,5 +1,5 @@
 /** Mutants of lab 04: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { answers } from './answers.ts';
 import { crowds } from './crowds.ts';
 import { rates } from './rates.ts';

@@ -1,5 +1,5 @@
 /** Mutants of lab 04 about one peer, or a few (04.3 to 04.6). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inTrust } from './edits.ts';
 
 const REFILL = 'Math.min(burst, bucket.tokens + (passedMs * perSecond) / 1000)';

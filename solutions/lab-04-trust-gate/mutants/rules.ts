@@ -1,5 +1,5 @@
 /** Mutants of lab 04 about classes and topics (04.1, 04.2). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inTrust } from './edits.ts';
 
 export const rules: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Mutants of lab 05: wrong answers to its questions (05.9, 05.10). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAnswers } from './edits.ts';
 
 export const answers: readonly Mutant[] = [

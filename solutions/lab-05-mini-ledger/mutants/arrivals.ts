@@ -1,5 +1,5 @@
 /** Mutants of lab 05: waiting, copies and balances (05.7, 05.8). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inLedger } from './edits.ts';
 
 export const arrivals: readonly Mutant[] = [

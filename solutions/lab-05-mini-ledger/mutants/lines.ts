@@ -1,5 +1,5 @@
 /** Mutants of lab 05: sums, and what the lines of an entry show (05.1 to 05.3). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inLedger } from './edits.ts';
 
 const SUM = 'changes.reduce((sum, [, change]) => sum + change, 0n) !== 0n';

@@ -1,5 +1,5 @@
 /** Mutants of lab 05: what an author could know (05.4, 05.5). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inPast } from './edits.ts';
 
 export const past: readonly Mutant[] = [

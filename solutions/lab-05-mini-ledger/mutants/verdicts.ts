@@ -1,5 +1,5 @@
 /** Mutants of lab 05: verdicts of entries that come in order (05.6). */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inLedger } from './edits.ts';
 
 export const verdicts: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Hellos that cover too little or too much: 06.7. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 /** A Hello that covers these facts and no others. */
 const covering = (facts: string) => [

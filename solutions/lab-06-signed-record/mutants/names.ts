@@ -1,5 +1,5 @@
 /** Wrong DIDs: 06.1 and 06.2. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inDid } from './edits.ts';
 
 const KEY_LINE = 'return key?.length === 32 && didOf(key) === did ? key : undefined;';

@@ -1,5 +1,5 @@
 /** Wrong verdicts about records: 06.5 and 06.6. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inRecord, remembering } from './edits.ts';
 
 export const records: readonly Mutant[] = [

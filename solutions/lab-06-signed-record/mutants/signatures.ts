@@ -1,5 +1,5 @@
 /** Wrong checks of a signature: 06.3 and 06.4. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inRecord, remembering } from './edits.ts';
 
 const TRIAL = 'return !tools.fits(key, `${text}!`, signature);';

@@ -1,5 +1,5 @@
 /** Mutants of 07.4: the log. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 /** The clock of the solution's log. */
 const CLOCK = `all().reduce<VectorClock>(

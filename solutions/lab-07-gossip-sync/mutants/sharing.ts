@@ -1,5 +1,5 @@
 /** Mutants of what nodes share, and of peers that leave. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const at = (symbol: string) => ({ file: 'gossip.ts', symbol });
 

@@ -1,5 +1,5 @@
 /** Wrong answers to a peer: 08.5 to 08.7. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inPull } from './edits.ts';
 
 const CLOSED = 'if (has(filter, id) && !links.some((link) => missing.has(link))) return false;';

@@ -1,5 +1,5 @@
 /** Wrong answers to the questions: 08.9 and 08.10. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAnswers } from './edits.ts';
 
 export const answers: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Wrong comparisons of clocks: 08.1. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inClocks } from './edits.ts';
 
 export const clocks: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Wrong filters: 08.2 to 08.4, and 08.8. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inFilter } from './edits.ts';
 
 const POWER = 'const bits = 2 ** Math.ceil(Math.log2(wanted));';

@@ -1,5 +1,5 @@
 /** Wrong answers: 09.9 and 09.10. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAnswers } from './edits.ts';
 
 export const answers: readonly Mutant[] = [

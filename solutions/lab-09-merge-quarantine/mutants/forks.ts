@@ -1,5 +1,5 @@
 /** Wrong forks and wrong rules: 09.1 to 09.4. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inForks } from './edits.ts';
 
 const WINNERS = 'new Set(forks.map((fork) => fork.toSorted()[0]))';

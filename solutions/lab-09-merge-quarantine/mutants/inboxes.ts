@@ -1,5 +1,5 @@
 /** Wrong inboxes: 09.6 to 09.8. The first ones are faults of the original system. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inInbox } from './edits.ts';
 
 const ADDED = 'slots = [...slots, { at: now, item }].slice(-itemsMax);';

@@ -1,5 +1,5 @@
 /** Wrong reports: 09.5. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inMerge } from './edits.ts';
 
 export const merges: readonly Mutant[] = [

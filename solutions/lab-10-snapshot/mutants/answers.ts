@@ -1,5 +1,5 @@
 /** Wrong answers: 10.7 and 10.8. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAnswers } from './edits.ts';
 
 export const answers: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Wrong bytes: 10.1, 10.2 and 10.6. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inBytes } from './edits.ts';
 
 const CHECKED = 'return hash(text) === all.slice(0, HASH) ? text : undefined;';

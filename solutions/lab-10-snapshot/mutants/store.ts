@@ -1,5 +1,5 @@
 /** Wrong orders of write, sync and rename: 10.3 to 10.6. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inStore, inTurn, saving } from './edits.ts';
 
 const [WRITE, SYNC, RENAME, FOLDER] = [

@@ -1,6 +1,6 @@
 /** Wrong tables: 11.1 to 11.8. */
-import type { Edit } from '#labs/grading/subject.ts';
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inTable } from './edits.ts';
 
 /** Another rule of `places`, before the one of the solution. */

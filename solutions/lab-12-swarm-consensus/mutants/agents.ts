@@ -1,5 +1,5 @@
 /** Wrong agents: 12.2, 12.3, 12.5 and 12.6. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAgent } from './edits.ts';
 
 const VOUCH = 'vouched ?? states[0]';

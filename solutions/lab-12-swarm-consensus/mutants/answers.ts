@@ -1,5 +1,5 @@
 /** Wrong answers: 12.8 to 12.10. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inAnswers } from './edits.ts';
 
 export const answers: readonly Mutant[] = [

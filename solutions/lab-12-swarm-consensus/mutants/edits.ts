@@ -1,5 +1,5 @@
 /** Edits of the solution, by file. */
-import type { Edit } from '#labs/grading/subject.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
 
 const inFile =
   (file: string) =>

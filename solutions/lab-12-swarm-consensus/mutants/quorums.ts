@@ -1,5 +1,5 @@
 /** Wrong quorums, certificates and committees: 12.1, 12.4 and 12.7. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inQuorum } from './edits.ts';
 
 const VOTES_MIN = 'Math.floor((members + liarsMax) / 2) + 1';

@@ -1,5 +1,5 @@
 /** Designs that cost too much: 13.5 and 13.6. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { GROUPS_LOOP, inOverlay } from './edits.ts';
 
 const DESIGN = '{ size: 100, ambassadors: 5 }';

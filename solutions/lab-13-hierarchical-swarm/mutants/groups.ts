@@ -1,5 +1,5 @@
 /** Wrong groups and ambassadors: 13.1, 13.2 and 13.7. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { CHOICE, GROUPS_LOOP, inOverlay } from './edits.ts';
 
 export const groups: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 /** Wrong levels: 13.3 and 13.4. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { inOverlay, MORE, NEXT_LEVEL } from './edits.ts';
 
 export const levels: readonly Mutant[] = [

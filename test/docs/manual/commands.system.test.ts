@@ -10,7 +10,7 @@ import { currentName, olderName } from '#reference/operations/old-names.ts';
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { plumbs } from '#reference/operations/plumbing/layers.ts';
 import { subcommand, type Subcommand } from '#reference/operations/subcommand.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { cleanUp, inProcess, ROOT, start, temporary, until } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -248,7 +248,7 @@ describe('with real commands', () => {
   const seen = new Map<string, readonly string[]>();
   /** What stands for a word of the script. */
   const places = new Map([
-    ['GARDEN', join(ROOT, 'reference/contract-language/examples/shared-garden.json')],
+    ['GARDEN', join(ROOT, 'reference/operations/contract-language/examples/shared-garden.json')],
   ]);
   const refusedWithoutNode = new Set<string | undefined>();
   let founded: Required<Founded>;

@@ -5,8 +5,8 @@ import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { PARAMETER_TYPES, VALUE_DEPTH_MAX } from '#contracts/contract-language.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
-import { OPERATORS } from '#reference/contract-language/operators.ts';
-import { decode } from '#reference/contract-language/values.ts';
+import { OPERATORS } from '#reference/operations/contract-language/operators.ts';
+import { decode } from '#reference/operations/contract-language/values.ts';
 import { ownCapability, readAgreement } from '#reference/operations/agreements/agreements.ts';
 import { resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -59,7 +59,7 @@ const SAMPLES: Fields = {
 
 /** The names that a function of the language has a `case` for. */
 const casesIn = (file: string): string[] =>
-  [...textOf(`reference/contract-language/${file}`).matchAll(/case '(\w+)':/g)].map(
+  [...textOf(`reference/operations/contract-language/${file}`).matchAll(/case '(\w+)':/g)].map(
     ([, name = '']) => name,
   );
 const keyOf = (form: string): string => /^\{"(\w+)"/.exec(form)![1]!;

@@ -1,15 +1,15 @@
 /** The page on grading agrees with the code. */
 import { createHmac } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { questionsSeed, type ClassFile } from '#labs/class/class-file.ts';
-import { gradeSchema } from '#labs/class/document.ts';
-import { FORMATS } from '#labs/class/formats/formats.ts';
-import { resultSchema } from '#labs/class/result-schema.ts';
-import { student } from '#labs/class/student-command.ts';
-import { TEACHERS } from '#labs/class/teachers.ts';
-import { vocabulary } from '#labs/commands/request.ts';
-import { exitCodeOf, type Replay } from '#labs/grading/result.ts';
-import { LIMITS } from '#labs/grading/wire.ts';
+import { questionsSeed, type ClassFile } from '#labs/harness/class/class-file.ts';
+import { gradeSchema } from '#labs/harness/class/document.ts';
+import { FORMATS } from '#labs/harness/class/formats/formats.ts';
+import { resultSchema } from '#labs/harness/class/result-schema.ts';
+import { student } from '#labs/harness/class/student-command.ts';
+import { TEACHERS } from '#labs/harness/class/teachers.ts';
+import { vocabulary } from '#labs/harness/commands/request.ts';
+import { exitCodeOf, type Replay } from '#labs/harness/grading/result.ts';
+import { LIMITS } from '#labs/harness/grading/wire.ts';
 import { textOf } from '#test/support/text.ts';
 import { code, hasTables, namesUnder, rowsUnder, sectionOf, table, wordsOf } from './page.ts';
 
@@ -51,7 +51,7 @@ const namesOf = <Type>(fields: Record<keyof Type, 0>): string[] => Object.keys(f
 
 /** The fields of the object that a command gives to `printJson` last. To run a gate or the capstone takes too long. */
 const printedBy = (file: string): string[] => {
-  const calls = [...textOf(`labs/commands/${file}`).matchAll(/printJson\(\s*\{ (.*) \}/g)];
+  const calls = [...textOf(`labs/harness/commands/${file}`).matchAll(/printJson\(\s*\{ (.*) \}/g)];
   return calls
     .at(-1)![1]!
     .split(', ')

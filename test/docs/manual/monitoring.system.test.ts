@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { HOME_STATUSES } from '#contracts/acknowledged.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { methods } from '#reference/operations/methods.ts';
@@ -173,7 +173,7 @@ describe.skipIf(promtoolMissing)('promtool', () => {
 });
 
 it('lists every warning and error of the log, with its level', () => {
-  const source = ['node', 'host', 'operations', 'transport']
+  const source = ['node', 'host', 'operations']
     .flatMap((folder) =>
       readdirSync(join(ROOT, 'reference', folder), { recursive: true, encoding: 'utf8' })
         .filter((file) => file.endsWith('.ts'))
@@ -183,7 +183,7 @@ it('lists every warning and error of the log, with its level', () => {
   const errors = matches(source, /\b(?:log|tell)\(\s*'error',\s*'(\w+)'/g);
   const warnings = [
     ...matches(source, /(?:\b(?:log|tell)\(\s*'warn',|(?<!\.)\bwarn\()\s*'(\w+)'/g),
-    ...matches(textOf('reference/transport/webtransport/keeping.ts'), /\btell\(\s*'(\w+)'/g),
+    ...matches(textOf('reference/host/transport/webtransport/keeping.ts'), /\btell\(\s*'(\w+)'/g),
     // The names of these are computed: a status of the data directory, and an event of the supervisor.
     ...HOME_STATUSES,
     'component_failed',

@@ -18,35 +18,35 @@ import * as recordContract from '#contracts/records.ts';
 import type { Decision, Draft, RecordBodies, SignedRecord } from '#contracts/records.ts';
 import { READERS_MAX } from '#contracts/topics.ts';
 import { readSettings } from '#reference/config.ts';
-import { checkpointOf } from '#reference/council/checkpoint.ts';
-import { currencyKind } from '#reference/council/currencies.ts';
-import { givenName, namingKind } from '#reference/council/names.ts';
-import { NOTICE_HEADS_MAX, noticeIn } from '#reference/council/notices.ts';
-import { replacementKind } from '#reference/council/replacements.ts';
-import { recordsOf } from '#reference/discovery/service.ts';
-import { RATIO_MAX } from '#reference/frames/packing.ts';
-import { schemas } from '#reference/frames/schemas.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import { GAP_MS_MAX } from '#reference/gossip/window.ts';
-import { referenceLayers as layers } from '#reference/layers.ts';
+import { checkpointOf } from '#reference/layers/council/checkpoint.ts';
+import { currencyKind } from '#reference/layers/council/currencies.ts';
+import { givenName, namingKind } from '#reference/layers/council/names.ts';
+import { NOTICE_HEADS_MAX, noticeIn } from '#reference/layers/council/notices.ts';
+import { replacementKind } from '#reference/layers/council/replacements.ts';
+import { recordsOf } from '#reference/host/mdns/service.ts';
+import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
+import { schemas } from '#reference/layers/frames/schemas.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import { GAP_MS_MAX } from '#reference/layers/gossip/window.ts';
+import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { createReadAddedDecision, faultIn } from '#reference/node/currencies/added-decision.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
 import { createRules } from '#reference/node/topics/private/rule.ts';
-import { fill, FILTER_IDS_MAX } from '#reference/reconciliation/filter.ts';
-import { createIdTree } from '#reference/reconciliation/id-tree.ts';
-import { claimsAt, nameLeaves } from '#reference/reconciliation/ranges.ts';
-import { cursorOf } from '#reference/reconciliation/serving.ts';
-import { createSigner } from '#reference/records/signer.ts';
-import { blake3 } from '#reference/swarm/hash.ts';
-import { merkle } from '#reference/swarm/merkle.ts';
-import { bindDialled } from '#reference/transport/binding.ts';
-import { createLinkSet } from '#reference/transport/parts.ts';
-import { QUIC_SETTINGS } from '#reference/transport/quic/settings.ts';
-import type { ByteStream } from '#reference/transport/stream-link.ts';
-import { CERTIFICATE_MS_MAX } from '#reference/transport/webtransport/certificate.ts';
-import { createContext } from '#reference/transport/webtransport/context.ts';
-import { PATH } from '#reference/transport/webtransport/library.ts';
-import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/settings.ts';
+import { fill, FILTER_IDS_MAX } from '#reference/layers/reconciliation/filter.ts';
+import { createIdTree } from '#reference/layers/reconciliation/id-tree.ts';
+import { claimsAt, nameLeaves } from '#reference/layers/reconciliation/ranges.ts';
+import { cursorOf } from '#reference/layers/reconciliation/serving.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
+import { blake3 } from '#reference/layers/swarm/hash.ts';
+import { merkle } from '#reference/layers/swarm/merkle.ts';
+import { bindDialled } from '#reference/host/transport/binding.ts';
+import { createLinkSet } from '#reference/host/transport/parts.ts';
+import { QUIC_SETTINGS } from '#reference/host/transport/quic/settings.ts';
+import type { ByteStream } from '#reference/host/transport/stream-link.ts';
+import { CERTIFICATE_MS_MAX } from '#reference/host/transport/webtransport/certificate.ts';
+import { createContext } from '#reference/host/transport/webtransport/context.ts';
+import { PATH } from '#reference/host/transport/webtransport/library.ts';
+import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
 import { textOf } from '#test/support/text.ts';
 import {
   codesIn,
@@ -432,7 +432,7 @@ describe('the reference computes the same', () => {
     const binding = await bindDialled(stream, proves(CERTIFICATE_HASH));
     expect(own).toHaveLength(16);
     expect(binding).toBe(hash('icn/link/webtransport/1', CERTIFICATE_HASH, own, tokens[1]));
-    expect(textOf('reference/transport/quic/dial.ts')).toContain(
+    expect(textOf('reference/host/transport/quic/dial.ts')).toContain(
       "bindDialled(stream, ['icn/link/1', context.ownKey, remoteKey])",
     );
   });
@@ -610,7 +610,7 @@ it('has the numbers and formulas of the code in its sentences', () => {
     `checkpoint of at most ${NOTICE_HEADS_MAX} heads, or a ruling of at most 20 lines`,
     `at most ${READERS_MAX} readers`,
     `waits ${GAP_MS_MAX / 1_000} s`,
-    `more than ${inSource('gossip/window', /AHEAD_MS_MAX = (\w+)/) / 60_000} minutes ahead`,
+    `more than ${inSource('layers/gossip/window', /AHEAD_MS_MAX = (\w+)/) / 60_000} minutes ahead`,
     'above 1 KiB',
     `at most ${RATIO_MAX} times`,
     `\`protocol\` \`${messages.PROTOCOL}\``,
@@ -619,8 +619,8 @@ it('has the numbers and formulas of the code in its sentences', () => {
     '"icn/link/webtransport/1" + HASH + dialler\'s token + listener\'s token',
     `within ${inSource('node/peers/peering', /SIMULTANEOUS_MS = (\w+)/)} ms`,
     `at most ${FILTER_IDS_MAX} records`,
-    `the other plus ${inSource('reconciliation/filter', /COUNT_SLACK = (\w+)/)}`,
-    `1 to ${inSource('reconciliation/id-tree', /LEAF_IDS_MAX = (\w+)/)} ids`,
+    `the other plus ${inSource('layers/reconciliation/filter', /COUNT_SLACK = (\w+)/)}`,
+    `1 to ${inSource('layers/reconciliation/id-tree', /LEAF_IDS_MAX = (\w+)/)} ids`,
     `after ${QUIC_SETTINGS.idleTimeoutMs} ms`,
     `every ${QUIC_SETTINGS.keepAliveMs} ms`,
     `path \`${PATH}\``,
@@ -628,7 +628,7 @@ it('has the numbers and formulas of the code in its sentences', () => {
     `more than ${WEBTRANSPORT_SETTINGS.unreadBytesMax / 2 ** 20} MiB`,
     `pieces of ${WEBTRANSPORT_SETTINGS.writeBytesMax / 2 ** 10} KiB`,
     `${pingMissesMax} missed pings, which take ${(pingMissesMax * pingIntervalMs) / 1_000} s`,
-    `The TTL is ${inSource('discovery/mdns', /ttlSeconds \?\? (\w+)/)} s`,
+    `The TTL is ${inSource('host/mdns/mdns', /ttlSeconds \?\? (\w+)/)} s`,
     `\`addr\` is \`${/addr=(\S+) cert=HASH/.exec(announced('HASH').join('\n'))![1]}\``,
   ];
   expect(claims.filter((claim) => !page.includes(claim))).toEqual([]);

@@ -39,7 +39,7 @@ import { answerBody, type Run } from '#reference/operations/serving/json-rpc.ts'
 import { AUDIT_STATUSES } from '#reference/swarm/audit.ts';
 import { CERTIFICATE_STATUSES } from '#reference/swarm/certificate.ts';
 import { EVIDENCE_STATUSES } from '#reference/swarm/evidence.ts';
-import { STATE_STATUSES } from '#reference/swarm/state.ts';
+import { STATE_STATUSES } from '#reference/layers/swarm/state.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { nodeOf, startCluster, run } from '#test/support/clusters.ts';
 import { ENVELOPE_STATUSES } from '#reference/terminal/envelope.ts';
@@ -122,7 +122,7 @@ const METRIC_OR_VARIABLE = /^(?:icn|nodejs|process|npm|swarm)_/;
 /** Statuses that the scan cannot see, each with the code that gives it. */
 const UNSCANNED = {
   failed: ['reference/operations/serving/client.ts', "status : 'failed'"],
-  unlinked: ['reference/ledger/ledger.ts', "entry && 'unlinked'"],
+  unlinked: ['reference/layers/ledger/ledger.ts', "entry && 'unlinked'"],
 } as const;
 
 /** Refusals that only the log shows. Other events of the log are on the page about monitoring. */

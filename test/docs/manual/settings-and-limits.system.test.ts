@@ -43,8 +43,8 @@ import {
   TOPICS_OPEN_MAX,
   TOPICS_OPENED_PER_HOUR_MAX,
 } from '#contracts/topics.ts';
-import { RECORDS_MAX } from '#reference/discovery/record-cache.ts';
-import { RATIO_MAX } from '#reference/frames/packing.ts';
+import { RECORDS_MAX } from '#reference/host/mdns/record-cache.ts';
+import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
 import { CHANGE_MS_MAX, CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
 import { BODY_BYTES_MAX } from '#reference/operations/serving/control.ts';
 import {
@@ -66,7 +66,7 @@ import {
   EVENTS_KEPT_MAX,
   STREAMS_MAX,
 } from '#reference/operations/serving/stream.ts';
-import { LABEL_VALUES_MAX, SPANS_MAX } from '#reference/telemetry/book.ts';
+import { LABEL_VALUES_MAX, SPANS_MAX } from '#reference/host/telemetry/book.ts';
 import { LINES_MAX as LOG_LINES_MAX, SPAN_MS } from '#reference/host/log-rate.ts';
 import { PEERS_NAMED_MAX } from '#reference/node/operator/observing.ts';
 import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/herald.ts';
@@ -75,22 +75,22 @@ import {
   EVENT_MS_MAX,
   EVENTS_WAITING_MAX,
 } from '#reference/operations/serving/watcher.ts';
-import { QUIC_SETTINGS } from '#reference/transport/quic/settings.ts';
+import { QUIC_SETTINGS } from '#reference/host/transport/quic/settings.ts';
 import { CONDUCTS_MAX, STATEMENTS_PER_AUTHOR_MAX, STRANGERS_MAX } from '#contracts/trust.ts';
 import {
   SUBSCRIPTION_WORDS_MAX,
   SUBSCRIPTION_WORD_SPACING_MS,
 } from '#reference/node/peers/rates.ts';
-import { WEBTRANSPORT_SETTINGS } from '#reference/transport/webtransport/settings.ts';
-import { WANTS_MAX } from '#reference/gossip/wants.ts';
+import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
+import { WANTS_MAX } from '#reference/layers/gossip/wants.ts';
 import { NOTE_BYTES_MAX } from '#contracts/bodies.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { ATTESTATION_DAYS_MAX } from '#contracts/node.ts';
-import { CURRENCIES_MAX } from '#reference/council/currencies.ts';
-import { NOTICE_HEADS_MAX } from '#reference/council/notices.ts';
-import { createPeers } from '#reference/gossip/peers.ts';
-import { CURRENCY_LENGTH_MAX } from '#reference/names/currency.ts';
-import { NAME_LENGTH_MAX } from '#reference/names/names.ts';
+import { CURRENCIES_MAX } from '#reference/layers/council/currencies.ts';
+import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
+import { createPeers } from '#reference/layers/gossip/peers.ts';
+import { CURRENCY_LENGTH_MAX } from '#reference/layers/shared/names/currency.ts';
+import { NAME_LENGTH_MAX } from '#reference/layers/shared/names/names.ts';
 import { HISTORY_ROWS_MAX, NOTES_MAX, TOPIC_DAYS_MAX } from '#reference/operations/limits.ts';
 import { TRUSTED_ROWS_MAX } from '#reference/operations/trust/methods.ts';
 import { cleanUp, inProcess, temporary } from '#test/support/command.ts';

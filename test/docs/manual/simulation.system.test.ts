@@ -19,7 +19,7 @@ import { LAWS } from '#reference/sim/checkers.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { VERDICTS as SIM_VERDICTS } from '#reference/sim/simulation.ts';
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { LIAR_SHARE_BOUND } from '#reference/swarm/sizing/committee.ts';
 import { idleChance, lateChance, ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';

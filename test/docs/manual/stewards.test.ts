@@ -7,7 +7,7 @@ import {
   REPLACEMENT_STEPS,
 } from '#contracts/certificates.ts';
 import { wish } from '#reference/operations/council/decisions.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { until } from '#test/support/command.ts';
 import { hasTables, namesUnder, pageOf, sectionOf, table, tablesIn, codesIn } from './page.ts';
 import { formulaOf, found, idIn, inOneLine, type Cooperative } from './worked.ts';

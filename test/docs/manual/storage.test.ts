@@ -6,11 +6,11 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SNAPSHOT_VERSION, type CoordinationState } from '#contracts/snapshot.ts';
 import { keyFileText } from '#reference/host/key-file.ts';
-import { referenceLayers as layers } from '#reference/layers.ts';
+import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { SAVE_INTERVAL_MS } from '#reference/node/durable/keeper.ts';
 import { POINT_VERSION } from '#reference/node/durable/point.ts';
 import { FILES } from '#reference/operations/backup/format.ts';
-import { createSigner } from '#reference/records/signer.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
@@ -96,13 +96,15 @@ const sourcesOf = (...folders: readonly string[]): string =>
 
 it('lists every key of the store', () => {
   const written = /key: [`']([a-z]+)[/']|(?:const [A-Z_]+ = |archive\()'([a-z]+)\/[a-z]*'/g;
-  const inCode = [...sourcesOf('node', 'quarantine').matchAll(written)].map(([, a, b]) => a ?? b);
+  const inCode = [...sourcesOf('node', 'layers/quarantine').matchAll(written)].map(
+    ([, a, b]) => a ?? b,
+  );
   const onPage = namesUnder(PAGE, 'In the store').map((key) => key.split('/')[0]);
   expect(new Set(onPage)).toEqual(new Set(inCode));
 });
 
 it('names only statuses, events and versions that the code has', () => {
-  const sources = sourcesOf('contracts', 'contract-language', 'host', 'node', 'operations');
+  const sources = sourcesOf('contracts', 'host', 'node', 'operations');
   const names = codesIn(pageOf(PAGE)).filter((name) => /^[a-z]+(_[a-z]+)+$|^icn\//.test(name));
   const quoted = [
     ...names.map((name) => `'${name}'`),
@@ -220,7 +222,7 @@ describe('with real data directories', () => {
       snapshot: String(SNAPSHOT_VERSION),
       backup: field(backupLines()[0]!),
       record: field([...stored()].find(([key]) => key.startsWith('record/'))![1]),
-      contract: field(textOf('reference/contract-language/examples/shared-garden.json')),
+      contract: field(textOf('reference/operations/contract-language/examples/shared-garden.json')),
       'file of certificates': field(read('certificates.json')),
     });
   });

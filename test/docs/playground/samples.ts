@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { dirname } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { aggregatorOf, verifierOf } from '#reference/swarm/engines/keys.ts';

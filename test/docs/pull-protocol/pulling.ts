@@ -1,6 +1,6 @@
 /** One node pulls from another, as chapter 09 says: over frames, with a waiting room, and at the end by id. */
 import type { Message } from '#contracts/messages.ts';
-import { create as createFrames } from '#reference/frames/frames.ts';
+import { create as createFrames } from '#reference/layers/frames/frames.ts';
 import { saltOf, textOf } from './histories.ts';
 import type { Entry, Question } from './node.ts';
 import { content, TOPIC, type CreateSide } from './sides.ts';

@@ -5,11 +5,11 @@ import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Response } from '#contracts/messages.ts';
 import type { Pull, Summary } from '#contracts/reconciliation.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { createService } from '#reference/gossip/service.ts';
-import type { State } from '#reference/gossip/state.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import { create as createReconciliation } from '#reference/reconciliation/reconciliation.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { createService } from '#reference/layers/gossip/service.ts';
+import type { State } from '#reference/layers/gossip/state.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 import { authorOf } from './histories.ts';
 import { nodeOf, type Answer, type Digest, type Entry, type Question, type Sent } from './node.ts';
 

@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { handout } from '#labs/class/handout/command.ts';
-import { plain } from '#labs/commands/desk/layout.ts';
-import { placesFor } from '#labs/commands/desk/places.ts';
+import { handout } from '#labs/harness/class/handout/command.ts';
+import { plain } from '#labs/harness/context/layout.ts';
+import { placesFor } from '#labs/harness/context/places.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { ROOT } from '#test/support/command.ts';
 

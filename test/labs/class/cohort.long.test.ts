@@ -11,7 +11,7 @@ afterAll(cleanUp);
 /** Every file of the report with its text. */
 const reportOf = async (folder: string, name: string) => {
   const out = join(folder, name);
-  const words = ['reference/start/start.mjs', 'labs/class/cli.ts', 'cohort'];
+  const words = ['reference/start/start.mjs', 'labs/harness/class/cli.ts', 'cohort'];
   const { ended } = launch(process.execPath, [...words, join(folder, 'submissions'), out], {
     cwd: ROOT,
   });

@@ -3,15 +3,15 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { readRequest, vocabulary } from '#labs/class/cohort/request.ts';
-import { readGrade } from '#labs/class/document.ts';
+import { readRequest, vocabulary } from '#labs/harness/class/cohort/request.ts';
+import { readGrade } from '#labs/harness/class/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { cleanUp, launch, type Ran, ROOT, temporary, within } from '#test/support/command.ts';
 import { envelopeIn } from '#test/support/envelope.ts';
 import { CLASS, makeClass } from './classes.ts';
 
 const LAB = findLab('01')!;
-const START = [join(ROOT, 'reference/start/start.mjs'), 'labs/class/cli.ts', 'cohort'];
+const START = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/class/cli.ts', 'cohort'];
 
 const start = (...words: readonly string[]) => launch(process.execPath, [...START, ...words]);
 const cohort = (...words: readonly string[]): Promise<Ran> =>

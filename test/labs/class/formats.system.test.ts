@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import { SaxesParser } from 'saxes';
 import { Parser as TapParser } from 'tap-parser';
 import { describe, expect, it } from 'vitest';
-import { readGrade, totalsOf, writtenGrade, type Grade } from '#labs/class/document.ts';
-import { FORMATS } from '#labs/class/formats/formats.ts';
-import type { CheckResult, Result, Verdict } from '#labs/grading/result.ts';
+import { readGrade, totalsOf, writtenGrade, type Grade } from '#labs/harness/class/document.ts';
+import { FORMATS } from '#labs/harness/class/formats/formats.ts';
+import type { CheckResult, Result, Verdict } from '#labs/harness/grading/result.ts';
 
 /** What breaks files: signs with a meaning, control characters, halves of a character, formulas. */
 const NASTY = [

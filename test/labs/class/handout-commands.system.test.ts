@@ -12,7 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { kitFiles } from '#labs/class/handout/kit-files.ts';
+import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 import { cloneOf, make } from '#test/labs/class/clone.ts';
 

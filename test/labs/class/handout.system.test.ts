@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
-import { classOf } from '#labs/class/handout/class-of.ts';
-import { readDue } from '#labs/class/handout/due.ts';
+import { classOf } from '#labs/harness/class/handout/class-of.ts';
+import { readDue } from '#labs/harness/class/handout/due.ts';
 import { cleanUp, environment, temporary } from '#test/support/command.ts';
 import { cloneOf, make, write } from './clone.ts';
 
@@ -80,7 +80,8 @@ describe('a handout', () => {
 
   it('has neither solutions nor mutants, and nothing of the teacher', () => {
     expect(files).toEqual(expect.arrayContaining(['labs/lab-07-gossip-sync/stub/gossip.ts']));
-    const hidden = /^solutions|mutant|students\.csv|scratch|^test\/labs|^labs\/class\/cohort/;
+    const hidden =
+      /^solutions|mutant|students\.csv|scratch|^test\/labs|^labs\/harness\/class\/cohort/;
     expect(files.filter((file) => hidden.test(file))).toEqual([]);
     expect(said).toContain('labs/lab-14-mine/scratch.md');
   });

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readClassList } from '#labs/class/cohort/list.ts';
-import { ownersIn } from '#labs/class/cohort/owners.ts';
+import { readClassList } from '#labs/harness/class/cohort/list.ts';
+import { ownersIn } from '#labs/harness/class/cohort/owners.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -2,13 +2,13 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { readGrade } from '#labs/class/document.ts';
+import { readGrade } from '#labs/harness/class/document.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';
 import { envelopeIn } from '#test/support/envelope.ts';
 
 afterAll(cleanUp);
 
-const PROGRAM = [join(ROOT, 'reference/start/start.mjs'), 'labs/class/cli.ts'];
+const PROGRAM = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/class/cli.ts'];
 const folder = temporary();
 const env = { MURMURATION_LABS: join(folder, 'mine'), MURMURATION_STATE: join(folder, 'state') };
 const grade = (...words: readonly string[]): Promise<Ran> =>

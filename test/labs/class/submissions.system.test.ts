@@ -3,9 +3,9 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { findLab, type Lab, LABS } from '#labs/catalog.ts';
-import { filesIn } from '#labs/commands/desk/folder.ts';
-import { isWritten, takeSubmission } from '#labs/class/submissions/submission.ts';
-import { stubOf } from '#labs/matrix/field.ts';
+import { filesIn } from '#labs/harness/context/folder.ts';
+import { isWritten, takeSubmission } from '#labs/harness/class/submissions/submission.ts';
+import { stubOf } from '#labs/harness/matrix/field.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 import { below, commit, type Files, writeFiles, zipped } from './classes.ts';
 
@@ -54,7 +54,7 @@ describe('the same work', () => {
       'a whole kit with its reference',
       written({
         'labs/catalog.ts': '',
-        'reference/gossip/gossip.ts': 'the reference',
+        'reference/layers/gossip/gossip.ts': 'the reference',
         'solutions/lab-07-gossip-sync/clock.ts': 'a solution',
         'labs/lab-07-gossip-sync/stub/clock.ts': 'a stub',
         ...below(`labs/mine/${LAB.name}`, WORK),

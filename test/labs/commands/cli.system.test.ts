@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
-import type { Result } from '#labs/grading/result.ts';
+import type { Result } from '#labs/harness/grading/result.ts';
 import {
   ROOT,
   cleanUp,
@@ -257,7 +257,7 @@ const isRunning = (pid: number): boolean => {
 
 it('what fails because of Ctrl-C is no defect: the signal is handled first', async () => {
   const program = `
-    import { endOnSignals, signalsHandled } from '#labs/commands/desk/signals.ts';
+    import { endOnSignals, signalsHandled } from '#labs/harness/context/signals.ts';
     endOnSignals();
     process.kill(process.pid, 'SIGINT');
     await signalsHandled();

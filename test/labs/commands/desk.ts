@@ -3,9 +3,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findLab, type Lab } from '#labs/catalog.ts';
-import type { Desk } from '#labs/commands/desk/desk.ts';
-import { plain } from '#labs/commands/desk/layout.ts';
-import { createStateFile } from '#labs/commands/desk/state.ts';
+import type { Desk } from '#labs/harness/context/desk.ts';
+import { plain } from '#labs/harness/context/layout.ts';
+import { createStateFile } from '#labs/harness/context/state.ts';
 
 export const LAB: Lab = {
   ...findLab('07')!,

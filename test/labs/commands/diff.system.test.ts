@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { subjectOf, type FolderSubject } from '#labs/commands/desk/places.ts';
-import { diff } from '#labs/commands/diff.ts';
-import { reset, restoreMissing } from '#labs/commands/files.ts';
-import { giveUp } from '#labs/commands/hints.ts';
+import { subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
+import { diff } from '#labs/harness/commands/diff.ts';
+import { reset, restoreMissing } from '#labs/harness/commands/files.ts';
+import { giveUp } from '#labs/harness/commands/hints.ts';
 import { LAB, openDesk, type TestDesk } from './desk.ts';
 
 let desk: TestDesk;

@@ -1,10 +1,10 @@
 /** Feedback: what is said about each kind of result, word for word; and what no feedback may do. */
 import { describe, expect, it } from 'vitest';
-import { eventLines, feedback, firstOpen } from '#labs/commands/verdict/feedback.ts';
-import { fitTerminal, paintFor, plain, wrap } from '#labs/commands/desk/layout.ts';
-import { replayLines } from '#labs/commands/replay.ts';
-import { typeLines } from '#labs/commands/verdict/types.ts';
-import type { Replay } from '#labs/grading/result.ts';
+import { eventLines, feedback, firstOpen } from '#labs/harness/commands/verdict/feedback.ts';
+import { fitTerminal, paintFor, plain, wrap } from '#labs/harness/context/layout.ts';
+import { replayLines } from '#labs/harness/commands/replay.ts';
+import { typeLines } from '#labs/harness/commands/verdict/types.ts';
+import type { Replay } from '#labs/harness/grading/result.ts';
 import { context, results } from './results.ts';
 
 const BANNED = /\b(?:just|simply|obviously|easy|easily|you forgot)\b/i;

@@ -9,9 +9,9 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { filesIn } from '#labs/commands/desk/folder.ts';
-import { seedIn } from '#labs/commands/desk/seed.ts';
-import { reset, restoreMissing, undo } from '#labs/commands/files.ts';
+import { filesIn } from '#labs/harness/context/folder.ts';
+import { seedIn } from '#labs/harness/context/seed.ts';
+import { reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
 import { LAB, openDesk, type TestDesk } from './desk.ts';
 
 let desk: TestDesk;

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { examine, nodeFinding } from '#labs/commands/doctor.ts';
-import { giveUp } from '#labs/commands/hints.ts';
-import { afterPass, map, standingOf } from '#labs/commands/map.ts';
-import { NODE, otherLayers } from '#labs/commands/with-mine.ts';
-import { fitTerminal } from '#labs/commands/desk/layout.ts';
-import { troubleOf } from '#labs/commands/desk/trouble.ts';
+import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
+import { giveUp } from '#labs/harness/commands/hints.ts';
+import { afterPass, map, standingOf } from '#labs/harness/commands/map.ts';
+import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
+import { fitTerminal } from '#labs/harness/context/layout.ts';
+import { troubleOf } from '#labs/harness/context/trouble.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { LAB, openDesk, type TestDesk } from './desk.ts';
 

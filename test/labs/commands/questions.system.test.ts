@@ -2,14 +2,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { questionsSeed } from '#labs/class/class-file.ts';
-import { gradingOf, refuseOthersToken } from '#labs/commands/asked.ts';
-import { questionsOf } from '#labs/commands/desk/questions.ts';
-import { seedIn } from '#labs/commands/desk/seed.ts';
-import { gradeOnce } from '#labs/commands/grade-lab.ts';
-import { perform } from '#labs/commands/perform.ts';
-import { readRequest } from '#labs/commands/request.ts';
-import { seedFor } from '#labs/commands/verdict/grader.ts';
+import { questionsSeed } from '#labs/harness/class/class-file.ts';
+import { gradingOf, refuseOthersToken } from '#labs/harness/commands/asked.ts';
+import { questionsOf } from '#labs/harness/context/questions.ts';
+import { seedIn } from '#labs/harness/context/seed.ts';
+import { gradeOnce } from '#labs/harness/commands/grade-lab.ts';
+import { perform } from '#labs/harness/commands/perform.ts';
+import { readRequest } from '#labs/harness/commands/request.ts';
+import { seedFor } from '#labs/harness/commands/verdict/grader.ts';
 import { LAB, openDesk, type TestDesk } from './desk.ts';
 import { results } from './results.ts';
 

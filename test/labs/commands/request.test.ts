@@ -1,6 +1,6 @@
 /** The words of `npm run lab`: three spellings of a lab, every action, and what is refused. */
 import { describe, expect, it } from 'vitest';
-import { readRequest } from '#labs/commands/request.ts';
+import { readRequest } from '#labs/harness/commands/request.ts';
 
 const read = (text: string) => readRequest(text === '' ? [] : text.split(' '));
 const brief = (text: string): unknown => {

@@ -2,12 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SEED_FILE, keepSeed, seedIn } from '#labs/commands/desk/seed.ts';
-import { gradeOnce, linesOf } from '#labs/commands/grade-lab.ts';
-import { perform } from '#labs/commands/perform.ts';
-import { readRequest } from '#labs/commands/request.ts';
-import type { Grading } from '#labs/commands/verdict/grader.ts';
-import type { Result } from '#labs/grading/result.ts';
+import { SEED_FILE, keepSeed, seedIn } from '#labs/harness/context/seed.ts';
+import { gradeOnce, linesOf } from '#labs/harness/commands/grade-lab.ts';
+import { perform } from '#labs/harness/commands/perform.ts';
+import { readRequest } from '#labs/harness/commands/request.ts';
+import type { Grading } from '#labs/harness/commands/verdict/grader.ts';
+import type { Result } from '#labs/harness/grading/result.ts';
 import { LAB, openDesk, type TestDesk } from './desk.ts';
 import { results } from './results.ts';
 

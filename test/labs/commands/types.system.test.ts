@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { startTypes } from '#labs/commands/verdict/types.ts';
-import type { Result } from '#labs/grading/result.ts';
+import { startTypes } from '#labs/harness/commands/verdict/types.ts';
+import type { Result } from '#labs/harness/grading/result.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'murmuration-types-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync, type watch }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { watchFolder, type FolderWatch } from '#labs/commands/desk/saves.ts';
+import { watchFolder, type FolderWatch } from '#labs/harness/context/saves.ts';
 import { until } from '#test/support/command.ts';
 
 let folder: string;

@@ -6,7 +6,7 @@ import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/suppor
 
 afterAll(cleanUp);
 
-const PROGRAM = [join(ROOT, 'reference/start/start.mjs'), 'labs/course/command.ts'];
+const PROGRAM = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/course/command.ts'];
 const kit = (cwd: string, ...words: readonly string[]): Promise<Ran> =>
   within(words.join(' '), launch(process.execPath, [...PROGRAM, ...words], { cwd }).ended);
 

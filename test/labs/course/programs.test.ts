@@ -2,9 +2,9 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { placesFor } from '#labs/commands/desk/places.ts';
-import { filesOf } from '#labs/course/folder.ts';
-import { addPrograms } from '#labs/course/programs.ts';
+import { placesFor } from '#labs/harness/context/places.ts';
+import { filesOf } from '#labs/harness/course/folder.ts';
+import { addPrograms } from '#labs/harness/course/programs.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

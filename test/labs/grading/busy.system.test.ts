@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { LOOK_MS, startStopwatch } from '#labs/grading/usage.ts';
+import { LOOK_MS, startStopwatch } from '#labs/harness/grading/usage.ts';
 
 const LOOP = [process.execPath, '--eval', 'for (;;);'] as const;
 const start = (...[program, ...words]: readonly string[]) =>

@@ -2,9 +2,9 @@
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { commandIn, findCage } from '#labs/grading/cage.ts';
-import { grade } from '#labs/grading/grade.ts';
-import { createRunner } from '#labs/grading/runner.ts';
+import { commandIn, findCage } from '#labs/harness/grading/cage.ts';
+import { grade } from '#labs/harness/grading/grade.ts';
+import { createRunner } from '#labs/harness/grading/runner.ts';
 import { makeEmptyFolder, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 
 const cage = await findCage();

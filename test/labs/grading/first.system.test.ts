@@ -1,7 +1,7 @@
 /** What `watch` asks of a grader: one check before all others, an early end, and the same inputs again. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { createGrader, grade, stop } from '#labs/grading/grade.ts';
-import type { CheckResult } from '#labs/grading/result.ts';
+import { createGrader, grade, stop } from '#labs/harness/grading/grade.ts';
+import type { CheckResult } from '#labs/harness/grading/result.ts';
 import { checkOf, lab, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 
 afterAll(stop);

@@ -1,7 +1,7 @@
 /** Results: what a pass and a failure hold, the smallest failing input, and its replay. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { createGrader, grade, replay, stop } from '#labs/grading/grade.ts';
-import { exitCodeOf } from '#labs/grading/result.ts';
+import { createGrader, grade, replay, stop } from '#labs/harness/grading/grade.ts';
+import { exitCodeOf } from '#labs/harness/grading/result.ts';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import {

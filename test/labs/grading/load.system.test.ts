@@ -2,7 +2,7 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { grade } from '#labs/grading/grade.ts';
+import { grade } from '#labs/harness/grading/grade.ts';
 import { ROOT } from '#start/built.mjs';
 import { checkOf, gradeFiles, makeFolder, RIGHT, targetOf, TERMS } from './fixture/lab.ts';
 
@@ -12,7 +12,7 @@ const importing = (line: string) => ({ 'sum.ts': `\n${line}\n${RIGHT['sum.ts']}`
 
 describe('imports', () => {
   it.each([
-    "import '#reference/gossip/gossip.ts';",
+    "import '#reference/layers/gossip/gossip.ts';",
     "import '#solutions/lab-07-gossip-sync/clock.ts';",
     "import '#labs/checkpoint.ts';",
     "import '#test/labs/grading/fixture/checkpoint.ts';",
@@ -21,7 +21,7 @@ describe('imports', () => {
     "import 'zod';",
     "import '../sum.ts';",
     "import '/etc/hostname';",
-    "export * from '#reference/gossip/gossip.ts';",
+    "export * from '#reference/layers/gossip/gossip.ts';",
     "import '#contracts/../gossip/gossip.ts';",
     `import './../${path.basename(ROOT)}/sum.ts';`,
   ])('refuses %s', async (line) => {

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from '
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import { kitOf } from '#labs/grading/kit.ts';
-import { createRunner, type Runner } from '#labs/grading/runner.ts';
-import type { Reply } from '#labs/grading/wire.ts';
+import { kitOf } from '#labs/harness/grading/kit.ts';
+import { createRunner, type Runner } from '#labs/harness/grading/runner.ts';
+import type { Reply } from '#labs/harness/grading/wire.ts';
 import { CHECKPOINT, makeEmptyFolder } from './fixture/lab.ts';
 
 const partsOf = (add: string) => ({

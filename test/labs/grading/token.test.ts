@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { checkSeed, readToken, type Token, writeToken } from '#labs/grading/token.ts';
+import { checkSeed, readToken, type Token, writeToken } from '#labs/harness/grading/token.ts';
 
 const token: Token = { check: '07.4', seed: '42', choices: [3, 0, 17, 300], code: '9f3c1b' };
 

@@ -1,6 +1,6 @@
 /** The line that a learner is shown is the one that defines the function, not one that uses its name. */
 import { expect, it } from 'vitest';
-import { whereIs } from '#labs/grading/where.ts';
+import { whereIs } from '#labs/harness/grading/where.ts';
 
 const lineOfSum = (text: string) => {
   const parts = { sum: 'sum.ts' };

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { CONTENT_BYTES_MAX, DEPTH_MAX, type Content } from '#contracts/content.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { adapter } from '#labs/lab-01-content-address/adapter.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import * as solution from '#solutions/lab-01-content-address/content.ts';

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Parts } from '#labs/checkpoint.ts';
 import { adapter } from '#labs/lab-02-frames/adapter.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { referenceLayers } from '#reference/layers.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import * as solution from '#solutions/lab-02-frames/frames.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CreateQueue } from '#given/lab-03-mailbox';
-import { create as reference } from '#reference/mailbox/core.ts';
+import { create as reference } from '#reference/layers/mailbox/core.ts';
 import { create as solution } from '#solutions/lab-03-mailbox/mailbox.ts';
 
 const page = readFileSync('labs/lab-03-mailbox/README.md', 'utf8');

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { CreateLedger } from '#contracts/ledger.ts';
 import type { CreateLedger as CreateRules } from '#given/lab-05-mini-ledger';
 import { adapter } from '#labs/lab-05-mini-ledger/adapter.ts';
-import { create as createReference } from '#reference/ledger/ledger.ts';
+import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import * as ledger from '#solutions/lab-05-mini-ledger/ledger.ts';
 import * as past from '#solutions/lab-05-mini-ledger/past.ts';
 import {

@@ -5,8 +5,8 @@ import { asJson, type HelloFacts, type Records, type Signer } from '#contracts/r
 import type { Parts } from '#labs/checkpoint.ts';
 import { adapter } from '#labs/lab-06-signed-record/adapter.ts';
 import { drawDraft, drawPeople, sealed } from '#labs/lab-06-signed-record/checks/people.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createReference } from '#reference/records/records.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createReference } from '#reference/layers/records/records.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import * as did from '#solutions/lab-06-signed-record/did.ts';
 import * as hello from '#solutions/lab-06-signed-record/hello.ts';

@@ -1,6 +1,6 @@
 /** A node whose Hello covers other facts finds its place among nodes of the reference. */
 import { expect, it } from 'vitest';
-import { checkpoint } from '#labs/gates/gate-1.ts';
+import { checkpoint } from '#labs/harness/gates/gate-1.ts';
 import { adapter } from '#labs/lab-06-signed-record/adapter.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import * as did from '#solutions/lab-06-signed-record/did.ts';

@@ -6,9 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { checkpoint } from '#labs/lab-07-gossip-sync/checkpoint.ts';
 import { FAULTS, type Fault } from '#labs/lab-07-gossip-sync/checks/specimens.ts';
 import { findLab } from '#labs/catalog.ts';
-import { grade, stop } from '#labs/grading/grade.ts';
-import { replay } from '#labs/grading/replay.ts';
-import { solutionOf } from '#labs/matrix/field.ts';
+import { grade, stop } from '#labs/harness/grading/grade.ts';
+import { replay } from '#labs/harness/grading/replay.ts';
+import { solutionOf } from '#labs/harness/matrix/field.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import * as answers from '#solutions/lab-07-gossip-sync/answers.ts';
 

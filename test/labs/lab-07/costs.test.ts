@@ -1,8 +1,8 @@
 /** What a pass says of costs, and whom a node can reach: read off runs and schedules. */
 import { describe, expect, it } from 'vitest';
-import { besideReference, costsOf } from '#labs/world/costs.ts';
-import { reachable } from '#labs/world/links.ts';
-import type { Event, Run } from '#labs/world/run.ts';
+import { besideReference, costsOf } from '#labs/harness/gossip-world/costs.ts';
+import { reachable } from '#labs/harness/gossip-world/links.ts';
+import type { Event, Run } from '#labs/harness/gossip-world/run.ts';
 
 const say = (atMs: number, to: string, entries: readonly string[]): Event => ({
   atMs,

@@ -1,10 +1,10 @@
 /** What is not written yet is not held against what stands on it. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { feedback } from '#labs/commands/verdict/feedback.ts';
-import { plain } from '#labs/commands/desk/layout.ts';
-import { grade, stop, type Edit } from '#labs/grading/grade.ts';
-import { exitCodeOf } from '#labs/grading/result.ts';
+import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
+import { plain } from '#labs/harness/context/layout.ts';
+import { grade, stop, type Edit } from '#labs/harness/grading/grade.ts';
+import { exitCodeOf } from '#labs/harness/grading/result.ts';
 
 const lab = findLab('07')!;
 const folder = 'solutions/lab-07-gossip-sync';

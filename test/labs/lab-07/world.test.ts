@@ -1,10 +1,10 @@
 /** The world of lab 07: it repeats itself, does what its steps say, and its settings are the real node's. */
 import { describe, expect, it } from 'vitest';
 import { readSettings } from '#reference/config.ts';
-import { drawSteps, healed, smallerSchedules } from '#labs/world/draw.ts';
-import type { Event } from '#labs/world/run.ts';
-import { NAMES, readStep, type Step } from '#labs/world/step.ts';
-import { SETTINGS, play } from '#labs/world/world.ts';
+import { drawSteps, healed, smallerSchedules } from '#labs/harness/gossip-world/draw.ts';
+import type { Event } from '#labs/harness/gossip-world/run.ts';
+import { NAMES, readStep, type Step } from '#labs/harness/gossip-world/step.ts';
+import { SETTINGS, play } from '#labs/harness/gossip-world/world.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
 const TWO = ['ann', 'ben'] as const;

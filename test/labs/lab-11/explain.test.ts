@@ -1,6 +1,6 @@
 /** 11.10 has few enough questions to try each of them: no student gets one that a wrong idea answers. */
 import { expect, it } from 'vitest';
-import { drawFor } from '#labs/grading/target.ts';
+import { drawFor } from '#labs/harness/grading/target.ts';
 import { explainCheck } from '#labs/lab-11-discovery/checks/explain.ts';
 import { explain } from '#solutions/lab-11-discovery/answers.ts';
 

@@ -1,6 +1,6 @@
 /** Listens to mDNS at an address, asks for nodes every few seconds, and prints each response as a line of JSON. */
 import multicastDns from 'multicast-dns';
-import { SERVICE, type Answer } from '#reference/discovery/service.ts';
+import { SERVICE, type Answer } from '#reference/host/mdns/service.ts';
 
 const ASK_MS = 10_000;
 

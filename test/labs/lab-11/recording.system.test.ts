@@ -16,9 +16,9 @@ import {
   type Packet,
   type Recording,
 } from '#labs/lab-11-discovery/recording/recording.ts';
-import { create } from '#reference/discovery/discovery.ts';
-import { SERVICE, sightingsIn } from '#reference/discovery/service.ts';
-import { publicKeyOf } from '#reference/transport/quic/identity.ts';
+import { create } from '#reference/layers/discovery/discovery.ts';
+import { SERVICE, sightingsIn } from '#reference/host/mdns/service.ts';
+import { publicKeyOf } from '#reference/host/transport/quic/identity.ts';
 import { didOf } from '#test/network/quic-pair.ts';
 import { cleanUp, until } from '#test/support/command.ts';
 import { launchAvahi, layCable, whyNoCable } from '#test/support/namespaces.ts';

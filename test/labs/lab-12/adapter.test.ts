@@ -1,8 +1,8 @@
 /** The stewards of a node decide by a learner's quorum, and all else in the layer is the reference's. */
 import { expect, it } from 'vitest';
 import { adapter } from '#labs/lab-12-swarm-consensus/adapter.ts';
-import { faultOfOffice } from '#reference/council/decisions.ts';
-import { create as createReference } from '#reference/swarm/swarm.ts';
+import { faultOfOffice } from '#reference/layers/council/decisions.ts';
+import { create as createReference } from '#reference/layers/swarm/swarm.ts';
 import * as quorum from '#solutions/lab-12-swarm-consensus/quorum.ts';
 import * as honestAlone from '#solutions/lab-12-swarm-consensus/wheats/honest-alone/quorum.ts';
 

@@ -1,8 +1,8 @@
 /** Another fate for a message of the past. The steps that come out are played again in the labs' world. */
 import { expect, it } from 'vitest';
-import { amendmentsOf } from '#labs/play/amending.ts';
-import type { Step } from '#labs/world/step.ts';
-import { playTrio } from '#labs/world/trio.ts';
+import { amendmentsOf } from '#labs/harness/play/amending.ts';
+import type { Step } from '#labs/harness/gossip-world/step.ts';
+import { playTrio } from '#labs/harness/gossip-world/trio.ts';
 
 /** The steps that give another fate to the first message with this entry on its way, by decision. */
 const amended = (entry: string, from: string, to: string, ...steps: readonly Step[]) => {

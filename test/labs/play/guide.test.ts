@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { momentsOf } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
-import { guideOf, newsOf, standingOf, stepRows } from '#labs/play/guide.ts';
-import { lettersOf, stepFor } from '#labs/play/letters.ts';
-import { withDecisions } from '#labs/play/decisions.ts';
-import { recordingOf } from '#labs/world/recording.ts';
-import type { Step } from '#labs/world/step.ts';
-import { playTrio } from '#labs/world/trio.ts';
+import { guideOf, newsOf, standingOf, stepRows } from '#labs/harness/play/guide.ts';
+import { lettersOf, stepFor } from '#labs/harness/play/letters.ts';
+import { withDecisions } from '#labs/harness/play/decisions.ts';
+import { recordingOf } from '#labs/harness/gossip-world/recording.ts';
+import type { Step } from '#labs/harness/gossip-world/step.ts';
+import { playTrio } from '#labs/harness/gossip-world/trio.ts';
 
 const recorded = (...steps: readonly Step[]): Recording => {
   const recording = recordingOf(playTrio(steps));

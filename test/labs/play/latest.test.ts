@@ -1,6 +1,6 @@
 /** One piece of work at a time: of those who wait, only the newest is served. */
 import { expect, it } from 'vitest';
-import { createLatest, REPLACED } from '#labs/play/latest.ts';
+import { createLatest, REPLACED } from '#labs/harness/play/latest.ts';
 import { later } from './later.ts';
 
 /** Work that ends when it is told to. */

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { hasDisplay, openPrivately, remoteLines } from '#labs/play/opening.ts';
+import { hasDisplay, openPrivately, remoteLines } from '#labs/harness/play/opening.ts';
 import { cleanUp, launch, ROOT, temporary, within } from '#test/support/command.ts';
 
 afterAll(cleanUp);

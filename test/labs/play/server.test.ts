@@ -2,8 +2,13 @@
 import { request as httpRequest } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { BODY_BYTES_MAX, type PlayServer, startPlayServer, STEPS_MAX } from '#labs/play/server.ts';
-import type { Played, World } from '#labs/play/world.ts';
+import {
+  BODY_BYTES_MAX,
+  type PlayServer,
+  startPlayServer,
+  STEPS_MAX,
+} from '#labs/harness/play/server.ts';
+import type { Played, World } from '#labs/harness/play/world.ts';
 import { within } from '#test/support/command.ts';
 import { later } from './later.ts';
 

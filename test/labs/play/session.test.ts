@@ -1,7 +1,7 @@
 /** A session: what a person does, and what is shown then. The server is one that the test plays. */
 import { describe, expect, it } from 'vitest';
-import { createSession, Ended, type Server, type View } from '#labs/play/session.ts';
-import type { Played, Standing } from '#labs/play/world.ts';
+import { createSession, Ended, type Server, type View } from '#labs/harness/play/session.ts';
+import type { Played, Standing } from '#labs/harness/play/world.ts';
 import { later } from './later.ts';
 
 const playedOf = (steps: readonly string[], more: Partial<Played> = {}): Played => ({

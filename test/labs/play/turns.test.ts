@@ -1,6 +1,6 @@
 /** Turns: who goes back and does something else keeps what was there. */
 import { describe, expect, it } from 'vitest';
-import { act, begin, choose, firstDifference, leaveOut, turnOf } from '#labs/play/turns.ts';
+import { act, begin, choose, firstDifference, leaveOut, turnOf } from '#labs/harness/play/turns.ts';
 
 const three = begin(['hold', 'write ann', 'pass ann ben']);
 

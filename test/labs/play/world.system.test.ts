@@ -3,11 +3,11 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { grade } from '#labs/grading/grade.ts';
-import { replay } from '#labs/grading/replay.ts';
-import { openWorld } from '#labs/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/play/play.ts';
-import type { World } from '#labs/play/world.ts';
+import { grade } from '#labs/harness/grading/grade.ts';
+import { replay } from '#labs/harness/grading/replay.ts';
+import { openWorld } from '#labs/harness/play/open-world.ts';
+import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import type { World } from '#labs/harness/play/world.ts';
 import { cleanUp, ROOT, temporary, within } from '#test/support/command.ts';
 
 const lab = findLab('07')!;

@@ -1,11 +1,11 @@
 /** The learner's own schedules: how their file is read, played and named by a token. */
 import { describe, expect, it } from 'vitest';
-import { wholePlay } from '#labs/world/draw.ts';
-import { judgeRun } from '#labs/world/laws.ts';
-import { lineOf, readLine, withDigests, withoutDigests } from '#labs/world/own.ts';
-import { numberOf, stepOf } from '#labs/world/step-numbers.ts';
-import { NAMES, readStep, type Step } from '#labs/world/step.ts';
-import { play } from '#labs/world/world.ts';
+import { wholePlay } from '#labs/harness/gossip-world/draw.ts';
+import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
+import { lineOf, readLine, withDigests, withoutDigests } from '#labs/harness/gossip-world/own.ts';
+import { numberOf, stepOf } from '#labs/harness/gossip-world/step-numbers.ts';
+import { NAMES, readStep, type Step } from '#labs/harness/gossip-world/step.ts';
+import { play } from '#labs/harness/gossip-world/world.ts';
 import { own } from '#labs/lab-07-gossip-sync/checks/gossip.ts';
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';

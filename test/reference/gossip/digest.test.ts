@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { CLOCK_COMPONENTS_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createLog } from '#reference/gossip/topic-log.ts';
-import { create as createReconciliation } from '#reference/reconciliation/plain.ts';
+import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import { create as createReconciliation } from '#reference/layers/reconciliation/plain.ts';
 import { announce, facing, mallory, villageOf } from '#test/support/facing.ts';
 import {
   HOURS,

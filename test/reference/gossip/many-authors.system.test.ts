@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create as createRecords } from '#reference/records/records.ts';
+import { create as createRecords } from '#reference/layers/records/records.ts';
 import {
   asJson,
   content,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { create as createFrames } from '#reference/frames/frames.ts';
+import { create as createFrames } from '#reference/layers/frames/frames.ts';
 import { courted, digestOf, facing, mallory, pullsTo, trudy } from '#test/support/facing.ts';
 import {
   HOURS,

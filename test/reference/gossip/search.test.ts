@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PullRequest, PullResponse, TopicMessage } from '#contracts/messages.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
-import { fill } from '#reference/reconciliation/filter.ts';
-import { create as createPlain } from '#reference/reconciliation/plain.ts';
-import { create as createFull } from '#reference/reconciliation/reconciliation.ts';
+import { fill } from '#reference/layers/reconciliation/filter.ts';
+import { create as createPlain } from '#reference/layers/reconciliation/plain.ts';
+import { create as createFull } from '#reference/layers/reconciliation/reconciliation.ts';
 import { courted, digestOf, facing, mallory, pullsTo, trudy } from '#test/support/facing.ts';
 import { saltOf } from '#test/support/holdings.ts';
 import {

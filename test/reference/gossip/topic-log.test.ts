@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CreateTopicLog, TopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { create } from '#reference/gossip/topic-log.ts';
+import { create } from '#reference/layers/gossip/topic-log.ts';
 import { mallory, quinn, trudy } from '#test/support/facing.ts';
 import { HOURS, chain, idOf, inventedId, write } from '#test/support/village.ts';
 

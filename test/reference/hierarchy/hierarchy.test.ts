@@ -1,8 +1,8 @@
 /** Groups and ambassadors: the shape, what it costs, and what becomes of a swarm whose ambassadors are silent. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { create } from '#reference/hierarchy/hierarchy.ts';
-import { blake3 } from '#reference/swarm/blake3.ts';
+import { create } from '#reference/layers/hierarchy/hierarchy.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, contactsOf, flatOverlay } from '#reference/swarm/engines/draws.ts';
 import type { HierarchyOptions, Overlay } from '#contracts/hierarchy.ts';

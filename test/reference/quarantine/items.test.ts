@@ -15,8 +15,8 @@ import {
   type QuarantineLimits,
   type QuarantineRecord,
 } from '#contracts/quarantine.ts';
-import { createItems, type Items } from '#reference/quarantine/items.ts';
-import { numberIn, readItem } from '#reference/quarantine/stored.ts';
+import { createItems, type Items } from '#reference/layers/quarantine/items.ts';
+import { numberIn, readItem } from '#reference/layers/quarantine/stored.ts';
 
 const LIMITS: QuarantineLimits = {
   itemsMax: QUARANTINE_ITEMS_MAX,

@@ -12,10 +12,10 @@ import { LEDGER_STATUSES } from '#contracts/ledger.ts';
 import type { MergeDecision } from '#contracts/merge.ts';
 import { QUARANTINE_REASONS, REASON_OF, statusesOf } from '#contracts/quarantine.ts';
 import { RECORD_STATUSES, type SignedRecord } from '#contracts/records.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { create as createLedger } from '#reference/ledger/ledger.ts';
-import { FATES } from '#reference/quarantine/undelivered.ts';
-import { create as createQuarantine } from '#reference/quarantine/quarantine.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
+import { FATES } from '#reference/layers/quarantine/undelivered.ts';
+import { create as createQuarantine } from '#reference/layers/quarantine/quarantine.ts';
 import {
   alice,
   bob,

@@ -2,8 +2,13 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Filter } from '#contracts/messages.ts';
-import { fill, FILTER_IDS_MAX, openFilter, shapeOf } from '#reference/reconciliation/filter.ts';
-import { keyOf, saltedHash } from '#reference/reconciliation/salted.ts';
+import {
+  fill,
+  FILTER_IDS_MAX,
+  openFilter,
+  shapeOf,
+} from '#reference/layers/reconciliation/filter.ts';
+import { keyOf, saltedHash } from '#reference/layers/reconciliation/salted.ts';
 import { saltOf } from '#test/support/holdings.ts';
 
 const idOf = (text: string): RecordId =>

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { IdIndex } from '#contracts/knowledge.ts';
-import { create as createContent } from '#reference/content/content.ts';
-import { createIdTree } from '#reference/reconciliation/id-tree.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { createIdTree } from '#reference/layers/reconciliation/id-tree.ts';
 
 const content = createContent();
 const idOf = (number: number): RecordId =>

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { fill, openFilter } from '#reference/reconciliation/filter.ts';
-import { create as createPlain } from '#reference/reconciliation/plain.ts';
-import { create as createContent } from '#reference/content/content.ts';
+import { fill, openFilter } from '#reference/layers/reconciliation/filter.ts';
+import { create as createPlain } from '#reference/layers/reconciliation/plain.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
 import {
   authorOf,
   branchOf,

@@ -7,7 +7,7 @@ import {
   reportLeaf,
   rootMessage,
 } from '#reference/swarm/audit.ts';
-import { createTree } from '#reference/swarm/merkle.ts';
+import { createTree } from '#reference/layers/swarm/merkle.ts';
 import { firstState, hashOf, KEYS, numbersBelow, withBitTurned } from './support.ts';
 
 const AGGREGATOR = 7;

@@ -3,7 +3,7 @@ import { blake3 as library } from '@noble/hashes/blake3.js';
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { blake3, blake3Parent } from '#reference/swarm/blake3.ts';
+import { blake3, blake3Parent } from '#reference/layers/swarm/blake3.ts';
 
 /** The input of the official vectors: 0 to 250, again and again. */
 const vectorInput = (length: number): Uint8Array =>

@@ -1,8 +1,8 @@
 /** The bulk engine: its model, its hooks, its refusal to let silent agents take part, its hash. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { create as hierarchyOf } from '#reference/hierarchy/hierarchy.ts';
-import { blake3 } from '#reference/swarm/blake3.ts';
+import { create as hierarchyOf } from '#reference/layers/hierarchy/hierarchy.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 import { bulkRun, type BulkOptions } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, contactsOf, flatOverlay } from '#reference/swarm/engines/draws.ts';
 

@@ -8,7 +8,7 @@ import {
   decodeCertificate,
   encodeCertificate,
 } from '#reference/swarm/certificate.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { isVoteAuthentic } from '#reference/swarm/vote.ts';
 import { firstState, KEYS, numbersBelow, votesFor, withBitTurned } from './support.ts';
 

@@ -1,7 +1,7 @@
 /** Two engines, one semantics: the same informed count in every round, flat and in groups, with silent agents. */
 import { describe, expect, it } from 'vitest';
-import { create as hierarchyOf } from '#reference/hierarchy/hierarchy.ts';
-import { blake3 } from '#reference/swarm/blake3.ts';
+import { create as hierarchyOf } from '#reference/layers/hierarchy/hierarchy.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, flatOverlay } from '#reference/swarm/engines/draws.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';

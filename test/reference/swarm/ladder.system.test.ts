@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkCertificate } from '#reference/swarm/certificate.ts';
 import { checkEvidence } from '#reference/swarm/evidence.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { adversaryOf, run, shares, told } from './runs.ts';
 import { KEYS, numbersBelow } from './support.ts';
 

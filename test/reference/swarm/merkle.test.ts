@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MerkleProof } from '#contracts/swarm.ts';
-import { blake3 } from '#reference/swarm/hash.ts';
-import { createTree, merkle, siblingsCount } from '#reference/swarm/merkle.ts';
+import { blake3 } from '#reference/layers/swarm/hash.ts';
+import { createTree, merkle, siblingsCount } from '#reference/layers/swarm/merkle.ts';
 import { withBitTurned } from './support.ts';
 
 const leavesOf = (count: number): readonly Uint8Array[] =>

@@ -5,7 +5,7 @@ import { contactsOf, flatOverlay } from '#reference/swarm/engines/draws.ts';
 import { createKeys } from '#reference/swarm/engines/keys.ts';
 import { playMessages, runMessages } from '#reference/swarm/engines/message-engine.ts';
 import type { MessageOptions } from '#reference/swarm/engines/options.ts';
-import { genesis } from '#reference/swarm/state.ts';
+import { genesis } from '#reference/layers/swarm/state.ts';
 import { adversaryOf, run, told } from './runs.ts';
 import { numbersBelow } from './support.ts';
 

@@ -1,7 +1,7 @@
 /** The laws of the swarm under many seeds, at a hundred thousand agents and at a million. */
 import { describe, expect, it } from 'vitest';
-import { create as hierarchyOf } from '#reference/hierarchy/hierarchy.ts';
-import { blake3 } from '#reference/swarm/blake3.ts';
+import { create as hierarchyOf } from '#reference/layers/hierarchy/hierarchy.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import { allOracleBreaches, roundsOf, SEED_TABLE } from '#test/support/swarms.ts';

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TallyStatus } from '#contracts/swarm.ts';
-import { quorumOf } from '#reference/swarm/quorum.ts';
-import { create } from '#reference/swarm/swarm.ts';
-import { createTally } from '#reference/swarm/tally.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import { create } from '#reference/layers/swarm/swarm.ts';
+import { createTally } from '#reference/layers/swarm/tally.ts';
 
 describe('a quorum', () => {
   it('is 7 of 10, 67 of 100, 667 of 1000, and everybody of one', () => {

@@ -10,7 +10,7 @@ import {
   stateBytes,
   stateId,
   VERSION_MAX,
-} from '#reference/swarm/state.ts';
+} from '#reference/layers/swarm/state.ts';
 import { firstState, hashOf, KEYS, stateAfter, withBitTurned } from './support.ts';
 
 const GENESIS = genesis(0);

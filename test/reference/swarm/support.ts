@@ -1,8 +1,8 @@
 /** What the tests of the swarm share: keys, states, votes. */
 import type { SignedState, Standing, SwarmKeys, Vote } from '#contracts/swarm.ts';
-import { blake3, toHex } from '#reference/swarm/hash.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import { createKeys } from '#reference/swarm/engines/keys.ts';
-import { genesis, signState } from '#reference/swarm/state.ts';
+import { genesis, signState } from '#reference/layers/swarm/state.ts';
 import { signVote } from '#reference/swarm/vote.ts';
 
 export const KEYS = createKeys(1_000);

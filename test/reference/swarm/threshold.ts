@@ -7,7 +7,7 @@
  * nobody promises that anything is accepted.
  */
 import { describe, expect, it } from 'vitest';
-import { quorumOf } from '#reference/swarm/quorum.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { fanOutOf, run, shares, told } from './runs.ts';
 
 /** Rounds within which it must be over; measured are 4, 7 and 8. */

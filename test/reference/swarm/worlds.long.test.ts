@@ -9,7 +9,7 @@ import {
   reportLeaf,
   rootMessage,
 } from '#reference/swarm/audit.ts';
-import { createTree } from '#reference/swarm/merkle.ts';
+import { createTree } from '#reference/layers/swarm/merkle.ts';
 import { WORLDS } from '#reference/swarm/worlds/worlds.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { run, told } from '#test/reference/swarm/runs.ts';

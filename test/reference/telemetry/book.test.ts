@@ -8,7 +8,7 @@ import {
   LABEL_CHARACTERS_MAX,
   LABEL_VALUES_MAX,
   SPANS_MAX,
-} from '#reference/telemetry/book.ts';
+} from '#reference/host/telemetry/book.ts';
 
 const valuesOf = (readings: readonly Reading[], name: string): ReadonlyMap<string, number> => {
   const found = readings.find((reading) => reading.name === name);

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BUDGETS, CONDUCTS_MAX, DEEDS, type Deed } from '#contracts/trust.ts';
-import { CONDUCT_HALF_LIFE_MS } from '#reference/trust/conduct.ts';
+import { CONDUCT_HALF_LIFE_MS } from '#reference/layers/trust/conduct.ts';
 import { didOf, edge, ME, trusting } from '#test/support/attesting.ts';
 
 const [ANN, BEN] = [didOf('ann'), didOf('ben')];

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { BUDGETS, BUCKETS_MAX, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
-import { createLimiter } from '#reference/trust/rates.ts';
+import { createLimiter } from '#reference/layers/trust/rates.ts';
 import { attestation, didOf, edge, ME, START_MS, trusting } from '#test/support/attesting.ts';
 
 const [ANN, BEN] = ['ann', 'ben'].map(didOf) as [Did, Did];

@@ -1,8 +1,8 @@
 /** Plays a chapter's schedule in the world of the labs, with the reference's gossip. */
-import { recordingOf } from '../../../../labs/world/recording.ts';
-import type { Play } from '../../../../labs/world/run.ts';
-import { linesOf } from '../../../../labs/world/words.ts';
-import { play } from '../../../../labs/world/world.ts';
+import { recordingOf } from '../../../../labs/harness/gossip-world/recording.ts';
+import type { Play } from '../../../../labs/harness/gossip-world/run.ts';
+import { linesOf } from '../../../../labs/harness/gossip-world/words.ts';
+import { play } from '../../../../labs/harness/gossip-world/world.ts';
 import { report } from './report.ts';
 
 declare const given: Pick<Play, 'names' | 'steps'>;

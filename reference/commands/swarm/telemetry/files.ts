@@ -1,7 +1,7 @@
 /** Writes the recording of a run to the files that the user named, with the encoders of the node. */
 import { omittedOf, STORED_MAX, type Recorder } from '#reference/swarm/telemetry/recorder.ts';
-import { exposeMetrics } from '#reference/telemetry/exposition.ts';
-import { otlpOf } from '#reference/telemetry/otlp.ts';
+import { exposeMetrics } from '#reference/host/telemetry/exposition.ts';
+import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { printable } from '../../../terminal/printable.ts';
 import type { Spoken } from '../../../terminal/words.ts';
 import { grouped } from '../chart.ts';

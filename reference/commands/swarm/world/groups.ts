@@ -1,7 +1,7 @@
 /** A hierarchy that follows the regions: groups inside each region, their ambassadors, and the ambassadors of the regions. */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { firstBy, membersOf, rankBy, startsOf } from '#reference/hierarchy/hierarchy.ts';
-import { blake3 } from '#reference/swarm/blake3.ts';
+import { firstBy, membersOf, rankBy, startsOf } from '#reference/layers/hierarchy/hierarchy.ts';
+import { blake3 } from '#reference/layers/swarm/blake3.ts';
 import { regionStart } from '#reference/swarm/worlds/worlds.ts';
 
 type Group = readonly AgentNumber[];

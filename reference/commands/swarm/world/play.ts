@@ -1,6 +1,6 @@
 /** Plays a plan in its world, and then the baseline: the same world and faults with uniform peers and without groups. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { blake3, toHex } from '#reference/swarm/hash.ts';
+import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import {
   createJourney,
   INTERVAL_MS,

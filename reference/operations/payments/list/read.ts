@@ -5,7 +5,7 @@
 import { parse } from 'csv-parse/sync';
 import { messageOf } from '#contracts/faults.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { asTyped } from '#reference/names/as-typed.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { capital } from '#reference/terminal/words.ts';
 import { readNamedText } from '../../read-input.ts';
 

@@ -2,10 +2,10 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LABS, type Lab } from '#labs/catalog.ts';
-import type { Graded } from '#labs/class/cohort/graded.ts';
-import { sameText } from '#labs/class/report/same-text.ts';
-import { piecesOf } from '#labs/class/report/structure.ts';
-import { solutionOf, wheatsOf } from '#labs/matrix/field.ts';
+import type { Graded } from '#labs/harness/class/cohort/graded.ts';
+import { sameText } from '#labs/harness/class/report/same-text.ts';
+import { piecesOf } from '#labs/harness/class/report/structure.ts';
+import { solutionOf, wheatsOf } from '#labs/harness/matrix/field.ts';
 
 const structure = (text: string) => piecesOf(text).map(({ fingerprint }) => fingerprint);
 

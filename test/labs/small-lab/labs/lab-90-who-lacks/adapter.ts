@@ -3,7 +3,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 import type { Adapter } from '#checkpoint';
-import { create } from '#reference/reconciliation/plain.ts';
+import { create } from '#reference/layers/reconciliation/plain.ts';
 import type { lacking } from './reference.ts';
 
 export const adapter: Adapter = (parts) => {

@@ -1,8 +1,8 @@
 /** A checkpoint that has one of everything: a law of a function, a law of a network, a question, a comparison. */
 import { check, comparison, type Check, type Checkpoint, type Parts } from '#checkpoint';
 import type { Did } from '#contracts/identifiers.ts';
-import { MEMBER_LAYERS } from '#labs/world/member.ts';
-import { playingWith } from '#labs/world/playing.ts';
+import { MEMBER_LAYERS } from '#labs/harness/gossip-world/member.ts';
+import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { adapter } from './adapter.ts';
 import { lacking } from './reference.ts';

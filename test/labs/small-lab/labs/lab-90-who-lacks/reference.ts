@@ -3,7 +3,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { SequenceRange } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
-import { lacking as lackingIn } from '#reference/reconciliation/clocks.ts';
+import { lacking as lackingIn } from '#reference/layers/reconciliation/clocks.ts';
 
 type Clock = ReadonlyMap<Did, number>;
 

@@ -1,5 +1,5 @@
 /** A story of its own: everybody runs the learner's layer, and nobody is told an address. */
-import type { Story } from '#labs/graft/story.ts';
+import type { Story } from '#labs/harness/graft/story.ts';
 import { agree, allLinked, pay } from '#reference/commands/stage.ts';
 
 export const story: Story = {

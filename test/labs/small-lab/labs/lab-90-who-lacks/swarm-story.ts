@@ -1,5 +1,5 @@
 /** Many agents, and no node: each asks the next one for what it lacks. */
-import type { SwarmStory } from '#labs/graft/story.ts';
+import type { SwarmStory } from '#labs/harness/graft/story.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { lacking } from './reference.ts';

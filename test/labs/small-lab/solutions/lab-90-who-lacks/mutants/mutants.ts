@@ -1,5 +1,5 @@
 /** Mutants of lab 90, one for each check. */
-import type { Mutant } from '#labs/matrix/mutant.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 
 export const mutants: readonly Mutant[] = [
   {

@@ -1,0 +1,284 @@
+/** The four stages of the capstone. Each gives what it proved, or what failed and the layers at fault. */
+import { Fault } from '#contracts/faults.ts';
+import { counted, listed } from '../context/layout.ts';
+import { createTally, type Calls } from '../graft/calls.ts';
+import { playNodes, type Ending } from '../graft/graft.ts';
+import { tellSwarm } from '../graft/swarm.ts';
+import { survey } from '../graft/survey.ts';
+import { troubleWords, type Grafted, type Trouble } from '../graft/trouble.ts';
+import { blame, placeOf } from '../grading/others.ts';
+import type { Where } from '../grading/result.ts';
+import type { Loaded } from '../grading/target.ts';
+import { whereIs } from '../grading/where.ts';
+import { withLoaded } from '../grading/with-loaded.ts';
+import type { Reply } from '../grading/wire.ts';
+import type { Naming } from '../naming.ts';
+import { dayOf } from './day.ts';
+import { suspectsByHalves, suspectsOneByOne, type Suspects } from './suspects.ts';
+import { checkpoint as weekly, weeksOf, type Week } from './week.ts';
+
+/** A layer that a report names. */
+export interface Culprit {
+  readonly lab: Naming['lab'];
+  /** `labs/mine/lab-07-gossip-sync/gossip.ts:41  receive`. */
+  readonly where: string;
+}
+
+export interface Failure {
+  /** The last thing that happened before. */
+  readonly after?: string;
+  readonly saw: string;
+  readonly because?: string;
+  readonly culprits: readonly Culprit[];
+  readonly how: Suspects<unknown>['how'];
+}
+
+/** How a stage ended. */
+export interface Outcome {
+  /** In a few words. */
+  readonly text: string;
+  readonly failure?: Failure;
+  readonly calls?: Calls;
+}
+
+const textOf = ({ pathOf }: Pick<Grafted, 'pathOf'>, { file, line, symbol }: Where): string =>
+  `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
+
+/** The line that a stack leads to, if it is of this layer; else the function in which all of the lab comes together. */
+const culpritOf = async (graft: Grafted, stack = ''): Promise<Culprit> => {
+  const { lab, subject, bundle } = graft;
+  const where = blame(stack, [graft])?.where ?? whereIs(subject, bundle.texts, await placeOf(lab));
+  return { lab, where: textOf(graft, where) };
+};
+
+// --- 1: roll call ---------------------------------------------------------------------------------------
+
+export interface RollCall extends Outcome {
+  /** Layers that go into nodes. */
+  readonly ready: readonly Grafted[];
+  /** Layers that the reference fills, because a task is not written. */
+  readonly unfinished: readonly { readonly lab: Naming['lab']; readonly task: string }[];
+}
+
+/** One layer by itself: the checks of its lab that look at code. */
+const callOne = async ({ lab, subject: { name, folder, pathOf } }: Naming) => {
+  const found = await withLoaded({ lab, subject: name, folder }, async (loaded) => ({
+    graft: { lab, folder, pathOf, subject: loaded.code.subject, bundle: loaded.bundle },
+    ...(await survey(lab, loaded, Infinity)),
+  }));
+  if (found.ok) return found.value;
+  const { reason, where } = found.problem;
+  const place = where ? textOf({ pathOf }, where) : folder;
+  return { problem: { saw: reason, culprits: [{ lab, where: place }], how: 'alone' } as const };
+};
+
+/** Two at a time, in their order. */
+const callAll = async (namings: readonly Naming[]) => {
+  const found: Awaited<ReturnType<typeof callOne>>[] = [];
+  const queue = namings.entries();
+  const work = async (): Promise<void> => {
+    for (const [place, naming] of queue) found[place] = await callOne(naming);
+  };
+  await Promise.all([work(), work()]);
+  return found;
+};
+
+/** Each layer does its own work. */
+export const rollCall = async (namings: readonly Naming[]): Promise<RollCall> => {
+  const ready: Grafted[] = [];
+  const unfinished: { lab: Naming['lab']; task: string }[] = [];
+  const failures: Failure[] = [];
+  for (const [place, found] of (await callAll(namings)).entries()) {
+    const naming = namings[place]!;
+    if ('problem' in found) {
+      failures.push(found.problem);
+    } else if (found.unfinished) {
+      unfinished.push({ lab: naming.lab, task: found.unfinished.task });
+    } else {
+      const { graft, first, failing } = found;
+      ready.push(graft);
+      if (!first) continue;
+      const words = 'finding' in first ? first.finding.headline : first.reason;
+      failures.push({
+        saw: `${failing[0]} fails: ${words}`,
+        ...('finding' in first && { because: first.finding.because }),
+        culprits: [{ lab: naming.lab, where: textOf(graft, first.where) }],
+        how: 'alone',
+      });
+    }
+  }
+  const [failure, ...others] = failures;
+  const all = { ready, unfinished, text: `${counted(ready.length, 'layer')}, each by itself` };
+  if (!failure) return all;
+  const culprits = [...failure.culprits, ...others.flatMap((each) => each.culprits)];
+  return { ...all, text: 'a lab is not passed', failure: { ...failure, culprits } };
+};
+
+// --- 2: a bad week ----------------------------------------------------------------------------------------
+
+/** Runs with one node of the learner's, and with all nodes the learner's. */
+const RUNS = { among: 12, alone: 4 };
+/** A run takes about a second; a slow layer on a busy machine needs more. */
+const LIMITS = { replyMs: 40_000, memoryMB: 512 };
+/** No simulated node has them. */
+const NOT_SIMULATED = ['mailbox', 'snapshot', 'discovery', 'hierarchy'];
+
+type Seen = Pick<Failure, 'saw' | 'because'> & { readonly stack?: string };
+
+/** What a run shows, if it fails. */
+const judge = (week: Week, reply: Reply): Seen | undefined => {
+  const [check] = weekly.checks;
+  switch (reply.kind) {
+    case 'observed': {
+      const finding = check!.judge(week, reply.observation);
+      return finding && { saw: finding.saw, because: finding.because };
+    }
+    case 'threw':
+      return { saw: `${reply.name}: ${reply.message}`, stack: reply.stack };
+    case 'unfinished':
+      return { saw: `task ${reply.task} is not written`, stack: reply.stack };
+    default:
+      return { saw: `a node ${reply.reason}` };
+  }
+};
+
+const playWeeks = async (
+  { runner }: Loaded,
+  weeks: readonly Week[],
+  grafts: readonly Grafted[],
+): Promise<{ readonly payments: number; readonly week?: Week; readonly seen?: Seen }> => {
+  const labs = grafts.map(({ lab }) => lab.number);
+  let payments = 0;
+  let index = 0;
+  for await (const reply of runner.observe(weekly.checks[0]!.id, weeks, labs)) {
+    const week = weeks[index++]!;
+    const seen = judge(week, reply);
+    if (seen) return { payments, week, seen };
+    if (reply.kind === 'observed') {
+      payments += (reply.observation as { readonly acknowledged: number }).acknowledged;
+    }
+  }
+  return { payments };
+};
+
+/** Simulated nodes, with faults and a liar. `note` is told before it begins. */
+export const badWeek = async (
+  all: readonly Grafted[],
+  seed: string,
+  note: (line: string) => void,
+): Promise<Outcome> => {
+  const grafts = all.filter(({ lab }) => !NOT_SIMULATED.includes(lab.layer));
+  if (grafts.length === 0) return { text: 'no simulated node asks these layers' };
+  note(`a bad week is simulated ${RUNS.among + RUNS.alone} times: about half a minute`);
+  const target = {
+    lab: { ...grafts[0]!.lab, files: [], checkpoint: () => Promise.resolve(weekly) },
+    subject: 'capstone',
+    folder: import.meta.dirname,
+    checkpoint: 'labs/harness/capstone/week.ts',
+    others: grafts,
+    limits: LIMITS,
+  };
+  const play = async (loaded: Loaded): Promise<Outcome> => {
+    const weeks = weeksOf(seed, RUNS.among, RUNS.alone);
+    const { payments, week, seen } = await playWeeks(loaded, weeks, grafts);
+    if (!week || !seen) {
+      return { text: `${weeks.length} simulated runs, ${payments} payments, all laws held` };
+    }
+    const stacks = new Map<Grafted, string | undefined>();
+    const { layers, how } = await suspectsOneByOne(grafts, async (some) => {
+      const found = await playWeeks(loaded, [week], some);
+      if (found.seen && some.length === 1) stacks.set(some[0]!, found.seen.stack);
+      return found.seen !== undefined;
+    });
+    const culprits = layers.map((graft) => culpritOf(graft, stacks.get(graft) ?? seen.stack));
+    return {
+      text: `run ${weeks.indexOf(week) + 1} of ${weeks.length}`,
+      failure: { ...seen, culprits: await Promise.all(culprits), how },
+    };
+  };
+  const found = await withLoaded(target, play, grafts);
+  if (!found.ok) throw new Error(found.problem.reason);
+  return found.value;
+};
+
+// --- 3: a real day ------------------------------------------------------------------------------------------
+
+/** Of the learner's layers: the one whose line or function the trouble names. */
+const blamed = (trouble: Trouble, grafts: readonly Grafted[]): Grafted | undefined => {
+  if ('stack' in trouble) return blame(trouble.stack, grafts)?.code;
+  const words = troubleWords(trouble, grafts);
+  return grafts.find(({ lab, pathOf }) =>
+    lab.files.some((file) => words.startsWith(`${pathOf(file)}:`)),
+  );
+};
+
+const sawIn = (ending: Ending, grafts: readonly Grafted[]): string => {
+  if (ending.how === 'trouble') return troubleWords(ending.trouble, grafts);
+  if (ending.how === 'failed' && ending.error instanceof Fault) return ending.error.message;
+  throw ending.how === 'failed' ? ending.error : new Error(ending.how);
+};
+
+const isOfNode = ({ lab }: Grafted): boolean => lab.layer !== 'hierarchy';
+
+/** Three real nodes, of which one runs the learner's layers. `note` is told when it is played again. */
+export const realDay = async (
+  all: readonly Grafted[],
+  note: (line: string) => void,
+): Promise<Outcome> => {
+  const grafts = all.filter(isOfNode);
+  if (grafts.length === 0) return { text: 'no node has these layers' };
+  const tally = createTally();
+  const play = async (some: readonly Grafted[]) => {
+    let after = '';
+    const say = (line: string): void => {
+      after = line;
+    };
+    const story = dayOf(some.some(({ lab }) => lab.layer === 'discovery'));
+    const ending = await playNodes({ story, grafts: some, say, tally }, (found) =>
+      Promise.resolve(found),
+    );
+    return { ending, after };
+  };
+  const { ending, after } = await play(grafts);
+  const calls = tally.sum();
+  if (ending.how === 'told')
+    return { text: 'three processes agree after a cut, a lie and a kill', calls };
+  const saw = sawIn(ending, grafts);
+  const known = ending.how === 'trouble' ? blamed(ending.trouble, grafts) : undefined;
+  const stack = ending.how === 'trouble' && 'stack' in ending.trouble ? ending.trouble.stack : '';
+  const { layers, how } = known
+    ? ({ layers: [known], how: 'alone' } as const)
+    : await suspectsByHalves(grafts, async (some) => {
+        note(`again, with your ${listed(some.map(({ lab }) => lab.layer))}`);
+        return (await play(some)).ending.how !== 'told';
+      });
+  const culprits = await Promise.all(layers.map((graft) => culpritOf(graft, stack)));
+  return { text: 'the three nodes do not agree', failure: { after, saw, culprits, how }, calls };
+};
+
+// --- 4: the swarm ---------------------------------------------------------------------------------------------
+
+/** Many agents in one process, for the labs that have a story of them. */
+export const swarm = async (all: readonly Grafted[]): Promise<Outcome> => {
+  const grafts = all.filter(({ lab }) => lab.swarmStory);
+  if (grafts.length === 0) return { text: 'none of these layers runs in a swarm' };
+  const calls: { [layer: string]: Calls[string] } = {};
+  for (const graft of grafts) {
+    let after = '';
+    const told = await tellSwarm(graft, (line) => {
+      after = line;
+    });
+    Object.assign(calls, told.calls);
+    if (!told.trouble) continue;
+    const stack = 'stack' in told.trouble ? told.trouble.stack : '';
+    const saw = troubleWords(told.trouble, [graft], 'your code');
+    const culprits = [await culpritOf(graft, stack)];
+    return {
+      text: 'agents are deceived or left out',
+      failure: { after, saw, culprits, how: 'alone' },
+      calls,
+    };
+  }
+  const layers = listed(grafts.map(({ lab }) => lab.layer));
+  return { text: `many agents ran your ${layers}`, calls };
+};

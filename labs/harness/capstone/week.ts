@@ -1,0 +1,107 @@
+/**
+ * A bad week in the simulator: four nodes pay each other while frames are lost, the network falls apart, nodes lose power
+ * and a member lies. Laws that must always hold are judged.
+ *
+ * It is a check like those of a lab, so the learner's layers run in the process in which labs are graded.
+ */
+import { createRandom } from '#reference/sim/random.ts';
+import type { Violation } from '#reference/sim/checkers.ts';
+import { planWith } from '#reference/sim/nemesis/draw.ts';
+import type { Plan } from '#reference/sim/nemesis/plan.ts';
+import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
+import { check, type Checkpoint } from '#checkpoint';
+import { nodesWith } from '../gates/nodes.ts';
+
+/** One run. */
+export interface Week {
+  readonly seed: string;
+  /** So many of the four nodes run the learner's layers. */
+  readonly yours: number;
+}
+
+const NODES = 4;
+const PAYMENTS = 30;
+/**
+ * Nobody signs more than two entries with one number. Of more, a node of the reference keeps two, and no lab asks for that.
+ */
+const LIES = ['forge', 'flood', 'replay', 'digest', 'unsolicited'];
+
+/** `among`: one node of the learner's among three of the reference. `alone`: all four are the learner's. */
+export const weeksOf = (seed: string, among: number, alone: number): readonly Week[] =>
+  Array.from({ length: among + alone }, (_, index) => ({
+    seed: `${seed}.${index + 1}`,
+    yours: index < among ? 1 : NODES,
+  }));
+
+const planOf = ({ seed }: Week): Plan =>
+  planWith({
+    seed,
+    nodes: NODES,
+    entries: PAYMENTS,
+    loss: 0.2,
+    duplicates: 0.1,
+    reorder: true,
+    partitions: 1,
+    crashes: 1,
+    nemeses: [createRandom(seed).fork('lie').pick(LIES)],
+  });
+
+type Seen = Pick<SimulationReport, 'verdict' | 'violations' | 'acknowledged'>;
+
+/** What must hold, in the words of a report. */
+const LAWS: { readonly [law in Violation['law']]: string } = {
+  conserved: 'on every node, the balances add up to zero at every moment',
+  kept: 'a payment that was confirmed to its payer reaches every node, and none loses it',
+  genuine: 'no node has an entry that nobody signed',
+  agreed: 'in the end, all nodes have the same entries and show the same balances',
+  alike: 'two nodes give the same verdict about an entry',
+  causal: 'an entry is delivered after everything that it names',
+  single: 'no honest member signs two entries with one number',
+  calm: 'a healthy node does not take itself for a copy, or its disk for damaged',
+  bounded: 'nothing waits for ever, and no queue grows without a limit',
+  quiet: 'nodes that agree send little',
+};
+
+export const checkpoint: Checkpoint = {
+  reference: {},
+  notCovered: '',
+  checks: [
+    check({
+      id: 'week',
+      verb: 'implement',
+      law: 'No law is broken in a bad week',
+      points: 0,
+      place: { file: '', symbol: '' },
+      hints: ['', '', ''],
+      waits: true,
+      inputs: (): readonly Week[] => [],
+      async observe(_, week, layers = {}): Promise<Seen> {
+        const { own, others } = nodesWith(layers);
+        const layersOf = (index: number) => (index >= 0 && index < week.yours ? own : others);
+        const { verdict, violations, acknowledged } = await simulate({
+          plan: planOf(week),
+          layersOf,
+        });
+        return { verdict, violations: violations.slice(0, 1), acknowledged };
+      },
+      judge({ yours }, { verdict, violations: [violation] }) {
+        if (verdict === 'held' || verdict === 'unknown') return undefined;
+        const isStalled = verdict === 'stalled' || !violation;
+        const detail = [
+          ...(isStalled ? ['the nodes never agree, although all faults have ended'] : []),
+          ...(violation ? [`${violation.node}: ${violation.detail}`] : []),
+        ].join('; ');
+        // The first node is the learner's, if only one is.
+        const saw = yours === 1 ? detail.replaceAll('node-1', 'yours') : detail;
+        return {
+          diagnosis: isStalled ? 'stalled' : violation.law,
+          headline: 'a law is broken',
+          saw: `${saw}${yours === 1 ? '' : ' (all four nodes are yours)'}`,
+          expected: '',
+          because: LAWS[isStalled ? 'agreed' : violation.law],
+        };
+      },
+      proves: (count) => `${count} weeks`,
+    }),
+  ],
+};

@@ -1,0 +1,96 @@
+/** The terms of `npm run grade`: whose files, which questions, and which labs. */
+import { existsSync, mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { Desk } from '../context/desk.ts';
+import { isWorkLeft } from '../context/earlier.ts';
+import { changeNote, classOf, questionsOf, seedOfStudent } from '../context/questions.ts';
+import { keepSeed } from '../context/seed.ts';
+import { restoreMissing } from '../commands/files.ts';
+import { NO_SEED } from './class-file.ts';
+import type { StudentTerms } from './grade-student.ts';
+import { takeSubmission, type Taken } from './submissions/submission.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+/** Copies the learner's own files: exactly what a teacher would grade. */
+const takeOwn = async (labs: readonly Lab[], { places, note }: Desk): Promise<Taken> => {
+  const into = temporaryFolder();
+  const taken = new Map<Lab, Taken>();
+  for (const lab of labs) {
+    const moved = isWorkLeft(places, lab) ? restoreMissing(places, lab) : undefined;
+    if (moved !== undefined) note(moved);
+    const folder = places.learners(lab);
+    if (!existsSync(folder)) continue;
+    const place = path.join(into, lab.number);
+    mkdirSync(place);
+    taken.set(lab, await takeSubmission([folder], place, [lab]));
+  }
+  const submissions = [...taken.values()].map(({ submission }) => submission);
+  return {
+    submission: {
+      kind: 'folder',
+      files: Object.fromEntries(submissions.flatMap(({ files }) => Object.entries(files))),
+      notes: submissions.flatMap(({ notes }) => notes),
+    },
+    folderOf: (lab) => taken.get(lab)?.folderOf(lab),
+    seedOf: (lab) => taken.get(lab)?.seedOf(lab),
+  };
+};
+
+/** The files of somebody else, in a folder or a zip file. */
+const takeOther = (of: string, labs: readonly Lab[], { places }: Desk): Promise<Taken> => {
+  if (of === 'reference') {
+    throw new Fault('usage', 'the reference is graded by: npm run lab 07 of reference');
+  }
+  const place =
+    of === 'solution' ? path.join(places.root, 'solutions') : path.resolve(places.here, of);
+  if (!existsSync(place)) {
+    throw new Fault(
+      'usage',
+      of === 'solution' ? 'this kit came without solutions' : `of: there is no folder ${of}`,
+    );
+  }
+  return takeSubmission([place], temporaryFolder(), labs);
+};
+
+export interface Asked {
+  readonly labs: readonly Lab[];
+  /** The folder or zip file that `of` names; undefined: the learner's own files. */
+  readonly of: string | undefined;
+  /** The student whose questions are asked. */
+  readonly as: string | undefined;
+}
+
+/** What a grading needs to know. Throws Fault `usage`. */
+export const termsOf = async ({ labs, of, as }: Asked, desk: Desk): Promise<StudentTerms> => {
+  const classSeed = as === undefined ? undefined : seedOfStudent(desk, as);
+  const taken = await (of === undefined ? takeOwn(labs, desk) : takeOther(of, labs, desk));
+  const { submission, folderOf, seedOf } = taken;
+  const questions = labs.map((lab) => questionsOf(desk, lab));
+  const isOfClass = classSeed !== undefined || (of === undefined && questions[0]!.of === 'class');
+  const name = of === undefined ? desk.state.read().student : path.basename(path.resolve(of));
+  const className = isOfClass ? classOf(desk)?.class : undefined;
+  const others = of === undefined ? 'own' : 'submission';
+  const ownSeedOf = (lab: Lab): string => {
+    if (classSeed !== undefined) return classSeed;
+    if (of === undefined) return questions[labs.indexOf(lab)]!.ownSeed;
+    return seedOf(lab) ?? desk.state.read().ownSeed ?? NO_SEED;
+  };
+  if (of === undefined && as === undefined) {
+    for (const lab of labs.filter(folderOf)) {
+      const changed = changeNote(desk, lab, ownSeedOf(lab));
+      if (changed !== undefined) desk.note(changed);
+      keepSeed(desk.places.learners(lab), ownSeedOf(lab), desk.note);
+    }
+  }
+  return {
+    ...(className !== undefined && { class: className }),
+    student: as ?? name ?? 'you',
+    questions: isOfClass ? 'class' : others,
+    submission,
+    labs,
+    folderOf,
+    ownSeedOf,
+  };
+};

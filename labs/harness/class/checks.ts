@@ -1,0 +1,32 @@
+/**
+ * A hash over everything that decides about points. The npm package lacks these sources: there, a constant takes the place
+ * of this module.
+ */
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { build } from 'esbuild';
+import { ROOT, scriptOptions } from '#start/bundle.mjs';
+
+/** What grades, on both sides of the process boundary, and the checks of all labs. */
+const GRADERS = [
+  'labs/harness/grading/grade.ts',
+  'labs/harness/grading/child/child.ts',
+  'labs/catalog.ts',
+];
+
+/** SHA-256 over the sources of the graders and all that they import, packages excepted. */
+export const hashOfChecks = async (): Promise<string> => {
+  const { metafile } = await build({
+    ...scriptOptions(ROOT, '.'),
+    packages: 'external',
+    entryPoints: GRADERS,
+  });
+  const hash = createHash('sha256');
+  for (const file of Object.keys(metafile.inputs).sort()) {
+    const text = await readFile(path.join(ROOT, file), 'utf8');
+    // Git may have changed the ends of lines.
+    hash.update(JSON.stringify([file, text.replaceAll('\r\n', '\n')]));
+  }
+  return hash.digest('hex');
+};

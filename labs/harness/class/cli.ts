@@ -1,0 +1,71 @@
+/** `npm run grade`: marks for one learner or for a class, and the kit as a class gets it. */
+import { Fault } from '#contracts/faults.ts';
+import { refuseDashes } from '#reference/commands/dashes.ts';
+import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { describeWords, nearest, readWords } from '#reference/terminal/words.ts';
+import type { Desk } from '../context/desk.ts';
+import { hanging } from '../context/layout.ts';
+import { openDesk } from '../context/open.ts';
+import { endOnSignals, signalsHandled } from '../context/signals.ts';
+import { troubleOf } from '../context/trouble.ts';
+import type { Command } from './command.ts';
+import { TEACHERS } from './teachers.ts';
+
+/** Kits without solutions do not have them. */
+const FOR_TEACHERS = ['cohort', 'handout', 'gradescope'];
+
+const typed = process.argv.slice(2);
+const desk = openDesk(typed.includes('json'));
+
+const help = async (name: string, { usage, summary, words }: Command, { say }: Desk) => {
+  say(...hanging('', `npm run grade${name} ${usage}: ${summary}.`));
+  if (Object.keys(words).length > 0) say('', ...describeWords(words));
+  if (name !== '') return EXIT.ok;
+  for (const [other, load] of Object.entries(TEACHERS)) {
+    const { usage, summary } = await load();
+    say('', ...hanging('', `npm run grade ${other} ${usage}: ${summary}.`));
+  }
+  return EXIT.ok;
+};
+
+const perform = async (): Promise<number> => {
+  const [first = '', ...rest] = typed;
+  const other = Object.hasOwn(TEACHERS, first) ? TEACHERS[first] : undefined;
+  const name = other ? ` ${first}` : '';
+  const command = other ? await other() : (await import('./student-command.ts')).student;
+  const said = other ? rest : typed;
+  openEnvelope(said, command.words);
+  await refuseDashes(['grade', ...typed], process.env, command.words);
+  if (said.includes('help')) return help(name, command, desk);
+  if (!other && FOR_TEACHERS.includes(first)) {
+    throw new Fault('usage', `"${first}" is for teachers: it needs a clone of the whole kit`);
+  }
+  const meant = !other && nearest(first, Object.keys(TEACHERS));
+  if (meant) throw new Fault('usage', `"${first}" means nothing here; did you mean "${meant}"?`);
+  return command.run(readWords(said, command.words, command.restMax), desk);
+};
+
+/** A reader that stops early (`| head`) is no error. */
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  process.exit(error.code === 'EPIPE' ? EXIT.ok : EXIT.failed);
+});
+
+const main = async (): Promise<number> => {
+  endOnSignals();
+  try {
+    return await perform();
+  } catch (error) {
+    await signalsHandled();
+    const named = typed.slice(0, Object.hasOwn(TEACHERS, typed[0] ?? '') ? 1 : 0);
+    const name = ['grade', ...named].join(' ');
+    const { out, err, code } = troubleOf(error, desk.places, typed.slice(named.length), name);
+    for (const line of out) console.log(line);
+    for (const line of err) console.error(line);
+    return code;
+  }
+};
+
+const code = closeEnvelope(await main());
+// What still runs beside us ends with us; to wait for it would be seen.
+process.stdout.write('', () => process.exit(code));

@@ -1,0 +1,100 @@
+/** `npm run grade cohort`: grades a class. */
+import path from 'node:path';
+import { isEnvelopeOpen, printJson } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { printable } from '#reference/terminal/printable.ts';
+import { counted, hanging, listed } from '../../context/layout.ts';
+import type { Desk } from '../../context/desk.ts';
+import { shown } from '../../context/places.ts';
+import { findCage } from '../../grading/cage.ts';
+import type { Command } from '../command.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { type Entrants, takeAll } from './entrants.ts';
+import { ownersIn, type Owners } from './owners.ts';
+import { writeReport } from './report.ts';
+import { readRequest, type Request, vocabulary } from './request.ts';
+import { gradeAll, type Progress } from './run.ts';
+
+/** What a teacher should know before the marks come. */
+const sayBeginning = (
+  { note }: Desk,
+  { classFile, list, labs: named }: Request,
+  { strays }: Owners,
+  { entrants, labs }: Entrants,
+): void => {
+  const say = (text: string): void => hanging('', text).forEach((line) => note(line));
+  const numbers = listed(labs.map(({ number }) => number));
+  const all = named ? '' : ': all that somebody worked on';
+  const of = classFile ? ` of ${printable(classFile.class)}` : '';
+  say(
+    `${counted(entrants.length, 'student')}${of}, lab${labs.length === 1 ? '' : 's'} ${numbers}${all}`,
+  );
+  if (!list) say('There is no class list, so the names of the submissions are the students.');
+  if (!classFile) {
+    say(
+      'There is no class.json, so each student is asked the questions of the seed.txt that was handed in.',
+    );
+  }
+  if (strays.length > 0) say(`These submissions belong to nobody on the list: ${listed(strays)}.`);
+};
+
+const MINUTE_MS = 60_000;
+
+/** `12/40   95 of 100  Anna Kovács  about 2 minutes left`. */
+const progressLine = ({ grade, done, total, leftMs }: Progress): string => {
+  const { student, points, pointsMax } = grade;
+  const [count, sum] = [String(total).length, String(pointsMax).length];
+  const head = `${String(done).padStart(count)}/${total}  ${String(points).padStart(sum)} of ${pointsMax}`;
+  const minutes = Math.round((leftMs ?? 0) / MINUTE_MS);
+  const left = minutes > 0 ? `  about ${counted(minutes, 'minute')} left` : '';
+  return `${head}  ${printable(student)}${left}`;
+};
+
+const marksOf = (out: string, graded: Awaited<ReturnType<typeof gradeAll>>) => ({
+  report: path.join(out, 'index.html'),
+  students: graded.map(({ grade: { student, points, pointsMax, complete } }) => ({
+    student,
+    points,
+    pointsMax,
+    complete,
+  })),
+});
+
+const run: Command['run'] = async (spoken, desk) => {
+  const request = await readRequest(spoken, desk.places);
+  const { submissions, out, classFile, withSemicolon } = request;
+  const owners = await ownersIn(submissions, request.list);
+  const entrants = await takeAll(owners.owners, request.labs, temporaryFolder());
+  sayBeginning(desk, request, owners, entrants);
+
+  const cage = await findCage();
+  desk.note(`students' code ${cage.words}`);
+  const students = await gradeAll(entrants, {
+    classFile,
+    cage,
+    out,
+    onKept(count) {
+      if (count > 0) desk.note(`${counted(count, 'result')} of an earlier run did not change`);
+    },
+    onGraded: (progress) => desk.note(progressLine(progress)),
+  });
+  await writeReport(out, {
+    ...(classFile && { class: classFile }),
+    labs: entrants.labs,
+    students,
+    strays: owners.strays,
+    withSemicolon,
+  });
+  const result = marksOf(out, students);
+  if (request.json) printJson(isEnvelopeOpen() ? result : { ok: true, result }, desk.say, 2);
+  else desk.say('', `     open      ${shown(desk.places, path.join(out, 'index.html'))}`);
+  return EXIT.ok;
+};
+
+export const cohort: Command = {
+  usage: 'SUBMISSIONS OUT',
+  summary: 'grades a class',
+  words: vocabulary,
+  restMax: 2,
+  run,
+};

@@ -1,0 +1,114 @@
+/** The words of `npm run grade cohort`: where the submissions are, who is in the class, and which labs count. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
+import { typedPath } from '#reference/terminal/path.ts';
+import { type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { type ClassFile, classFileIn } from '../class-file.ts';
+import { labsNamed, labsOfClass } from '../labs.ts';
+import { LIST_FILE, type Listed, readClassList } from './list.ts';
+
+export const vocabulary: Vocabulary = {
+  labs: {
+    value: 'NUMBERS',
+    summary: 'such as 07,08',
+    byDefault: 'those of the class, or all that somebody worked on',
+  },
+  list: {
+    value: 'FILE',
+    summary: 'the class list: a table with the columns "name" and "also"',
+    byDefault: `${LIST_FILE} in or next to SUBMISSIONS`,
+  },
+  class: {
+    value: 'DIR',
+    summary: 'the folder with class.json',
+    byDefault: 'SUBMISSIONS, the folder around it, or the kit',
+  },
+  semicolon: {
+    summary: 'tables with ";" between the columns: for German, French and other spreadsheets',
+  },
+  json: { summary: 'the marks as JSON' },
+  envelope,
+  help: { summary: 'these lines' },
+};
+
+export interface Request {
+  readonly submissions: string;
+  readonly out: string;
+  /** undefined: all that somebody worked on. */
+  readonly labs: readonly Lab[] | undefined;
+  /** undefined: the submissions are the class. */
+  readonly list: readonly Listed[] | undefined;
+  readonly classFile: ClassFile | undefined;
+  readonly withSemicolon: boolean;
+  readonly json: boolean;
+}
+
+const usage = (message: string): Fault => new Fault('usage', message);
+
+const isFolder = (place: string): boolean =>
+  statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
+
+const submissionsAt = (place: string, typed: string): string => {
+  if (isFolder(place)) return place;
+  throw usage(
+    existsSync(place)
+      ? `${typed} is a file: unpack it, and name the folder with the submissions`
+      : `there is no folder ${typed}`,
+  );
+};
+
+/** An earlier run has made the folder `students` there, and this one continues it. */
+const outAt = (place: string, typed: string, submissions: string): string => {
+  const way = path.relative(submissions, place);
+  if (way === '' || !(way.startsWith('..') || path.isAbsolute(way))) {
+    throw usage(`${typed} is inside the folder of the submissions: name a folder somewhere else`);
+  }
+  if (!existsSync(place)) return place;
+  if (!isFolder(place)) throw usage(`${typed} is a file: name a new folder`);
+  if (readdirSync(place).length > 0 && !isFolder(path.join(place, 'students'))) {
+    throw usage(`${typed} holds other files: name a new folder, or that of an earlier run`);
+  }
+  return place;
+};
+
+/** The class list that was named, or found. */
+const listAt = (named: string | undefined, places: readonly string[]) => {
+  const files = places.map((place) => path.join(place, LIST_FILE));
+  const file = named ?? files.find((each) => existsSync(each));
+  return file === undefined ? undefined : readClassList(file);
+};
+
+/** Reads the class list and the class file too. Throws Fault `usage`. */
+export const readRequest = async (
+  { values, rest }: Spoken,
+  { here, course }: { readonly here: string; readonly course: string },
+): Promise<Request> => {
+  const [from, to] = rest.map((word) => typedPath(word));
+  if (from === undefined || to === undefined) {
+    throw usage('name the folder of the submissions and a new folder: npm run grade cohort SUBMISSIONS OUT'); // prettier-ignore
+  }
+  const submissions = submissionsAt(path.resolve(here, from), from);
+  const out = outAt(path.resolve(here, to), to, submissions);
+  const around = [submissions, path.dirname(submissions)];
+  const [labs, list, classIn] = ['labs', 'list', 'class'].map((word) => values.get(word));
+  const classFolder = classIn === undefined ? undefined : path.resolve(here, classIn);
+  if (classFolder !== undefined && !isFolder(classFolder)) {
+    throw usage(`class: expected the folder with class.json, got ${classIn}`);
+  }
+  const classFile = classFileIn(classFolder === undefined ? [...around, course] : [classFolder]);
+  if (classFolder !== undefined && !classFile) {
+    throw usage(`class: there is no class.json in ${classIn}`);
+  }
+  return {
+    submissions,
+    out,
+    labs: labs === undefined ? labsOfClass(classFile) : labsNamed(labs),
+    list: await listAt(list && path.resolve(here, list), around),
+    classFile,
+    withSemicolon: values.has('semicolon'),
+    json: wantsJson({ values, rest }),
+  };
+};

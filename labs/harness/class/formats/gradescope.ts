@@ -1,0 +1,47 @@
+/**
+ * `results.json` of Gradescope. Every test is visible, because a hidden one would hide the total from the student.
+ */
+import { listed } from '../../context/layout.ts';
+import type { Result } from '../../grading/result.ts';
+import { totalsOf, type Grade } from '../document.ts';
+import { plain } from './plain.ts';
+import { isPass, isUnbegun, linesOf, stateOf } from './told.ts';
+
+/** What a student reads first: how each lab stands. */
+const stateLines = (labs: readonly Result[]): readonly string[] => {
+  const unbegun = labs.filter(isUnbegun).map(({ lab }) => lab);
+  return [
+    ...labs
+      .filter((result) => !isUnbegun(result))
+      .map((result) => {
+        const { lab, points, pointsMax } = result;
+        return `lab ${lab}: ${points} of ${pointsMax} points, ${stateOf(result)}`;
+      }),
+    ...(unbegun.length > 0 ? [`not begun: lab ${listed(unbegun)}`] : []),
+  ];
+};
+
+export const gradescope = (grade: Grade): string => {
+  const { labs, student, submission } = plain(grade);
+  const output = [student, ...submission.notes, ...stateLines(labs)].join('\n');
+  const results = {
+    score: totalsOf(labs).points,
+    output,
+    output_format: 'text',
+    test_output_format: 'text',
+    test_name_format: 'text',
+    visibility: 'visible',
+    tests: labs.flatMap(({ checks }) =>
+      checks.map((check) => ({
+        number: check.id,
+        name: check.law,
+        score: check.points,
+        max_score: check.pointsMax,
+        status: isPass(check) ? 'passed' : 'failed',
+        output: linesOf(check).join('\n'),
+        visibility: 'visible',
+      })),
+    ),
+  };
+  return `${JSON.stringify(results, undefined, 2)}\n`;
+};

@@ -1,0 +1,79 @@
+/** Markdown, for the summary of a run on GitHub. What learners' code says stands in code spans, where nothing has a meaning. */
+import { findLab } from '#labs/catalog.ts';
+import { listed } from '../../context/layout.ts';
+import type { CheckResult, Result } from '../../grading/result.ts';
+import type { Grade } from '../document.ts';
+import { plain } from './plain.ts';
+import {
+  adviceFor,
+  factsOf,
+  headlineOf,
+  isPass,
+  isUnbegun,
+  isUntried,
+  nameOf,
+  reasonOfAll,
+  WORDS,
+} from './told.ts';
+
+/** A text of the kit, in which no sign has a meaning. */
+const words = (text: string): string =>
+  text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|~&#$]/g, String.raw`\$&`);
+
+/** A text of anybody, in one line. A pipe would end the cell of a table. */
+const code = (text: string): string => {
+  const line = text
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .replaceAll('|', String.raw`\|`);
+  const runs = line.match(/`+/g) ?? [];
+  const fence = '`'.repeat(Math.max(0, ...runs.map(({ length }) => length)) + 1);
+  return line === '' ? '' : `${fence} ${line} ${fence}`;
+};
+
+const table = (rows: readonly (readonly string[])[]): readonly string[] => {
+  const lines = rows.map((cells) => `| ${cells.join(' | ')} |`);
+  return [...lines.toSpliced(1, 0, `|${' --- |'.repeat(rows[0]!.length)}`), ''];
+};
+
+const titleOf = (lab: string): string => words(`${lab} ${findLab(lab)?.title ?? ''}`.trim());
+
+const detailsOf = (check: CheckResult): readonly string[] => [
+  `**${words(nameOf(check))}**`,
+  '',
+  `- ${code(headlineOf(check))}`,
+  ...factsOf(check).map(({ name, text }) => `- ${name}: ${code(text)}`),
+  ...adviceFor(check).map(({ what, command }) => `- ${what}: ${code(command)}`),
+  '',
+];
+
+/** Nothing more can be said about labs that nobody has begun. */
+const unbegunLines = (labs: readonly Result[]): readonly string[] =>
+  labs.length === 0 ? [] : [`Not begun: lab ${listed(labs.map(({ lab }) => lab))}`];
+
+const labLines = (result: Result): readonly string[] => {
+  const { lab, checks, points, pointsMax } = result;
+  const shared = reasonOfAll(result);
+  const head = [`## ${titleOf(lab)}: ${points} of ${pointsMax} points`, ''];
+  if (shared !== undefined) return [...head, code(shared), ''];
+  const rows = checks.map((check) => [
+    words(nameOf(check)),
+    WORDS[check.verdict],
+    `${check.points} of ${check.pointsMax}`,
+  ]);
+  const wrong = checks.filter((check) => !isPass(check) && !isUntried(check));
+  return [...head, ...table([['Check', 'Result', 'Points'], ...rows]), ...wrong.flatMap(detailsOf)];
+};
+
+export const markdown = (grade: Grade): string => {
+  const { points, pointsMax, submission, labs } = plain(grade);
+  const lines = [
+    `# ${points} of ${pointsMax} points`,
+    '',
+    ...submission.notes.map((note) => `- ${code(note)}`),
+    ...(submission.notes.length > 0 ? [''] : []),
+    ...labs.filter((result) => !isUnbegun(result)).flatMap(labLines),
+    ...unbegunLines(labs.filter(isUnbegun)),
+  ];
+  return `${lines.join('\n').trimEnd()}\n`;
+};

@@ -1,0 +1,126 @@
+/** Grades all labs of one student, and always has a whole document to show. */
+import { join } from 'node:path';
+import { messageOf } from '#contracts/faults.ts';
+import { ROOT } from '#start/built.mjs';
+import { systemAdvice } from '#start/system-errors.mjs';
+import type { Lab } from '#labs/catalog.ts';
+import { filesIn, isSameFile } from '../context/folder.ts';
+import { seedFor } from '../commands/verdict/grader.ts';
+import type { Cage } from '../grading/cage.ts';
+import { notPassed } from '../grading/check.ts';
+import { grade } from '../grading/grade.ts';
+import type { CheckResult, Result, Verdict } from '../grading/result.ts';
+import { hashOf } from '../grading/subject.ts';
+import { totalsOf, type Grade } from './document.ts';
+import { kitHere } from './kit.ts';
+
+export interface StudentTerms extends Pick<
+  Grade,
+  'class' | 'student' | 'questions' | 'submission'
+> {
+  readonly labs: readonly Lab[];
+  /** The folder with the student's files of a lab; undefined: nothing was handed in. */
+  readonly folderOf: (lab: Lab) => string | undefined;
+  /** The seed of the questions. */
+  readonly ownSeedOf: (lab: Lab) => string;
+  /** Processes that share the checks of a lab; as many as this computer can use, if not said. */
+  readonly children?: number;
+  /** What keeps the student's code from files, programs and the network. */
+  readonly cage?: Cage;
+  /** Called at the beginning and after each check, with a document that can be written. */
+  readonly onChange?: (grade: Grade) => void;
+}
+
+const STOPPED = 'not graded: the grader was stopped';
+const NOT_HANDED_IN = 'no files of this lab';
+const UNTOUCHED = 'nothing is written yet';
+
+/** Whether each file that a learner writes is the stub's, or not there. */
+const isUntouched = (lab: Lab, folder: string): boolean => {
+  const stub = join(ROOT, 'labs', lab.name, 'stub');
+  const names = filesIn(folder);
+  return lab.files.every((file) => !names.includes(file) || isSameFile(folder, stub, file));
+};
+
+/** The result of a lab in which no check has run. */
+const withoutRun = async (
+  lab: Lab,
+  ownSeed: string,
+  verdict: Verdict,
+  reason: string,
+): Promise<Result> => {
+  const { checks, notCovered } = await lab.checkpoint();
+  const results = checks.map((check) => notPassed(check, reason, verdict));
+  return {
+    schema: 'murmuration/result/1',
+    lab: lab.number,
+    subject: 'mine',
+    seed: seedFor(ownSeed, lab),
+    code: hashOf(new Map()),
+    checks: results,
+    ...totalsOf(results),
+    notCovered,
+  };
+};
+
+const withCheck = (result: Result, check: CheckResult): Result => {
+  const checks = result.checks.map((each) => (each.id === check.id ? check : each));
+  return { ...result, checks, ...totalsOf(checks) };
+};
+
+/**
+ * Grades them in turn. A lab whose files are the stub's is not run: nothing of it is written. What goes wrong with one lab
+ * stands in the result of that lab.
+ */
+export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
+  const { labs, folderOf, ownSeedOf, children, cage, onChange, student, questions, submission } =
+    terms;
+  const kit = await kitHere();
+  const results = await Promise.all(
+    labs.map((lab) => withoutRun(lab, ownSeedOf(lab), 'environment', STOPPED)),
+  );
+  const current = (): Grade => ({
+    schema: 'murmuration/grade/1',
+    kit,
+    ...(terms.class !== undefined && { class: terms.class }),
+    student,
+    questions,
+    submission,
+    complete: results.every(({ checks }) =>
+      checks.every(({ verdict }) => verdict !== 'environment'),
+    ),
+    ...totalsOf(results),
+    labs: [...results],
+  });
+
+  const gradeLab = async (lab: Lab, place: number): Promise<Result> => {
+    const folder = folderOf(lab);
+    const ownSeed = ownSeedOf(lab);
+    if (folder === undefined) return withoutRun(lab, ownSeed, 'unfinished', NOT_HANDED_IN);
+    if (isUntouched(lab, folder)) return withoutRun(lab, ownSeed, 'unfinished', UNTOUCHED);
+    return grade({
+      lab,
+      folder,
+      subject: 'mine',
+      seed: seedFor(ownSeed, lab),
+      ownSeed,
+      ...(children !== undefined && { children }),
+      ...(cage && { cage }),
+      onCheck(check) {
+        results[place] = withCheck(results[place]!, check);
+        onChange?.(current());
+      },
+    });
+  };
+
+  onChange?.(current());
+  for (const [place, lab] of labs.entries()) {
+    results[place] = await gradeLab(lab, place).catch((error: unknown) => {
+      const advice = systemAdvice(error);
+      const verdict = advice === undefined ? 'defect' : 'environment';
+      return withoutRun(lab, ownSeedOf(lab), verdict, advice ?? messageOf(error));
+    });
+    onChange?.(current());
+  }
+  return current();
+};

@@ -1,0 +1,92 @@
+/** Which files of the kit students get. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import { listed } from './git.ts';
+
+/** Everything else at the top of a clone stays with the teacher: solutions, class lists, marks. */
+const PARTS = [
+  '.docs',
+  '.gitattributes',
+  '.gitignore',
+  '.npmrc',
+  '.oxlintrc.json',
+  '.package',
+  '.prettierignore',
+  'LICENSE',
+  'README.md',
+  'labs',
+  'manual.md',
+  'modules',
+  'package-lock.json',
+  'package.json',
+  'reference',
+  'test',
+  'tsconfig.json',
+  'vitest.config.ts',
+];
+
+/** Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers. */
+const WITHOUT = [
+  '.package/try-install.mjs',
+  'labs/README.md',
+  'labs/harness/class/cohort/',
+  'labs/harness/class/handout/',
+  'labs/harness/class/report/',
+  'labs/harness/matrix/',
+  'labs/mine/',
+  'modules/manual/development.md',
+  'modules/teaching.md',
+  'test/bench/',
+  'test/docs/',
+  'test/hostile.test.ts',
+  'test/labs/',
+  'test/released/',
+  'test/simulation/faults/faults.test.ts',
+  'test/solutions/',
+  'test/support/mixed.ts',
+  'test/support/released-commands.ts',
+  'test/support/released.ts',
+];
+
+/** Students get the tests of `npm test`. */
+const SLOW_TEST = /\.(?:system|long)\.test\.ts$/;
+
+const isForStudents = (path: string): boolean =>
+  !SLOW_TEST.test(path) &&
+  !WITHOUT.some((left) => (left.endsWith('/') ? path.startsWith(left) : path === left));
+
+export interface KitFiles {
+  /** Paths from the root of the kit, with `/`. */
+  readonly files: readonly string[];
+  /** Files that git does not know, which may be scratch paper or a new lab: they are left out. */
+  readonly unknown: readonly string[];
+}
+
+/**
+ * The files below these paths that git knows, as they lie in the clone, committed or not. So others get what the teacher
+ * has tried.
+ *
+ * Throws Fault `usage` if git does not know the files of this kit.
+ */
+const knownFiles = (root: string, parts: readonly string[]): readonly string[] => {
+  const files = listed(root, '--', ...parts).filter((path) => existsSync(join(root, path)));
+  if (files.includes('package.json')) return files;
+  throw new Fault(
+    'usage',
+    'git does not know the files of this kit, so nobody can tell them from yours. Type "git init", then "git add .", and try again',
+  );
+};
+
+/** What students get. Throws Fault `usage` if git does not know the files of this kit. */
+export const kitFiles = (root: string): KitFiles => ({
+  files: knownFiles(root, PARTS).filter(isForStudents),
+  unknown: listed(root, '--others', '--exclude-standard', '--', ...PARTS).filter(isForStudents),
+});
+
+/** What a program needs to grade submissions. */
+const GRADER = ['labs', 'reference', 'package-lock.json', 'package.json', 'tsconfig.json'];
+
+/** The files of an autograder: no solutions, tests or pages. Throws Fault `usage` like `kitFiles`. */
+export const graderFiles = (root: string): readonly string[] =>
+  knownFiles(root, GRADER).filter((path) => !path.endsWith('.md'));

@@ -1,0 +1,21 @@
+/** Which labs a command is about: those that were typed, or those that count in a class. */
+import { Fault } from '#contracts/faults.ts';
+import { listed } from '#reference/terminal/words.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import { labOf } from '../commands/request.ts';
+import type { ClassFile } from './class-file.ts';
+
+/** The labs that were typed, such as `07 gossip` or `07,08`, in the order of the course. Throws Fault `usage`. */
+export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
+  const named = typed.flatMap(listed).map((name) => {
+    const lab = labOf(name);
+    if (lab) return lab;
+    const known = LABS.map(({ number }) => number).join(', ');
+    throw new Fault('usage', `this kit has no lab "${name}"; it has ${known}`);
+  });
+  return LABS.filter((lab) => named.includes(lab));
+};
+
+/** The labs that count in a class; undefined if its teacher named none. Throws Fault `usage` if the kit lacks one. */
+export const labsOfClass = (classFile: ClassFile | undefined): readonly Lab[] | undefined =>
+  classFile?.labs && labsNamed(...classFile.labs);

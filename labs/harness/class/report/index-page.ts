@@ -1,0 +1,170 @@
+/**
+ * The page that a teacher opens after grading a class. Its order is the order of work: what must be decided before marks
+ * are published, what to talk about in class, which checks to doubt, and then every student.
+ */
+import { counted } from '../../context/layout.ts';
+import type { Finding } from '#checkpoint';
+import { type Cohort, folderNameOf, type Graded } from '../cohort/graded.ts';
+import { escaped, pageOf } from '../page.ts';
+import { type CheckCount, isSuspicious } from './checks.ts';
+import { type Concern, hasHandedIn } from './concerns.ts';
+import { grouped } from './grouped.ts';
+import { hasMutants, type Misconception } from './misconceptions.ts';
+import type { SameText } from './same-text.ts';
+import { STYLE } from './style.ts';
+
+export interface Findings {
+  readonly concerns: readonly Concern[];
+  readonly misconceptions: readonly Misconception[];
+  readonly checks: readonly (readonly CheckCount[])[];
+  readonly sameText: readonly SameText[];
+}
+
+/** So many checks fit into a lesson. */
+const TALKS_MAX = 3;
+/** More mistakes and sentences than these are in misconceptions.csv. */
+const MISTAKES_MAX = 3;
+const SENTENCES_MAX = 2;
+
+/** @param part of the student's page: `#check-07.4` */
+const linksTo = (students: readonly Graded[], part = ''): string =>
+  students
+    .map(({ student: { name } }) => {
+      const folder = encodeURIComponent(folderNameOf(name));
+      return `<a href="students/${folder}/index.html${part}">${escaped(name)}</a>`;
+    })
+    .join(', ');
+
+const studentsIn = (mistakes: readonly Misconception[]): number =>
+  mistakes.reduce((sum, { students }) => sum + students.length, 0);
+
+const concernOf = ({ title, advice, facts }: Concern): string => {
+  const lines = facts.map(({ students, text }) => {
+    const parts = [linksTo(students), escaped(text)].filter((part) => part !== '');
+    return `<li>${parts.join(': ')}</li>`;
+  });
+  const hint = advice === undefined ? '' : `<p class="faint">${escaped(advice)}</p>`;
+  return `<section><h3>${escaped(title)}</h3>${hint}<ul>${lines.join('\n')}</ul></section>`;
+};
+
+const exampleOf = ({ input, saw, expected, because }: Finding): string => {
+  const rows = Object.entries({ input, saw, expected, because }).flatMap(([name, text]) =>
+    text === undefined ? [] : [`<dt>${name}</dt><dd>${escaped(text)}</dd>`],
+  );
+  return `<dl>${rows.join('\n')}</dl>`;
+};
+
+/** What is wrong, who has it, and what they may believe. */
+const mistakeOf = ({ check, finding, mutants, students }: Misconception): string => {
+  const sentences = mutants.slice(0, SENTENCES_MAX).map(({ misconception }) => misconception);
+  const beliefs = sentences.map((sentence) => `<q>${escaped(sentence)}</q>`).join(' or ');
+  return `<li><b>${escaped(finding.headline)}</b>: ${linksTo(students, `#check-${check.id}`)}${beliefs === '' ? '' : `<br>${beliefs}`}</li>`;
+};
+
+/** @param mistakes in one check, the most frequent first */
+const checkTalkOf = (mistakes: readonly Misconception[]): string => {
+  const { lab, check, finding } = mistakes[0]!;
+  const { file, symbol } = check.place;
+  const left = mistakes.length - MISTAKES_MAX;
+  const more = left > 0 ? `<li class="faint">${left} more in misconceptions.csv</li>` : '';
+  return `<section>
+<h3>${check.id} ${escaped(check.law)}</h3>
+<p><b>${counted(studentsIn(mistakes), 'student')}</b> failed here first: <code>${escaped(symbol)}</code> in <code>${escaped(file)}</code>. See “Common Mistakes” in <code>${escaped(lab.chapter)}</code>.</p>
+<ul>${mistakes.slice(0, MISTAKES_MAX).map(mistakeOf).join('\n')}${more}</ul>
+<p>The first mistake as an example:</p>
+${exampleOf(finding)}
+</section>`;
+};
+
+const countOf = ({ check, passed, failed, others }: CheckCount): string =>
+  `<li><b>${check.id}</b><span class="bar"><i class="good" style="flex:${passed}"></i><i class="bad" style="flex:${failed}"></i><i style="flex:${others}"></i></span><span>${escaped(check.law)}${failed === 0 ? '' : `: <b>${failed} failed</b>`}</span></li>`;
+
+const checksOf = (labs: readonly (readonly CheckCount[])[]): string => {
+  const doubted = labs.flat().filter(isSuspicious);
+  const lines = doubted.map(
+    ({ check, passed, failed }) =>
+      `<li><b>${check.id}</b> ${escaped(check.law)}: ${failed} of ${passed + failed} failed</li>`,
+  );
+  const warning =
+    lines.length === 0
+      ? ''
+      : `<p>Most students who wrote these tasks fail. Perhaps the check is wrong, or the task was not clear.</p><ul>${lines.join('\n')}</ul>`;
+  const rows = labs.map(
+    (counts) =>
+      `<h3>Lab ${counts[0]?.lab.number} <small>${escaped(counts[0]?.lab.title ?? '')}</small></h3><ul class="counts">${counts.map(countOf).join('\n')}</ul>`,
+  );
+  return `${warning}${rows.join('\n')}<p class="faint legend"><i class="good"></i> passed <i class="bad"></i> failed <i></i> not written or not loaded</p>`;
+};
+
+const sameTextOf = (groups: readonly SameText[]): string => {
+  const bySet = grouped(groups, ({ students, kit = '' }) => [
+    JSON.stringify([students.map(({ student }) => student.name), kit]),
+  ]);
+  const lines = [...bySet.values()].map((same) => {
+    const { students, kit } = same[0]!;
+    const labs = same.map(({ lab, share }) => `lab ${lab.number} (${Math.round(100 * share)} %)`);
+    const like = kit === undefined ? '' : `, and the ${escaped(kit)} of the kit`;
+    return `<li>${linksTo(students)}${like}: ${labs.join(', ')}</li>`;
+  });
+  return `<h2>Same structure</h2>
+<p>These files have the same structure. Possible reasons: work in pairs, a shared example, a copy.
+The percentage says how much of their code is the same at least. Names, comments, types and layout are not compared.</p>
+<ul>${lines.join('\n')}</ul>`;
+};
+
+const studentsOf = ({ labs, students }: Cohort): string => {
+  const columns = labs.length > 1 ? labs : [];
+  const rows = students.map((graded) => {
+    const { points, labs: results } = graded.grade;
+    const cells = columns.map(({ number }) => {
+      const result = results.find(({ lab }) => lab === number);
+      return `<td class="number">${hasHandedIn(graded) ? (result?.points ?? '') : ''}</td>`;
+    });
+    return `<tr><th scope="row">${linksTo([graded])}</th><td class="number"><b>${points}</b></td>${cells.join('')}</tr>`;
+  });
+  const heads = columns.map(({ number }) => `<th scope="col" class="number">${number}</th>`);
+  return `<div class="table"><table class="students">
+<thead><tr><th scope="col">Student</th><th scope="col" class="number">of ${students[0]?.grade.pointsMax ?? 0}</th>${heads.join('')}</tr></thead>
+<tbody>${rows.join('\n')}</tbody>
+</table></div>`;
+};
+
+/** The checks at which most students failed first, and why. */
+const talkOf = ({ labs }: Cohort, misconceptions: readonly Misconception[]): string => {
+  if (misconceptions.length === 0) return '<p>No check shows a misconception.</p>';
+  const about = labs.every(hasMutants)
+    ? 'The sentences in quotation marks are guesses at what these students believe.'
+    : 'The folder <code>solutions</code> is missing in this kit. So this page says what is wrong, and not what the students may believe.';
+  const talks = [...grouped(misconceptions, ({ check }) => [check.id]).values()]
+    .sort((left, right) => studentsIn(right) - studentsIn(left))
+    .slice(0, TALKS_MAX);
+  return `<p class="faint">${about}</p>\n<div class="talk">${talks.map(checkTalkOf).join('\n')}</div>`;
+};
+
+const TABLES = ['marks.csv', 'checks.csv', 'misconceptions.csv', 'same-text.csv'];
+
+/** The whole page. */
+export const indexPage = (cohort: Cohort, findings: Findings): string => {
+  const { concerns, misconceptions, checks, sameText } = findings;
+  const { students } = cohort;
+  const title = `${cohort.class?.class ?? 'Class'}: ${counted(students.length, 'student')}`;
+  const nobody = '<p>Nobody. Every submission was handed in, and graded without trouble.</p>';
+  const tables = TABLES.map((file) => `<a href="${file}">${file}</a>`);
+  return pageOf({
+    title,
+    style: STYLE,
+    body: `<h1>${escaped(title)}</h1>
+<h2>Who needs a look</h2>
+${concerns.length === 0 ? nobody : `<div class="concerns">${concerns.map(concernOf).join('\n')}</div>`}
+<h2>To talk about</h2>
+${talkOf(cohort, misconceptions)}
+<h2>Checks</h2>
+${checksOf(checks)}
+${sameText.length === 0 ? '' : sameTextOf(sameText)}
+<h2>All students</h2>
+${studentsOf(cohort)}
+<h2>Tables</h2>
+<p>${tables.join(', ')}</p>
+<p class="faint">If your spreadsheet shows a table in one column, grade again with the word <code>semicolon</code>. Finished results are kept, so this takes seconds.</p>`,
+  });
+};

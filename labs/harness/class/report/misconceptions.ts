@@ -1,0 +1,66 @@
+/**
+ * Beliefs that may lead a student to a mistake. The kit has wrong programs, the mutants; each declares the first check that
+ * it fails, the diagnosis of that check, and a misconception. Students whose first failure is the same may believe the
+ * same.
+ */
+import { existsSync } from 'node:fs';
+import type { Lab } from '#labs/catalog.ts';
+import type { Check, Finding } from '#checkpoint';
+import { mutantsOf, solutionOf } from '../../matrix/field.ts';
+import type { Mutant } from '../../matrix/mutant.ts';
+import type { Cohort, Graded } from '../cohort/graded.ts';
+import { grouped } from './grouped.ts';
+
+export interface Misconception {
+  readonly lab: Lab;
+  readonly check: Check;
+  /** What is wrong, shown by the program of the first student. */
+  readonly finding: Finding;
+  /** Mutants that fail in the same way. Without one, only the finding is known. */
+  readonly mutants: readonly Mutant[];
+  readonly students: readonly Graded[];
+}
+
+/** The first failed check of a lab, if it says what is wrong. */
+const firstFinding = ({ grade }: Graded, { number }: Lab) => {
+  const result = grade.labs.find(({ lab }) => lab === number);
+  const first = result?.checks.find(({ verdict }) => verdict === 'fail');
+  return first?.finding && { id: first.id, finding: first.finding };
+};
+
+/** Whether the kit has the mutants of a lab. They are in `solutions/`, which a clone for students lacks. */
+export const hasMutants = (lab: Lab): boolean => existsSync(solutionOf(lab));
+
+const misconceptionsIn = async (
+  lab: Lab,
+  students: readonly Graded[],
+): Promise<readonly Misconception[]> => {
+  const { checks } = await lab.checkpoint();
+  const mutants = hasMutants(lab) ? await mutantsOf(lab) : [];
+  return checks.flatMap((check) => {
+    const findings = students.flatMap((student) => {
+      const first = firstFinding(student, lab);
+      return first?.id === check.id ? [{ student, finding: first.finding }] : [];
+    });
+    return [...grouped(findings, ({ finding }) => [finding.diagnosis])].map(
+      ([diagnosis, same]) => ({
+        lab,
+        check,
+        finding: same[0]!.finding,
+        mutants: mutants.filter(
+          (each) => each.killedBy === check.id && each.diagnosis === diagnosis,
+        ),
+        students: same.map(({ student }) => student),
+      }),
+    );
+  });
+};
+
+/** Those of all labs: first the one that most students share. */
+export const misconceptionsOf = async ({
+  labs,
+  students,
+}: Cohort): Promise<readonly Misconception[]> => {
+  const found = await Promise.all(labs.map((lab) => misconceptionsIn(lab, students)));
+  return found.flat().sort((left, right) => right.students.length - left.students.length);
+};

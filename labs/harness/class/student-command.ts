@@ -1,0 +1,158 @@
+/** `npm run grade`: grades every lab of one learner. */
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import * as z from 'zod';
+import { Fault } from '#contracts/faults.ts';
+import { envelope, giveReason, printJson, wantsJson } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import type { Spoken, Vocabulary, Word } from '#reference/terminal/words.ts';
+import { systemAdvice } from '#start/system-errors.mjs';
+import { LABS } from '#labs/catalog.ts';
+import type { Desk } from '../context/desk.ts';
+import { COLUMNS_MAX, field } from '../context/layout.ts';
+import { shown } from '../context/places.ts';
+import { classNotes, classOf } from '../context/questions.ts';
+import { signalsHandled } from '../context/signals.ts';
+import { remember } from '../commands/grade-lab.ts';
+import { reasonOf } from '../commands/reason.ts';
+import { findCage } from '../grading/cage.ts';
+import { exitCodeOf } from '../grading/result.ts';
+import { termsOf } from './asked.ts';
+import type { Command } from './command.ts';
+import { type Grade, gradeSchema } from './document.ts';
+import { FORMATS } from './formats/formats.ts';
+import { gradeStudent } from './grade-student.ts';
+import { labsNamed, labsOfClass } from './labs.ts';
+import { createReports, type Report } from './reports.ts';
+import { linesOf, progressOf } from './student-lines.ts';
+
+const formatWords = Object.entries(FORMATS).map(([name, { summary }]): [string, Word] => [
+  name,
+  { value: 'FILE', summary },
+]);
+
+const vocabulary: Vocabulary = {
+  of: { value: 'PATH', summary: 'grades that folder or zip file instead, or `solution`' },
+  as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
+  to: { value: 'DIR', summary: 'writes all formats into that folder' },
+  ...Object.fromEntries(formatWords),
+  json: { summary: 'prints the result as JSON' },
+  envelope,
+  schema: { summary: 'prints the JSON Schema of the result' },
+  help: { summary: 'these lines' },
+};
+
+/** What is written if nobody names a file. */
+const REPORTS = 'reports';
+const BY_DEFAULT = [FORMATS.html, FORMATS.result];
+
+interface Wanted {
+  readonly reports: readonly Report[];
+  /** Somebody has asked for these files, so a grading without them is of no use. */
+  readonly isNamed: boolean;
+}
+
+const reportsFor = ({ values }: Spoken, { places }: Desk): Wanted => {
+  const folder = values.get('to');
+  const all = folder === undefined ? [] : Object.values(FORMATS);
+  const inFolder = all.map((format) => ({
+    path: path.resolve(places.here, folder!, format.file),
+    format,
+  }));
+  const single = Object.entries(FORMATS).flatMap(([name, format]) => {
+    const file = values.get(name);
+    return file === undefined ? [] : [{ path: path.resolve(places.here, file), format }];
+  });
+  const named = [...inFolder, ...single];
+  if (
+    folder !== undefined &&
+    statSync(path.resolve(places.here, folder), { throwIfNoEntry: false })?.isFile()
+  ) {
+    throw new Fault('usage', `to: expected a folder, and ${folder} is a file`);
+  }
+  if (named.length > 0) return { reports: named, isNamed: true };
+  // The learner's own report does not give way to that of somebody else.
+  const own = values.has('of') ? [] : BY_DEFAULT;
+  const reports = own.map((format) => ({
+    path: path.join(places.course, REPORTS, format.file),
+    format,
+  }));
+  return { reports, isNamed: false };
+};
+
+/** Shows one line on a terminal, in the place of the one before; '' wipes it. */
+const showProgress = (text: string): void => {
+  if (process.stderr.isTTY) process.stderr.write(`\r\u001B[2K${text.slice(0, COLUMNS_MAX - 1)}`);
+};
+
+const unwritten = (error: unknown): string =>
+  systemAdvice(error) ?? `a report cannot be written: ${(error as Error).message}`;
+
+const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
+  const { values, rest } = spoken;
+  if (values.has('schema')) {
+    printJson(z.toJSONSchema(gradeSchema, { io: 'input' }), desk.say, 2);
+    return EXIT.ok;
+  }
+  const of = values.get('of');
+  const { reports, isNamed } = reportsFor(spoken, desk);
+  const labs = rest.length > 0 ? labsNamed(...rest) : (labsOfClass(classOf(desk)) ?? LABS);
+  const asked = { labs, of, as: values.get('as') };
+  if (of === undefined) for (const line of classNotes(desk)) desk.note(line);
+  const terms = await termsOf(asked, desk);
+  const cage = await findCage();
+  if (of !== undefined) desk.note(`this code ${cage.words}`);
+  const files = createReports(reports);
+  let problem: unknown;
+  const tryToWrite = (write: () => void): void => {
+    try {
+      write();
+      problem = undefined;
+    } catch (error) {
+      problem = error;
+    }
+  };
+
+  let isBegun = false;
+  const onChange = (grade: Grade): void => {
+    tryToWrite(() => files.update(grade));
+    if (!isBegun && isNamed && problem !== undefined) {
+      throw new Fault('environment', unwritten(problem));
+    }
+    isBegun = true;
+    showProgress(progressOf(grade));
+  };
+  const grade = await gradeStudent({ ...terms, cage, onChange });
+  await signalsHandled();
+  if (of === undefined && asked.as === undefined) {
+    for (const [place, lab] of terms.labs.entries()) {
+      if (terms.folderOf(lab) !== undefined) remember(lab, grade.labs[place]!, desk);
+    }
+  }
+  tryToWrite(() => files.finish(grade));
+  showProgress('');
+
+  const checks = grade.labs.flatMap((result) => result.checks);
+  const loading = grade.labs.find((result) => result.problem)?.problem;
+  const code = exitCodeOf({ checks, ...(loading && { problem: loading }) });
+  giveReason(reasonOf({ checks, problem: loading }));
+  if (wantsJson(spoken)) printJson(grade, desk.say, 2);
+  else {
+    const page = reports.find(({ format }) => format === FORMATS.html) ?? reports[0];
+    const report = page && problem === undefined ? shown(desk.places, page.path) : undefined;
+    desk.say(...linesOf(grade, { of, report, paint: desk.paint }));
+  }
+  if (problem === undefined) return code;
+  for (const line of field('no report', unwritten(problem))) desk.note(line);
+  if (!isNamed) return code;
+  giveReason(unwritten(problem));
+  return EXIT.environment;
+};
+
+export const student: Command = {
+  usage: '[LABS] [WORDS]',
+  summary: `grades your labs, or those you name, such as 07 gossip. The report is ${REPORTS}/${FORMATS.html.file}`,
+  words: vocabulary,
+  restMax: LABS.length,
+  run,
+};

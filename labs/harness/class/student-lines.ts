@@ -1,0 +1,76 @@
+/** What a learner reads at the terminal after all labs were graded. */
+import { findLab, LABS } from '#labs/catalog.ts';
+import {
+  COLUMNS_MAX,
+  field,
+  hanging,
+  listed,
+  nextLine,
+  wrap,
+  type Paint,
+} from '../context/layout.ts';
+import type { Result } from '../grading/result.ts';
+import type { Grade, Totals } from './document.ts';
+import { isPass, isUnbegun, stateOf } from './formats/told.ts';
+
+const sum = ({ points, pointsMax }: Totals): string => `${points} of ${pointsMax}`;
+
+const TITLE_WIDTH = Math.max(...LABS.map(({ title }) => title.length));
+const POINTS_WIDTH = '100 of 100'.length;
+
+const rowOf = (result: Result, { good, bad, open }: Paint): readonly string[] => {
+  const { lab, checks, problem } = result;
+  const { title = '' } = findLab(lab) ?? {};
+  const [points, state] = [sum(result), stateOf(result)];
+  const isGood = !problem && checks.every(isPass);
+  const isBad = problem !== undefined || checks.some(({ verdict }) => verdict === 'fail');
+  const dye = isGood ? good : isBad ? bad : open;
+  const lead = `${lab}  ${title.padEnd(TITLE_WIDTH)}  ${points.padStart(POINTS_WIDTH)}  `;
+  const lines =
+    2 * lead.length <= COLUMNS_MAX
+      ? [lead + wrap(state, COLUMNS_MAX - lead.length, 1).join('')]
+      : [
+          `${lab}  ${title}, ${points}`,
+          ...wrap(state, COLUMNS_MAX - 4, 2).map((line) => `    ${line}`),
+        ];
+  return lines.map((line, index) => (index === 0 ? dye(lab) + line.slice(lab.length) : line));
+};
+
+/** Where to go on: a lab that is begun and has a mistake, then one that is not done. */
+const nextFor = ({ labs }: Grade): string => {
+  const isOpen = ({ checks }: Result): boolean => !checks.every(isPass);
+  const next = labs.find((result) => isOpen(result) && !isUnbegun(result)) ?? labs.find(isOpen);
+  return next ? `npm run lab ${next.lab}` : 'npm run lab';
+};
+
+export interface Told {
+  /** The folder or zip file that was graded; undefined: the learner's own files. */
+  readonly of: string | undefined;
+  /** The file to open, as the person can type it. */
+  readonly report: string | undefined;
+  readonly paint: Paint;
+}
+
+export const linesOf = (grade: Grade, { of, report, paint }: Told): readonly string[] => {
+  const unbegun = grade.labs.filter(isUnbegun).map(({ lab }) => lab);
+  const begun = grade.labs.filter((result) => !isUnbegun(result));
+  const whose = of === undefined ? 'your code' : `the code in ${of}`;
+  return [
+    ...hanging('', `${whose}: ${sum(grade)} points`).map(paint.strong),
+    ...begun.flatMap((result) => rowOf(result, paint)),
+    ...(unbegun.length > 0 ? field('not begun', `lab ${listed(unbegun)}`) : []),
+    ...grade.submission.notes.flatMap((note) => field('note', note)),
+    ...(report === undefined ? [] : [`     ${'open'.padEnd(10)}${report}`]),
+    nextLine(of === undefined ? nextFor(grade) : 'npm run lab'),
+  ];
+};
+
+/** One line while the grader runs. */
+export const progressOf = ({ labs }: Grade): string => {
+  const checks = labs.flatMap((result) => result.checks);
+  const done = checks.filter(({ verdict }) => verdict !== 'environment').length;
+  const current = labs.find((result) =>
+    result.checks.some(({ verdict }) => verdict === 'environment'),
+  );
+  return `lab ${current?.lab ?? ''}, ${done} of ${checks.length} checks`;
+};

@@ -1,0 +1,71 @@
+/** Whose code a request is about, whose questions it is asked, and with which chance it is graded. */
+import { Fault } from '#contracts/faults.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { checkOf } from '../grading/known.ts';
+import type { Desk } from '../context/desk.ts';
+import { quoted, shown, subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
+import { classSeed, questionsOf, seedOfStudent } from '../context/questions.ts';
+import { seedIn } from '../context/seed.ts';
+import type { Request } from './request.ts';
+import type { Grading } from './verdict/grader.ts';
+
+/** The reference is spread over the node: what wants a folder cannot have it. */
+export const withFolder = (subject: Subject, action: string): FolderSubject => {
+  const { folder } = subject;
+  if (folder === undefined) {
+    throw new Fault('usage', `"${action}" needs a folder, so it does not work with "of reference"`);
+  }
+  return { ...subject, folder };
+};
+
+const NOBODY = 'nobody';
+
+/** Code with the questions of a student: also the learner's own is no longer `mine`, so nothing of it is remembered. */
+const asStudent = (subject: Subject, student: string, { places }: Desk): Subject => ({
+  ...subject,
+  name: subject.name === 'mine' ? shown(places, subject.folder!) : subject.name,
+  words: `${subject.words} as ${quoted(student)}`,
+});
+
+/**
+ * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody else
+ * is graded with this learner's, if there is any: nothing is recorded.
+ */
+export const gradingOf = async (lab: Lab, request: Request, desk: Desk): Promise<Grading> => {
+  const { seedFor } = await import('./verdict/grader.ts');
+  const { as: student, action } = request;
+  const found = subjectOf(desk.places, lab, request.of);
+  const seedOf = ({ name, folder }: Subject): string => {
+    if (student !== undefined) return seedOfStudent(desk, student);
+    if (name === 'mine') return questionsOf(desk, lab).ownSeed;
+    const kept = folder === undefined ? undefined : seedIn(folder);
+    return kept ?? classSeed(desk) ?? desk.state.read().ownSeed ?? NOBODY;
+  };
+  const ownSeed = seedOf(found);
+  const subject = student === undefined ? found : asStudent(found, student, desk);
+  const seed = request.seed ?? seedFor(ownSeed, lab);
+  const named = student !== undefined && { student };
+  return { lab, subject, seed, ownSeed, ...named, debug: action === 'debug' };
+};
+
+/** What `seedFor` gives; `seed TEXT` hardly ever looks like it. */
+const DRAWN = /^[0-9a-f]{6}$/;
+
+/**
+ * Refuses a token that was made from other questions than these: the replay would show another question than the one
+ * that was answered. Throws Fault `usage` with what to type.
+ */
+export const refuseOthersToken = async (
+  token: { readonly check: string; readonly seed: string },
+  { lab, ownSeed, student }: Grading,
+): Promise<void> => {
+  const { seedFor } = await import('./verdict/grader.ts');
+  const asks = checkOf(await lab.checkpoint(), token.check)?.question !== undefined;
+  if (!asks || !DRAWN.test(token.seed) || token.seed === seedFor(ownSeed, lab)) return;
+  throw new Fault(
+    'usage',
+    student === undefined
+      ? 'this token belongs to the questions of another learner. Add whose: `as NAME` in a class, or `of FOLDER` with the seed.txt of that learner'
+      : `this token does not belong to the questions of ${student} in this class`,
+  );
+};

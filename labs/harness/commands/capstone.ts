@@ -1,0 +1,215 @@
+/**
+ * `npm run lab capstone`: a node made of the learner's layers, among nodes of the reference. Four stages: each layer by
+ * itself, a simulated week, a real day over QUIC, a swarm. If one fails, the report names the layers at fault.
+ */
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import {
+  badWeek,
+  realDay,
+  rollCall,
+  swarm,
+  type Failure,
+  type Outcome,
+} from '../capstone/stages.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import type { Calls } from '../graft/calls.ts';
+import type { Grafted } from '../graft/trouble.ts';
+import type { Naming } from '../naming.ts';
+import { withFolder } from './asked.ts';
+import type { Desk } from '../context/desk.ts';
+import { counted, field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
+import { subjectOf } from '../context/places.ts';
+import { CAPSTONE, standingOf } from './map.ts';
+import type { Request } from './request.ts';
+
+const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
+  listed(labs.map(({ lab }) => lab.layer));
+
+/** The learner's labs that take part: those that were named, or else all that passed when they were last graded. */
+const chosenBy = ({ of, only, without }: Request, { places, state }: Desk): readonly Naming[] => {
+  const isReady = (lab: Lab): boolean =>
+    of !== undefined || standingOf(state.progress(lab.name)) === 'yours';
+  return LABS.filter((lab) =>
+    only ? only.includes(lab) : isReady(lab) && !without.includes(lab),
+  ).map((lab) => {
+    // A folder that is named holds a folder for each lab.
+    const own = of === undefined || of === 'solution' ? of : join(of, lab.name);
+    return { lab, subject: withFolder(subjectOf(places, lab, own), 'capstone') };
+  });
+};
+
+/** Labs that were begun and do not take part, because a check failed when they were last graded. */
+const leftOut = ({ of, only, without }: Request, { state }: Desk) =>
+  of !== undefined || only
+    ? []
+    : LABS.flatMap((lab) => {
+        const progress = state.progress(lab.name);
+        const { points = 0, pointsMax = 0 } = progress;
+        return standingOf(progress) === 'begun' && !without.includes(lab)
+          ? [{ lab, points, pointsMax }]
+          : [];
+      });
+
+// --- The report -----------------------------------------------------------------------------------------
+
+const STAGES = ['roll call', 'a bad week', 'a real day', 'the swarm'] as const;
+
+const stageLine = (index: number, { text, failure }: Outcome, paint: Paint): string[] => {
+  const lead = `${failure ? 'FAIL' : 'PASS'}  ${index + 1} ${STAGES[index]!.padEnd(12)}`;
+  return hanging(lead, text, 2).map(failure ? paint.bad : paint.good);
+};
+
+const faultText = ({ culprits, how }: Failure): string => {
+  const names = listed(culprits.map(({ lab }) => `${lab.layer} (lab ${lab.number})`));
+  if (how === 'unsure') return `not sure: it did not fail again. One of ${names}`;
+  if (how === 'together') return `${names}: no layer fails without the others`;
+  return culprits.length === 1 ? names : `${names}: each of them fails without the others`;
+};
+
+/** More places than these are left out. */
+const PLACES_MAX = 3;
+
+const failureLines = (failure: Failure): string[] => {
+  const { after, saw, because, culprits } = failure;
+  return [
+    ...(after ? field('after', after, 2) : []),
+    ...field('saw', saw, 4),
+    ...(because ? field('because', because, 2) : []),
+    ...field('at fault', faultText(failure), 3),
+    ...culprits
+      .slice(0, PLACES_MAX)
+      .map(({ where }, index) => `     ${(index === 0 ? 'where' : '').padEnd(10)}${where}`),
+  ];
+};
+
+/** Of each layer so many functions are told. */
+const FUNCTIONS_MAX = 2;
+
+/** What one layer did in the real nodes and in the swarm: `gossip          clock 57, receive 48`. */
+const deedOf = (layer: string, calls: Calls): string[] => {
+  const counts = Object.entries(calls[layer] ?? {}).filter(([name]) => !name.startsWith('create'));
+  const most = counts.toSorted(([, left], [, right]) => right - left).slice(0, FUNCTIONS_MAX);
+  const text = most.map(([name, count]) => `${name} ${count}`).join(', ');
+  return hanging(`     ${layer.padEnd(16)}`, text || 'not used');
+};
+
+/** What was played when a stage failed. */
+interface Attempt {
+  readonly stage: number;
+  /** How many layers of the learner's. */
+  readonly played: number;
+  readonly ofWords: string;
+  readonly seed: string;
+}
+
+const mergedCalls = (outcomes: readonly Outcome[]): Calls =>
+  Object.assign({}, ...outcomes.map(({ calls }) => calls ?? {})) as Calls;
+
+/** What to type after a failure: this very run with the layers at fault, or if this was it, one of them by itself. */
+const nextAfter = (failure: Failure, { stage, played, ofWords, seed }: Attempt): string => {
+  const { culprits } = failure;
+  const [first] = culprits;
+  if (stage === 0) return `npm run lab ${first!.lab.number}`;
+  if (culprits.length === played) return `npm run lab ${first!.lab.number} versus`;
+  const layers = culprits.map(({ lab }) => lab.layer).join(',');
+  return `npm run lab capstone with ${layers}${ofWords} seed ${seed}`;
+};
+
+/** Plays all stages, one after the other; each begins after the one before has passed. Gives the exit code. */
+export const capstone = async (request: Request, desk: Desk): Promise<number> => {
+  const { say, note, paint, state } = desk;
+  const { json, of } = request;
+  const chosen = chosenBy(request, desk);
+  const seed = request.seed ?? randomBytes(3).toString('hex');
+  const ofWords = of === undefined ? '' : ` of ${/\s/.test(of) ? `"${of}"` : of}`;
+  const tell = (...lines: readonly string[]): void => {
+    if (!json && lines.length > 0) say(...lines);
+  };
+  if (chosen.length === 0) {
+    const reason = 'no lab of yours has passed yet, so there is no layer to play with';
+    tell(reason, nextLine('npm run lab'));
+    if (json) printJson({ ok: false, seed, layers: [], stages: [] }, say);
+    giveReason(reason);
+    return EXIT.unfinished;
+  }
+  tell(paint.strong(`capstone  seed ${seed}`), ...field('yours', layersOf(chosen)));
+
+  for (const { lab, points, pointsMax } of leftOut(request, desk)) {
+    tell(
+      ...field(
+        'reference',
+        `${lab.layer}, because lab ${lab.number} has ${points} of ${pointsMax} points`,
+      ),
+    );
+  }
+
+  const outcomes: Outcome[] = [];
+  const finish = (outcome: Outcome): boolean => {
+    tell(...stageLine(outcomes.push(outcome) - 1, outcome, paint));
+    return outcome.failure === undefined;
+  };
+  const roll = await rollCall(chosen);
+  const ready: readonly Grafted[] = roll.ready;
+  for (const { lab, task } of roll.unfinished) {
+    tell(...field('reference', `${lab.layer}, because ${task} is not written yet`));
+  }
+  const stages = [
+    () => Promise.resolve<Outcome>(roll),
+    () => badWeek(ready, seed, note),
+    () => realDay(ready, note),
+    () => swarm(ready),
+  ];
+  if (ready.length > 0 || roll.failure) {
+    for (const play of stages) if (!finish(await play())) break;
+  }
+
+  const failure = outcomes.at(-1)?.failure;
+  const isPassed = outcomes.length === stages.length && !failure;
+  const calls = mergedCalls(outcomes);
+  const isWhole = ready.length === LABS.length && of === undefined;
+  if (isPassed && isWhole) state.update(CAPSTONE, { passed: true });
+  if (json) {
+    const stagesShown = outcomes.map(({ text, failure: found }, index) => ({
+      stage: STAGES[index],
+      passed: !found,
+      text,
+      ...(found && {
+        failure: {
+          ...found,
+          culprits: found.culprits.map(({ lab, where }) => ({
+            layer: lab.layer,
+            lab: lab.number,
+            where,
+          })),
+        },
+      }),
+    }));
+    const layers = ready.map(({ lab }) => lab.layer);
+    printJson({ ok: isPassed, seed, layers, stages: stagesShown, calls }, say, 2);
+  }
+  if (failure) {
+    tell(
+      ...failureLines(failure),
+      nextLine(
+        nextAfter(failure, { stage: outcomes.length - 1, played: ready.length, ofWords, seed }),
+      ),
+    );
+    giveReason(`stage "${STAGES[outcomes.length - 1]}" failed; at fault: ${faultText(failure)}`);
+    return EXIT.failed;
+  }
+  if (!isPassed) {
+    tell(nextLine(`npm run lab ${chosen[0]!.lab.number}`));
+    giveReason(`the code of your ${layersOf(chosen)} is not written yet`);
+    return EXIT.unfinished;
+  }
+  tell(
+    ...hanging('     ', 'how often the node and the swarm called your layers:'),
+    ...ready.flatMap(({ lab }) => deedOf(lab.layer, calls)),
+    paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${LABS.length} yours`),
+    nextLine('npm run lab'),
+  );
+  return EXIT.ok;
+};

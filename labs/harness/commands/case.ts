@@ -1,0 +1,97 @@
+/**
+ * `npm run lab 07 case`: what `answers.ts` is asked, drawn for this learner. `case 07.14` shows all that
+ * happened in the case, `case 07.14 ann` what happened on one node. `of PATH` shows what is asked there.
+ */
+import { Fault } from '#contracts/faults.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
+import type { Check, Question } from '#checkpoint';
+import { drawFor } from '../grading/target.ts';
+import type { Desk } from '../context/desk.ts';
+import { eventLines } from './verdict/feedback.ts';
+import type { Grading } from './verdict/grader.ts';
+import { hanging, nextLine } from '../context/layout.ts';
+import type { Request } from './request.ts';
+
+/** The questions of a check; none for one that looks at code. */
+const questionsOf = (check: Check, grading: Grading): readonly Question[] =>
+  check.question
+    ? check
+        .inputs(drawFor(check, grading, grading.subject.folder))
+        .map((input) => check.question!(input))
+    : [];
+
+/** What happened on one node. Throws Fault `usage` if there is no such node. */
+const eventsOf = (
+  { events = [] }: Question,
+  who: string,
+  nothing: string,
+  desk: Desk,
+): string[] => {
+  if (events.some(({ nodes = [] }) => nodes.includes(who))) {
+    const chosen = events.filter(({ nodes = [who] }) => nodes.includes(who));
+    return [...eventLines(chosen, desk.paint), ''];
+  }
+  throw new Fault('usage', events.length > 0 ? `nobody in this case is called ${who}` : nothing);
+};
+
+const asked = (question: Question, again: string, isWhole: boolean, desk: Desk): string[] => {
+  const { lines, events = [] } = question;
+  const asks = [...lines.flatMap((line) => hanging('     ', line)), ''];
+  if (events.length === 0) return asks;
+  const happened = isWhole
+    ? eventLines(events, desk.paint)
+    : [`     all that happened: ${commandsHere(again)}`];
+  return [...asks, ...happened, ''];
+};
+
+/** Prints what is asked; the exit code. Throws Fault `usage` for a check that asks nothing. */
+export const showCase = async (
+  grading: Grading,
+  { check: id, who, form, to }: Request,
+  desk: Desk,
+): Promise<number> => {
+  const { lab, subject } = grading;
+  const { checks } = await lab.checkpoint();
+  const asking = checks.filter((check) => check.question);
+  const chosen = asking.filter((check) => id === undefined || check.id === id);
+  if (chosen.length === 0) {
+    const known = asking.map((check) => check.id).join(', ');
+    throw new Fault(
+      'usage',
+      `${id ?? 'this lab'} has no questions; these checks have some: ${known || 'none'}`,
+    );
+  }
+  const eventful = asking.filter((check) =>
+    questionsOf(check, grading).some(({ events = [] }) => events.length > 0),
+  );
+  const only = eventful.map((check) => check.id).join(', ');
+  if (form !== undefined) {
+    const takes = chosen.flatMap((check) =>
+      questionsOf(check, grading).flatMap(({ recording }) =>
+        recording ? [{ label: recording.title.replace(/^.*, the /, 'The '), recording }] : [],
+      ),
+    );
+    if (takes.length === 0)
+      throw new Fault('usage', `there is no run to draw; only ${only} has one`);
+    const { drawPage } = await import('./picture.ts');
+    await drawPage(`case-${id ?? lab.number}`, takes, to, desk);
+    desk.say(nextLine(`npm run lab ${lab.number}${subject.words}`));
+    return 0;
+  }
+  const parts = chosen.flatMap((check) => {
+    const nothing = `${check.id} has no events; only ${only} has`;
+    const again = `npm run lab ${lab.number} case ${check.id}${subject.words}`;
+    const questions = questionsOf(check, grading).flatMap((question) =>
+      who === undefined
+        ? asked(question, again, id !== undefined, desk)
+        : eventsOf(question, who, nothing, desk),
+    );
+    return [...hanging(`${check.id} ${check.verb}  `, check.law), ...questions];
+  });
+  desk.say(
+    ...parts,
+    `     answer    ${subject.pathOf('answers.ts')}`,
+    nextLine(`npm run lab ${lab.number}${subject.words}`),
+  );
+  return 0;
+};

@@ -1,0 +1,146 @@
+/** The learner's files next to the stub's, or next to the solution's after a pass or a give-up. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { Fault } from '#contracts/faults.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import { readText } from '../grading/source-text.ts';
+import type { SourceFile } from './code/functions.ts';
+import type { Desk } from '../context/desk.ts';
+import { filesIn } from '../context/folder.ts';
+import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
+import { shown, type FolderSubject } from '../context/places.ts';
+import { restoreMissing } from './files.ts';
+import { missingTools } from './verdict/tools.ts';
+
+const isOpen = (lab: Lab, { state }: Desk): boolean => {
+  const { passed = false, gaveUp = false } = state.progress(lab.name);
+  return passed || gaveUp;
+};
+
+/** Throws Fault `usage` for a folder with the solution of a lab that the learner has neither passed nor given up. */
+const refuseSolutions = (lab: Lab, folder: string, desk: Desk): void => {
+  const real = realpathSync(folder) + sep;
+  const owner = [lab, ...LABS].find((each) => {
+    const solution = desk.places.solution(each);
+    return existsSync(solution) && real.startsWith(realpathSync(solution) + sep);
+  });
+  if (!owner || isOpen(owner, desk)) return;
+  throw new Fault(
+    'usage',
+    `the solution opens when lab ${owner.number} has passed, or with npm run lab ${owner.number} give-up`,
+  );
+};
+
+/** What git says about itself. */
+const NOISE = /^(?:diff --git|index ) ?/;
+
+/** Every line that differs from the stub, as git shows it. undefined: there is no git. */
+const besideStub = async (
+  lab: Lab,
+  folder: string,
+  desk: Desk,
+): Promise<readonly string[] | undefined> => {
+  const { places, paint } = desk;
+  const { course } = places;
+  const lines: string[] = [];
+  for (const file of lab.files) {
+    const pair = [join(places.stub(lab), file), join(folder, file)];
+    if (!pair.every((path) => existsSync(path))) continue;
+    const [stub, mine] = pair.map((path) => shown({ course, here: course }, path));
+    const { stdout, status, error } = spawnSync(
+      'git',
+      [
+        'diff',
+        '--no-index',
+        '--no-ext-diff',
+        '--ignore-cr-at-eol',
+        `--color=${paint === plain ? 'never' : 'always'}`,
+        '--',
+        stub!,
+        '-',
+      ],
+      // As grading reads it: git takes UTF-16 for no text at all.
+      { cwd: course, encoding: 'utf8', input: await readText(pair[1]!) },
+    );
+    if (error || (status ?? 2) > 1) return undefined;
+    const found =
+      stdout === ''
+        ? []
+        : stdout
+            .replace('+++ b/-', () => `+++ b/${mine}`)
+            .trimEnd()
+            .split('\n');
+    lines.push(...found.filter((line) => !NOISE.test(stripVTControlCharacters(line))));
+  }
+  return lines;
+};
+
+const read = (folder: string, names: readonly string[]): Promise<readonly SourceFile[]> =>
+  Promise.all(
+    names
+      .filter((name) => existsSync(join(folder, name)))
+      .map(async (name) => ({ name, text: await readText(join(folder, name)) })),
+  );
+
+/** Each function that does something else than the solution's. */
+const besideSolution = async (
+  lab: Lab,
+  folder: string,
+  { places, state, paint }: Desk,
+): Promise<readonly string[]> => {
+  const { compare } = await import('./code/compare.ts');
+  // Answers that passed are right, however the solution finds them.
+  const { passed = false } = state.progress(lab.name);
+  const files = lab.files.filter((file) => !passed || file !== 'answers.ts');
+  const own = filesIn(folder).filter((name) => name.endsWith('.ts') && !lab.files.includes(name));
+  const differences = await compare(
+    await read(folder, [...files, ...own]),
+    await read(places.solution(lab), files),
+    COLUMNS_MAX - 2,
+  );
+  const dye = { '-': paint.bad, '+': paint.good, ' ': paint.faint };
+  const blocks = differences.flatMap(({ file, name, rows }) => [
+    paint.strong(`${file}  ${name}`.trimEnd()),
+    ...rows.map(({ sign, text }) => dye[sign](`${sign} ${text}`)),
+    '',
+  ]);
+  return blocks.length === 0 ? [] : ['', ...blocks];
+};
+
+/** Exit code 0 whether they differ or not; 4 where there is no git. */
+export const diff = async (lab: Lab, subject: FolderSubject, desk: Desk): Promise<number> => {
+  const { places, say, paint } = desk;
+  const { folder } = subject;
+  const isMine = subject.name === 'mine';
+  if (!isMine) refuseSolutions(lab, folder, desk);
+  const restored = isMine ? restoreMissing(places, lab) : undefined;
+  if (restored !== undefined) say(restored);
+  const solution = places.solution(lab);
+  const isEarned = isMine && isOpen(lab, desk);
+  const isThere = existsSync(solution);
+  if (isEarned && !isThere)
+    say('the solutions are not in this copy of the kit: here is the stub instead');
+  const withSolution = isEarned && isThere;
+  const command = withSolution ? missingTools(['prettier', 'typescript']) : undefined;
+  if (command !== undefined) {
+    const text = 'diff with the solution needs packages that this project does not have';
+    say(...hanging('', text), nextLine(command));
+    return EXIT.environment;
+  }
+  const title = withSolution
+    ? `- your lines, + the solution's lines (${shown(places, solution)})`
+    : `- the stub's lines, + the lines in ${shown(places, folder)}`;
+  say(...hanging('', title).map((line) => paint.strong(line)));
+  const lines = await (withSolution ? besideSolution : besideStub)(lab, folder, desk);
+  if (lines === undefined) {
+    say('diff needs git, and it does not run here: install it from https://git-scm.com');
+    say(nextLine('npm run lab'));
+    return EXIT.environment;
+  }
+  say(...(lines.length > 0 ? lines : ['no difference']));
+  say(nextLine(`npm run lab ${lab.number}${subject.words}`));
+  return 0;
+};

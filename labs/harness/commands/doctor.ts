@@ -1,0 +1,114 @@
+/**
+ * The doctor: what this machine has, and the one-line fix for what it has not. Everything is looked for
+ * at once and nothing for longer than a fraction of a second.
+ */
+import { execFile } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { dirname, join } from 'node:path';
+import { messageOf } from '#contracts/faults.ts';
+import { systemAdvice } from '#start/system-errors.mjs';
+import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
+import { tryWriting } from '#start/try-writing.mjs';
+import { LABS } from '#labs/catalog.ts';
+import { shown, type Places } from '../context/places.ts';
+
+/** One thing that was looked for. */
+export interface Finding {
+  readonly name: string;
+  /** undefined: it is there. Otherwise what is missing, what that means, and the fix. */
+  readonly problem?: string;
+}
+
+/** Whether a version of Node, such as `20.20.2`, is new enough. */
+export const nodeFinding = (version: string): Finding => {
+  const name = `Node ${version}`;
+  return isNewEnough(version)
+    ? { name }
+    : { name, problem: `the kit needs ${NODE_MIN} or later: install it from https://nodejs.org` };
+};
+
+const GIT_MS_MAX = 500;
+
+const git = (): Promise<Finding> =>
+  new Promise((resolve) => {
+    execFile('git', ['--version'], { timeout: GIT_MS_MAX }, (error) => {
+      const problem = 'only diff needs it: install it from https://git-scm.com';
+      // One that had to be ended is there: the machine is busy.
+      resolve(error && !error.killed ? { name: 'git', problem } : { name: 'git' });
+    });
+  });
+
+/** Where the kit keeps what it remembers, and where the learner's files are. */
+const folder = ({ state, learners }: Places): Finding => {
+  const name = 'writable folder';
+  try {
+    tryWriting(state);
+    tryWriting(dirname(learners(LABS[0]!)));
+    return { name };
+  } catch (error) {
+    return { name, problem: systemAdvice(error) ?? messageOf(error) };
+  }
+};
+
+const quic = async (): Promise<Finding> => {
+  const name = 'QUIC';
+  try {
+    const { loadNative } = await import('#reference/host/transport/quic/native.ts');
+    loadNative();
+    return { name };
+  } catch (error) {
+    return { name, problem: `${messageOf(error)} (only the real node needs it)` };
+  }
+};
+
+/** Of the block for use within a site (RFC 2365, 6.2). */
+const GROUP = '239.255.77.85';
+const LOOPBACK = '127.0.0.1';
+const MULTICAST_MS_MAX = 150;
+
+/** Sends a datagram to a group on the loopback interface and waits for it to come back. */
+const multicast = (places: Places): Promise<Finding> =>
+  new Promise((resolve) => {
+    const name = 'multicast';
+    const page = shown(places, join(places.root, 'modules/manual/running.md'));
+    const socket = createSocket({ type: 'udp4', reuseAddr: true });
+    const end = (finding: Finding): void => {
+      clearTimeout(timer);
+      socket.removeAllListeners('message');
+      try {
+        socket.close();
+      } catch {
+        // Closed already.
+      }
+      resolve(finding);
+    };
+    const absent = (): void =>
+      end({
+        name,
+        problem: `a test packet did not come back. No lab needs multicast. For a node, name its peers by address: see ${page}`,
+      });
+    // What came while a busy machine kept this process waiting is read first.
+    const timer = setTimeout(() => setImmediate(absent), MULTICAST_MS_MAX);
+    socket.on('error', absent);
+    socket.on('message', () => end({ name }));
+    socket.bind(0, '0.0.0.0', () => {
+      try {
+        socket.addMembership(GROUP, LOOPBACK);
+        socket.setMulticastInterface(LOOPBACK);
+        socket.setMulticastLoopback(true);
+        socket.send('murmuration', socket.address().port, GROUP);
+      } catch {
+        absent();
+      }
+    });
+  });
+
+/** Looks for everything at once. */
+export const examine = (places: Places): Promise<Finding[]> =>
+  Promise.all([
+    Promise.resolve(nodeFinding(process.versions.node)),
+    git(),
+    Promise.resolve(folder(places)),
+    quic(),
+    multicast(places),
+  ]);

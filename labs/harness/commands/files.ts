@@ -1,0 +1,141 @@
+/**
+ * A learner's files: restored from the stub, put into the attic, brought back.
+ *
+ * Nothing is ever destroyed: before a file is replaced, the whole folder is copied to a folder of the attic
+ * that did not exist before.
+ */
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import { makeStateFolder } from '#start/state-folder.mjs';
+import type { Lab } from '#labs/catalog.ts';
+import type { Desk } from '../context/desk.ts';
+import { isWorkLeft, moveLeft, moveWork } from '../context/earlier.ts';
+import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.ts';
+import { counted, nextLine } from '../context/layout.ts';
+import { shown, type Places } from '../context/places.ts';
+import { SEED_FILE } from '../context/seed.ts';
+import type { Progress } from '../context/state.ts';
+import { SCHEDULES_FILE } from '../gossip-world/own.ts';
+
+/** Files that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
+const STAYS: readonly string[] = [SEED_FILE, SCHEDULES_FILE];
+
+/** The files that a reset replaces. */
+const replaceable = (folder: string): string[] =>
+  filesIn(folder).filter((name) => !STAYS.includes(name));
+
+/** Whether the learner has written nothing: each file is the stub's. */
+const isUntouched = ({ learners, stub }: Places, lab: Lab): boolean =>
+  replaceable(learners(lab)).every((name) => isSameFile(learners(lab), stub(lab), name));
+
+/** The work of a learner who began with 5a07bab, where git left it; a line that says so, if there was any. */
+const takeOver = (places: Places, lab: Lab): string | undefined => {
+  if (!isWorkLeft(places, lab) || !isUntouched(places, lab)) return undefined;
+  const folder = places.learners(lab);
+  removeFiles(folder, replaceable(folder));
+  return moveWork(places, lab);
+};
+
+/** Puts the stub's file where the learner has none; a line that says so, if there were any. */
+export const restoreMissing = (places: Places, lab: Lab): string | undefined => {
+  const folder = places.learners(lab);
+  const moved = takeOver(places, lab);
+  const missing = lab.files.filter((name) => !existsSync(join(folder, name)));
+  if (missing.length === 0) return moved;
+  copyFiles(places.stub(lab), folder, missing);
+  if (moved !== undefined) return moved;
+  const all = missing.length === lab.files.length;
+  return all
+    ? `${shown(places, folder)} begins with the stub: ${missing.join(', ')}`
+    : `${shown(places, folder)} had no ${missing.join(', ')}: restored from the stub`;
+};
+
+/** Copies the learner's files to a new folder of the attic; its number. */
+const store = ({ state, learners }: Places, lab: Lab): number => {
+  makeStateFolder(state);
+  const attic = join(state, 'attic', lab.name);
+  mkdirSync(attic, { recursive: true });
+  const taken = readdirSync(attic).map(Number).filter(Number.isSafeInteger);
+  const number = Math.max(0, ...taken) + 1;
+  const folder = join(attic, String(number));
+  // Fails if it is there: another command has taken the number in between.
+  mkdirSync(folder);
+  copyFiles(learners(lab), folder, filesIn(learners(lab)));
+  return number;
+};
+
+/** The learner's folder holds these files now, and no others; the names of those. */
+const replace = ({ learners }: Places, lab: Lab, from: string): readonly string[] => {
+  const [folder, names] = [learners(lab), filesIn(from)];
+  const isReplaced = (name: string): boolean => !STAYS.includes(name) || names.includes(name);
+  removeFiles(folder, filesIn(folder).filter(isReplaced));
+  copyFiles(from, folder, names);
+  return names;
+};
+
+const atticOf = ({ state }: Places, lab: Lab, number: number): string =>
+  join(state, 'attic', lab.name, String(number));
+
+/**
+ * What the last grading found is true of the files that leave, and not of those that are there now: it goes
+ * with them, and comes back with them.
+ */
+const swapped = ({
+  verdicts = {},
+  points = 0,
+  passed = false,
+  aside = {},
+}: Progress): Progress => ({
+  verdicts: {},
+  points: 0,
+  passed: false,
+  ...aside,
+  aside: { verdicts, points, passed },
+});
+
+/** Back to the stub; the learner's files go to the attic first. */
+export const reset = (lab: Lab, { places, state, say }: Desk): number => {
+  const restored = restoreMissing(places, lab);
+  if (restored !== undefined) say(restored);
+  if (isUntouched(places, lab)) {
+    say(
+      `your files of lab ${lab.number} are the stub's already`,
+      nextLine(`npm run lab ${lab.number}`),
+    );
+    return 0;
+  }
+  const number = store(places, lab);
+  const progress = state.progress(lab.name);
+  state.update(lab.name, { attic: number, ...swapped({ ...progress, aside: {} }) });
+  replace(places, lab, places.stub(lab));
+  say(
+    `your files of lab ${lab.number} are kept in ${shown(places, atticOf(places, lab, number))}; the stub is back`,
+    nextLine(`npm run lab ${lab.number} undo`),
+  );
+  return 0;
+};
+
+/** Brings back what the last reset or undo replaced, and keeps what is replaced now. */
+export const undo = (lab: Lab, { places, state, say }: Desk): number => {
+  const taken = takeOver(places, lab);
+  if (taken !== undefined) say(taken);
+  const progress = state.progress(lab.name);
+  const { attic } = progress;
+  if (attic === undefined || !existsSync(atticOf(places, lab, attic))) {
+    throw new Fault('usage', `there is nothing to undo in lab ${lab.number}: no reset yet`);
+  }
+  // So that the next undo has something to bring back.
+  restoreMissing(places, lab);
+  const number = store(places, lab);
+  state.update(lab.name, { attic: number, ...swapped(progress) });
+  const back = replace(places, lab, atticOf(places, lab, attic));
+  const moved = moveLeft(places, lab);
+  say(
+    `${counted(back.length, 'file')} of lab ${lab.number} brought back; what was there is kept in ${shown(places, atticOf(places, lab, number))}`,
+    ...(moved === undefined ? [] : [moved]),
+    'undo again swaps them back',
+    nextLine(`npm run lab ${lab.number}`),
+  );
+  return 0;
+};

@@ -1,0 +1,181 @@
+/**
+ * `npm run lab gate 1`: the end of a phase. Every lab so far is graded. Then one simulated node runs all of the
+ * learner's layers, among two of the reference. If the three do not agree, the layer at fault is named.
+ */
+import { join, relative, resolve } from 'node:path';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
+import { grade } from '../grading/grade.ts';
+import { exitCodeOf, type CheckResult, type Result, type Where } from '../grading/result.ts';
+import type { Desk } from '../context/desk.ts';
+import { field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
+import type { FolderSubject } from '../context/places.ts';
+import { gateName } from './map.ts';
+import { reasonOf } from './reason.ts';
+import { eventLines, findingLines, firstOpen, whereText } from './verdict/feedback.ts';
+
+/** One lab of the learner's, graded. */
+export interface Graded {
+  readonly lab: Lab;
+  readonly subject: FolderSubject;
+  readonly result: Result;
+}
+
+/** The labs that a gate looks at. */
+export const labsOf = ({ number }: Phase): readonly Lab[] =>
+  LABS.filter(({ phase }) => phase <= number);
+
+/** What `of` means for one lab: a folder that is named holds a folder for each. */
+export const ofWord = (of: string | undefined, lab: Lab): string | undefined =>
+  of === undefined || of === 'solution' ? of : join(of, lab.name);
+
+// --- The scenario -------------------------------------------------------------------------------------
+
+/** The simulation takes up to four seconds; a slow layer on a busy machine needs more. */
+const LIMITS = { replyMs: 40_000 };
+
+/** Plays the scenario: as a lab without files of its own, among the layers of all others. */
+const playScenario = async (
+  { number, gate }: Phase,
+  graded: readonly Graded[],
+): Promise<CheckResult> => {
+  const lab = { ...graded.at(-1)!.lab, files: [], checkpoint: gate! };
+  const checkpoint = `labs/harness/gates/gate-${number}.ts`;
+  const others = graded.filter(isSimulated).map(({ lab, subject, result }) => ({
+    lab,
+    folder: subject.folder,
+    isSuspect: exitCodeOf(result) !== EXIT.ok,
+  }));
+  const target = { lab, subject: 'gate', folder: import.meta.dirname, checkpoint, others };
+  const { checks } = await grade({ ...target, limits: LIMITS, seed: 'gate', ownSeed: 'gate' });
+  const [scenario] = checks;
+  if (scenario!.verdict === 'pass' || scenario!.verdict === 'blocked') return scenario!;
+  throw new Error(`the scenario of gate ${number} fails among the reference's layers`);
+};
+
+/** Whether there is code for every task; questions can wait. */
+const isWritten = ({ result: { problem, checks } }: Graded): boolean =>
+  !problem && checks.every(({ verb, verdict }) => verb !== 'implement' || verdict !== 'unfinished');
+
+/** Layers that no simulated node has: their labs judge them. */
+const NOT_SIMULATED = ['discovery', 'hierarchy'];
+const isSimulated = ({ lab }: Graded): boolean => !NOT_SIMULATED.includes(lab.layer);
+
+/** The layer that keeps the three nodes from agreeing. */
+const culpritOf = (scenario: CheckResult | undefined, graded: readonly Graded[]) =>
+  graded.find(({ lab }) => lab.number === scenario?.blockedBy);
+
+// --- What is said of it -------------------------------------------------------------------------------
+
+/** What a lab has, and the first thing that it lacks. */
+const stateOf = ({ result }: Graded): string => {
+  const { problem, checks, points, pointsMax } = result;
+  if (problem) return `cannot be loaded: ${problem.reason}`;
+  const sum = `${points} of ${pointsMax} points`;
+  const open = firstOpen(checks);
+  if (!open) return sum;
+  const { id, verdict, finding, law } = open;
+  return verdict === 'unfinished'
+    ? `${sum}; ${id} is not written yet`
+    : `${sum}; ${id} fails: ${finding?.headline ?? law}`;
+};
+
+const labLines = (graded: readonly Graded[], { good, open }: Paint): string[] =>
+  graded.flatMap((each) => {
+    const { number } = each.lab;
+    const title = each.lab.title.padEnd(Math.max(...graded.map(({ lab }) => lab.title.length)));
+    const dye = exitCodeOf(each.result) === EXIT.ok ? good : open;
+    return hanging(`     ${number}  ${title}  `, stateOf(each), 3).map(dye);
+  });
+
+/** The line that the scenario blames. It names files from its own folder. */
+const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): Where | undefined =>
+  where && {
+    ...where,
+    file: relative(folder, resolve(import.meta.dirname, where.file)).replaceAll('\\', '/'),
+  };
+
+/** What went wrong in the node, in whose layer, and the line of the check that sees it too. */
+const faultLines = (scenario: CheckResult, culprit: Graded, paint: Paint): string[] => {
+  const { finding, reason = '' } = scenario;
+  const { lab, subject, result } = culprit;
+  const said = finding?.headline ?? reason.replace(/^.* in place: /, '');
+  const where = firstOpen(result.checks)?.where ?? whereIn(subject, scenario);
+  return [
+    ...hanging('FAIL  ', `your ${lab.layer}, lab ${lab.number}: ${said}`).map(paint.bad),
+    ...(finding ? findingLines(finding) : []),
+    ...eventLines(finding?.trace ?? [], paint),
+    ...(where ? [`     ${'where'.padEnd(10)}${whereText(where, subject.pathOf)}`] : []),
+  ];
+};
+
+const scenarioLines = (
+  scenario: CheckResult | undefined,
+  graded: readonly Graded[],
+  paint: Paint,
+): string[] => {
+  const layersOf = (which: readonly Graded[]): string => listed(which.map(({ lab }) => lab.layer));
+  const judgedByLab = graded.filter((each) => !isSimulated(each));
+  const hasRule = graded.some(({ lab }) => lab.layer === 'quarantine');
+  const shared = hasRule ? ', with your rule for forks' : '';
+  const lines = [
+    ...field(
+      'node',
+      `yours runs your ${layersOf(graded.filter(isSimulated))}; ann and ben run the reference${shared}`,
+    ),
+    ...(judgedByLab.length > 0
+      ? field(
+          'not here',
+          `${layersOf(judgedByLab)}: judged by their labs, because no simulated node has them`,
+        )
+      : []),
+  ];
+  const culprit = culpritOf(scenario, graded);
+  if (!scenario)
+    return [
+      ...lines,
+      ...field('waits', 'until the code of every lab above is written and can be loaded'),
+    ];
+  if (culprit) return [...lines, ...faultLines(scenario, culprit, paint)];
+  const acts = (scenario.proved ?? '').split('\n');
+  return [...lines, ...acts.flatMap((act, index) => field(index === 0 ? 'played' : '', act))];
+};
+
+/** Plays the scenario, prints what came of everything, and gives the exit code. */
+export const gate = async (
+  phase: Phase,
+  graded: readonly Graded[],
+  { say, paint, state }: Desk,
+  json: boolean,
+): Promise<number> => {
+  const { number, name } = phase;
+  const scenario = graded.every(isWritten) ? await playScenario(phase, graded) : undefined;
+  const culprit = culpritOf(scenario, graded);
+  const problem = graded.find(({ result }) => result.problem)?.result.problem;
+  const checks = graded.flatMap(({ result }) => result.checks);
+  const code = culprit ? EXIT.failed : exitCodeOf({ checks, ...(problem && { problem }) });
+  const isPassed = code === EXIT.ok;
+  const isMine = graded.every(({ subject }) => subject.name === 'mine');
+  if (isPassed && isMine) state.update(gateName(phase), { passed: true });
+  if (json) {
+    const labs = graded.map(({ result }) => result);
+    printJson({ ok: isPassed, gate: number, labs, scenario }, say, 2);
+    giveReason(
+      culprit
+        ? `the scenario fails because of your ${culprit.lab.layer}, lab ${culprit.lab.number}`
+        : reasonOf({ problem, checks }),
+    );
+    return code;
+  }
+  const next = culprit ?? graded.find(({ result }) => exitCodeOf(result) !== EXIT.ok);
+  say(
+    paint.strong(`gate ${number}  ${name}`),
+    ...labLines(graded, paint),
+    '',
+    ...scenarioLines(scenario, graded, paint),
+    ...(isPassed ? [paint.good(`PASS  gate ${number}`)] : []),
+    nextLine(next ? `npm run lab ${next.lab.number}${next.subject.words}` : 'npm run lab'),
+  );
+  return code;
+};

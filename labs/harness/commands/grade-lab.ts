@@ -1,0 +1,130 @@
+/** `npm run lab 07`: grades, prints, remembers. */
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { exitCodeOf, type Result, type Verdict } from '../grading/result.ts';
+import type { Desk } from '../context/desk.ts';
+import { feedback } from './verdict/feedback.ts';
+import { restoreMissing } from './files.ts';
+import { field } from '../context/layout.ts';
+import { changeNote } from '../context/questions.ts';
+import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
+import { signalsHandled } from '../context/signals.ts';
+import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
+import { afterPass } from './map.ts';
+import { reasonOf } from './reason.ts';
+import { startTypes, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
+
+/** Every check passed. */
+const isPass = ({ checks, problem }: Result): boolean =>
+  !problem && checks.length > 0 && checks.every(({ verdict }) => verdict === 'pass');
+
+/** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
+export const UNTRIED: readonly Verdict[] = ['blocked', 'environment', 'defect'];
+
+/** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
+export const remember = (lab: Lab, result: Result, { state }: Desk): void => {
+  const { checks, points, pointsMax, code, problem } = result;
+  if (problem || checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
+  state.update(lab.name, {
+    verdicts: Object.fromEntries(checks.map(({ id, verdict }) => [id, verdict])),
+    points,
+    pointsMax,
+    code,
+    ...(isPass(result) ? { passed: true } : {}),
+  });
+};
+
+/** Whether an answer is wrong, and nobody knows which questions it answers. */
+const mayAnswerOthers = ({ subject, student }: Grading, { checks }: Result): boolean =>
+  checks.some(({ asks, verdict }) => asks === true && verdict === 'fail') &&
+  subject.folder !== undefined &&
+  student === undefined &&
+  !['mine', 'solution'].includes(subject.name) &&
+  seedIn(subject.folder) === undefined;
+
+const OTHERS = `questions are drawn for each learner; without ${SEED_FILE} these may be another learner's`;
+
+/** The verdict in words; the last line is the next command. */
+export const linesOf = (
+  grading: Grading,
+  result: Result,
+  { state, paint }: Desk,
+  watching: boolean,
+): string[] => {
+  const { lab, subject, check } = grading;
+  const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : 'npm run lab';
+  const lines = feedback(result, {
+    lab,
+    ofWords: subject.words,
+    pathOf: subject.pathOf,
+    afterPass: check === undefined ? next : `npm run lab ${lab.number}${subject.words}`,
+    watching,
+    paint,
+  });
+  return mayAnswerOthers(grading, result)
+    ? lines.toSpliced(-1, 0, ...field('answers', OTHERS))
+    : lines;
+};
+
+/** Grades once; what is missing in the learner's folder is restored first, and the result remembered. */
+export const gradeOnce = async (
+  grader: Grader,
+  grading: Grading,
+  desk: Desk,
+  watching?: Watching,
+): Promise<Result> => {
+  const mine = grading.subject.name === 'mine';
+  const restored = mine ? restoreMissing(desk.places, grading.lab) : undefined;
+  if (restored !== undefined) desk.note(restored);
+  if (mine) {
+    const changed = changeNote(desk, grading.lab, grading.ownSeed);
+    if (changed !== undefined) desk.note(changed);
+    keepSeed(desk.places.learners(grading.lab), grading.ownSeed, desk.note);
+  }
+  const result = await grader.grade(watching);
+  await signalsHandled();
+  if (mine && grading.check === undefined) remember(grading.lab, result, desk);
+  return result;
+};
+
+/** Starts the compiler beside a result that types may explain. */
+export const typesBeside = (
+  { lab, subject }: Grading,
+  result: Result,
+  watching: boolean,
+): TypeCheck | undefined =>
+  subject.folder !== undefined && wantsTypes(result)
+    ? startTypes(lab, subject.folder, result, watching)
+    : undefined;
+
+/** Grades a lab and prints the verdict, or the result as JSON. The exit code is the result's. */
+export const gradeLab = async (
+  grading: Grading,
+  desk: Desk,
+  json: boolean,
+  open: OpenGrader,
+): Promise<number> => {
+  const { subject } = grading;
+  const grader = await open(grading);
+  try {
+    const result = await gradeOnce(grader, grading, desk);
+    if (json) {
+      printJson(result, desk.say, 2);
+      giveReason(reasonOf(result));
+      return exitCodeOf(result);
+    }
+    const lines = linesOf(grading, result, desk, false);
+    // The compiler takes seconds, a verdict half of one: who passed is not kept waiting; `watch` looks.
+    const hasPassed = exitCodeOf(result) === EXIT.ok;
+    const types = hasPassed ? undefined : typesBeside(grading, result, false);
+    desk.say(...lines.slice(0, -1));
+    const problem = await types?.problem;
+    if (problem) desk.say(...typeLines(problem, subject.pathOf, desk.paint));
+    // The next command is the last line, whatever else is said.
+    desk.say(...lines.slice(-1));
+    return exitCodeOf(result);
+  } finally {
+    await grader.close();
+  }
+};

@@ -1,0 +1,212 @@
+/** The map: what this machine has, the course by phases, which layers are the learner's, and one next command. */
+import { join } from 'node:path';
+import { printJson } from '#reference/terminal/envelope.ts';
+import { LABS, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
+import type { ClassFile } from '../class/class-file.ts';
+import type { Desk } from '../context/desk.ts';
+import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
+import { shown, type Places } from '../context/places.ts';
+import { classNotes, classOf } from '../context/questions.ts';
+import type { Progress } from '../context/state.ts';
+
+/** How far a lab is, by its last grading: nothing is graded here. */
+export type Standing = 'yours' | 'gave up' | 'stub' | 'begun';
+
+export const standingOf = ({ verdicts, points = 0, gaveUp = false }: Progress): Standing => {
+  const found = Object.values(verdicts ?? {});
+  if (found.length > 0 && found.every((verdict) => verdict === 'pass')) return 'yours';
+  if (gaveUp) return 'gave up';
+  const untouched = found.every((verdict) => verdict === 'unfinished' || verdict === 'pass');
+  return points === 0 && untouched ? 'stub' : 'begun';
+};
+
+/** `1.5 hours`, to the next half. */
+const hoursText = (minutes: number): string => {
+  const hours = Math.ceil(minutes / 30) / 2;
+  if (hours < 1) return 'half an hour';
+  return hours === 1 ? '1 hour' : `${hours} hours`;
+};
+
+const describe = (progress: Progress, minutes: number): string => {
+  const standing = standingOf(progress);
+  const { points = 0, pointsMax = 0 } = progress;
+  if (standing === 'yours') return `${standing}, ${counted(points, 'point')}`;
+  if (standing === 'stub') return `not begun, takes ${hoursText(minutes)}`;
+  return standing === 'begun' ? `${points} of ${pointsMax} points` : standing;
+};
+
+/** Where the state keeps that a gate was passed. */
+export const gateName = ({ number }: Phase): string => `gate-${number}`;
+
+/** Where the state keeps that a node with all layers of the learner's has passed. */
+export const CAPSTONE = 'capstone';
+
+/** What is known of the learner. */
+interface Known {
+  readonly labs: readonly Lab[];
+  readonly progressOf: (lab: Lab) => Progress;
+  readonly hasPassed: (phase: Phase) => boolean;
+  /** A node with all layers of the learner's has passed. */
+  readonly hasCapstone: boolean;
+}
+
+const labsIn = ({ labs }: Known, { number }: Phase): readonly Lab[] =>
+  labs.filter(({ phase }) => phase === number);
+
+/** The phases of which there are labs: each with a line a lab, in columns; a narrow terminal has no room for them. */
+const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
+  const { labs, progressOf, hasPassed } = known;
+  const widths = {
+    title: Math.max(...labs.map(({ title }) => title.length)),
+    layer: Math.max(...labs.map(({ layer }) => layer.length)),
+  };
+  const rowOf = (lab: Lab) => {
+    const [lead, standing] = [`     ${lab.number}  `, describe(progressOf(lab), lab.minutes)];
+    const columns = `${lab.title.padEnd(widths.title)}  ${lab.layer.padEnd(widths.layer)}  `;
+    const isYours = standingOf(progressOf(lab)) === 'yours';
+    return { lead, columns, title: lab.title, standing, dye: isYours ? good : String };
+  };
+  const isWide = labs
+    .map(rowOf)
+    .every(({ lead, columns, standing }) => (lead + columns + standing).length <= COLUMNS_MAX);
+  return PHASES.flatMap((phase) => {
+    const rows = labsIn(known, phase).map(rowOf);
+    if (rows.length === 0) return [];
+    const gate = `     gate ${phase.number}: `;
+    const isPassed = hasPassed(phase);
+    return [
+      strong(`phase ${phase.number}  ${phase.name}`),
+      ...rows.flatMap(({ lead, columns, title, standing, dye }) =>
+        isWide
+          ? [lead + columns + dye(standing)]
+          : hanging(lead, `${title}: ${standing}`).map((line) => dye(line)),
+      ),
+      ...(phase.gate
+        ? hanging(gate, isPassed ? 'passed' : 'all of your layers so far in one node').map(
+            (line) => (isPassed ? good(line) : line),
+          )
+        : []),
+    ];
+  });
+};
+
+/** The first gate that waits for nothing but to be tried. */
+const openGate = (known: Known): Phase | undefined =>
+  PHASES.find((phase) => {
+    const { labs, progressOf, hasPassed } = known;
+    const before = labs.filter((lab) => lab.phase <= phase.number);
+    const areYours = before.every((lab) => standingOf(progressOf(lab)) === 'yours');
+    return phase.gate && !hasPassed(phase) && labsIn(known, phase).length > 0 && areYours;
+  });
+
+/** Every lab passed, and ran in the real node: what is left is up to the learner. */
+const isDone = (known: Known): boolean =>
+  known.labs.every(
+    (lab) =>
+      standingOf(known.progressOf(lab)) === 'yours' && known.progressOf(lab).grafted === true,
+  ) &&
+  openGate(known) === undefined &&
+  known.hasCapstone;
+
+const doneText = (places: Places): string =>
+  `every layer here is yours, and all of them ran in one real node. To go on: the last part of ${shown(places, join(places.root, 'modules/15-capstone.md'))}`;
+
+/** After a pass: the layer in the real node, once; then the map. */
+export const afterPass = (lab: Lab, { grafted = false }: Progress): string =>
+  grafted ? 'npm run lab' : `npm run lab ${lab.number} graft`;
+
+/** What was begun comes first, then the gate of what is done, then the next lab. */
+const nextOf = (known: Known): string => {
+  const { labs, progressOf } = known;
+  const begun = labs.find((lab) => standingOf(progressOf(lab)) === 'begun');
+  if (begun) return `npm run lab ${begun.number}`;
+  const gate = openGate(known);
+  if (gate) return `npm run lab gate ${gate.number}`;
+  const open = labs.find((lab) => standingOf(progressOf(lab)) === 'stub');
+  if (open) return `npm run lab ${open.number}`;
+  const isFresh = (lab: Lab): boolean =>
+    standingOf(progressOf(lab)) === 'yours' && progressOf(lab).grafted !== true;
+  const fresh = labs.find(isFresh);
+  if (fresh) return `npm run lab ${fresh.number} graft`;
+  const areYours = labs.every((lab) => standingOf(progressOf(lab)) === 'yours');
+  if (areYours && !known.hasCapstone) return 'npm run lab capstone';
+  // Whoever gave up may look, and still try.
+  const givenUp = labs.find((lab) => standingOf(progressOf(lab)) === 'gave up');
+  return givenUp ? `npm run lab ${givenUp.number} diff` : `npm run lab ${labs.at(-1)!.number} diff`;
+};
+
+const TIME: Intl.DateTimeFormatOptions = {
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+  year: 'numeric',
+  hour: '2-digit',
+  minute: '2-digit',
+  timeZoneName: 'short',
+};
+
+/** The class, the name in it, and when the work is due: in the time of this computer. */
+const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
+  const { student } = desk.state.read();
+  const facts = [
+    name,
+    ...(student === undefined ? [] : [`you are ${student}`]),
+    ...(due === undefined
+      ? []
+      : [`due ${new Intl.DateTimeFormat('en-GB', TIME).format(new Date(due))}`]),
+  ];
+  return field('class', facts.join('; '));
+};
+
+/** Prints doctor, map and next command; as JSON if asked. */
+export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<number> => {
+  const { places, state, say, paint } = desk;
+  const classFile = classOf(desk);
+  const { examine } = await import('./doctor.ts');
+  const findings = await examine(places);
+  const { labs: remembered, student } = state.read();
+  const progressOf = (lab: Lab): Progress => remembered[lab.name] ?? {};
+  const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
+  const hasCapstone = remembered[CAPSTONE]?.passed === true;
+  const known: Known = { labs, progressOf, hasPassed, hasCapstone };
+  const next = nextOf(known);
+  if (json) {
+    const rows = labs.map((lab) => {
+      const { points = 0, pointsMax } = progressOf(lab);
+      const standing = standingOf(progressOf(lab));
+      const { phase, minutes } = lab;
+      return { lab: lab.name, layer: lab.layer, standing, points, pointsMax, phase, minutes };
+    });
+    const gates = PHASES.filter(({ gate }) => gate).map((phase) => ({
+      gate: phase.number,
+      passed: hasPassed(phase),
+    }));
+    const capstone = { passed: hasCapstone };
+    const member = classFile && {
+      class: classFile.class,
+      ...(classFile.due !== undefined && { due: classFile.due }),
+    };
+    const more = { ...member, ...(student !== undefined && { student }) };
+    printJson({ ok: true, doctor: findings, labs: rows, gates, capstone, next, ...more }, say);
+    return 0;
+  }
+  const fine = findings.filter(({ problem }) => problem === undefined);
+  say(
+    paint.strong('doctor'),
+    ...hanging('     here      ', fine.map(({ name }) => name).join(', ')),
+  );
+  for (const { name, problem } of findings) {
+    if (problem === undefined) continue;
+    const lead = `     missing   ${name}: `;
+    say(...hanging(lead, problem).map((line) => paint.open(line)));
+  }
+  if (classFile) say(...classLines(desk, classFile));
+  for (const note of classNotes(desk)) say(...hanging('     ', note).map(paint.open));
+  const capstone = hanging(
+    'capstone  ',
+    hasCapstone ? 'passed' : 'all of your layers in one real node',
+  );
+  say('', ...rowsOf(known, paint), ...(hasCapstone ? capstone.map(paint.good) : capstone));
+  say('', ...(isDone(known) ? field('done', doneText(places)) : []), nextLine(next));
+  return 0;
+};

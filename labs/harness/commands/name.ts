@@ -1,0 +1,28 @@
+/** `npm run lab name anna.kovacs`: the name that this learner has in a class. */
+import { Fault } from '#contracts/faults.ts';
+import { CLASS_FILE } from '../class/class-file.ts';
+import type { Desk } from '../context/desk.ts';
+import { hanging, nextLine } from '../context/layout.ts';
+import { classIn } from '../context/questions.ts';
+
+/**
+ * Stores the name, and says what follows from it; the exit code. Throws Fault `usage` for a damaged class file, and for
+ * the word that stands for a name in instructions.
+ */
+export const name = (student: string, { places, state, say }: Desk): number => {
+  if (/^(?:your\.)?name$/i.test(student.trim())) {
+    throw new Fault(
+      'usage',
+      `in place of ${student.trim()}, type your own name, such as anna.kovacs`,
+    );
+  }
+  const classFile = classIn(places);
+  if (!state.name(student.trim())) return 1;
+  const meaning = classFile
+    ? `Your questions in ${classFile.class} follow from this name, so write it as on the list of your class`
+    : `A name matters only in a class: your teacher gives you the file ${CLASS_FILE} for ${places.course}. Without that file, your questions stay as they are`;
+  // Answers that fitted the questions of another name may be wrong now.
+  const next = Object.keys(state.read().labs).length > 0 ? 'npm run grade' : 'npm run lab';
+  say(...hanging('', `You are ${student.trim()}. ${meaning}.`), nextLine(next));
+  return 0;
+};

@@ -1,0 +1,215 @@
+/** Does what a request asks for. Everything that costs time to load is loaded here, when it is needed. */
+import { existsSync } from 'node:fs';
+import { Fault } from '#contracts/faults.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { describeWords } from '#reference/terminal/words.ts';
+import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
+import type { Naming } from '../naming.ts';
+import { gradingOf, refuseOthersToken, withFolder } from './asked.ts';
+import type { Desk } from '../context/desk.ts';
+import type { Graded } from './gate.ts';
+import { field, hanging, nextLine } from '../context/layout.ts';
+import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
+import { changeNote, classNotes } from '../context/questions.ts';
+import { vocabulary, type Action, type Request } from './request.ts';
+
+const help = ({ say }: Desk): number => {
+  const words = describeWords(vocabulary);
+  const column = words[0]!.indexOf(Object.values(vocabulary)[0]!.summary);
+  say(
+    ...hanging(
+      '',
+      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Without a lab, it shows the map of the course.',
+    ),
+    '',
+    ...words.flatMap((line) => hanging(line.slice(0, column), line.slice(column))),
+    '',
+    ...field(
+      'exit',
+      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
+    ),
+    nextLine('npm run lab'),
+  );
+  return 0;
+};
+
+/** The learner's other labs, if they were asked for; says whose layers are in place. */
+const othersFor = async (
+  lab: Lab,
+  { withMine, action }: Request,
+  desk: Desk,
+): Promise<readonly Naming[]> => {
+  if (!withMine) return [];
+  const { NODE, otherLayers, othersOf } = await import('./with-mine.ts');
+  const layers = action === 'graft' ? NODE : ((await lab.checkpoint()).around ?? []);
+  const others = othersOf(lab, layers, desk);
+  const labs = others.map((other) => other.lab);
+  for (const line of otherLayers(lab, layers, labs)) desk.note(line);
+  return others;
+};
+
+const grade = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+  const { gradeLab } = await import('./grade-lab.ts');
+  const { openGrader } = await import('./verdict/open-grader.ts');
+  const others = await othersFor(lab, request, desk);
+  const written = others.map(({ lab, subject: { folder } }) => ({ lab, folder }));
+  const { check } = request;
+  if (check !== undefined) {
+    const { checkNamed } = await import('./hints.ts');
+    checkNamed(await lab.checkpoint(), check);
+  }
+  const one = check !== undefined && { check };
+  const grading = { ...(await gradingOf(lab, request, desk)), others: written, ...one };
+  const { form, to } = request;
+  if (form !== undefined) {
+    const { drawGraded } = await import('./picture.ts');
+    return drawGraded(grading, { form, to }, desk);
+  }
+  if (grading.debug) desk.note('the inspector waits: open chrome://inspect, or attach your editor');
+  if (request.action !== 'watch') return gradeLab(grading, desk, request.json, openGrader);
+  const { watch } = await import('./watch.ts');
+  const subject = withFolder(grading.subject, 'watch');
+  return watch({ ...grading, subject }, desk, openGrader);
+};
+
+const replay = async (request: Request, desk: Desk): Promise<number> => {
+  const { readToken } = await import('../grading/token.ts');
+  const { replay } = await import('../grading/replay.ts');
+  const { sourceOf } = await import('./verdict/open-grader.ts');
+  const { holds, printReplay } = await import('./replay.ts');
+  const token = request.token ?? '';
+  const { check, seed } = readToken(token);
+  const lab = findLab(check.slice(0, 2));
+  if (!lab || (request.lab && request.lab !== lab)) {
+    throw new Fault(
+      'usage',
+      `this token belongs to check ${check}, which is not in the lab that you named`,
+    );
+  }
+  const grading = await gradingOf(lab, request, desk);
+  const { folder } = grading.subject;
+  if (folder !== undefined && !existsSync(folder)) {
+    throw new Fault(
+      'usage',
+      `there are no files of lab ${lab.number} here. Name the folder that has them: replay ${token} of FOLDER`,
+    );
+  }
+  await refuseOthersToken({ check, seed }, grading);
+  if (request.isPlayed) return (await import('./play.ts')).play(lab, request, desk);
+  const { name, words, pathOf } = grading.subject;
+  const again = `npm run lab ${lab.number}${words}`;
+  const nextOf = (isGood: boolean): string =>
+    isGood || words !== '' ? again : `${again} hint ${check}`;
+  const { form, to } = request;
+  if (form !== undefined) {
+    const { draw, sceneOfToken } = await import('./picture.ts');
+    const isGood = await draw(await sceneOfToken(token, grading), grading, { form, to }, desk);
+    if (form === 'html') desk.say(nextLine(nextOf(isGood)));
+    return isGood ? EXIT.ok : EXIT.failed;
+  }
+  const found = await replay(token, {
+    lab,
+    subject: name,
+    ownSeed: grading.ownSeed,
+    ...sourceOf(grading.subject),
+  });
+  const next = nextOf(holds(found));
+  return printReplay(found, { pathOf, next, paint: desk.paint }, desk, request.json);
+};
+
+const versus = async (
+  lab: Lab,
+  subject: FolderSubject,
+  seed: string | undefined,
+  { state }: Desk,
+): Promise<number> => {
+  const { versus } = await import('../versus/versus.ts');
+  const { afterPass } = await import('./map.ts');
+  const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : undefined;
+  return versus({ lab, subject }, seed, next);
+};
+
+/** The real node with this layer: a pass of it is remembered, so that the map goes on to what comes next. */
+const graft = async (
+  lab: Lab,
+  subject: FolderSubject,
+  request: Request,
+  desk: Desk,
+): Promise<number> => {
+  const { graft } = await import('../graft/graft.ts');
+  const others = await othersFor(lab, request, desk);
+  const code = await graft({ lab, subject }, request.words, others);
+  if (code === 0 && subject.name === 'mine') desk.state.update(lab.name, { grafted: true });
+  return code;
+};
+
+/** The gate of a phase: every lab so far, then all of its layers in one node. */
+const gate = async (phase: Phase, request: Request, desk: Desk): Promise<number> => {
+  const { gate, labsOf, ofWord } = await import('./gate.ts');
+  const { gradeOnce } = await import('./grade-lab.ts');
+  const { openGrader } = await import('./verdict/open-grader.ts');
+  const graded: Graded[] = [];
+  for (const lab of labsOf(phase)) {
+    const of = ofWord(request.of, lab);
+    const grading = await gradingOf(lab, { ...request, of }, desk);
+    const subject = withFolder(grading.subject, 'gate');
+    const grader = await openGrader(grading);
+    try {
+      graded.push({ lab, subject, result: await gradeOnce(grader, grading, desk) });
+    } finally {
+      await grader.close();
+    }
+  }
+  return gate(phase, graded, desk, request.json);
+};
+
+/** Everything that is done to one lab. */
+const performOn = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+  const { action, of, check } = request;
+  const subject = (): Subject => subjectOf(desk.places, lab, of);
+  switch (action) {
+    case 'reset':
+      return (await import('./files.ts')).reset(lab, desk);
+    case 'undo':
+      return (await import('./files.ts')).undo(lab, desk);
+    case 'diff':
+      return (await import('./diff.ts')).diff(lab, withFolder(subject(), action), desk);
+    case 'hint':
+      return (await import('./hints.ts')).hint(lab, check, desk);
+    case 'play':
+      return (await import('./play.ts')).play(lab, request, desk);
+    case 'case': {
+      const { showCase } = await import('./case.ts');
+      const grading = await gradingOf(lab, request, desk);
+      const changed = grading.subject.name === 'mine' && changeNote(desk, lab, grading.ownSeed);
+      if (changed) desk.note(changed);
+      return showCase(grading, request, desk);
+    }
+    case 'give-up':
+      return (await import('./hints.ts')).giveUp(lab, desk);
+    case 'versus':
+      return versus(lab, withFolder(subject(), action), request.seed, desk);
+    case 'graft':
+      return graft(lab, withFolder(subject(), action), request, desk);
+    default:
+      return grade(lab, request, desk);
+  }
+};
+
+/** The commands that ask the learner's questions. */
+const ASKING: readonly Action[] = ['grade', 'watch', 'case', 'gate', 'replay'];
+
+/** Does it, and gives the exit code. */
+export const perform = async (request: Request, desk: Desk): Promise<number> => {
+  const { action, lab, phase, json, of, as } = request;
+  if (action === 'help') return help(desk);
+  if (action === 'name') return (await import('./name.ts')).name(request.name!, desk);
+  if (ASKING.includes(action) && of === undefined && as === undefined) {
+    for (const line of classNotes(desk).flatMap((note) => hanging('', note))) desk.note(line);
+  }
+  if (action === 'replay') return replay(request, desk);
+  if (phase) return gate(phase, request, desk);
+  if (action === 'capstone') return (await import('./capstone.ts')).capstone(request, desk);
+  if (action === 'map' || lab === undefined) return (await import('./map.ts')).map(desk, json);
+  return performOn(lab, request, desk);
+};

@@ -1,0 +1,27 @@
+/** `npm run lab 07 play`: the learner's nodes in the browser; with a token from that run on. */
+import { Fault } from '#contracts/faults.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { play as playIn } from '../play/play.ts';
+import { beginningOf } from '../gossip-world/own.ts';
+import type { Schedule } from '../gossip-world/draw.ts';
+import { gradingOf, withFolder } from './asked.ts';
+import type { Desk } from '../context/desk.ts';
+import { restoreMissing } from './files.ts';
+import { sceneOfToken } from './picture.ts';
+import type { Request } from './request.ts';
+
+/** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */
+export const play = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+  const { own } = await lab.checkpoint();
+  if (!own) throw new Fault('usage', `lab ${lab.number} has no nodes to play with; lab 07 has`);
+  const grading = await gradingOf(lab, request, desk);
+  const subject = withFolder(grading.subject, 'play');
+  const restored = subject.name === 'mine' ? restoreMissing(desk.places, lab) : undefined;
+  if (restored !== undefined) desk.note(restored);
+  if (request.token === undefined) return playIn({ lab, subject, desk });
+  const { check, input } = await sceneOfToken(request.token, grading);
+  const schedule = input as Schedule;
+  // The ending of an own schedule is added to whatever is played.
+  const { names, steps } = check === own.check ? schedule : beginningOf(schedule);
+  return playIn({ lab, subject, desk, names, steps });
+};

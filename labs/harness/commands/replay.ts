@@ -1,0 +1,120 @@
+/** `npm run lab replay TOKEN`: a failing input once more, every event up to the bad one. */
+import { asWritten } from '#reference/terminal/commands-here.ts';
+import { giveReason, printJson } from '#reference/terminal/envelope.ts';
+import type { TraceLine } from '#checkpoint';
+import { exitCodeOf, type Replay } from '../grading/result.ts';
+import type { Desk } from '../context/desk.ts';
+import {
+  eventLines,
+  findingLines,
+  inputLines,
+  paintVerdict,
+  whereText,
+  WORDS,
+} from './verdict/feedback.ts';
+import { field, hanging, nextLine, type Paint } from '../context/layout.ts';
+import { reasonOf } from './reason.ts';
+
+export interface ReplayContext {
+  readonly pathOf: (file: string) => string;
+  readonly next: string;
+  readonly paint: Paint;
+}
+
+/** Whether what failed then holds now. */
+export const holds = ({ verdict }: Replay): boolean => verdict === 'pass';
+
+/** Events that follow the marked one: what comes of a fault is not its cause. */
+const AFTER_MAX = 5;
+/** Events that are shown whole. Mostly nodes that talk without end have more. */
+const EVENTS_MAX = 100;
+/** Of a longer run a line is shown so many times. */
+const TIMES_MAX = 3;
+
+/** The events up to the marked one, and a few more. */
+const untilMarked = (events: readonly TraceLine[]): readonly TraceLine[] => {
+  const marked = events.findIndex(({ bad }) => bad);
+  const end = marked + 1 + AFTER_MAX;
+  if (marked < 0 || events.length <= end + 1) return events;
+  const text = `... ${events.length - end} later events; the word json shows them`;
+  return [...events.slice(0, end), { text }];
+};
+
+/** The events; of a talk without end how it begins, and always the marked line. */
+const withoutLoops = (events: readonly TraceLine[]): readonly TraceLine[] => {
+  if (events.length <= EVENTS_MAX) return events;
+  const times = new Map<string, number>();
+  const shown: TraceLine[] = [];
+  let left = 0;
+  const tellLeft = () => {
+    if (left > 0) shown.push({ text: `... ${left} more like these` });
+    left = 0;
+  };
+  for (const event of events) {
+    const count = (times.get(event.text) ?? 0) + 1;
+    times.set(event.text, count);
+    if (count > TIMES_MAX && event.bad !== true) {
+      left += 1;
+    } else {
+      tellLeft();
+      shown.push(event);
+    }
+  }
+  tellLeft();
+  return shown;
+};
+
+/** A replay in lines: the law, the events in order, what was seen and why it is wrong. */
+export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayContext): string[] => {
+  const {
+    check,
+    law,
+    verdict,
+    sameCode,
+    isKept = false,
+    finding,
+    reason,
+    input,
+    where,
+    events,
+  } = replay;
+  const { printed, printedByNodes } = replay;
+  const shown = withoutLoops(untilMarked(events));
+  const lead = `${check} ${WORDS[verdict]}  `;
+  const dye = (text: string) => paintVerdict(verdict, text, paint);
+  return [
+    ...hanging(lead, finding?.headline ?? law).map((line, index) =>
+      index === 0 ? dye(lead) + line.slice(lead.length) : line,
+    ),
+    ...(sameCode
+      ? []
+      : hanging(
+          '     ',
+          isKept
+            ? 'answers.ts has changed since: this is the answer that failed then'
+            : 'this is not the code that failed: the same input has met other code, so the result may differ',
+        ).map((line) => paint.open(line))),
+    ...eventLines(shown, paint),
+    ...(finding ? findingLines(finding, Number.POSITIVE_INFINITY) : []),
+    ...(input === undefined ? [] : inputLines(input)),
+    ...(reason === undefined ? [] : field('reason', reason)),
+    ...(where ? [`     where     ${whereText(where, pathOf)}`] : []),
+    ...(printed === undefined || shown.some((line) => line.printed)
+      ? []
+      : field('printed', asWritten(printedByNodes ?? printed).trimEnd())),
+    nextLine(next),
+  ];
+};
+
+/** Prints it; the exit code is that of its verdict. */
+export const printReplay = (
+  replay: Replay,
+  context: ReplayContext,
+  { say }: Desk,
+  json: boolean,
+): number => {
+  if (json) printJson(replay, say, 2);
+  else say(...replayLines(replay, context));
+  giveReason(reasonOf({ checks: [{ ...replay, id: replay.check }] }));
+  return exitCodeOf({ checks: [replay] });
+};

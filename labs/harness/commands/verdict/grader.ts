@@ -1,0 +1,43 @@
+/** Grading as the commands need it: opened once, asked as often as somebody saves. */
+import { createHash } from 'node:crypto';
+import type { Lab } from '#labs/catalog.ts';
+import type { Terms } from '../../grading/check.ts';
+import type { Written } from '../../grading/others.ts';
+import type { Result } from '../../grading/result.ts';
+import type { Subject } from '#labs/harness/context/places.ts';
+
+/** What is graded, and with which chance. */
+export interface Grading {
+  readonly lab: Lab;
+  readonly subject: Subject;
+  /** Of this run. */
+  readonly seed: string;
+  /** Of this learner. */
+  readonly ownSeed: string;
+  /** The student whose questions are asked, if one was named. */
+  readonly student?: string;
+  /** Under the inspector, without limits of time. */
+  readonly debug: boolean;
+  /** The only check to grade: the map remembers nothing of it. */
+  readonly check?: string;
+  /** The learner's other labs, whose layers are in place `with mine`. */
+  readonly others?: readonly Written[];
+}
+
+/** What `watch` adds to one grading. */
+export type Watching = Pick<Terms, 'first' | 'signal'>;
+
+export interface Grader {
+  grade(watching?: Watching): Promise<Result>;
+  /** Uses the time until the next save. */
+  prepare(): void;
+  close(): Promise<void>;
+}
+
+export type OpenGrader = (grading: Grading) => Promise<Grader>;
+
+const SEED_DIGITS = 6;
+
+/** The seed of a lab for a learner: the same code gets the same verdict every time. */
+export const seedFor = (ownSeed: string, lab: Lab): string =>
+  createHash('sha256').update(`${ownSeed} ${lab.name}`).digest('hex').slice(0, SEED_DIGITS);

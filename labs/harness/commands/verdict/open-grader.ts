@@ -1,0 +1,31 @@
+/** Opens the real grader; apart from grader.ts, because it loads the bundler. */
+import { stop } from '../../grading/bundle.ts';
+import { createGrader } from '../../grading/grade.ts';
+import type { OpenGrader } from './grader.ts';
+import type { Subject } from '#labs/harness/context/places.ts';
+
+/** What the grader reads: a folder, or the reference's files. */
+export const sourceOf = ({ folder }: Subject) =>
+  folder === undefined ? ({ reference: true } as const) : { folder };
+
+/** Left to itself, the bundler's process may complain on our standard error that we are gone. */
+const stopBundler = (): void => void stop();
+
+export const openGrader: OpenGrader = async (grading) => {
+  const { lab, subject, seed, ownSeed, debug, check, others = [] } = grading;
+  // A gate opens a grader for each lab.
+  if (!process.listeners('exit').includes(stopBundler)) process.once('exit', stopBundler);
+  const grader = createGrader({
+    lab,
+    subject: subject.name,
+    debug,
+    others,
+    ...sourceOf(subject),
+  });
+  const terms = { seed, ownSeed, ...(check !== undefined && { checks: [check] }) };
+  return {
+    grade: (watching) => grader.grade({ ...terms, ...watching }),
+    prepare: grader.prepare,
+    close: grader.close,
+  };
+};

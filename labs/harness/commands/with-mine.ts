@@ -1,0 +1,39 @@
+/** `with mine`: which of the learner's other labs take the place of the reference's layers. */
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import type { Naming } from '../naming.ts';
+import type { Desk } from '../context/desk.ts';
+import { hanging } from '../context/layout.ts';
+import { mineOf } from '../context/places.ts';
+import { standingOf } from './map.ts';
+
+/** Every layer of a node. */
+export const NODE = Object.keys(referenceLayers);
+
+/** The learner's other labs that build one of these layers, and passed when they were last graded. */
+export const othersOf = (
+  lab: Lab,
+  layers: readonly string[],
+  { places, state }: Desk,
+): readonly Naming[] =>
+  LABS.filter(
+    (other) =>
+      other !== lab &&
+      layers.includes(other.layer) &&
+      standingOf(state.progress(other.name)) === 'yours',
+  ).map((other) => ({ lab: other, subject: mineOf(places, other) }));
+
+/** Whose these layers are, beside the one that is graded. */
+export const otherLayers = (
+  lab: Lab,
+  layers: readonly string[],
+  others: readonly Lab[],
+): string[] => {
+  const mine = others.map(({ layer, number }) => `${layer} (lab ${number})`);
+  const taken = new Set([lab, ...others].map(({ layer }) => layer));
+  const rest = layers.filter((layer) => !taken.has(layer));
+  const yours = mine.length === 0 ? [] : [`your ${mine.join(', ')}`];
+  const references = rest.length === 0 ? [] : [`the reference fills ${rest.join(', ')}`];
+  const none = `its checks run no other layer; npm run lab ${lab.number} graft with mine puts all of yours into a node`;
+  return hanging('with mine  ', [...yours, ...references].join('; ') || none);
+};

@@ -1,0 +1,95 @@
+/**
+ * Which questions `answers.ts` is asked. In a class they follow from the class file and the student's name, so they are the
+ * same on every computer. Without a class they belong to the folder, or to the learner on this computer.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import { LABS, type Lab } from '../../catalog.ts';
+import {
+  CLASS_FILE,
+  classFileIn,
+  isOfClass,
+  questionsSeed,
+  type ClassFile,
+} from '../class/class-file.ts';
+import type { Desk } from './desk.ts';
+import { isSameFile } from './folder.ts';
+import type { Places } from './places.ts';
+import { seedIn } from './seed.ts';
+
+/** The class file of a learner; undefined if there is none. Throws Fault `usage` if it is damaged. */
+export const classIn = ({ classFolders }: Places): ClassFile | undefined =>
+  classFileIn(classFolders);
+
+/** The seed of a student's questions. Throws Fault `usage` if there is no class file, or a damaged one. */
+export const seedOfStudent = ({ places }: Pick<Desk, 'places'>, name: string): string => {
+  const classFile = classIn(places);
+  if (classFile) return questionsSeed(classFile, name);
+  throw new Fault(
+    'usage',
+    `as: the questions of ${name} follow from ${CLASS_FILE}, and there is none in ${places.course}`,
+  );
+};
+
+/**
+ * The class of this learner; undefined without a class file. A damaged one counts as none: `classNotes` names the fault, and
+ * until it is mended the questions stay as they are.
+ */
+export const classOf = ({ places }: Pick<Desk, 'places'>): ClassFile | undefined => {
+  try {
+    return classIn(places);
+  } catch (error) {
+    if (error instanceof Fault) return undefined;
+    throw error;
+  }
+};
+
+/** The seed of this learner as a student of a class; undefined without a class, or without a name. */
+export const classSeed = (desk: Desk): string | undefined => {
+  const { student } = desk.state.read();
+  const classFile = student === undefined ? undefined : classOf(desk);
+  return classFile && questionsSeed(classFile, student!);
+};
+
+export interface Questions {
+  readonly ownSeed: string;
+  /** `class`: they follow from the class file and the name of this learner. */
+  readonly of: 'class' | 'own';
+}
+
+/** The questions of this learner in a lab. */
+export const questionsOf = (desk: Desk, lab: Lab): Questions => {
+  const ownSeed = classSeed(desk);
+  if (ownSeed !== undefined) return { ownSeed, of: 'class' };
+  return { ownSeed: seedIn(desk.places.learners(lab)) ?? desk.state.ownSeed(), of: 'own' };
+};
+
+/** What a learner should know before a grading: a class file that cannot be read, or a name that is missing. */
+export const classNotes = ({ places, state }: Desk): string[] => {
+  try {
+    const classFile = classIn(places);
+    if (!classFile || state.read().student !== undefined) return [];
+    // The files come from another computer, where the name is known.
+    if (LABS.some((lab) => isOfClass(seedIn(places.learners(lab)) ?? ''))) return [];
+    return [`To get your questions in ${classFile.class}: npm run lab name YOUR.NAME`];
+  } catch (error) {
+    if (error instanceof Fault) return [`${error.message}. Until then your questions stay`];
+    throw error;
+  }
+};
+
+/** A line if the answers in the learner's folder were written for other questions than those of the class. */
+export const changeNote = (
+  { places }: Pick<Desk, 'places'>,
+  lab: Lab,
+  ownSeed: string,
+): string | undefined => {
+  const folder = places.learners(lab);
+  const before = seedIn(folder);
+  const isAnswered =
+    existsSync(join(folder, 'answers.ts')) && !isSameFile(folder, places.stub(lab), 'answers.ts');
+  return isOfClass(ownSeed) && before !== undefined && before !== ownSeed && isAnswered
+    ? `lab ${lab.number}: the questions have changed, because they follow from your class and name; your code keeps its points`
+    : undefined;
+};

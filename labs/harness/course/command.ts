@@ -1,0 +1,72 @@
+/**
+ * `murmuration-kit`, the command of the package: the commands of a clone, `npm run lab` and others, and `new`, which makes
+ * a folder for a learner.
+ */
+import { Fault } from '#contracts/faults.ts';
+import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
+import { explained, fitted } from '#reference/terminal/fitted.ts';
+import { nearest } from '#reference/terminal/words.ts';
+import { endWithNpm } from '#start/end-with-npm.mjs';
+import { mapStacks } from '#start/stacks.mjs';
+import { enterWorkingFolder } from '#start/working-folder.mjs';
+import { print } from '../naming.ts';
+import { KIT, VERSION } from './address.ts';
+import { COMMANDS } from './folder.ts';
+import { newCourse } from './new.ts';
+
+const ALL = { new: 'a folder for your course: new my-course', ...COMMANDS };
+const WIDTH = Math.max(...Object.keys(ALL).map(({ length }) => length));
+
+const help = (): string =>
+  [
+    ...fitted([
+      `${KIT} ${VERSION}: a course in which you rebuild a replicated ledger, and the ledger itself.`,
+      '',
+      `npx ${KIT} COMMAND [WORDS]`,
+    ]),
+    '',
+    ...Object.entries(ALL).flatMap(([name, summary]) => explained(name, summary, WIDTH)),
+    '',
+    ...fitted([`npx ${KIT} COMMAND help: explains one command.`]),
+  ].join('\n');
+
+/** Does what is neither a lab nor a command of the reference. */
+const perform = (name: string, typed: readonly string[]): number => {
+  if (/^(?:-v|(?:--)?version)$/i.test(name)) {
+    print(VERSION);
+    return EXIT.ok;
+  }
+  const isHelp = /^(?:-h|-\?|(?:--)?help)$/i;
+  if (isHelp.test(name) || (name === 'new' && isHelp.test(typed[0] ?? ''))) {
+    print(help());
+    return EXIT.ok;
+  }
+  if (name === 'new') return newCourse(typed);
+  const meant = nearest(name.replace(/^-+/, ''), [...Object.keys(ALL), 'version', 'help']);
+  const hint = meant ? `did you mean "${meant}"?` : `try ${Object.keys(ALL).join(', ')}`;
+  throw new Fault('usage', `no command "${name}"; ${hint}`);
+};
+
+const [first = 'help', ...rest] = process.argv.slice(2);
+/** `help lab` is `lab help`. */
+const isAbout = first === 'help' && Object.hasOwn(COMMANDS, rest[0] ?? '');
+const [name, ...typed] = isAbout ? [rest[0]!, first] : [first, ...rest];
+
+endWithNpm(name);
+enterWorkingFolder();
+mapStacks();
+// Each program reads its own words.
+process.argv.splice(2, Infinity, ...(['grade', 'lab'].includes(name) ? typed : [name, ...typed]));
+if (name === 'lab') {
+  await import('#labs/cli.ts');
+} else if (name === 'grade') {
+  await import('../class/cli.ts');
+} else if (Object.hasOwn(COMMANDS, name)) {
+  await import('#reference/main.ts');
+} else {
+  try {
+    process.exitCode = perform(name, typed);
+  } catch (error) {
+    process.exitCode = reportFailure(error, false);
+  }
+}

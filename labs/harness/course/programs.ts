@@ -1,0 +1,46 @@
+/** The programs of the chapters, in the learner's `modules/run/`. A clone has them there already. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { copyFiles } from '../context/folder.ts';
+import { shown, type Places } from '../context/places.ts';
+
+const PROGRAMS = 'modules/run';
+
+/** Whether programs and editors find the kit from there: a course folder and a clone name its files with `#`. */
+const findsKit = (folder: string): boolean => {
+  const manifest = join(folder, 'package.json');
+  return existsSync(manifest) && /"#(?:\*|checkpoint)"\s*:/.test(readFileSync(manifest, 'utf8'));
+};
+
+const namesIn = (folder: string): readonly string[] =>
+  existsSync(folder) ? readdirSync(folder) : [];
+
+/** Adds the programs that are missing, and changes none. `note` is told what is new. */
+export const addPrograms = (places: Places, note: (line: string) => void): void => {
+  const { root, course, state } = places;
+  if (!findsKit(course)) {
+    // The first command in a project prints this advice, and makes the folder of the state.
+    if (!existsSync(state)) {
+      note('To have the kit in your editor too, make a course folder:');
+      note('npx murmuration-kit new my-course');
+    }
+    return;
+  }
+  const [from, to] = [join(root, PROGRAMS), join(course, PROGRAMS)];
+  const there = namesIn(to);
+  const missing = namesIn(from).filter((name) => !there.includes(name));
+  if (missing.length === 0) return;
+  const folder = shown(places, to);
+  try {
+    copyFiles(from, to, missing);
+    note(
+      there.length === 0
+        ? `${folder} has the programs of the chapters now. You can change them.`
+        : `added to ${folder}: ${missing.join(', ')}`,
+    );
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    // Another command has just added them.
+    if (code !== 'EEXIST') note(`${folder} cannot have the programs of the chapters (${code})`);
+  }
+};

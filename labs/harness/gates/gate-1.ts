@@ -1,0 +1,39 @@
+/** Gate 1: names and frames. Records cross a stream that is cut anywhere, and are read again after a power cut. */
+import type { Checkpoint } from '#checkpoint';
+import { scenario } from './scenario.ts';
+
+/** The scenario of gate 1, as one check. */
+export const checkpoint: Checkpoint = {
+  reference: {},
+  notCovered: '',
+  checks: [
+    scenario('gate 1', 'Three nodes come to the same balances, one of them with your layers', [
+      {
+        text: 'ann, ben and yours start, and ann owes yours 10 hours',
+        async play({ start, pay }) {
+          for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
+          pay('ann', 'yours', 10, 'roof repair');
+        },
+        balances: { ann: -10, ben: 0, yours: 10 },
+        because:
+          'a payment counts on every node that finds it in the stream and agrees on its name',
+      },
+      {
+        text: 'yours owes ben 3 hours, with a memo full of special characters',
+        play: ({ pay }) => pay('yours', 'ben', 3, 'Zoë: "5 > 3" \\ tea \u{1F375}, line\nbreak'),
+        balances: { ann: -10, ben: 3, yours: 7 },
+        because: 'a node refuses a record if it computes another name for it',
+      },
+      {
+        text: 'yours loses power, ben owes ann 5 hours, yours starts again',
+        async play({ crash, pay, start }) {
+          crash('yours');
+          pay('ben', 'ann', 5);
+          await start('yours');
+        },
+        balances: { ann: -5, ben: -2, yours: 7 },
+        because: 'a node reads its own records again, and gets from others what it missed',
+      },
+    ]),
+  ],
+};

@@ -1,0 +1,50 @@
+/** Gate 2: a node that decides. It takes orders one by one, bounds what a member may cost it, and judges debts. */
+import type { Checkpoint } from '#checkpoint';
+import { scenario } from './scenario.ts';
+
+export const checkpoint: Checkpoint = {
+  reference: {},
+  notCovered: '',
+  checks: [
+    scenario('gate 2', 'Three nodes agree on every debt, although one member keeps no rules', [
+      {
+        text: 'ann, ben and yours start, and the operator of yours orders three payments to ben at once',
+        async play({ start, pay }) {
+          for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
+          for (const hours of [1, 2, 3]) pay('yours', 'ben', hours);
+        },
+        balances: { ann: 0, ben: 6, yours: -6 },
+        because: 'a node carries out every order once, and all nodes count the entries',
+      },
+      {
+        text: 'dan may owe 100 hours and signs a debt of 150 to yours; then yours owes ann 2 hours',
+        async play({ overdraw, pay, wait }) {
+          overdraw('yours', 150);
+          await wait(1_000);
+          pay('yours', 'ann', 2);
+        },
+        balances: { ann: 2, ben: 6, yours: -8 },
+        because: 'a node judges an entry by what its author had seen, so all nodes refuse this one',
+      },
+      {
+        text: 'dan sends yours 1 000 messages a second; meanwhile ann owes yours 5 hours',
+        play({ flood, pay }) {
+          flood('yours', 1_000, 5);
+          pay('ann', 'yours', 5);
+        },
+        balances: { ann: -3, ben: 6, yours: -3 },
+        because: 'a flood uses up the allowance of its sender, and of nobody else',
+      },
+      {
+        text: 'yours loses power, ben owes ann 5 hours, yours starts again',
+        async play({ crash, pay, start }) {
+          crash('yours');
+          pay('ben', 'ann', 5);
+          await start('yours');
+        },
+        balances: { ann: 2, ben: 1, yours: -3 },
+        because: 'balances are the sum of the stored entries, each judged as before',
+      },
+    ]),
+  ],
+};

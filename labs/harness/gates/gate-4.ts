@@ -1,0 +1,92 @@
+/** Gate 4: a node that its members can own. It settles forks, keeps its state, and accepts what enough stewards decided. */
+import type { Checkpoint } from '#checkpoint';
+import { scenario } from './scenario.ts';
+
+/** Long enough for links to end that carry nothing. */
+const LINKS_END_MS = 5_000;
+
+/** With four of five votes, one of the five stewards may lie. */
+const STEWARDS = 5;
+
+/** More than nine: `10` comes before `9` if numbers are compared as texts. */
+const SNAPSHOTS = 11;
+
+/** What ben and yours get from two rivals, one of which pays each: one, none or both of them may count. */
+const FORKED = [
+  { ben: 1, yours: 0 },
+  { ben: 0, yours: 1 },
+  { ben: 0, yours: 0 },
+  { ben: 1, yours: 1 },
+];
+
+export const checkpoint: Checkpoint = {
+  reference: {},
+  notCovered: '',
+  checks: [
+    scenario(
+      'gate 4',
+      'Three nodes agree on forks, after a restart, and on what stewards decided',
+      [
+        {
+          text: 'ann, ben and yours start, and ann owes yours 4 hours',
+          async play({ start, pay }) {
+            for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
+            pay('ann', 'yours', 4);
+          },
+          balances: { ann: -4, ben: 0, yours: 4 },
+          because: 'a payment counts on every node that has it',
+        },
+        {
+          text: 'the stewards settle this payment: four of five have to vote for it',
+          async play({ settle, wait }) {
+            await wait(LINKS_END_MS);
+            settle('ann');
+          },
+          balances: { ann: -4, ben: 0, yours: 4 },
+          certificates: 1,
+          because: 'enough votes for one proposal convince every node, whoever collected them',
+        },
+        {
+          text: 'yours saves its snapshot eleven times, and opens a topic before the last time; it loses power and starts again; ann writes a note',
+          async play({ openGarden, save, crash, start, wait, write }) {
+            for (let count = 0; count < SNAPSHOTS - 1; count++) await save('yours');
+            openGarden();
+            await save('yours');
+            crash('yours');
+            await start('yours');
+            await wait(1_000);
+            write('ann', 'beans');
+          },
+          balances: { ann: -4, ben: 0, yours: 4 },
+          because: 'a node finds the names of its topics in its newest snapshot',
+        },
+        {
+          text: 'dan owes ann 1 hour; yours is cut off; after this entry dan signs two, and shows yours one, ann and ben the other; ben owes ann 2 hours; the cut heals',
+          async play({ cut, wait, split, pay, heal }) {
+            cut('yours');
+            await wait(LINKS_END_MS);
+            split('yours', 'ben', 3);
+            await wait(1_000);
+            pay('ben', 'ann', 2);
+            await wait(1_000);
+            heal();
+          },
+          balances: FORKED.map(({ ben, yours }) => ({ ann: -1, ben: ben - 2, yours: yours + 4 })),
+          because:
+            'a fork costs nobody else an entry, and one rule gives every node the same answer',
+        },
+        {
+          text: 'yours loses power, ann owes ben 2 hours, yours starts again',
+          async play({ crash, pay, start }) {
+            crash('yours');
+            pay('ann', 'ben', 2);
+            await start('yours');
+          },
+          balances: FORKED.map(({ ben, yours }) => ({ ann: -3, ben, yours: yours + 4 })),
+          because: 'a restart changes no answer about a fork',
+        },
+      ],
+      { stewards: STEWARDS },
+    ),
+  ],
+};

@@ -1,0 +1,222 @@
+/**
+ * The scenario of a gate: three simulated nodes, of which `yours` runs all the layers that the learner has
+ * written so far. ann and ben run the reference's.
+ *
+ * It is a check like those of a lab. The learner's layers come as those of other labs do `with mine`, so the
+ * grader finds out which of them is at fault: it plays the scenario with each of them in place by itself.
+ */
+import type { NodeLayers } from '#contracts/layers.ts';
+import { readSettings } from '#reference/config.ts';
+import { createCluster, TOPIC, type Cluster } from '#reference/sim/cluster.ts';
+import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { listed } from '../context/layout.ts';
+import { nodesWith } from './nodes.ts';
+import { createStage, GARDEN, HOUR, NAMES, step, type Name, type Stage } from './stage.ts';
+
+type Balances = { readonly [name in Name]: number };
+
+/** One thing that happens, and what must be so on every node soon after it. */
+export interface Act {
+  /** What happens, as a sentence. */
+  readonly text: string;
+  readonly play: (stage: Stage) => void | Promise<void>;
+  /** In whole hours. If there are several, a rule of the learner's chooses, and all nodes must show the same. */
+  readonly balances: Balances | readonly Balances[];
+  /** So many certificates of the stewards count on every node. */
+  readonly certificates?: number;
+  /** Why all nodes come to these balances. */
+  readonly because: string;
+}
+
+/** What one node shows. */
+interface View {
+  readonly balances: string;
+  /** Entries and notes that only others hold. They are counted when all balances are right. */
+  readonly lacks: number;
+  readonly certificates: number;
+}
+
+/** What became of an act. */
+interface Outcome {
+  readonly atMs: number;
+  readonly seen: { readonly [name in Name]: View };
+  readonly isAgreed: boolean;
+}
+
+/** Virtual time for all to agree: several digests. */
+const PATIENCE_MS = 60_000;
+
+const wordsOf = (balances: Balances): string =>
+  NAMES.map((name) => `${name} ${balances[name] > 0 ? '+' : ''}${balances[name]}`).join(', ');
+
+/** The balances that one node shows, in words. */
+const shownBy = (cluster: Cluster, index: number): string => {
+  const place = cluster.places[index]!;
+  if (!place.node) return 'does not run';
+  const balances = place.balances(TOPIC);
+  const hours = NAMES.map((name, account) => {
+    const balance = balances.get(cluster.places[account]!.did) ?? 0n;
+    return [name, Number(balance) / HOUR] as const;
+  });
+  return wordsOf(Object.fromEntries(hours) as unknown as Balances);
+};
+
+/** How many entries and notes each node lacks, of all that the three hold. */
+const lackedBy = ({ places }: Cluster): readonly number[] => {
+  const held = NAMES.map((_, index) => {
+    const node = places[index]!.node;
+    const isOpen = node?.topics().some(({ topic }) => topic === GARDEN) === true;
+    const notes = isOpen ? node.said(GARDEN).map(({ id }) => id) : [];
+    return [...(node?.knowledge(TOPIC).ordered() ?? []), ...notes];
+  });
+  const all = new Set(held.flat());
+  return held.map(({ length }) => all.size - length);
+};
+
+const look = (cluster: Cluster, expected: readonly string[]): Outcome['seen'] => {
+  const balances = NAMES.map((_, index) => shownBy(cluster, index));
+  const areRight = balances.every((each) => each === balances[0] && expected.includes(each));
+  const lacks = areRight ? lackedBy(cluster) : [];
+  const views = NAMES.map((name, index): [string, View] => {
+    const certificates = cluster.places[index]!.node?.council.view().accepted ?? 0;
+    return [name, { balances: balances[index]!, lacks: lacks[index] ?? 0, certificates }];
+  });
+  return Object.fromEntries(views) as Outcome['seen'];
+};
+
+/** What every node can show after an act. */
+const expectedOf = ({ balances }: Act): readonly string[] => [balances].flat().map(wordsOf);
+
+const isSettled = ({ certificates }: Act, view: View): boolean =>
+  certificates === undefined || view.certificates === certificates;
+
+const playActs = async (
+  acts: readonly Act[],
+  cluster: Cluster,
+  stage: Stage,
+): Promise<readonly Outcome[]> => {
+  const beganMs = cluster.scheduler.now();
+  const outcomes: Outcome[] = [];
+  for (const act of acts) {
+    const expected = expectedOf(act);
+    await act.play(stage);
+    const untilMs = cluster.scheduler.now() + PATIENCE_MS;
+    let seen: Outcome['seen'];
+    let isAgreed: boolean;
+    do {
+      await step(cluster);
+      seen = look(cluster, expected);
+      isAgreed = NAMES.every(
+        (name) =>
+          expected.includes(seen[name].balances) &&
+          seen[name].balances === seen.yours.balances &&
+          seen[name].lacks === 0 &&
+          isSettled(act, seen[name]),
+      );
+    } while (!isAgreed && cluster.scheduler.now() < untilMs);
+    outcomes.push({ atMs: Math.round(cluster.scheduler.now() - beganMs), seen, isAgreed });
+    if (!isAgreed) break;
+  }
+  return outcomes;
+};
+
+const traceOf = (acts: readonly Act[], outcomes: readonly Outcome[]): readonly TraceLine[] =>
+  outcomes.map(({ atMs, isAgreed }, index) => ({
+    atMs,
+    text: `${acts[index]!.text}: ${isAgreed ? 'all three agree' : 'they do not agree'}`,
+    ...(!isAgreed && { bad: true, mark: `after ${PATIENCE_MS / 1_000} s` }),
+  }));
+
+/** `on yours: 24 entries are missing; on ann and ben: ...` */
+const groupedBy = (names: readonly Name[], words: (name: Name) => string): string =>
+  [...new Set(names.map(words))]
+    .map((each) => `on ${listed(names.filter((name) => words(name) === each))}: ${each}`)
+    .join('; ');
+
+const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | undefined => {
+  const { seen, isAgreed } = outcomes.at(-1)!;
+  if (isAgreed) return undefined;
+  const act = acts[outcomes.length - 1]!;
+  const expected = expectedOf(act);
+  const rest = { because: act.because, trace: traceOf(acts, outcomes) };
+  const isAlike = NAMES.every((name) => seen[name].balances === seen.yours.balances);
+  // If a rule of the learner's chooses, no node is right by itself.
+  const areAllWrong = expected.length > 1 && !isAlike;
+  const wrong = NAMES.filter((name) => areAllWrong || !expected.includes(seen[name].balances));
+  if (wrong.length > 0) {
+    return {
+      diagnosis: 'no-agreement',
+      headline:
+        isAlike || expected.length === 1
+          ? `${listed(wrong)} ${wrong.length === 1 ? 'shows' : 'show'} wrong balances`
+          : 'ann, ben and yours show different balances',
+      saw: groupedBy(wrong, (name) => seen[name].balances),
+      expected: `on all three: ${expected.join('; or ')}`,
+      ...rest,
+    };
+  }
+  const unsettled = NAMES.filter((name) => !isSettled(act, seen[name]));
+  if (unsettled.length > 0) {
+    return {
+      diagnosis: 'not-settled',
+      headline: `${listed(unsettled)} ${unsettled.length === 1 ? 'does' : 'do'} not accept the certificate`,
+      saw: groupedBy(unsettled, (name) => `${seen[name].certificates} accepted`),
+      expected: `on all three: ${act.certificates} accepted`,
+      ...rest,
+    };
+  }
+  const lacking = NAMES.filter((name) => seen[name].lacks > 0);
+  return {
+    diagnosis: 'entries-missing',
+    headline: `${listed(lacking)} ${lacking.length === 1 ? 'lacks' : 'lack'} entries`,
+    saw: groupedBy(lacking, (name) => `${seen[name].lacks} missing`),
+    expected: 'all three hold the same entries',
+    ...rest,
+  };
+};
+
+/** The check of a gate that plays these acts. `stewards`: so many nodes decide about certificates; ann, ben and yours first. */
+export const scenario = (
+  id: string,
+  law: string,
+  acts: readonly Act[],
+  { stewards = 1 }: { readonly stewards?: number } = {},
+): Check =>
+  check({
+    id,
+    verb: 'implement',
+    law,
+    points: 0,
+    place: { file: '', symbol: '' },
+    hints: ['', '', ''],
+    waits: true,
+    inputs: () => ['gate'],
+    async observe(_, seed: string, layers = {}) {
+      const { own, others } = nodesWith(layers);
+      const layersOf = (index: number): NodeLayers => (NAMES[index] === 'yours' ? own : others);
+      const cluster = createCluster({
+        seed,
+        nodes: Math.max(NAMES.length, stewards),
+        stewards,
+        liars: 1,
+        settings: readSettings({ pullBytesMax: 16_384, waitingMax: 8 }),
+        layersOf,
+        // Frames arrive in pieces.
+        conditions: { cut: true },
+      });
+      // Stewards that have no part in the acts.
+      for (const { index } of cluster.honest.slice(NAMES.length)) await cluster.start(index);
+      const stage = createStage(cluster, layersOf);
+      try {
+        return await playActs(acts, cluster, stage);
+      } finally {
+        stage.close();
+      }
+    },
+    judge: (_, outcomes) => judge(acts, outcomes),
+    describe: (_, outcomes) => traceOf(acts, outcomes),
+    proves: (_, [outcomes = []]) =>
+      traceOf(acts, outcomes)
+        .map(({ text }) => text)
+        .join('\n'),
+  });

@@ -1,0 +1,146 @@
+/**
+ * Checks of the verb `debug`: one of three nodes has a fault. The learner sees what happened, and says which
+ * node it is, which part of the layer is wrong, and which fault that is. Two clusters have two faults, so a guess
+ * is seldom right about both.
+ */
+import type { Check } from '#checkpoint';
+import type { Random } from '#reference/sim/random.ts';
+import { comparing, printed, type Task } from '../checks/answering.ts';
+import type { Event, Run } from './run.ts';
+import { recordingOf } from './recording.ts';
+import type { Name, Step } from './step.ts';
+import { TRIO, playTrio, type Specimens } from './trio.ts';
+import { clockText, linesOf } from './words.ts';
+
+const CLUSTERS = ['first', 'second'] as const;
+
+interface Case {
+  readonly cluster: (typeof CLUSTERS)[number];
+  readonly node: Name;
+  readonly fault: string;
+}
+
+interface Debugging extends Task {
+  readonly faults: Specimens;
+  /** What happens in each cluster. Every fault must show in the events, at every node. */
+  readonly steps: readonly Step[];
+  /** The same in one sentence. */
+  readonly story: string;
+  /** What the parts are, in a line. */
+  readonly parts: string;
+}
+
+/** The first cluster has the fault that 5a07bab drew for the same learner. */
+const drawCases = (random: Random, faults: readonly string[]): readonly Case[] => {
+  const drawn: Case[] = [];
+  for (const cluster of CLUSTERS) {
+    const others = faults.filter((fault) => drawn.every((each) => each.fault !== fault));
+    drawn.push({ cluster, node: random.pick(TRIO), fault: random.pick(others) });
+  }
+  return drawn;
+};
+
+/** Where an event happened: at the node that did it, and at the one that a message reached. */
+const nodesOf = (event: Event): readonly string[] => {
+  if (event.on === 'step') {
+    const [verb = '', ...between] = event.step.split(' ');
+    return ['part', 'meet'].includes(verb) ? between : [];
+  }
+  return event.on === 'say' && event.fate !== 'is lost' ? [event.node, event.to] : [event.node];
+};
+
+/** Makes a check in which the learner finds the node with a fault, and names the fault. */
+export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): Check => {
+  const run = ({ node, fault }: Case): Run =>
+    playTrio(steps, (name) => (name === node ? faults[fault]!.layers : {}));
+  const partNames = [...new Set(Object.values(faults).map(({ part }) => part))].join(', ');
+  return comparing<Case>({
+    ...task,
+    verb: 'debug',
+    symbol: 'debug',
+    draw: ({ own, isEarlier }) =>
+      drawCases(own, Object.keys(faults)).slice(0, isEarlier ? 1 : undefined),
+    argumentsOf: (planted) => [
+      {
+        cluster: planted.cluster,
+        steps,
+        events: linesOf(run(planted).events).map(({ text }) => text),
+      },
+    ],
+    nameOf: ({ cluster }) => cluster,
+    inputText: ({ cluster }) =>
+      `the ${cluster} cluster of npm run lab ${task.id.slice(0, 2)} case ${task.id}`,
+    partsOf(planted, { node, part, fault }) {
+      const right = faults[planted.fault]!;
+      const expected = 'what every line of the case agrees with';
+      return [
+        {
+          isRight: TRIO.some((name) => name === node),
+          diagnosis: 'debug-no-node',
+          headline: `The answer for the ${planted.cluster} cluster names no node`,
+          saw: `node: ${printed(node)}`,
+          expected: `node: ${TRIO.join(' or ')}`,
+          because: 'an answer for a cluster has three fields: node, part and fault',
+        },
+        {
+          isRight: node === planted.node,
+          diagnosis: 'debug-node-wrong',
+          headline: 'The fault is at another node',
+          saw: printed(node),
+          expected,
+          because: 'two nodes do the same things in turn; look for what the third one never does',
+        },
+        {
+          isRight: part === right.part,
+          diagnosis: 'debug-part-wrong',
+          headline: `The node is ${planted.node}; the fault is in another part`,
+          saw: printed(part),
+          expected,
+          because: parts,
+        },
+        {
+          isRight: fault === planted.fault,
+          diagnosis: 'debug-fault-wrong',
+          headline: `The node is ${planted.node}, the part is ${right.part}; the fault is another one`,
+          saw: printed(fault),
+          expected,
+          because:
+            'compare what this node sends and answers with what the other two do in its place',
+        },
+      ];
+    },
+    question(planted) {
+      const { cluster } = planted;
+      const past = run(planted);
+      const begin = past.events.findIndex(({ on }) => on === 'step');
+      const states = TRIO.map((name) => `${name} ${clockText(past.end[name]!.clock)}`);
+      const asks = [
+        `ann, ben and cleo are linked. ${story}`,
+        `One of the three has a fault: which node, which part (${partNames}), which fault? The faults:`,
+        ...Object.entries(faults).map(([name, { part, does }]) => `  ${name} (${part}): ${does}`),
+      ];
+      return {
+        lines: [
+          ...(cluster === 'first'
+            ? asks
+            : ['The same steps in another cluster, which has another fault.']),
+          `At the end of the ${cluster} cluster they hold`,
+          `  ${states.join(', ')}`,
+        ],
+        events: [
+          { text: `The ${cluster} cluster of ann, ben and cleo` },
+          ...past.events
+            .slice(begin)
+            .flatMap((event) =>
+              linesOf([event]).map((line) => ({ ...line, nodes: nodesOf(event) })),
+            ),
+        ],
+        recording: {
+          ...recordingOf(past),
+          title: `Lab ${task.id.slice(0, 2)}, the ${cluster} cluster`,
+        },
+      };
+    },
+    proves: 'two clusters of three, each with one planted fault, drawn for you',
+  });
+};

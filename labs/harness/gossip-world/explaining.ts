@@ -1,0 +1,114 @@
+/**
+ * Checks of the verb `explain` about nodes. For each of two faults the learner writes a schedule after which a
+ * node lacks an entry. The node is drawn for each learner. Nodes without the fault, or with the other one, must
+ * hold everything after the same steps, so one schedule never answers both questions.
+ */
+import type { Check } from '#checkpoint';
+import { witnessing, type Played, type Task } from '../checks/answering.ts';
+import type { Run } from './run.ts';
+import { keptSchedules, readSchedule } from './schedules.ts';
+import type { Name, Step } from './step.ts';
+import { concerns, traceOf } from './trace.ts';
+import { TRIO, playTrio, type Specimens } from './trio.ts';
+import { linesOf, listText } from './words.ts';
+
+interface Asked {
+  readonly fault: string;
+  /** The node that must lack something in the end: this one alone. */
+  readonly lacks: Name;
+  /** The node that writes nothing. */
+  readonly silent: Name;
+  /** As 5a07bab asked: any node may lack an entry, also one with the other fault. */
+  readonly isAnyHarm: boolean;
+}
+
+interface Explaining extends Task {
+  /** Two faults, each with a schedule that only this one does not stand. */
+  readonly faults: Specimens;
+  readonly stepsMax: number;
+}
+
+/** What each node lacks in the end. */
+const lackingIn = ({ names, written, end }: Run) =>
+  names.flatMap((node) =>
+    Object.keys(written)
+      .filter((entry) => !end[node]!.held.includes(entry))
+      .map((entry) => ({ node, entry })),
+  );
+
+/** How entries reached one node: up to the first that came after all, or to the end if it lacks some. */
+const traceAbout = (run: Run, node: string, lacking: readonly string[]) => {
+  // The steps themselves stand above the trace.
+  const begun = run.events.slice(run.events.findIndex(({ on }) => on === 'step'));
+  const events = begun.filter(({ on }) => on !== 'step');
+  const matters = concerns(node, Object.keys(run.written), run);
+  if (lacking.length > 0) {
+    const closing = { text: `${node} lacks ${listText(lacking)}`, bad: true, mark: 'at the end' };
+    return traceOf({ ...run, events }, undefined, matters, closing);
+  }
+  const missed = events.flatMap((event) =>
+    event.on === 'say' && event.to === node && event.fate !== 'arrives' ? event.said.entries : [],
+  );
+  const taken = events.filter((event) => event.on === 'deliver' && event.node === node);
+  const late = taken.find((event) => event.on === 'deliver' && missed.includes(event.entry));
+  const mark = late ? `${node} gets it after all` : `${node} has everything`;
+  const lines = traceOf({ ...run, events }, late ?? taken.at(-1), matters);
+  return lines.map((line) => (line.bad ? { ...line, mark } : line));
+};
+
+const playedIn = (run: Run, lacks: Name): Played => {
+  const lacking = lackingIn(run);
+  const node = lacking[0]?.node ?? lacks;
+  const entries = lacking.filter((each) => each.node === node).map(({ entry }) => entry);
+  return {
+    harms: lacking.map((each) => `${each.node} lacks ${each.entry}`),
+    outcome: `everybody holds ${listText(Object.keys(run.written))}`,
+    trace: traceAbout(run, node, entries),
+    events: linesOf(run.events),
+  };
+};
+
+/** Makes a check in which the learner writes a schedule that shows each fault. */
+export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => {
+  const names = Object.keys(faults);
+  const others = (fault: string): readonly string[] => names.filter((each) => each !== fault);
+  return witnessing<Asked, readonly Step[]>({
+    ...task,
+    verb: 'explain',
+    symbol: 'explain',
+    subjects: 'nodes',
+    draw: ({ own, isEarlier = false }) =>
+      names.map((fault) => {
+        const [lacks, silent] = own.shuffle(TRIO) as [Name, Name];
+        return { fault, lacks, silent, isAnyHarm: isEarlier };
+      }),
+    argumentsOf: ({ fault, lacks, silent }) => [fault, { lacks, silent }],
+    nameOf: ({ fault }) => fault,
+    read: ({ fault }, answer) => readSchedule(answer, TRIO, stepsMax, fault),
+    kept: keptSchedules(TRIO),
+    faultsOf: ({ fault, isAnyHarm }) => ({ shown: fault, hidden: isAnyHarm ? [] : others(fault) }),
+    play: ({ lacks }, steps, fault) =>
+      playedIn(
+        playTrio(steps, () => (fault === undefined ? {} : faults[fault]!.layers)),
+        lacks,
+      ),
+    wish: ({ lacks, silent, isAnyHarm }) =>
+      isAnyHarm
+        ? { text: 'a node lacks an entry at the end', isMet: () => true }
+        : {
+            text: `only ${lacks} lacks an entry at the end, and ${silent} writes nothing`,
+            isMet: (harms, steps) =>
+              harms.every((harm) => harm.startsWith(`${lacks} `)) &&
+              !steps.includes(`write ${silent}`),
+          },
+    question: ({ fault, lacks, silent, isAnyHarm }) => ({
+      lines: [
+        `${fault}: each node ${faults[fault]!.does}.`,
+        `Write at most ${stepsMax} steps after which ${isAnyHarm ? 'a node' : `only ${lacks}`} lacks an entry.`,
+        ...(isAnyHarm ? [] : [`In these steps ${silent} writes nothing.`]),
+        `After the same steps, nodes without a fault hold everything${isAnyHarm ? '' : `, and so do nodes with ${others(fault).join()}`}.`,
+      ],
+    }),
+    proves: `${names.length} schedules, each played on correct nodes and on two kinds of wrong ones`,
+  });
+};

@@ -1,0 +1,139 @@
+/** Why no frame can carry a message: the kind of message, the field, and the value that is wrong there. */
+import type { TopicMessage } from '#contracts/messages.ts';
+import { schemas } from '#reference/layers/frames/schemas.ts';
+import { TOPIC } from './entries.ts';
+
+type Kind = TopicMessage['type'];
+
+const KINDS: readonly Kind[] = [
+  'announce',
+  'request',
+  'response',
+  'digest',
+  'pull-request',
+  'pull-response',
+];
+
+/** What is wrong with a message. */
+export interface Malformed {
+  /** None for a message of no kind that gossip sends. */
+  readonly type?: Kind;
+  /** One sentence: "the request lacks `topic`". */
+  readonly reason: string;
+}
+
+/** A value in two or three words: `a Set`, `a list of 300`, `0`. */
+export const valueText = (value: unknown): string => {
+  if (Array.isArray(value)) return `a list of ${value.length}`;
+  if (typeof value === 'function') return 'a function';
+  if (typeof value !== 'object' || value === null) {
+    const text = typeof value === 'string' ? JSON.stringify(value) : String(value);
+    return text.length <= 24 ? text : `${text.slice(0, 20)}..."`;
+  }
+  const name = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (name === 'Object') return 'a plain object';
+  return `${/^[AEIOU]/.test(name) ? 'an' : 'a'} ${name}`;
+};
+
+type Path = readonly PropertyKey[];
+
+/** `ranges[0].from` */
+const pathText = (path: Path): string =>
+  path
+    .map((key, index) =>
+      typeof key === 'number' ? `[${key}]` : `${index > 0 ? '.' : ''}${String(key)}`,
+    )
+    .join('');
+
+const valueAt = (message: unknown, path: Path): unknown =>
+  path.reduce<unknown>((value, key) => Reflect.get(Object(value) as object, key), message);
+
+/** Types as a schema names them, in words. */
+const TYPES: { readonly [expected: string]: string } = {
+  number: 'a number',
+  int: 'a whole number',
+  string: 'a string',
+  boolean: 'true or false',
+  object: 'an object',
+};
+
+/** What a schema says it expected, without its own grammar. */
+const expectedIn = (complaint: string): string => {
+  const expected = /expected (?<what>.*?)(?:, received .*)?$/.exec(complaint)?.groups?.['what'];
+  const atLeast = /^number to be >=(?<least>\d+)$/.exec(expected ?? '')?.groups?.['least'];
+  if (atLeast !== undefined) return `at least ${atLeast}`;
+  return TYPES[expected ?? ''] ?? expected ?? complaint;
+};
+
+interface Issue {
+  readonly code?: string;
+  readonly path: Path;
+  readonly message: string;
+  readonly keys?: readonly string[];
+}
+
+const issueOf = (type: Kind, message: object): Issue | undefined =>
+  schemas[type].safeParse(message).error?.issues[0];
+
+/** A field that is `undefined` is missing, unless the message is right without it. */
+const isOptional = (type: Kind, message: object, path: Path): boolean => {
+  const { [String(path[0])]: _, ...rest } = message as { readonly [field: string]: unknown };
+  return path.length === 1 && issueOf(type, rest)?.path[0] !== path[0];
+};
+
+const issueText = (type: Kind, message: object, { code, path, message: text, keys }: Issue) => {
+  if (code === 'unrecognized_keys') {
+    const field = pathText([...path, ...(keys ?? []).slice(0, 1)]);
+    return `the ${type} has a field \`${field}\`, which is not in its contract`;
+  }
+  const field = `\`${pathText(path)}\``;
+  const value = valueAt(message, path);
+  if (value !== undefined) {
+    return `${field} of the ${type} is ${valueText(value)}; expected ${expectedIn(text)}`;
+  }
+  return isOptional(type, message, path)
+    ? `${field} of the ${type} is undefined; leave the field out`
+    : `the ${type} lacks ${field}`;
+};
+
+/** A `Map` or a `Set` becomes `{}` on its way, without a complaint. */
+const findCollection = (message: object): readonly [field: string, value: object] | undefined =>
+  Object.entries(message).find(
+    (entry): entry is [string, object] =>
+      typeof entry[1] === 'object' &&
+      entry[1] !== null &&
+      !Array.isArray(entry[1]) &&
+      Symbol.iterator in entry[1],
+  );
+
+/** Undefined if a frame can carry it. How long the message is, is the node's business. */
+export const whyMalformed = (message: unknown): Malformed | undefined => {
+  if (typeof message !== 'object' || message === null) {
+    return { reason: `the message is ${valueText(message)}; expected an object with a \`type\`` };
+  }
+  const given: unknown = Reflect.get(message, 'type');
+  const type = KINDS.find((kind) => kind === given);
+  if (type === undefined) {
+    const reason =
+      given === undefined
+        ? 'the message lacks `type`'
+        : `\`type\` of the message is ${valueText(given)}; expected ${KINDS.join(', ')}`;
+    return { reason };
+  }
+  const issue = issueOf(type, message);
+  if (issue) return { type, reason: issueText(type, message, issue) };
+  const collection = findCollection(message);
+  if (collection) {
+    const [field, value] = collection;
+    return {
+      type,
+      reason: `\`${field}\` of the ${type} is ${valueText(value)}; expected a plain object`,
+    };
+  }
+  const topic: unknown = Reflect.get(message, 'topic');
+  if (topic === TOPIC) return undefined;
+  return {
+    type,
+    reason: `\`topic\` of the ${type} is ${valueText(topic)}; expected ${JSON.stringify(TOPIC)}`,
+  };
+};

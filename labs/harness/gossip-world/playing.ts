@@ -1,0 +1,90 @@
+/** Checks that play schedules in worlds in which every node runs the learner's layers. */
+import { check, type Check, type Finding, type Kept, type Place } from '#checkpoint';
+import type { Random } from '#reference/sim/random.ts';
+import type { Adapter } from '#checkpoint';
+import type { Places } from './diagnosis.ts';
+import { besideReference } from './costs.ts';
+import { smallerSchedules, wholePlay, type Schedule } from './draw.ts';
+import { judgeRun, playText, type Demands } from './laws.ts';
+import { recordingOf } from './recording.ts';
+import { remembering } from '../checks/remembering.ts';
+import type { Run } from './run.ts';
+import { noteSharing, whySharing } from './sharing.ts';
+import { linesOf } from './words.ts';
+import { play } from './world.ts';
+
+/** A check in a world, without what is the same for all of them. */
+export interface Law {
+  readonly id: string;
+  readonly law: string;
+  readonly points: number;
+  readonly place: Place;
+  readonly after?: readonly string[];
+  readonly hints: readonly [string, string, string];
+  readonly demands: Demands | ((schedule: Schedule) => Demands);
+  readonly inputs: (random: Random) => readonly Schedule[];
+  readonly written?: Kept<Schedule>;
+  /** Whether a smaller schedule still asks for what the law promises. */
+  readonly isFair?: (schedule: Schedule) => boolean;
+  /** A diagnosis in the words of this check. */
+  readonly sharpen?: (finding: Finding) => Finding;
+  readonly proves: (count: number) => string;
+  /** The learner decides something here: a pass says what that cost, beside the reference. */
+  readonly isPriced?: boolean;
+}
+
+/** Schedules that the reference plays as well, for its costs: more of them would make every pass slower. */
+const PRICED = 3;
+const playReference = remembering((schedule: Schedule) => play(wholePlay(schedule)));
+
+/** Puts the place beside a finding that names none. */
+export const placedBy =
+  (places: Places) =>
+  (finding: Finding): Finding => {
+    const place = finding.place ?? places[finding.diagnosis];
+    return place ? { ...finding, place } : finding;
+  };
+
+/** Makes such checks for one lab. */
+export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Check) => {
+  const placed = placedBy(places);
+  return ({
+    demands,
+    inputs,
+    isFair = () => true,
+    sharpen = (finding) => finding,
+    proves,
+    isPriced = false,
+    ...law
+  }) => {
+    const demandsOf = (schedule: Schedule): Demands =>
+      typeof demands === 'function' ? demands(schedule) : demands;
+    return check({
+      ...law,
+      verb: 'implement',
+      inputs: ({ random }) => inputs(random),
+      observe(parts, schedule: Schedule, others, load): Run {
+        const given = wholePlay(schedule);
+        const layers = { ...others, ...adapter(parts, others) };
+        const run = play(given, () => layers);
+        if (!load) return run;
+        const playCopies = () => play(given, () => ({ ...others, ...adapter(load(), others) }));
+        return noteSharing(run, playCopies, (each) => judgeRun(given, each, demandsOf(schedule)));
+      },
+      judge(schedule, run) {
+        const finding = judgeRun(wholePlay(schedule), run, demandsOf(schedule));
+        if (finding && run.shares) return whySharing(finding, law.place.file);
+        return finding && placed(sharpen(finding));
+      },
+      smaller: (schedule: Schedule) => smallerSchedules(schedule).filter(isFair),
+      inputText: (schedule) => playText(wholePlay(schedule)),
+      describe: (_, run) => linesOf(run.events),
+      recording: (schedule, run) => recordingOf(run, schedule),
+      proves(count, runs: readonly Run[], schedules: readonly Schedule[]) {
+        if (!isPriced) return proves(count);
+        const reference = schedules.slice(-PRICED).map(playReference);
+        return `${proves(count)}\n${besideReference(runs.slice(-PRICED), reference)}`;
+      },
+    });
+  };
+};

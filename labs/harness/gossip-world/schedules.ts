@@ -1,0 +1,54 @@
+/** Schedules that learners write as answers: whether an answer is one, and its steps as numbers for a token. */
+import type { Finding, Kept } from '#checkpoint';
+import { BETWEEN, readStep, type Name, type Step } from './step.ts';
+import { readSteps } from '../checks/steps.ts';
+
+/** All steps that a lab page explains, except `wait`. */
+const stepsAmong = (names: readonly Name[]): readonly Step[] => [
+  ...names.map((who): Step => `write ${who}`),
+  ...BETWEEN.flatMap((verb) =>
+    names.flatMap((left) =>
+      names.filter((right) => right !== left).map((right): Step => `${verb} ${left} ${right}`),
+    ),
+  ),
+];
+
+const secondsIn = (step: unknown): number | undefined => {
+  const read = readStep(step, []);
+  return read?.verb === 'wait' ? read.seconds : undefined;
+};
+
+/** The schedule in an answer, or what is wrong with it. `input` says which question it answers. */
+export const readSchedule = (
+  answer: unknown,
+  names: readonly Name[],
+  stepsMax: number,
+  input: string,
+): { readonly witness: readonly Step[] } | Finding => {
+  const known = stepsAmong(names) as readonly unknown[];
+  return readSteps(answer, {
+    isStep: (step): step is Step => known.includes(step) || secondsIn(step) !== undefined,
+    stepsMax,
+    input,
+    examples: '"write ann" or "lose ann ben"',
+  });
+};
+
+/** A number for each step: its place among all steps, or beyond them the tenths of a second to wait. */
+export const keptSchedules = (names: readonly Name[]): Kept<unknown> => {
+  const known = stepsAmong(names);
+  return {
+    write(answer) {
+      const found = readSchedule(answer, names, Infinity, '');
+      if (!('witness' in found)) return undefined;
+      return found.witness.map((step) => {
+        const seconds = secondsIn(step);
+        return seconds === undefined
+          ? known.indexOf(step)
+          : known.length + Math.round(seconds * 10);
+      });
+    },
+    read: (numbers) =>
+      numbers.map((number) => known[number] ?? `wait ${(number - known.length) / 10}`),
+  };
+};

@@ -1,0 +1,144 @@
+/** One check of a result: tried on its inputs, explained by the smallest that fails. */
+import type { Check } from '#checkpoint';
+import { type Failure, judgeReply } from './judge.ts';
+import type { CheckResult } from './result.ts';
+import { findSmallest } from './smallest.ts';
+import { drawFor, type Loaded, type Seeds } from './target.ts';
+import { writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
+import { type Printed, printedIn } from './wire.ts';
+
+/** Seeds, and what is graded. */
+export interface Terms extends Seeds {
+  /** Ids of the checks to grade; without them, all. */
+  readonly checks?: readonly string[];
+  /** Called after each check, in the order in which they end. */
+  readonly onCheck?: (result: CheckResult) => void;
+  /** A check to grade before all others. The result of the lab is the same with and without it. */
+  readonly first?: First;
+  /** After it, no further check is begun, and the grading throws its reason. */
+  readonly signal?: AbortSignal;
+}
+
+export interface First {
+  readonly check: string;
+  /** Not called if the code cannot be loaded, or if the check is so slow that it has to wait for its turn. */
+  readonly onResult: (result: CheckResult) => void;
+}
+
+const headOf = ({ id, verb, law, points }: Check) => ({ id, verb, law, pointsMax: points });
+
+/** A check that was not passed, before anything more is known. */
+export const notPassed = (
+  check: Check,
+  reason: string,
+  verdict: CheckResult['verdict'] = 'fail',
+) => ({
+  ...headOf(check),
+  verdict,
+  points: 0,
+  tried: 0,
+  reason,
+});
+
+const REMEMBERS = 'fails only after other inputs: a variable outside the function remembers them';
+
+/** A token that holds the whole input; undefined if the input has no numbers, or too many. */
+export const writtenToken = (
+  { id, written }: Check,
+  seed: string,
+  input: unknown,
+  code: string,
+): string | undefined => {
+  const choices = written?.write(input);
+  return choices && writeToken({ check: id, seed, choices, code }, WRITTEN_CHARACTERS_MAX);
+};
+
+/** The rest of a failure's result: about the smallest input, with a token that names it. */
+const explain = async (
+  { code, bundle, runner }: Loaded,
+  check: Check,
+  seed: string,
+  found: { readonly input: unknown; readonly index: number; readonly failure: Failure },
+  kept: readonly number[] = [],
+) => {
+  const tokenOf = (choices: readonly number[]) =>
+    writeToken({ check: check.id, seed, choices: [...choices, ...kept], code: bundle.code });
+  const isShort = (choices: readonly number[]) =>
+    check.written !== undefined || tokenOf(choices) !== undefined;
+  const smallest = await findSmallest(code, runner, check, found, isShort);
+  const token = check.written
+    ? writtenToken(check, seed, smallest.input, bundle.code)
+    : tokenOf(smallest.choices);
+  return {
+    ...smallest.failure,
+    ...(smallest.remembers && { reason: REMEMBERS }),
+    ...smallest.printed,
+    ...(token !== undefined && { token }),
+  };
+};
+
+const lastDrawn = new WeakMap<
+  Check,
+  { readonly key: string; readonly inputs: readonly unknown[] }
+>();
+
+/** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
+const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
+  const draw = drawFor(check, seeds, folder);
+  const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
+  const last = lastDrawn.get(check);
+  if (last?.key === key) return last.inputs;
+  const inputs = check.inputs(draw);
+  lastDrawn.set(check, { key, inputs });
+  return inputs;
+};
+
+/** Grades one check. What the check itself throws is a defect. */
+export const gradeCheck = async (
+  loaded: Loaded,
+  check: Check,
+  terms: Terms,
+): Promise<CheckResult> => {
+  const { runner, bundle } = loaded;
+  if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
+    return notPassed(check, 'answers.ts is not there', 'unfinished');
+  }
+  const inputs = inputsOf(check, terms, loaded.code.subject.base);
+  if (inputs.length === 0) throw new Error('it has no inputs');
+  let tried = 0;
+  let printed: Printed = {};
+  const observations: unknown[] = [];
+  for await (const reply of runner.observe(check.id, inputs)) {
+    const input = inputs[tried];
+    const judgement = judgeReply(loaded.code, check, input, reply);
+    tried++;
+    if (printed.printed === undefined) printed = printedIn(reply);
+    if (judgement.verdict === 'pass') {
+      if (reply.kind === 'observed') observations.push(reply.observation);
+      continue;
+    }
+    const asks = check.question !== undefined && { asks: true };
+    const head = { ...headOf(check), points: 0, tried, ...asks, ...printedIn(reply) };
+    if (judgement.verdict !== 'fail') return { ...head, ...judgement };
+    const found = { input, index: tried - 1, failure: judgement };
+    if (reply.kind !== 'died') {
+      const kept = reply.kind === 'observed' ? check.kept?.write(reply.observation) : undefined;
+      return { ...head, ...(await explain(loaded, check, terms.seed, found, kept)) };
+    }
+    const { seed } = terms;
+    const { code } = bundle;
+    const token = check.written
+      ? writtenToken(check, seed, input, code)
+      : writeToken({ check: check.id, seed, choices: [found.index], code });
+    return { ...head, ...judgement, ...(token !== undefined && { token }) };
+  }
+  if (tried < inputs.length) return notPassed(check, 'the run ended early');
+  return {
+    ...headOf(check),
+    verdict: 'pass',
+    points: check.points,
+    tried,
+    proved: check.proves(tried, observations, inputs),
+    ...printed,
+  };
+};

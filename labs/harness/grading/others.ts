@@ -1,0 +1,63 @@
+/**
+ * The learner's other labs, `with mine`: bundled under the same rules as the lab that is graded, so that a
+ * stack leads to the line of whichever lab it was.
+ */
+import type { Lab } from '#labs/catalog.ts';
+import type { Place } from '#checkpoint';
+import { type Bundle, createBundler } from './bundle.ts';
+import type { LoadProblem, Where } from './result.ts';
+import { folderSubject, type Subject } from './subject.ts';
+
+/** A lab, and the folder with the learner's files of it. */
+export interface Written {
+  readonly lab: Lab;
+  readonly folder: string;
+  /** Its own checks fail. If the labs fail together, it is tried before the others. */
+  readonly isSuspect?: boolean;
+}
+
+/** The same, bundled. */
+export interface Bundled extends Written {
+  readonly subject: Subject;
+  readonly bundle: Bundle;
+}
+
+/** The same, if it cannot be bundled. */
+export interface Broken extends Written {
+  readonly problem: LoadProblem;
+}
+
+export const isBundled = (other: Bundled | Broken): other is Bundled => 'bundle' in other;
+
+/** Bundles a folder once. */
+export const bundleOf = async (written: Written): Promise<Bundled | Broken> => {
+  const subject = folderSubject(written.lab, written.folder);
+  if ('kind' in subject) return { ...written, problem: subject };
+  const bundler = await createBundler(subject);
+  try {
+    const bundle = await bundler.rebuild();
+    if (!bundle.ok) return { ...written, problem: bundle.problem };
+    return { ...written, subject, bundle };
+  } finally {
+    await bundler.dispose();
+  }
+};
+
+/** The topmost line of a stack that belongs to one of them, and to which. */
+export const blame = <Code extends { readonly bundle: Pick<Bundle, 'filename' | 'locate'> }>(
+  stack: string,
+  codes: readonly Code[],
+): { readonly code: Code; readonly where: Where } | undefined => {
+  for (const line of stack.split('\n')) {
+    const code = codes.find(({ bundle }) => line.includes(bundle.filename));
+    const where = code?.bundle.locate(line);
+    if (code && where) return { code, where };
+  }
+  return undefined;
+};
+
+/** The function in which all of a lab comes together: the place of the last check that looks at code. */
+export const placeOf = async (lab: Lab): Promise<Place> => {
+  const { checks } = await lab.checkpoint();
+  return checks.findLast(({ verb }) => verb === 'implement')!.place;
+};

@@ -1,0 +1,26 @@
+/** What learners write down beside their code: inputs of their own, such as `schedules.txt`, and their check. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import type { Check, Checkpoint } from '#checkpoint';
+import type { CheckResult } from './result.ts';
+import { readText } from './source-text.ts';
+
+/** The check with the inputs of a folder. */
+export interface Own {
+  readonly check: Check;
+  /** The file has a line that cannot be read: nothing is tried. */
+  readonly unread?: Pick<CheckResult, 'reason' | 'where'>;
+}
+
+/** undefined: there are no such inputs. */
+export const ownIn = async ({ own }: Checkpoint, folder: string): Promise<Own | undefined> => {
+  if (!own || !existsSync(path.join(folder, own.file))) return undefined;
+  const { file, check } = own;
+  const read = own.read(await readText(path.join(folder, file)));
+  if ('inputs' in read) {
+    const { inputs } = read;
+    return inputs.length === 0 ? undefined : { check: { ...check, inputs: () => inputs } };
+  }
+  const { line, reason } = read;
+  return { check, unread: { reason: `${file}:${line} ${reason}`, where: { file, line } } };
+};

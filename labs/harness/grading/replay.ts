@@ -1,0 +1,116 @@
+/** A failing input once more, from the token that names it: against the code that failed, or any other. */
+import { Fault } from '#contracts/faults.ts';
+import type { Check, TraceLine } from '#checkpoint';
+import { judgeReply } from './judge.ts';
+import { checkOf } from './known.ts';
+import type { Replay } from './result.ts';
+import { drawFor, type Loaded, type Target } from './target.ts';
+import { readToken, type Token } from './token.ts';
+import { printedIn, type Reply } from './wire.ts';
+import { withLoaded } from './with-loaded.ts';
+
+export type ReplayTerms = Target & {
+  /** Of this learner, as when it was graded. */
+  readonly ownSeed: string;
+};
+
+/** The input that a token names, and the answer that it holds, if the check keeps answers. */
+export const inputOf = (
+  check: Check,
+  { seed, choices }: Token,
+  { ownSeed, folder }: ReplayTerms,
+) => {
+  if (check.written) return { input: check.written.read(choices) };
+  const [index, ...path] = choices;
+  const gone = () =>
+    new Fault(
+      'usage',
+      `check ${check.id} has no such input: the token is of another kit or learner`,
+    );
+  const inputs = check.inputs(drawFor(check, { seed, ownSeed }, folder));
+  if (index! >= inputs.length) throw gone();
+  if (check.kept && path.length > 0) {
+    return { input: inputs[index!], answer: check.kept.read(path) };
+  }
+  const input = path.reduce<unknown>((larger, choice) => {
+    const smaller = check.smaller?.(larger) ?? [];
+    if (choice >= smaller.length) throw gone();
+    return smaller[choice];
+  }, inputs[index!]);
+  return { input };
+};
+
+const HELD =
+  'held this time: it was too slow before, or a variable outside the function remembered earlier inputs';
+
+/** All that happened, with the bad line of a finding marked, or put where the finding has it. */
+const marked = (
+  events: readonly TraceLine[],
+  trace: readonly TraceLine[] = [],
+): readonly TraceLine[] => {
+  const place = trace.findIndex(({ bad }) => bad);
+  const bad = trace[place];
+  if (!bad) return events;
+  const placeOf = (line: TraceLine | undefined): number =>
+    events.findIndex(({ atMs, text }) => line && text === line.text && atMs === line.atMs);
+  const at = placeOf(bad);
+  if (at >= 0) return events.with(at, bad);
+  // What never came stands at the end; an event without words of its own follows the line before it.
+  const before = bad.mark === undefined ? placeOf(trace[place - 1]) : -1;
+  return events.toSpliced(before < 0 ? events.length : before + 1, 0, bad);
+};
+
+/** What comes of one input; of a kept answer, if there is one. */
+const run = async (
+  { code, runner }: Loaded,
+  check: Check,
+  { input, answer }: ReturnType<typeof inputOf>,
+  sameCode: boolean,
+) => {
+  const replies: AsyncIterable<Reply> | readonly Reply[] =
+    answer === undefined
+      ? runner.observe(check.id, [input])
+      : [{ kind: 'observed', observation: answer }];
+  for await (const reply of replies) {
+    const judgement = judgeReply(code, check, input, reply);
+    const observation = reply.kind === 'observed' ? reply.observation : undefined;
+    const finding = 'finding' in judgement ? judgement.finding : undefined;
+    const described = reply.kind === 'observed' && check.describe?.(input, observation);
+    const events = described ? marked(described, finding?.trace) : (finding?.trace ?? []);
+    const printed = printedIn(reply);
+    if (judgement.verdict === 'pass') {
+      return { verdict: 'pass' as const, events, ...printed, ...(sameCode && { reason: HELD }) };
+    }
+    return { events, ...printed, ...judgement };
+  }
+  throw new Error('a request was not answered');
+};
+
+/**
+ * @throws Fault `usage` if the token is damaged, or names no input of this lab.
+ * @throws Error if an edit does not apply, or the kit does not start.
+ */
+export const replay = async (text: string, terms: ReplayTerms): Promise<Replay> => {
+  const token = readToken(text);
+  const check = checkOf(await terms.lab.checkpoint(), token.check);
+  if (!check) throw new Fault('usage', `lab ${terms.lab.number} has no check ${token.check}`);
+  const asked = inputOf(check, token, terms);
+  const isKept = asked.answer !== undefined && { isKept: true };
+  const head = { check: check.id, law: check.law, ...isKept };
+  const isSame = (code: string) => code.startsWith(token.code);
+
+  const replayed = await withLoaded(terms, async (loaded) => {
+    const sameCode = isSame(loaded.bundle.code);
+    return { ...head, sameCode, ...(await run(loaded, check, asked, sameCode)) };
+  });
+  if (replayed.ok) return replayed.value;
+  const { reason, where } = replayed.problem;
+  return {
+    ...head,
+    verdict: 'fail',
+    sameCode: false,
+    reason,
+    ...(where && { where }),
+    events: [],
+  };
+};

@@ -1,0 +1,28 @@
+/** The process in which many agents run a learner's code: plays the `swarmStory` of a lab, and prints what it says. */
+import { readFileSync, writeSync } from 'node:fs';
+import { Fault } from '#contracts/faults.ts';
+import { findLab } from '#labs/catalog.ts';
+import { createCounter } from './calls.ts';
+import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
+import { SWARM } from './limits.ts';
+import { report } from './trouble.ts';
+
+const [STDIN, STDOUT] = [0, 1];
+
+const run = async (): Promise<void> => {
+  const guard = await guardProcess(SWARM);
+  const graft = JSON.parse(readFileSync(STDIN, 'utf8')) as Graft;
+  const lab = findLab(graft.lab)!;
+  const watch = createCounter().counting(lab.layer, guard);
+  const story = await lab.swarmStory!();
+  await story
+    .tell(partsOf(graft, watch), (line) => void writeSync(STDOUT, `${line}\n`))
+    .catch((error: unknown) => {
+      if (!(error instanceof Fault)) throw error;
+      report({ kind: 'refuted', reason: error.message });
+    });
+  leave();
+  process.exit();
+};
+
+await run().catch(failed);

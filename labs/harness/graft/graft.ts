@@ -1,0 +1,341 @@
+/**
+ * `npm run lab 07 graft`: a real node with a learner's layer in it, between two of the reference.
+ *
+ * Three processes, QUIC over loopback, stores in a temporary folder. The lab is bundled under the rules of
+ * grading and handed to `graft/member.ts`, where its adapter makes layers of it; the rest of the node is the
+ * reference. However it ends, every process is ended and the folder removed.
+ */
+import { rmSync } from 'node:fs';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import chalk from 'chalk';
+import { Fault } from '#contracts/faults.ts';
+import { createActor, NODE_ALONE, type Actor, type Program } from '#reference/commands/actor.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { createTeller, foundTogether, tellOfDeliveries } from '#reference/commands/stage.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
+import { describeWords, readWords, type Vocabulary } from '#reference/terminal/words.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { nextLine } from '../context/layout.ts';
+import { endOnSignals } from '../context/signals.ts';
+import { bundleOf, isBundled } from '../grading/others.ts';
+import { withLoaded } from '../grading/with-loaded.ts';
+import type { Tally } from './calls.ts';
+import type { Graft } from './guarding.ts';
+import { NODE } from './limits.ts';
+import { story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
+import { survey } from './survey.ts';
+import { tellSwarm } from './swarm.ts';
+import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
+import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
+
+const vocabulary: Vocabulary = { help: { summary: 'these lines' } };
+
+/** Nothing of a learner's node needs to be kept: whoever does not listen is ended. */
+const PATIENCE_MS = 500;
+
+/** Hierarchy is a layer of the course, and of no node. */
+const isOfNode = ({ layer }: Lab): boolean => Object.hasOwn(referenceLayers, layer);
+
+const help = (lab: Lab): number => {
+  print(
+    commandsHere(
+      `npm run lab ${lab.number} graft [of PATH] [with mine]: the real node with your layer, between two of the reference.`,
+    ),
+    '',
+    ...describeWords(vocabulary),
+    nextLine(`npm run lab ${lab.number} graft`),
+  );
+  return EXIT.ok;
+};
+
+/** The layers that go into a node; or the exit code, when all has been said. */
+const prepare = async (
+  naming: Naming,
+  others: readonly Naming[],
+): Promise<readonly Grafted[] | number> => {
+  const { lab, subject } = naming;
+  const { name, folder, pathOf } = subject;
+  const found = await withLoaded(
+    { lab, subject: name, folder },
+    async ({ code, bundle, ...rest }) => ({
+      graft: { lab, folder, pathOf, subject: code.subject, bundle },
+      ...(await survey(lab, { code, bundle, ...rest })),
+    }),
+  );
+  if (!found.ok) {
+    const { reason, where } = found.problem;
+    return fail(naming, [placed(naming, reason, where)], EXIT.failed);
+  }
+  const { graft, unfinished, failing } = found.value;
+  if (unfinished) {
+    const { file, line } = unfinished.where;
+    const words = unfinishedWords(unfinished.task, `${pathOf(file)}:${line}`);
+    return fail(naming, [words], EXIT.unfinished);
+  }
+  if (failing.length > 0) {
+    print(`your layer fails ${failing.join(', ')}: here is what it does in a real network`);
+  }
+  const grafts: Grafted[] = [];
+  for (const other of others) {
+    const bundled = await bundleOf({ lab: other.lab, folder: other.subject.folder });
+    if (!isBundled(bundled)) {
+      const words = placed(other, bundled.problem.reason, bundled.problem.where);
+      return fail(other, [`blocked by lab ${other.lab.number}: ${words}`], EXIT.inconclusive);
+    }
+    grafts.push({ ...bundled, pathOf: other.subject.pathOf });
+  }
+  // Last: where two labs build one layer, the one that was asked for is played.
+  return [...grafts, graft];
+};
+
+/** Told each line that the process of a node logs. */
+type Logged = (name: string, line: string) => void;
+
+/** Three keys, one founding document, and the learner's code where its nodes find it. */
+const rehearse = async (
+  { everywhere = false, multicast = false, quiet = false, absent = [] }: Story,
+  grafts: readonly Grafted[],
+  directory: string,
+  say: Cast['say'],
+  logged: Logged,
+  isCounted: boolean,
+): Promise<Cast> => {
+  /** A program for nodes that run these layers of the learner's. */
+  const memberWith = async (
+    name: string,
+    among: readonly Grafted[],
+    more: readonly string[] = [],
+  ): Promise<Program> => {
+    const file = path.join(directory, `${name}.json`);
+    const scripts = among.map(({ lab, bundle: { script, filename } }): Graft => {
+      return { lab: lab.number, script, filename };
+    });
+    await writeFile(file, JSON.stringify(scripts));
+    return {
+      file: 'labs/harness/graft/member.ts',
+      words: ['grafts', file, ...(multicast ? ['multicast'] : []), ...more],
+      flags: [`--max-old-space-size=${NODE.heapMB}`],
+    };
+  };
+  const shared = grafts.filter(({ lab }) =>
+    typeof everywhere === 'boolean' ? everywhere : everywhere.includes(lab.layer),
+  );
+  const member = await memberWith('grafts', grafts, isCounted ? ['counts'] : []);
+  // Without a program of its own, an actor finds others by mDNS on loopback.
+  const reference = multicast ? undefined : NODE_ALONE;
+  const other = shared.length > 0 ? await memberWith('shared', shared) : reference;
+  const heard = quiet ? () => {} : tellOfDeliveries(say);
+  const make = (name: string, program: Program | undefined): Promise<Actor> =>
+    createActor({
+      name,
+      directory: path.join(directory, name),
+      ...(program && { program }),
+      heard,
+      ...(program !== reference && { logged: (line) => logged(name, line) }),
+    });
+  const yours = await make('yours', member);
+  const ann = await make('ann', other);
+  const ben = await make('ben', other);
+  const without = await Promise.all(absent.map((name) => make(name, undefined)));
+  const actors = [yours, ann, ben];
+  const labs = grafts.map(({ lab }) => lab.number);
+  await foundTogether([ann, yours, ben, ...without], 'a graft');
+  const grafted = shared.length > 0 ? actors : [yours];
+  return { yours, ann, ben, actors, grafted, labs, absent: without, say };
+};
+
+/** A promise that somebody keeps from outside. */
+const createNews = <Value>() => {
+  let tell: (value: Value) => void = () => {};
+  const told = new Promise<Value>((resolve) => {
+    tell = resolve;
+  });
+  return { tell, told };
+};
+
+/** How a story ended. */
+export type Ending =
+  | { readonly how: 'told' | 'interrupted' }
+  | { readonly how: 'trouble'; readonly trouble: Trouble }
+  | { readonly how: 'failed'; readonly error: unknown };
+
+/** What is said of the end, and the exit code. */
+const conclude = async (
+  ending: Ending,
+  cast: Cast,
+  naming: Naming,
+  grafts: readonly Grafted[],
+): Promise<number> => {
+  const { say, grafted } = cast;
+  switch (ending.how) {
+    case 'told':
+      say(
+        chalk.green.bold(
+          `done: your layer runs in ${grafted.length > 1 ? 'three real nodes' : 'a real node'}, and all three agreed`,
+        ),
+      );
+      print(nextLine('npm run lab'));
+      return EXIT.ok;
+    case 'interrupted':
+      say('interrupted');
+      return EXIT.interrupted;
+    case 'trouble': {
+      const { trouble } = ending;
+      const said = grafted.flatMap((actor) => {
+        const printed = actor.lastWords().filter((line) => !readTrouble(line));
+        const lines = printed.map((line) => `  ${line}`);
+        return lines.length > 0 ? [`${actor.name} printed:`, ...lines] : [];
+      });
+      const words = troubleWords(trouble, grafts);
+      const exit = trouble.kind === 'unfinished' ? EXIT.unfinished : EXIT.failed;
+      return fail(naming, [chalk.red(words), ...said], exit);
+    }
+    case 'failed': {
+      const { error } = ending;
+      if (!(error instanceof Fault)) throw error;
+      const ended = grafted.flatMap((actor) =>
+        actor.ended === undefined ? [] : [`${actor.name} has ended by itself: ${actor.ended}`],
+      );
+      const lines = [chalk.red(error.message), ...ended, ...(await whoLacksWhat(cast))];
+      return fail(naming, lines, EXIT.failed);
+    }
+  }
+};
+
+/** What is played, and with which layers in the node of yours. */
+export interface Play {
+  readonly story: Story;
+  readonly grafts: readonly Grafted[];
+  readonly say: Cast['say'];
+  /** Told what the layers of yours did. */
+  readonly tally?: Tally;
+}
+
+/**
+ * Plays a story to its end, whichever it is, and hands it to `conclude` while the nodes still run. However it ends, every
+ * process is ended and the folder removed.
+ */
+export const playNodes = async <Value>(
+  { story, grafts, say: teller, tally }: Play,
+  conclude: (ending: Ending, cast: Cast) => Promise<Value>,
+): Promise<Value> => {
+  const interruption = createNews<Ending>();
+  const misfortune = createNews<Ending>();
+  const onSignal = (): void => interruption.tell({ how: 'interrupted' });
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+  for (const signal of signals) process.on(signal, onSignal);
+  const logged = (name: string, line: string): void => {
+    if (name === 'yours' && tally?.read(line)) return;
+    const trouble = readTrouble(line);
+    if (trouble) misfortune.tell({ how: 'trouble', trouble });
+  };
+
+  const directory = await mkdtemp(path.join(tmpdir(), 'murmuration-graft-'));
+  let cast: Cast | undefined;
+  // Where we are ended in the middle, by a pipe that nobody reads: no time is left to ask politely.
+  const endNow = (): void => {
+    for (const { pid, ended } of cast?.actors ?? []) {
+      if (pid !== undefined && ended === undefined) process.kill(pid, 'SIGKILL');
+    }
+    rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+  };
+  process.once('exit', endNow);
+  let over = false;
+  const say = (line: string): void => {
+    if (!over) teller(line);
+  };
+  let patienceMs: number | undefined = PATIENCE_MS;
+  try {
+    cast = await rehearse(story, grafts, directory, say, logged, tally !== undefined);
+    const { grafted } = cast;
+    const told = story.tell(cast).then(
+      (): Ending => ({ how: 'told' }),
+      (error: unknown): Ending => ({ how: 'failed', error }),
+    );
+    let ending = await Promise.race([told, interruption.told, misfortune.told]);
+    if (ending.how === 'failed') {
+      // What its last line said may be on its way, and so may its end.
+      const later = setTimeout(PATIENCE_MS, ending);
+      ending = await Promise.race([interruption.told, misfortune.told, later]);
+      const trouble = grafted.map(({ ended }) => troubleOfEnd(ended, NODE)).find((each) => each);
+      if (ending.how === 'failed' && trouble) ending = { how: 'trouble', trouble };
+    }
+    if (ending.how === 'told') patienceMs = undefined;
+    over = true;
+    return await conclude(ending, { ...cast, say: teller });
+  } finally {
+    await Promise.all((cast?.actors ?? []).map((actor) => actor.stop(patienceMs)));
+    await rm(directory, { recursive: true, force: true });
+    process.off('exit', endNow);
+    for (const signal of signals) process.off(signal, onSignal);
+  }
+};
+
+/** Plays the story of a lab, and says how it ended. */
+const perform = async (
+  naming: Naming,
+  grafts: readonly Grafted[],
+  say: Cast['say'],
+): Promise<number> => {
+  const story = (await naming.lab.story?.()) ?? commonStory;
+  return playNodes({ story, grafts, say }, (ending, cast) =>
+    conclude(ending, cast, naming, grafts),
+  );
+};
+
+/** Plays the lab's story of many agents; gives the exit code. */
+const performSwarm = async (naming: Naming, graft: Grafted, say: Cast['say']): Promise<number> => {
+  const listenNoMore = endOnSignals();
+  const { trouble, printed } = await tellSwarm(graft, say);
+  listenNoMore();
+  if (!trouble) return EXIT.ok;
+  const words = troubleWords(trouble, [graft], 'your code');
+  const said = printed.length > 0 ? ['it printed:', ...printed.map((line) => `  ${line}`)] : [];
+  const exit = trouble.kind === 'unfinished' ? EXIT.unfinished : EXIT.failed;
+  return fail(naming, [chalk.red(words), ...said], exit);
+};
+
+/** Many agents first, if the lab has a story of them; then the nodes, if its layer is one of a node. */
+const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<number> => {
+  const { layer, swarmStory } = naming.lab;
+  const say = createTeller();
+  if (swarmStory) {
+    const code = await performSwarm(naming, grafts.at(-1)!, say);
+    if (code !== EXIT.ok) return code;
+  }
+  if (isOfNode(naming.lab)) return perform(naming, grafts, say);
+  print(
+    chalk.green.bold('done: the agents of the swarm ran your layer'),
+    `no node has a layer "${layer}", so no node is started`,
+    nextLine('npm run lab'),
+  );
+  return EXIT.ok;
+};
+
+/**
+ * Runs the command on a folder laid out like the lab's; gives its exit code. `others` are the learner's
+ * other labs, whose layers go into the same node.
+ */
+export const graft = async (
+  naming: Naming,
+  words: readonly string[],
+  others: readonly Naming[] = [],
+): Promise<number> => {
+  const { values } = readWords(words, vocabulary, 0);
+  if (values.has('help')) return help(naming.lab);
+  const listenNoMore = endOnSignals();
+  // The checks are run first, and the nodes need a moment to start: nobody should wait before an empty screen.
+  const { layer, number, swarmStory } = naming.lab;
+  const places = [
+    ...(swarmStory ? ['many agents in one process'] : []),
+    ...(isOfNode(naming.lab) ? ['a real node'] : []),
+  ];
+  print(`the ${layer} layer of lab ${number} goes into ${places.join(', then into ')} ...`);
+  const grafts = await prepare(naming, others);
+  listenNoMore();
+  return typeof grafts === 'number' ? grafts : performAll(naming, grafts);
+};

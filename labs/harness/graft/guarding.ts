@@ -1,0 +1,118 @@
+/**
+ * A process that runs a learner's code. If this code throws, does not come back, uses too much memory or ends the
+ * process, the last line on standard error says which line of the learner's it was (`trouble.ts`).
+ */
+import { Console } from 'node:console';
+import { pathToFileURL } from 'node:url';
+import { Script } from 'node:vm';
+import { Worker } from 'node:worker_threads';
+import { wordsToRun } from '#start/built.mjs';
+import type { Parts } from '#checkpoint';
+import { describeThrown } from '../grading/child/thrown.ts';
+import { SCRIPT } from '../grading/wire.ts';
+import type { Watch } from './guard.ts';
+import { BEAT_MS, type Limits } from './limits.ts';
+import { report } from './trouble.ts';
+import { BEATS, CALL, NO_CALL, type Watched } from './watchdog.ts';
+
+/** What a learner wrote for one lab, as one script. */
+export interface Graft {
+  readonly lab: string;
+  readonly script: string;
+  /** The name under which it appears in stacks. */
+  readonly filename: string;
+}
+
+let isLeaving = false;
+
+/** From now on the process may end. */
+export const leave = (): void => {
+  isLeaving = true;
+};
+
+/** Reports what was thrown, and ends the process. */
+export const failed = (thrown: unknown): never => {
+  leave();
+  report(describeThrown(thrown));
+  return process.exit(1);
+};
+
+/** Begins to look whether this thread comes back from its calls; gives what is to be told of each. */
+const startWatchdog = async (limits: Limits): Promise<Omit<Watch, 'failed'>> => {
+  const words = await wordsToRun('labs/harness/graft/watchdog.ts');
+  const script = JSON.stringify(pathToFileURL(words.at(-1)!).href);
+  // A thread has no loader of its own; what is kept as a script needs none, and starts a second sooner.
+  const load = words.includes('--import')
+    ? `import('tsx/esm/api').then(({ tsImport }) => tsImport(${script}, ${script}))`
+    : `import(${script})`;
+  const beats = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
+  const workerData: Watched = { beats, limits };
+  const worker = new Worker(load, { eval: true, workerData });
+  worker.unref();
+  const beat = (call: number): void => {
+    Atomics.store(beats, CALL, call);
+    Atomics.add(beats, BEATS, 1);
+  };
+  const numbers = new Map<string, number>();
+  const numberOf = (name: string): number => {
+    const known = numbers.get(name);
+    if (known !== undefined) return known;
+    const number = numbers.size + 1;
+    numbers.set(name, number);
+    worker.postMessage(name, []);
+    return number;
+  };
+  // One function of the learner's may call another one.
+  const calls: number[] = [];
+  const beatOfCalls = (): void => beat(calls.at(-1) ?? NO_CALL);
+  setInterval(beatOfCalls, BEAT_MS).unref();
+  return {
+    called(name) {
+      calls.push(numberOf(name));
+      beatOfCalls();
+    },
+    returned() {
+      calls.pop();
+      beatOfCalls();
+    },
+  };
+};
+
+/** Guards this process from now on; gives what is to be told of each call. */
+export const guardProcess = (limits: Limits): Promise<Omit<Watch, 'failed'>> => {
+  // The parent process reads the log, and nothing else.
+  globalThis.console = new Console(process.stderr);
+  Error.stackTraceLimit = 50;
+  process.on('uncaughtException', failed);
+  process.on('unhandledRejection', failed);
+  process.on('exit', () => {
+    const { stack = '' } = new Error('where it ended');
+    if (!isLeaving && stack.includes(SCRIPT)) report({ kind: 'ended', stack });
+  });
+  return startWatchdog(limits);
+};
+
+/** The learner's functions, watched: what they throw is for the caller, who may expect it. */
+export const partsOf = (
+  { script, filename }: Graft,
+  { called, returned }: Omit<Watch, 'failed'>,
+): Parts => {
+  const watchedPart = (part: Parts[string]): Parts[string] => {
+    const entries = Object.entries(part).map(([name, value]): [string, unknown] => {
+      if (typeof value !== 'function') return [name, value];
+      const apply = (call: typeof value, self: unknown, given: unknown[]): unknown => {
+        called(name);
+        try {
+          return Reflect.apply(call, self, given);
+        } finally {
+          returned();
+        }
+      };
+      return [name, new Proxy(value, { apply })];
+    });
+    return Object.fromEntries(entries);
+  };
+  const evaluate = new Script(script, { filename }).runInThisContext() as (_: undefined) => Parts;
+  const parts = Object.entries(evaluate(undefined));
+  return Object.fromEntries(parts.map(([file, part]) => [file, watchedPart(part)]));
+};

@@ -1,0 +1,73 @@
+/**
+ * The process of a node that runs the reference's layers, except those that a learner wrote. What one of
+ * these throws ends the process, and the last thing it says is which line it was.
+ */
+import { readFileSync } from 'node:fs';
+import type { NodeLayers } from '#contracts/layers.ts';
+import { startDaemon, untilStopped } from '#reference/operations/daemon/daemon.ts';
+import { homeAt } from '#reference/operations/home/home.ts';
+import { readWords, type Vocabulary } from '#reference/terminal/words.ts';
+import { readSettings } from '#reference/config.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { formatAddress } from '#reference/host/transport/address.ts';
+import { findLab } from '#labs/catalog.ts';
+import { createCounter } from './calls.ts';
+import { guarded, type Watch } from './guard.ts';
+import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
+import { NODE } from './limits.ts';
+
+const vocabulary: Vocabulary = {
+  grafts: { value: 'FILE', summary: "the learner's labs, bundled, as JSON" },
+  multicast: { summary: 'finds others by mDNS on loopback' },
+  counts: { summary: 'logs how often functions of the learner are called' },
+  data: { value: 'DIR', summary: "the node's home" },
+  host: { value: 'ADDRESS', summary: 'where it listens, at a port of the system' },
+};
+
+/** The reference's layers with the learner's in the place of its own. */
+const graftedLayers = async (file: string, isCounted: boolean): Promise<NodeLayers> => {
+  const guard: Watch = { ...(await guardProcess(NODE)), failed };
+  const counter = isCounted ? createCounter() : undefined;
+  const grafts = JSON.parse(readFileSync(file, 'utf8')) as readonly Graft[];
+  const layers: { [name: string]: unknown } = { ...referenceLayers };
+  for (const graft of grafts) {
+    const lab = findLab(graft.lab)!;
+    const watch = counter?.counting(lab.layer, guard) ?? guard;
+    const adapter = await lab.adapter();
+    const earlier = layers as Partial<NodeLayers>;
+    const adapted = Object.entries(adapter(partsOf(graft, watch), { ...earlier }));
+    for (const [name, create] of adapted) {
+      layers[name] = (...given: readonly unknown[]): object => {
+        try {
+          const layer = Reflect.apply(
+            create as (...given: readonly unknown[]) => object,
+            {},
+            given,
+          );
+          return guarded(layer, watch);
+        } catch (error) {
+          return failed(error);
+        }
+      };
+    }
+  }
+  return layers as unknown as NodeLayers;
+};
+
+const run = async (): Promise<void> => {
+  const { values } = readWords(process.argv.slice(2), vocabulary, 0);
+  const word = (name: string): string => values.get(name)!;
+  const daemon = await startDaemon({
+    home: homeAt(word('data')),
+    layers: await graftedLayers(word('grafts'), values.has('counts')),
+    settings: readSettings(),
+    listen: formatAddress({ host: word('host'), port: 0 }),
+    peers: [],
+    multicast: values.has('multicast') ? { interface: '127.0.0.1' } : undefined,
+    logLevel: 'warn',
+  });
+  await untilStopped(daemon, true);
+  leave();
+};
+
+await run().catch(failed);

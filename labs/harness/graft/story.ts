@@ -1,0 +1,155 @@
+/**
+ * What happens in a graft: three nodes find each other and write; one is cut off, both sides go on, the
+ * cut heals; it is killed and comes back from its store. And what each holds, if they do not agree.
+ */
+import chalk from 'chalk';
+import type { Json } from '#contracts/identifiers.ts';
+import { withinTime, type Actor } from '#reference/commands/actor.ts';
+import type { Parts } from '#checkpoint';
+import {
+  addressOf,
+  agree,
+  balancesOf,
+  introduce,
+  pad,
+  pay,
+  type Stage,
+} from '#reference/commands/stage.ts';
+
+export interface Cast extends Stage {
+  readonly yours: Actor;
+  readonly ann: Actor;
+  readonly ben: Actor;
+  /** Those that run the learner's layers: yours, or everybody. */
+  readonly grafted: readonly Actor[];
+  /** Numbers of the labs whose layers these run. */
+  readonly labs: readonly string[];
+  /** Members of the cooperative whose nodes nobody starts. */
+  readonly absent: readonly Actor[];
+}
+
+/** What is played in a graft. */
+export interface Story {
+  /** All three nodes run the learner's layer, or those named here: for a rule that a network must share. */
+  readonly everywhere?: boolean | readonly string[];
+  /** Names of further members. They have keys, and no node. */
+  readonly absent?: readonly string[];
+  /** The nodes find each other by mDNS on loopback: nobody needs to tell them an address. */
+  readonly multicast?: boolean;
+  /** Entries come by the hundred: nobody reads a line for each. */
+  readonly quiet?: boolean;
+  /** Tells all of it. Rejects with the Fault of whatever did not happen in time. */
+  tell(cast: Cast): Promise<void>;
+}
+
+/**
+ * What is played with the learner's functions in one process, with many agents and without a node. It is told before the
+ * nodes start. If the lab's layer is no layer of a node, it is all there is.
+ */
+export interface SwarmStory {
+  /** Says what happens. Rejects with the Fault of whatever did not hold. */
+  tell(parts: Parts, say: (line: string) => void): Promise<void>;
+}
+
+/** Longest time to agree: what is told at once is there within 100 ms. */
+const AGREE_MS = 6_000;
+/** To say what it holds; who has not answered by then does not. */
+const ANSWER_MS = 1_000;
+
+/** All nodes start and link; the first payments. Other stories may begin with it. */
+export const finding = async (cast: Cast): Promise<void> => {
+  const { yours, ann, ben, actors, grafted, say } = cast;
+  await Promise.all(actors.map((actor) => actor.start()));
+  for (const actor of actors) {
+    const whose = grafted.includes(actor) ? 'your layer' : 'reference';
+    const address = await addressOf(actor);
+    say(`${pad(actor.name)} runs as process ${actor.pid}, listens at ${address} (${whose})`);
+  }
+  await introduce(actors);
+  say('they found each other and linked over QUIC');
+  await pay(cast, ann, yours, '10');
+  await pay(cast, ben, ann, '5');
+  await pay(cast, yours, ben, '3');
+  await agree(cast, { yours: '+7.00', ann: '-5.00', ben: '-2.00', sum: '0.00' }, AGREE_MS);
+};
+
+const cutting = async (cast: Cast): Promise<void> => {
+  const { yours, ann, ben, say } = cast;
+  say(chalk.bold('yours is cut off; both sides go on'));
+  await yours.ask('network.fault', { cut: ['ann', 'ben'] });
+  await pay(cast, ann, ben, '2');
+  await pay(cast, yours, ann, '1');
+  const [here, there] = [await balancesOf(ann), await balancesOf(yours)];
+  say(`ann sees yours at ${here['yours']}, yours sees itself at ${there['yours']}`);
+  await yours.ask('network.fault', { heal: true });
+  say('the cut heals');
+  await agree(cast, { yours: '+6.00', ann: '-6.00', ben: '0.00', sum: '0.00' }, AGREE_MS);
+};
+
+const killing = async (cast: Cast): Promise<void> => {
+  const { yours, ann, ben, actors, say } = cast;
+  await yours.kill();
+  say(chalk.bold('yours is killed with SIGKILL; the others go on'));
+  await pay(cast, ben, ann, '4');
+  await yours.start();
+  say(`${pad('yours')} is back as process ${yours.pid}, from its own store`);
+  await introduce(actors);
+  await agree(cast, { yours: '+6.00', ann: '-2.00', ben: '-4.00', sum: '0.00' }, AGREE_MS);
+  for (const actor of actors) await actor.ask('ledger.verify');
+  say('every record on every node verified again');
+};
+
+/** The story of a lab that has none of its own. */
+export const story: Story = {
+  async tell(cast) {
+    await finding(cast);
+    await cutting(cast);
+    await killing(cast);
+  },
+};
+
+// --- What each node holds ---------------------------------------------------------------------------
+
+interface Row {
+  readonly author: string;
+  readonly sequence: number;
+}
+
+/** Entries that a node counts, by author and number; undefined if it does not say. */
+const heldBy = async (actor: Actor, names: readonly string[]): Promise<Set<string> | undefined> => {
+  const histories = Promise.all(
+    names.map((account) => actor.ask('ledger.history', { account })),
+  ) as unknown as Promise<readonly { readonly entries: readonly Row[] }[]>;
+  const found = await withinTime(actor.name, ANSWER_MS, histories).catch(() => undefined);
+  if (!found) return undefined;
+  const rows = found.flatMap(({ entries }) => entries);
+  return new Set(rows.map(({ author, sequence }) => `${author}#${sequence}`));
+};
+
+const waitingOn = async (actor: Actor): Promise<number> => {
+  const topics = withinTime(actor.name, ANSWER_MS, actor.ask('gossip.topics')).catch(() => []);
+  const views = (await topics) as unknown as readonly { readonly waiting: Json }[];
+  return views.reduce((sum, { waiting }) => sum + Number(waiting), 0);
+};
+
+/** What each node has of all that anybody has: a line a node, or one if they all have the same. */
+export const whoLacksWhat = async ({ actors: all }: Stage): Promise<string[]> => {
+  // A story can end before it has started every node.
+  const actors = all.filter(({ pid }) => pid !== undefined);
+  if (actors.length === 0) return ['no node has started'];
+  const names = actors.map(({ name }) => name);
+  const held = await Promise.all(actors.map((actor) => heldBy(actor, names)));
+  const everything = [...new Set(held.flatMap((each) => [...(each ?? [])]))].sort();
+  if (held.every((each) => each?.size === everything.length)) return ['all have the same entries'];
+  return Promise.all(
+    actors.map(async (actor, index) => {
+      const mine = held[index];
+      if (!mine) return `${pad(actor.name)} does not answer`;
+      const lacking = everything.filter((entry) => !mine.has(entry));
+      if (lacking.length === 0) return `${pad(actor.name)} lacks nothing`;
+      const waiting = await waitingOn(actor);
+      const more = waiting > 0 ? `, and keeps ${waiting} waiting` : '';
+      return `${pad(actor.name)} lacks ${lacking.join(' ')}${more}`;
+    }),
+  );
+};

@@ -1,0 +1,79 @@
+/**
+ * One subject graded under many seeds. A child is started once and kept, because starting it costs more
+ * than grading; the parts are loaded anew for every check, as they are for a learner.
+ */
+import type { Check } from '#checkpoint';
+import { gradeCheck } from '../grading/check.ts';
+import type { CheckResult } from '../grading/result.ts';
+import type { Runner } from '../grading/runner.ts';
+import { type Loaded, openRunner, type Target } from '../grading/target.ts';
+import { withLoaded } from '../grading/with-loaded.ts';
+
+/** What came of one seed: a result for each check, in their order. */
+export interface SeedResult {
+  readonly seed: string;
+  readonly checks: readonly CheckResult[];
+}
+
+/**
+ * Keeps one child for subjects of the same lab that are graded one after the other. Most of the time of a verdict goes to
+ * starting the child and compiling the checks.
+ */
+export interface SharedChild {
+  readonly open: typeof openRunner;
+  close(): void;
+}
+
+export const createSharedChild = (): SharedChild => {
+  let kept: { readonly lab: string; readonly runner: Runner } | undefined;
+  return {
+    async open(target, subject) {
+      if (kept?.lab !== target.lab.name) {
+        kept?.runner.close();
+        kept = { lab: target.lab.name, runner: await openRunner(target, subject) };
+      }
+      return { ...kept.runner, close() {} };
+    },
+    close: () => kept?.runner.close(),
+  };
+};
+
+/** How a subject is graded. */
+export interface BenchTerms {
+  readonly checks: readonly Check[];
+  readonly seeds: readonly string[];
+  /** Look no further, under a seed, than the first check that does not pass. */
+  readonly untilFirst: boolean;
+  /** Without it, the subject gets a new child, as a learner's code does. */
+  readonly child?: SharedChild;
+}
+
+/** The questions of a learner change with the seed as well. */
+const ownSeedOf = (seed: string): string => `own${seed}`;
+
+/**
+ * Grades a subject under each seed in turn.
+ *
+ * @throws Error if the code cannot be loaded, an edit does not apply, or the kit is at fault.
+ */
+export const gradeSeeds = async (
+  target: Target,
+  { checks, seeds, untilFirst, child }: BenchTerms,
+): Promise<readonly SeedResult[]> => {
+  const gradeAll = async (code: Loaded): Promise<readonly SeedResult[]> => {
+    const graded: SeedResult[] = [];
+    for (const seed of seeds) {
+      const results: CheckResult[] = [];
+      for (const check of checks) {
+        const result = await gradeCheck(code, check, { seed, ownSeed: ownSeedOf(seed) });
+        results.push(result);
+        if (untilFirst && result.verdict !== 'pass') break;
+      }
+      graded.push({ seed, checks: results });
+    }
+    return graded;
+  };
+  const loaded = await withLoaded(target, gradeAll, [], child?.open);
+  if (loaded.ok) return loaded.value;
+  throw new Error(loaded.problem.reason);
+};

@@ -1,0 +1,70 @@
+/** Which of the learner's functions a mutant changes: whoever wrote that mutant should be shown this one. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import ts from 'typescript';
+import type { Lab } from '#labs/catalog.ts';
+import type { Check, Place } from '#checkpoint';
+import type { Edit } from '../grading/subject.ts';
+import { solutionOf, stubOf } from './field.ts';
+
+interface Named {
+  readonly name: string;
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+/** The functions of a text that have a name, outer ones first: `const add = () => 0`, `add() { return 0; }`. */
+const functionsIn = (text: string): readonly Named[] => {
+  const found: Named[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isFunctionLike(node)) {
+      const { name = (node.parent as ts.NamedDeclaration).name } = node;
+      if (name && ts.isIdentifier(name)) {
+        const [from, to] = [node.getStart(), node.end];
+        found.push({ name: name.text, from, to, text: text.slice(from, to) });
+      }
+    }
+    node.forEachChild(visit);
+  };
+  visit(ts.createSourceFile('', text, ts.ScriptTarget.Latest, true));
+  return found;
+};
+
+const around = (functions: readonly Named[], at: number, length: number): readonly Named[] =>
+  functions.filter(({ from, to }) => from < at + length && at < to);
+
+/** The functions that are to be written: those around each `todo(...)` of the stub. */
+const askedIn = (stub: string): ReadonlySet<string> => {
+  const functions = functionsIn(stub);
+  const bodies = [...stub.matchAll(/\btodo\(/g)].map(({ index }) => around(functions, index, 1));
+  return new Set(bodies.flatMap((found) => found.at(-1)?.name ?? []));
+};
+
+const mentions = (text: string, name: string): boolean => new RegExp(`\\b${name}\\b`).test(text);
+
+/** The functions of the stub that these edits of the solution change. */
+export const editedBy = (
+  lab: Lab,
+  checks: readonly Check[],
+  edits: readonly Edit[],
+): readonly Place[] =>
+  edits.flatMap(({ file, find }) => {
+    if (!lab.files.includes(file)) return [];
+    const text = readFileSync(path.join(solutionOf(lab), file), 'utf8');
+    const asked = askedIn(readFileSync(path.join(stubOf(lab), file), 'utf8'));
+    const functions = functionsIn(text);
+    const outside = around(functions, text.indexOf(find), find.length);
+    const helper = outside.at(-1)?.name;
+    // A function that has a body already may be what a check asks to change.
+    const isPlace = checks.some(({ place }) => place.file === file && place.symbol === helper);
+    const inner = outside.findLast(({ name }) => asked.has(name))?.name ?? (isPlace && helper);
+    if (inner) return [{ file, symbol: inner }];
+    // In what is given, an edit changes the function that is called there; in a helper, those that call it.
+    const called = [...asked].filter((name) => mentions(find, name));
+    const callers = functions.filter(
+      ({ name, text }) => asked.has(name) && helper !== undefined && mentions(text, helper),
+    );
+    const names = called.length > 0 ? called : callers.map(({ name }) => name);
+    return names.map((symbol) => ({ file, symbol }));
+  });

@@ -1,0 +1,70 @@
+/**
+ * What the matrix grades of a lab: stub, solution, reference, wheats and mutants.
+ *
+ * A wheat is correct and built otherwise than the solution; its folder holds the files that differ, which
+ * import the others from there: `../../log.ts`.
+ */
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Lab } from '#labs/catalog.ts';
+import type { Mutant } from './mutant.ts';
+import { built, ROOT } from '#start/built.mjs';
+import { programOf } from '#start/bundle.mjs';
+
+/** Where the solution of a lab is. */
+export const solutionOf = ({ name }: Lab): string => path.join(ROOT, 'solutions', name);
+
+/** Where the stub of a lab is. */
+export const stubOf = ({ name }: Lab): string => path.join(ROOT, 'labs', name, 'stub');
+
+/** The mutants of a lab, in the order in which their checks come. */
+export const mutantsOf = async ({ name }: Lab): Promise<readonly Mutant[]> => {
+  const file = `solutions/${name}/mutants/mutants.ts`;
+  // As a script: a program that is one itself cannot load TypeScript.
+  const script = await built(programOf(file), `export * from './${file}';`);
+  const { mutants } = (await import(pathToFileURL(script).href)) as {
+    readonly mutants: readonly Mutant[];
+  };
+  return mutants;
+};
+
+const wheatsFolder = (lab: Lab): string => path.join(solutionOf(lab), 'wheats');
+
+/** The names of the wheats of a lab. */
+export const wheatsOf = (lab: Lab): readonly string[] =>
+  existsSync(wheatsFolder(lab)) ? readdirSync(wheatsFolder(lab)).sort() : [];
+
+/** Puts a wheat together in a folder of its own, for as long as it is used. */
+export const withWheat = async <Value>(
+  lab: Lab,
+  wheat: string,
+  use: (folder: string) => Promise<Value>,
+): Promise<Value> => {
+  // The real path: a temporary folder may be reached through a link.
+  const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'wheat-')));
+  try {
+    for (const file of lab.files) {
+      cpSync(path.join(solutionOf(lab), file), path.join(folder, file));
+    }
+    const own = path.join(wheatsFolder(lab), wheat);
+    for (const file of readdirSync(own)) {
+      const text = readFileSync(path.join(own, file), 'utf8');
+      // Put together, they lie in one folder, as a learner's do.
+      writeFileSync(path.join(folder, file), text.replaceAll("from '../../", "from './"));
+    }
+    return await use(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+};

@@ -1,0 +1,84 @@
+/** What to say of a run as it stands: what there is to do now, and what followed from the last step. */
+import type { Moment, Moments } from '#reference/picture/moments.ts';
+import type { Recording } from '#reference/picture/recording.ts';
+import { capital } from '#reference/picture/sentences.ts';
+import { wordsOf } from '#labs/harness/gossip-world/deeds.ts';
+import { lettersOf } from './letters.ts';
+
+const COUNTS = [
+  'no message waits',
+  'one message waits',
+  'two messages wait',
+  'three messages wait',
+];
+
+/** How it stands, without a full stop: `two messages wait`. */
+export const standingOf = (recording: Recording): string => {
+  const letters = lettersOf(recording);
+  const waiting = letters.filter(({ fate }) => fate === 'waits').length;
+  if (waiting === 0 && letters.length > 0) return 'a message is on its way';
+  return COUNTS[waiting] ?? `${waiting} messages wait`;
+};
+
+/** Steps after which nothing has been decided about a message. */
+const BEGINS = /^(?:hold|write)/;
+
+/** One sentence or two about what there is to do. */
+export const guideOf = (recording: Recording): string => {
+  const { written, events } = recording;
+  const letters = lettersOf(recording);
+  const first = letters.find(({ fate }) => fate === 'waits');
+  if (first) {
+    const entry = first.said.entries[0];
+    const isBeginning = events.every((event) => event.on !== 'step' || BEGINS.test(event.step));
+    return isBeginning && entry !== undefined
+      ? `${first.from} wrote ${entry} and announces it. Deliver a message, or lose it, and see what your nodes do.`
+      : 'Decide about a message: deliver, lose, double or delay it. Or do something else first.';
+  }
+  if (letters.length > 0) return 'The message arrives half a second late. Let time pass.';
+  if (Object.keys(written).length === 0) return 'Let a node write an entry.';
+  return 'Let time pass, write another entry, cut a link or stop a node.';
+};
+
+/** Sentences that are read out after a step. */
+const SPOKEN_MAX = 4;
+const SILENT = ['pause', 'quiet', 'end'];
+
+/** The last step, and what followed from it. */
+export const newsOf = ({ moments, recording }: Moments): string => {
+  const { events } = recording;
+  const last = events.findLastIndex((event) => event.on === 'step' && event.step !== 'hold');
+  const step = events[last];
+  if (step?.on !== 'step') return '';
+  const isNews = ({ kind, event }: Moment): boolean => {
+    const happened = events[event];
+    if (event < last || SILENT.includes(kind)) return false;
+    // The step says already that the message is lost.
+    if (kind === 'miss' && step.step.startsWith('lose')) return false;
+    return happened?.on !== 'step' || happened.step !== 'hold';
+  };
+  const news = moments.filter(isNews);
+  const more = news.length - SPOKEN_MAX;
+  const words = news.slice(0, SPOKEN_MAX).map((moment) => moment.words);
+  return [...words, ...(more > 0 ? [`And ${more} more.`] : [])].join(' ');
+};
+
+/** A row of the list of steps: one step, or two that belong together. */
+export interface StepRow {
+  readonly place: number;
+  readonly count: number;
+  readonly text: string;
+}
+
+export const stepRows = (
+  steps: readonly string[],
+  { names, events }: Recording,
+): readonly StepRow[] => {
+  const told = events.flatMap((event) => (event.on === 'step' ? [event.words] : []));
+  return steps.flatMap((step, place): StepRow[] => {
+    // That messages wait belongs to the play. Nobody can remove it.
+    if (step === 'hold') return [];
+    const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
+    return [{ place, count, text: capital(told[place] ?? wordsOf(step), names) }];
+  });
+};

@@ -1,0 +1,209 @@
+/**
+ * The world of a learner's folder. The steps are played as far as the code is written, and then as own schedules
+ * are: as they stand, and with both endings. So what is found here is what `npm run lab 07` finds in `schedules.txt`.
+ */
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import type { Recording } from '#reference/picture/recording.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { Check } from '#checkpoint';
+import type { FolderSubject } from '../context/places.ts';
+import { watchFolder } from '../context/saves.ts';
+import { whereText } from '../commands/verdict/feedback.ts';
+import { writtenToken } from '../grading/check.ts';
+import { judgeReply, type Judgement } from '../grading/judge.ts';
+import type { Where } from '../grading/result.ts';
+import { readText } from '../grading/source-text.ts';
+import type { Loaded } from '../grading/target.ts';
+import type { Schedule } from '../gossip-world/draw.ts';
+import {
+  ENDINGS,
+  lineOf,
+  readLine,
+  SCHEDULES_FILE,
+  withDigests,
+  withoutDigests,
+} from '../gossip-world/own.ts';
+import { foundIn, recordingOf } from '../gossip-world/recording.ts';
+import type { Run } from '../gossip-world/run.ts';
+import { readStep, type Name, type Step } from '../gossip-world/step.ts';
+import { TRIO } from '../gossip-world/trio.ts';
+import { lastingCheck, playCheck, type Seen } from './checkpoint.ts';
+import { createPlayer, perform, smallest } from './player.ts';
+import { withDecisions } from './decisions.ts';
+import { createStandings } from './standing.ts';
+import type { Played, Problem, Whose, World } from './world.ts';
+
+export interface WorldOptions {
+  readonly lab: Lab;
+  readonly subject: FolderSubject;
+  readonly names?: readonly Name[];
+  /** Told in a line how saves are followed, where the system does not report them. */
+  readonly note?: (line: string) => void;
+}
+
+const SEED = 'own';
+const isDeed = (step: Step): boolean => step !== 'hold';
+
+/** The lab's own check. It makes a schedule smaller as long as something is done in it. */
+const keptCheck: Check = {
+  ...lastingCheck,
+  smaller: (schedule) =>
+    lastingCheck.smaller!(schedule).filter((each) => (each as Schedule).steps.some(isDeed)),
+};
+
+/** Writes a line below the others, unless it stands there already. */
+const addLine = async (path: string, line: string): Promise<void> => {
+  const text = existsSync(path) ? await readText(path) : '';
+  if (text.split('\n').includes(line)) return;
+  await writeFile(path, `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`);
+};
+
+export const openWorld = (options: WorldOptions): World => {
+  const { lab, subject, names = TRIO, note = () => {} } = options;
+  const title = `Lab ${lab.number}, a schedule of your own`;
+  const players = {
+    mine: createPlayer({ lab, subject: subject.name, folder: subject.folder }),
+    reference: createPlayer({ lab, subject: 'reference', reference: true }),
+  };
+  // It gets ready while the browser opens; whoever plays first hears of a defect.
+  players.mine.ready().catch(() => undefined);
+  const standings = createStandings(lab, subject);
+  const listeners = new Set<() => void>();
+  const saved = (): void => {
+    players.mine.renew();
+    standings.renew();
+    for (const changed of listeners) changed();
+  };
+  const saves = watchFolder(subject.folder, saved, note);
+
+  const readSteps = (steps: readonly string[]): readonly Step[] => {
+    const unknown = steps.find((step) => readStep(step, names) === undefined);
+    if (unknown !== undefined) throw new Fault('usage', `no step of a schedule: ${unknown}`);
+    return steps as readonly Step[];
+  };
+
+  const shownWhere = (where: Where, whose: Whose): string =>
+    // Files of the reference are named from the project's root.
+    whereText(where, whose === 'mine' ? subject.pathOf : (file) => file);
+
+  const problemIn = (judgement: Judgement, whose: Whose): Problem | undefined => {
+    if (judgement.verdict === 'defect') throw new Error(judgement.reason);
+    if (!('reason' in judgement)) return undefined;
+    const { reason, where } = judgement;
+    const task = 'task' in judgement && { task: judgement.task };
+    return { reason, where: shownWhere(where, whose), ...task };
+  };
+
+  const recorded = (run: Run): Recording => {
+    const recording = recordingOf(run);
+    return { ...recording, title, events: withDecisions(recording.events) };
+  };
+  const empty = recorded({ names, written: {}, events: [], endless: false, end: {} });
+
+  /** Plays the steps; if the code comes to no end, as many of them as it can, by halves. */
+  const see = async (
+    loaded: Loaded,
+    steps: readonly Step[],
+  ): Promise<{ readonly seen?: Seen; readonly judgement: Judgement }> => {
+    const play = async (count: number) => {
+      const input = { names, steps: steps.slice(0, count), seed: SEED };
+      const { reply, judgement } = await perform(loaded, playCheck, input);
+      if (reply.kind !== 'observed') return { judgement };
+      const seen = reply.observation as Seen;
+      const { thrown } = seen;
+      const told = thrown ? judgeReply(loaded.code, playCheck, input, thrown) : judgement;
+      return { seen, judgement: told };
+    };
+    const whole = await play(steps.length);
+    if (whole.seen) return whole;
+    let [most, tooMany, seen] = [-1, steps.length, undefined as Seen | undefined];
+    while (tooMany - most > 1) {
+      const count = Math.floor((most + tooMany) / 2);
+      const part = await play(count);
+      if (part.seen) [most, seen] = [count, part.seen];
+      else tooMany = count;
+    }
+    return { judgement: whole.judgement, ...(seen && { seen }) };
+  };
+
+  /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
+  const foresee = async (
+    loaded: Loaded,
+    steps: readonly Step[],
+    whose: Whose,
+  ): Promise<Partial<Played>> => {
+    let problem: Problem | undefined;
+    for (const ending of ENDINGS) {
+      const schedule = ending({ names, steps });
+      const { reply, judgement } = await perform(loaded, lastingCheck, schedule);
+      problem ??= problemIn(judgement, whose);
+      if (!('finding' in judgement) || reply.kind !== 'observed') continue;
+      const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
+      const recording = { ...recorded(reply.observation as Run), finding: found };
+      const token =
+        whose === 'mine'
+          ? writtenToken(lastingCheck, SEED, schedule, loaded.bundle.code)
+          : undefined;
+      return {
+        ...(schedule.ending.length === 0 ? { recording } : { outlook: found, ending: recording }),
+        ...(ending === withoutDigests && { isBeforeDigests: true }),
+        ...(token !== undefined && { token }),
+      };
+    }
+    return problem ? { problem } : {};
+  };
+
+  /** The shortest schedule in which the lab's own check finds the fault; undefined if it finds none. */
+  const shortest = async (
+    loaded: Loaded,
+    given: readonly Step[],
+  ): Promise<Schedule | undefined> => {
+    // A fault that shows without any step needs one all the same, to be a schedule.
+    const steps = given.some(isDeed) ? given : [`write ${names[0]!}` as const];
+    for (const ending of [withoutDigests, withDigests]) {
+      const found = await smallest<Schedule>(loaded, keptCheck, ending({ names, steps }));
+      if (found) return found;
+    }
+    return undefined;
+  };
+
+  return {
+    async play(given, whose) {
+      const steps = readSteps(given);
+      const loaded = await players[whose].ready();
+      if ('kind' in loaded) {
+        const { reason, where } = loaded;
+        const at = where && { where: shownWhere(where, whose) };
+        return { recording: empty, problem: { reason, ...at } };
+      }
+      const { seen, judgement } = await see(loaded, steps);
+      const recording = seen ? recorded(seen.run) : empty;
+      const problem = problemIn(judgement, whose);
+      // An error is met again in every ending.
+      if (problem && problem.task === undefined) return { recording, problem };
+      return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };
+    },
+    async keep(given) {
+      const loaded = await players.mine.ready();
+      const found = 'kind' in loaded ? undefined : await shortest(loaded, readSteps(given));
+      if (!found) throw new Fault('usage', 'no fault is found in these steps now');
+      const line = lineOf(found);
+      const read = readLine(line);
+      if (typeof read === 'string') throw new Fault('usage', `this is no schedule: ${read}`);
+      await addLine(join(subject.folder, SCHEDULES_FILE), line);
+      return { line, file: subject.pathOf(SCHEDULES_FILE) };
+    },
+    standing: () => standings.now(),
+    saved(changed) {
+      listeners.add(changed);
+      return () => void listeners.delete(changed);
+    },
+    async close() {
+      saves.close();
+      await Promise.all([...Object.values(players), standings].map((each) => each.close()));
+    },
+  };
+};

@@ -1,0 +1,89 @@
+/** `npm run lab 07 play`: a page on this machine in which the learner's nodes run, until Ctrl-C. */
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { bundlePage } from '#reference/picture/document.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { Desk } from '../context/desk.ts';
+import type { FolderSubject } from '../context/places.ts';
+import { stop } from '../grading/bundle.ts';
+import type { Name } from '../gossip-world/step.ts';
+import { TRIO } from '../gossip-world/trio.ts';
+import { openWorld } from './open-world.ts';
+import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
+import { startPlayServer } from './server.ts';
+
+export interface Playing {
+  readonly lab: Lab;
+  readonly subject: FolderSubject;
+  readonly desk: Pick<Desk, 'say' | 'note' | 'places'>;
+  /** What is played at the beginning: an entry of ann's whose announcements wait, if nothing else is said. */
+  readonly steps?: readonly string[];
+  /** Who takes part in them. */
+  readonly names?: readonly Name[];
+}
+
+const PAGE = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
+
+/** Messages wait from the first step on: so there is something to decide at once. */
+export const FIRST_STEPS: readonly string[] = ['hold', 'write ann'];
+
+/** The first signal that asks this process to end, or what broke the server. */
+const untilEnded = async (died: Promise<Error>): Promise<void> => {
+  const listening = new AbortController();
+  const { signal } = listening;
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'].map((name) => once(process, name, { signal }));
+  for (const each of signals) each.catch(() => undefined);
+  const found = await Promise.race([died, ...signals]);
+  listening.abort();
+  if (found instanceof Error) throw found;
+};
+
+/**
+ * Serves the page until a signal ends it. The caller leaves the signals to it: then the page is told, and nothing
+ * stays behind.
+ *
+ * @returns the exit code.
+ */
+export const play = async (playing: Playing): Promise<number> => {
+  const { lab, subject, desk, steps = FIRST_STEPS, names = TRIO } = playing;
+  const page = await bundlePage(PAGE);
+  const world = openWorld({ lab, subject, names, note: desk.note });
+  const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);
+  let died = (_reason: Error): void => {};
+  const broken = new Promise<Error>((resolve) => (died = resolve));
+  const beginning = {
+    title: `Lab ${lab.number}, ${lab.title.toLowerCase()}`,
+    command: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
+    test,
+    replay: commandsHere('npm run lab replay'),
+    names,
+    steps,
+  };
+  try {
+    const server = await startPlayServer({ world, page, beginning, died: (why) => died(why) });
+    const { address } = server;
+    let forget: (() => Promise<void>) | undefined;
+    try {
+      desk.say(
+        `play      ${address}`,
+        '          Your code runs here, and the page shows it. Ctrl-C ends it.',
+      );
+      // From now on a signal ends the play in order, and the file is removed.
+      const ended = untilEnded(broken);
+      ended.catch(() => undefined);
+      if (hasDisplay(process.env, process.platform)) {
+        forget = await openPrivately(address, desk.places.state);
+      } else desk.say(...remoteLines(address));
+      await ended;
+    } finally {
+      await forget?.();
+      await server.close();
+    }
+  } finally {
+    // The process ends now: nobody waits for a grade that still runs.
+    process.once('exit', () => void stop());
+    void world.close();
+  }
+  return 0;
+};

@@ -1,0 +1,87 @@
+/** Somebody's code in the grader's child process, loaded anew after every change, and what it makes of schedules. */
+import type { Check } from '#checkpoint';
+import { type Bundler, createBundler } from '../grading/bundle.ts';
+import { type Judgement, judgeReply } from '../grading/judge.ts';
+import type { LoadProblem } from '../grading/result.ts';
+import { findSmallest } from '../grading/smallest.ts';
+import {
+  isProblem,
+  load,
+  type Loaded,
+  openRunner,
+  subjectOf,
+  type Target,
+} from '../grading/target.ts';
+import type { Reply } from '../grading/wire.ts';
+
+export interface Player {
+  /** The code, loaded; or why it cannot be. */
+  ready(): Promise<Loaded | LoadProblem>;
+  /** The code has changed: it is loaded anew when it is asked for. */
+  renew(): void;
+  close(): Promise<void>;
+}
+
+export const createPlayer = (given: Target): Player => {
+  const target: Target = { ...given, checkpoint: 'labs/harness/play/checkpoint.ts' };
+  let bundler: Bundler | undefined;
+  let loading: Promise<Loaded | LoadProblem> | undefined;
+
+  const start = async (): Promise<Loaded | LoadProblem> => {
+    const subject = subjectOf(target);
+    if (isProblem(subject)) return subject;
+    bundler ??= await createBundler(subject);
+    const runner = await openRunner(target, subject);
+    const found = await load(target, subject, bundler, [runner]);
+    if (found.ok) return found.children[0]!;
+    runner.close();
+    return found.problem;
+  };
+
+  const renew = async (): Promise<void> => {
+    const before = loading;
+    loading = undefined;
+    const loaded = await before?.catch(() => undefined);
+    if (loaded && 'runner' in loaded) loaded.runner.close();
+  };
+
+  return {
+    ready: () => (loading ??= start()),
+    renew: () => void renew(),
+    async close() {
+      await renew();
+      await bundler?.dispose();
+    },
+  };
+};
+
+/** What the code did, and what that means. */
+export interface Act {
+  readonly reply: Reply;
+  readonly judgement: Judgement;
+}
+
+/** Plays one input. */
+export const perform = async (
+  { code, runner }: Loaded,
+  check: Check,
+  input: unknown,
+): Promise<Act> => {
+  for await (const reply of runner.observe(check.id, [input])) {
+    return { reply, judgement: judgeReply(code, check, input, reply) };
+  }
+  throw new Error('a request was not answered');
+};
+
+/** The smallest input that fails as this one does; undefined if this one does not fail. */
+export const smallest = async <Input>(
+  loaded: Loaded,
+  check: Check,
+  input: Input,
+): Promise<Input | undefined> => {
+  const { judgement } = await perform(loaded, check, input);
+  if (judgement.verdict !== 'fail') return undefined;
+  const found = { input, index: 0, failure: judgement };
+  const { input: small } = await findSmallest(loaded.code, loaded.runner, check, found, () => true);
+  return small as Input;
+};

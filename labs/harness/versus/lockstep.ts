@@ -1,0 +1,128 @@
+/** Two programs, input by input: the first point at which they show something else, for the smallest input. */
+import { type Check, type Comparison, type Parts, type Point, type Sight } from '#checkpoint';
+import { judgeReply, type Judgement } from '../grading/judge.ts';
+import type { Loaded } from '../grading/target.ts';
+import { VERSUS } from '../grading/wire.ts';
+
+/** A point at which they differ. */
+export interface Difference {
+  readonly kind: 'differs';
+  readonly input: unknown;
+  readonly reference: Point;
+  readonly yours: Point | undefined;
+}
+
+/** The code threw, or did not come back; what was seen of it, nobody knows. */
+export interface Failure {
+  readonly kind: 'fails';
+  readonly input: unknown;
+  readonly judgement: Exclude<Judgement, { readonly verdict: 'pass' }>;
+}
+
+export interface Equal {
+  readonly kind: 'equal';
+  readonly inputs: number;
+  readonly points: number;
+  /** Sums over all inputs, by name. */
+  readonly costs: ReadonlyMap<string, { readonly reference: number; readonly yours: number }>;
+}
+
+/** Smaller inputs that are tried; a person waits. */
+const ATTEMPTS_MAX = 300;
+
+const textOf = (point: Point | undefined): string => JSON.stringify(point?.shows ?? null);
+
+const differenceOf = (input: unknown, reference: Sight, yours: Sight): Difference | undefined => {
+  const index = reference.points.findIndex(
+    (point, at) => textOf(point) !== textOf(yours.points[at]),
+  );
+  const point = reference.points[index];
+  return point && { kind: 'differs', input, reference: point, yours: yours.points[index] };
+};
+
+/** What is compared, and the reference behind the learner's interface. */
+export interface Match {
+  readonly comparison: Comparison;
+  readonly reference: Parts;
+}
+
+/** A comparison in the shape of a check, for those who judge replies. It judges nothing. */
+const asCheck = (comparison: Comparison): Check => ({
+  ...comparison,
+  id: VERSUS,
+  verb: 'implement',
+  law: '',
+  points: 0,
+  hints: ['', '', ''],
+  judge: () => undefined,
+  proves: () => '',
+});
+
+interface Compared {
+  readonly found: Difference | Failure | undefined;
+  readonly reference: Sight;
+  readonly yours?: Sight;
+}
+
+/** What came of each input, until something is found. */
+async function* compareAll(
+  { code, runner }: Loaded,
+  match: Match,
+  inputs: readonly unknown[],
+): AsyncGenerator<Compared, void> {
+  const check = asCheck(match.comparison);
+  let index = 0;
+  for await (const reply of runner.observe(VERSUS, inputs)) {
+    const input = inputs[index++];
+    const reference = match.comparison.observe(match.reference, input);
+    const judgement = judgeReply(code, check, input, reply);
+    if (judgement.verdict !== 'pass' || reply.kind !== 'observed') {
+      if (judgement.verdict === 'pass') throw new Error(`nothing was observed: ${reply.kind}`);
+      yield { found: { kind: 'fails', input, judgement }, reference };
+      return;
+    }
+    const yours = reply.observation as Sight;
+    const found = differenceOf(input, reference, yours);
+    yield { found, reference, yours };
+    if (found) return;
+  }
+}
+
+/** What is found first, if anything is. */
+const firstOf = async (loaded: Loaded, match: Match, inputs: readonly unknown[]) => {
+  for await (const { found } of compareAll(loaded, match, inputs)) if (found) return found;
+  return undefined;
+};
+
+/** The same for an input as small as possible. */
+const shrink = async (loaded: Loaded, match: Match, found: Difference): Promise<Difference> => {
+  let smallest = found;
+  for (let attempts = 0; attempts < ATTEMPTS_MAX;) {
+    const smaller = match.comparison.smaller?.(smallest.input) ?? [];
+    attempts += smaller.length;
+    const next = smaller.length > 0 ? await firstOf(loaded, match, smaller) : undefined;
+    if (next?.kind !== 'differs') break;
+    smallest = next;
+  }
+  return smallest;
+};
+
+/** Compares on all of them, and gives the first thing found in its smallest form. */
+export const lockstep = async (
+  loaded: Loaded,
+  match: Match,
+  inputs: readonly unknown[],
+): Promise<Difference | Failure | Equal> => {
+  let points = 0;
+  const costs = new Map<string, { readonly reference: number; readonly yours: number }>();
+  for await (const { found, reference, yours } of compareAll(loaded, match, inputs)) {
+    if (found) return found.kind === 'differs' ? shrink(loaded, match, found) : found;
+    points += reference.points.length;
+    for (const [name, cost] of Object.entries(reference.costs ?? {})) {
+      const sum = costs.get(name) ?? { reference: 0, yours: 0 };
+      const theirs = yours?.costs?.[name] ?? 0;
+      costs.set(name, { reference: sum.reference + cost, yours: sum.yours + theirs });
+    }
+  }
+  return { kind: 'equal', inputs: inputs.length, points, costs };
+};

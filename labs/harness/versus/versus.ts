@@ -1,0 +1,101 @@
+/**
+ * `npm run lab 07 versus`: a learner's code and the reference on the same inputs, in lockstep, and the first
+ * thing that they show differently. What is compared, the lab's checkpoint says: only what its contract
+ * settles.
+ */
+import { Fault } from '#contracts/faults.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { createRandom } from '#reference/sim/random.ts';
+import type { Comparison } from '#checkpoint';
+import { COLUMNS_MAX, counted, field, nextLine } from '../context/layout.ts';
+import { endOnSignals } from '../context/signals.ts';
+import { withLoaded } from '../grading/with-loaded.ts';
+import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
+import { lockstep, type Difference, type Equal, type Failure } from './lockstep.ts';
+
+/** The last things that happened to yours, one line each. */
+const eventsText = ({ yours }: Difference): string[] =>
+  (yours?.before ?? []).map(({ atMs, inMs = false, text }, index) => {
+    const lead = `     ${index === 0 ? 'yours' : ''}`.padEnd(15);
+    const shown = inMs ? `${atMs} ms  ` : `${((atMs ?? 0) / 1_000).toFixed(1)} s  `;
+    const time = atMs === undefined ? '' : shown;
+    return `${lead}${time}${text}`.slice(0, COLUMNS_MAX);
+  });
+
+const differs = (naming: Naming, comparison: Comparison, found: Difference): number => {
+  const { input, reference, yours } = found;
+  const both = Object.entries(reference.shows).flatMap(([name, shown]) => [
+    ...field(name, `reference says ${shown}`, 2),
+    ...field('', `yours says     ${yours?.shows[name] ?? 'nothing'}`, 2),
+  ]);
+  const lines = [
+    `lab ${naming.lab.number} versus the reference: they differ`,
+    ...field(comparison.noun, comparison.inputText(input), 2),
+    ...field('point', reference.at),
+    ...both,
+    ...eventsText(found),
+  ];
+  return fail(naming, lines, EXIT.failed);
+};
+
+const fails = (naming: Naming, comparison: Comparison, { input, judgement }: Failure): number => {
+  if (judgement.verdict === 'defect') throw new Error(judgement.reason);
+  if (judgement.verdict === 'unfinished') {
+    const { file, line } = judgement.where;
+    const words = unfinishedWords(judgement.task, `${naming.subject.pathOf(file)}:${line}`);
+    return fail(naming, [words], EXIT.unfinished);
+  }
+  const reason = 'reason' in judgement ? judgement.reason : judgement.finding.headline;
+  const lines = [
+    `lab ${naming.lab.number} versus the reference: yours does not get through`,
+    ...field(comparison.noun, comparison.inputText(input), 2),
+    ...field('yours', placed(naming, reason, judgement.where)),
+  ];
+  return fail(naming, lines, EXIT.failed);
+};
+
+const equal = (
+  naming: Naming,
+  { noun, costWords = {} }: Comparison,
+  next: string,
+  { inputs, points, costs }: Equal,
+): number => {
+  const sums = [...costs].flatMap(([name, { reference, yours }]) => {
+    const words = costWords[name] === undefined ? '' : `: ${costWords[name]}`;
+    return field(name, `reference ${reference}, yours ${yours}${words}`);
+  });
+  print(
+    `lab ${naming.lab.number} versus the reference: no difference in ${counted(inputs, noun)}, compared ${counted(points, 'time')}`,
+    ...sums,
+    nextLine(next),
+  );
+  return EXIT.ok;
+};
+
+/** Runs the command on a folder laid out like the lab's; gives its exit code. `next` follows where they do not differ. */
+export const versus = async (
+  naming: Naming,
+  seed = 'versus',
+  next = commandOf(naming, 'graft'),
+): Promise<number> => {
+  const { lab, subject } = naming;
+  const { versus: comparison, reference } = await lab.checkpoint();
+  if (!comparison) {
+    const why = 'its contract settles nothing that two programs must show alike';
+    throw new Fault('usage', `lab ${lab.number} has no versus: ${why}`);
+  }
+  const listenNoMore = endOnSignals();
+  const target = { lab, subject: subject.name, folder: subject.folder };
+  const random = createRandom(seed).fork('versus');
+  const inputs = comparison.inputs({ random, own: random });
+  const outcome = await withLoaded(target, async (loaded) => {
+    const found = await lockstep(loaded, { comparison, reference }, inputs);
+    if (found.kind === 'equal') return equal(naming, comparison, next, found);
+    if (found.kind === 'fails') return fails(naming, comparison, found);
+    return differs(naming, comparison, found);
+  });
+  listenNoMore();
+  if (outcome.ok) return outcome.value;
+  const { reason, where } = outcome.problem;
+  return fail(naming, [placed(naming, reason, where)], EXIT.failed);
+};

@@ -1,0 +1,157 @@
+/**
+ * The graph of a log that keeps all its records: one row of numbers for each (columns.ts).
+ *
+ * All that a record names is held before it comes. So a link is the number of an earlier row, and a row never changes.
+ * graph.ts does the same with objects, for a log whose links may lead to records that have left.
+ */
+import type { Did, RecordId } from '#contracts/identifiers.ts';
+import { Column, Lists, type PackedLists } from '#reference/layers/shared/columns/columns.ts';
+import { Ids, type PackedIds } from '#reference/layers/shared/columns/ids.ts';
+import type { LogEntry } from './graph.ts';
+
+/** From 1, in the order in which records were added. */
+export type Row = number;
+/** In place of the previous row of an author's first record. */
+export const NO_ROW: Row = 0;
+const NO_LINK = -1;
+
+/** Some rows, as JSON. */
+export type PackedRows = {
+  readonly ids: PackedIds;
+  readonly links: PackedLists;
+  /** The author of each row that begins a chain. */
+  readonly authors: { readonly [row: Row]: Did };
+};
+
+export const createLogRows = () => {
+  const ids = new Ids<RecordId>();
+  /** The previous row, and then those of the parents. */
+  const links = new Lists();
+  links.push([]);
+
+  // What follows from the links.
+  const authors: Did[] = ['' as Did];
+  const sequences = new Column(Int32Array, [0]);
+  const depths = new Column(Int32Array, [-1]);
+  // Who names a row is a linked list of links: the newest link to the row, and of each link the one before it.
+  const newestLinks = new Column(Int32Array, [NO_LINK]);
+  const olderLinks = new Column(Int32Array);
+  const linkOwners = new Column(Int32Array);
+  /** Has every row that no row names, and others that `heads` has not sorted out yet. */
+  let candidates: Row[] = [];
+
+  const heads = (): readonly Row[] =>
+    (candidates = candidates.filter((row) => newestLinks.at(row) === NO_LINK && ids.isHeld(row)));
+
+  const previousOf = (row: Row): Row => links.items.at(links.start(row));
+
+  /** Fills in what follows from the links of the next row. */
+  const derive = (row: Row, author: Did): void => {
+    let depth = 0;
+    for (let link = links.start(row); link < links.start(row + 1); link++) {
+      const named = links.items.at(link);
+      depth = Math.max(depth, depths.at(named) + 1);
+      olderLinks.push(newestLinks.at(named));
+      linkOwners.push(row);
+      newestLinks.set(named, link);
+    }
+    authors.push(author);
+    sequences.push(sequences.at(previousOf(row)) + 1);
+    depths.push(depth);
+    newestLinks.push(NO_LINK);
+    candidates.push(row);
+  };
+
+  /** The links to a row, the newest first. */
+  const linksTo = (row: Row): number[] => {
+    const found: number[] = [];
+    for (let link = newestLinks.at(row); link !== NO_LINK; link = olderLinks.at(link)) {
+      found.push(link);
+    }
+    return found;
+  };
+
+  const unlink = (link: number): void => {
+    const named = links.items.at(link);
+    const newer = linksTo(named).find((each) => olderLinks.at(each) === link);
+    if (newer === undefined) newestLinks.set(named, olderLinks.at(link));
+    else olderLinks.set(newer, olderLinks.at(link));
+    if (named !== NO_ROW && !candidates.includes(named)) candidates.push(named);
+  };
+
+  const idsOf = (rows: Iterable<Row>): RecordId[] => Array.from(rows, (row) => ids.at(row));
+
+  return {
+    ids,
+    idsOf,
+    previousOf,
+    authorOf: (row: Row): Did => authors[row]!,
+    sequenceOf: (row: Row): number => sequences.at(row),
+    depthOf: (row: Row): number => depths.at(row),
+    /** What a row names: its previous, if it has one, and its parents. */
+    linksOf: (row: Row): RecordId[] => idsOf(links.at(row).filter((named) => named !== NO_ROW)),
+    heads: (): readonly RecordId[] => idsOf(heads()).sort(),
+    /** By depth, then id: the causal order. */
+    ordered: (): readonly RecordId[] =>
+      idsOf(
+        ids
+          .held()
+          .sort(
+            (left, right) =>
+              depths.at(left) - depths.at(right) || (ids.at(left) < ids.at(right) ? -1 : 1),
+          ),
+      ),
+
+    /** A row as an object. */
+    entry: (row: Row): LogEntry => ({
+      id: ids.at(row),
+      author: authors[row]!,
+      sequence: sequences.at(row),
+      previous: previousOf(row) === NO_ROW ? null : ids.at(previousOf(row)),
+      parents: idsOf(links.at(row).subarray(1)),
+      depth: depths.at(row),
+      citers: idsOf(linksTo(row).map((link) => linkOwners.at(link))).reverse(),
+    }),
+
+    add(id: RecordId, author: Did, previous: Row, parents: readonly Row[]): Row {
+      const row = ids.add(id);
+      links.push([previous, ...parents]);
+      // The string that is held, not the equal one that came: that would be kept twice.
+      derive(row, previous === NO_ROW ? author : authors[previous]!);
+      return row;
+    },
+
+    /** Takes out a row that nothing names. */
+    remove(row: Row): void {
+      for (let link = links.start(row); link < links.start(row + 1); link++) unlink(link);
+      ids.remove(row);
+    },
+
+    /** See Packing. */
+    pack(packed: readonly RecordId[]): PackedRows | undefined {
+      const packedIds = ids.pack(packed);
+      if (!packedIds) return undefined;
+      const { from } = packedIds;
+      const firsts = packed
+        .map((_, offset) => from + offset)
+        .filter((row) => previousOf(row) === NO_ROW);
+      return {
+        ids: packedIds,
+        links: links.pack(from, from + packed.length),
+        authors: Object.fromEntries(firsts.map((row) => [row, authors[row]!])),
+      };
+    },
+
+    /** See Packing. Calls `added` for each row. */
+    unpack(page: PackedRows, added: (row: Row) => void): void {
+      ids.unpack(page.ids);
+      links.unpack(page.links);
+      for (let row = page.ids.from; row < ids.next; row++) {
+        const previous = previousOf(row);
+        derive(row, previous === NO_ROW ? page.authors[row]! : authors[previous]!);
+        added(row);
+      }
+      heads();
+    },
+  };
+};

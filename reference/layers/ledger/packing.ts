@@ -1,0 +1,102 @@
+/**
+ * Packing: rows of the ledger as JSON, and back.
+ *
+ * A row never changes, because a verdict depends on the past alone. So it is stored once. Only what the judgement found
+ * is stored. Chains, receipts and balances are computed from the rows again, by the code that placed the records.
+ */
+import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { LedgerStatus } from '#contracts/ledger.ts';
+import type { PackedLists } from '#reference/layers/shared/columns/columns.ts';
+import type { PackedIds } from '#reference/layers/shared/columns/ids.ts';
+import { openAccount, openChain } from './book.ts';
+import type { Disputes, Remark } from './disputes.ts';
+import { place } from './placing.ts';
+import { ROOT, type Chain, type Row, type Rows, type State } from './state.ts';
+
+type Packed = {
+  readonly ids: PackedIds;
+  readonly timestamps: string;
+  readonly previous: string;
+  readonly sights: PackedLists;
+  readonly seen: string;
+  readonly accounts: readonly (readonly [Topic, Did])[];
+  /** Each is an index into `accounts`. */
+  readonly netAccounts: readonly number[];
+  /** A bigint is text. */
+  readonly netAmounts: readonly (number | string)[];
+  readonly netEnds: string;
+  /** The chain of each row that follows the root. */
+  readonly chains: { readonly [row: Row]: readonly [Topic, Did] };
+  readonly verdicts: readonly (readonly [Row, LedgerStatus, string])[];
+  readonly remarks: readonly (readonly [RecordId, Remark])[];
+};
+
+/** See Packing. */
+export const packRows = (
+  rows: Rows,
+  { remarks }: Disputes,
+  ids: readonly RecordId[],
+): Packed | undefined => {
+  const packedIds = rows.ids.pack(ids);
+  if (!packedIds) return undefined;
+  const { from } = packedIds;
+  const to = from + ids.length;
+  const packed = ids.map((_, offset) => from + offset);
+  const nets = [rows.netStarts.at(from), rows.netStarts.at(to)] as const;
+  const netAccounts = rows.netAccounts.slice(...nets);
+  const accounts = new Map([...new Set(netAccounts)].map((account, index) => [account, index]));
+  const firsts = packed.filter((row) => rows.previous.at(row) === ROOT);
+  return {
+    ids: packedIds,
+    timestamps: rows.timestamps.pack(from, to),
+    previous: rows.previous.pack(from, to),
+    sights: rows.sights.pack(from, to),
+    seen: rows.seen.pack(from, to),
+    accounts: [...accounts.keys()].map(({ topic, did }) => [topic, did]),
+    netAccounts: netAccounts.map((account) => accounts.get(account)!),
+    netAmounts: rows.netAmounts
+      .slice(...nets)
+      .map((amount) => (typeof amount === 'bigint' ? String(amount) : amount)),
+    netEnds: rows.netStarts.pack(from + 1, to + 1),
+    chains: Object.fromEntries(
+      firsts.map((row) => {
+        const { topic, author } = rows.branches[row]!.chain;
+        return [row, [topic, author]];
+      }),
+    ),
+    verdicts: packed.flatMap((row) => {
+      const verdict = rows.verdicts.get(row);
+      return verdict ? [[row, verdict.status, verdict.reason] as const] : [];
+    }),
+    remarks: ids.filter((id) => remarks.has(id)).map((id) => [id, remarks.get(id)!]),
+  };
+};
+
+/** See Packing. Gives the chains that have grown. */
+export const unpackRows = (state: State, disputes: Disputes, json: Json): ReadonlySet<Chain> => {
+  const { rows } = state;
+  const packed = json as Packed;
+  rows.ids.unpack(packed.ids);
+  rows.timestamps.unpack(packed.timestamps);
+  rows.previous.unpack(packed.previous);
+  rows.sights.unpack(packed.sights);
+  rows.seen.unpack(packed.seen);
+  rows.netStarts.unpack(packed.netEnds);
+  const accounts = packed.accounts.map((name) => openAccount(state, ...name));
+  for (const index of packed.netAccounts) rows.netAccounts.push(accounts[index]!);
+  for (const amount of packed.netAmounts) {
+    rows.netAmounts.push(typeof amount === 'string' ? BigInt(amount) : amount);
+  }
+  for (const [row, status, reason] of packed.verdicts) rows.verdicts.set(row, { status, reason });
+
+  const grown = new Set<Chain>();
+  for (let row = packed.ids.from; row < rows.ids.next; row++) {
+    const previous = rows.previous.at(row);
+    const chain =
+      previous === ROOT ? openChain(state, ...packed.chains[row]!) : rows.branches[previous]?.chain;
+    place(rows, row, chain);
+    if (chain) grown.add(chain);
+  }
+  for (const [id, remark] of packed.remarks) disputes.note(id, remark);
+  return grown;
+};
