@@ -7,8 +7,8 @@
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { RATES } from '#given/lab-04-trust-gate';
-import { within } from '#reference/commands/actor.ts';
-import { agree, balancesOf, pad, pay } from '#reference/commands/stage.ts';
+import { within } from '#reference/commands/node-process.ts';
+import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
 import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 
 const TOPIC = 'garden:notes';

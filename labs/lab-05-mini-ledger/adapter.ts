@@ -9,8 +9,8 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange, LedgerOptions, Verdict } from '#contracts/ledger.ts';
 import { amountOf, linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { CreateLedger, Entry, Past, Ledger as Rules } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/layers/ledger/evidence.ts';
-import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import type { Evidence } from '#reference/layers/ledger/validation-context.ts';
+import { referenceJudge } from '#reference/layers/ledger/validation.ts';
 import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import type { Adapter } from '../checkpoint.ts';
 

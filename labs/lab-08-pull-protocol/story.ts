@@ -6,10 +6,10 @@
  */
 import chalk from 'chalk';
 import type { SignedRecord } from '#contracts/records.ts';
-import { within, type Actor } from '#reference/commands/actor.ts';
-import { pad } from '#reference/commands/stage.ts';
+import { within, type Actor } from '#reference/commands/node-process.ts';
+import { pad } from '#reference/commands/local-cluster.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
-import { readIdentity } from '#reference/operations/home/papers.ts';
+import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { readControl, readMetrics } from '#reference/operations/serving/client.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { counted } from '../harness/context/layout.ts';

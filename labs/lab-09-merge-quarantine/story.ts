@@ -6,10 +6,10 @@
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
-import { within, type Actor } from '#reference/commands/actor.ts';
-import { agree, balancesOf, introduce, pad, type Sums } from '#reference/commands/stage.ts';
+import { within, type Actor } from '#reference/commands/node-process.ts';
+import { agree, balancesOf, introduce, pad, type Sums } from '#reference/commands/local-cluster.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
-import { readIdentity } from '#reference/operations/home/papers.ts';
+import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { counted } from '../harness/context/layout.ts';
 import { finding, type Cast, type Story } from '../harness/graft/story.ts';

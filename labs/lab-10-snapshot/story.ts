@@ -5,7 +5,7 @@
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { Topic } from '#contracts/identifiers.ts';
-import { agree, introduce, pad } from '#reference/commands/stage.ts';
+import { agree, introduce, pad } from '#reference/commands/local-cluster.ts';
 import { finding, type Cast, type Story } from '../harness/graft/story.ts';
 import { killAt, killedAt } from './killing.ts';
 

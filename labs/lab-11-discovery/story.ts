@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
-import { addressOf, agree, allLinked, pad, pay } from '#reference/commands/stage.ts';
-import { within } from '#reference/commands/actor.ts';
+import { addressOf, agree, allLinked, pad, pay } from '#reference/commands/local-cluster.ts';
+import { within } from '#reference/commands/node-process.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import type { Cast, Story } from '../harness/graft/story.ts';
 import { announce } from './impostor.ts';

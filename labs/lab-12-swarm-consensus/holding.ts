@@ -21,7 +21,7 @@ import {
   type Holding,
   type Seat,
   type Taken,
-} from '#reference/swarm/agents/holding.ts';
+} from '#reference/swarm/agents/acceptance.ts';
 import { judgePlace } from '#reference/layers/swarm/state.ts';
 import { signVote } from '#reference/swarm/vote.ts';
 import type { Memory, Vote } from './given.ts';

@@ -14,7 +14,7 @@ import { Fault } from '#contracts/faults.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { pageOf, readControl, type Control } from '#reference/operations/serving/client.ts';
 import { openInBrowser } from '#reference/picture/show.ts';
-import { createActor, NODE_OVER_WEBTRANSPORT, type Actor } from './actor.ts';
+import { createActor, NODE_OVER_WEBTRANSPORT, type Actor } from './node-process.ts';
 import { startDemoPage } from './demo-page.ts';
 import { EXIT, reportFailure } from '../terminal/exit.ts';
 import {
@@ -29,7 +29,7 @@ import {
   pay,
   tellOfDeliveries,
   type Stage,
-} from './stage.ts';
+} from './local-cluster.ts';
 import { commandsHere } from '../terminal/commands-here.ts';
 import { describeWords, readWords, type Vocabulary } from '../terminal/words.ts';
 

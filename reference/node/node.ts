@@ -6,25 +6,25 @@
  *
  * One payment, from `npm run node pay` on Bob's node to a balance on Alice's:
  *
- *   operations/payments/           `commands.ts` reads the words. On Bob's running node, `methods.ts` turns names and
- *                                  amounts into DIDs and minor units, and calls `pay`
- *   node/own/statements.ts         chooses what to sign, and the topic
- *   node/own/publisher.ts          waits until the node knows all records that Bob's key has signed. If two records
- *                                  had one number, Bob's account would stop
- *   node/own/author.ts             signs the payment as a record, if Bob's own ledger accepts it
- *   layers/gossip/gossip.ts               `publish` turns the record into effects: store, deliver, broadcast
- *   node/durable/performer.ts      performs the effects. To deliver an entry is to add it to the ledger, which gives
- *                                  the new balances. All writes are collected
- *   node/durable/steps.ts          commits the writes together, and only then sends messages
- *   node/durable/acknowledging.ts  notes each commit outside of the store too, so that a later loss is noticed
- *   node/peers/herald.ts           joins announcements that follow each other closely
- *   node/peers/sending.ts          encodes the message as frames, for peers that may read the topic
+ *   operations/payments/pay-command.ts  reads the words, and sends them to Bob's running node
+ *   operations/payments/pay.ts          turns names and amounts into DIDs and minor units, and calls `pay`
+ *   authoring/statements.ts             chooses what to sign, and the topic
+ *   authoring/publisher.ts              waits until the node knows all records that Bob's key has signed. If two
+ *                                       records had one number, Bob's account would stop
+ *   authoring/author.ts                 signs the payment as a record, if Bob's own ledger accepts it
+ *   layers/gossip/gossip.ts             `publish` turns the record into effects: store, deliver, broadcast
+ *   durable/effect-runner.ts            performs the effects. To deliver an entry is to add it to the ledger, which
+ *                                       gives the new balances. All writes are collected
+ *   durable/steps.ts                    commits the writes together, and only then sends messages
+ *   durable/acknowledging.ts            notes each commit outside of the store too, so that a later loss is noticed
+ *   peers/announce-batcher.ts           joins announcements that follow each other closely
+ *   peers/sending.ts                    encodes the message as frames, for peers that may read the topic
  *
  *   host/transport/stream-link.ts       bytes arrive on Alice's node
- *   node/peers/session.ts          cuts them into messages. The peer has proven its DID before (Hello)
- *   node/topics/receiving.ts       checks that the topic is open, and that the peer is within its limits
- *   layers/gossip/gossip.ts               `receive` checks each record (admission.ts) and turns it into effects again. They
- *                                  are performed as above, and Alice's ledger has the new balances
+ *   peers/session.ts                    cuts them into messages. The peer has proven its DID before (Hello)
+ *   topics/receiving.ts                 checks that the topic is open, and that the peer is within its limits
+ *   layers/gossip/gossip.ts             `receive` checks each record and turns it into effects again. They are
+ *                                       performed as above, and Alice's ledger has the new balances
  */
 import type { Host } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
@@ -32,15 +32,15 @@ import type { Search } from '#contracts/surroundings.ts';
 import { asJson } from '#contracts/records.ts';
 import { createDecisions } from './currencies/decisions.ts';
 import { createFollowing } from './currencies/following.ts';
-import { createLife } from './life.ts';
-import { remember } from './memory.ts';
+import { createLife } from './lifecycle.ts';
+import { remember } from './startup.ts';
 import { createImporting } from './operator/importing.ts';
-import { createMetering } from './operator/metering.ts';
-import { observeNode } from './operator/observing.ts';
+import { createMetering } from './operator/counters.ts';
+import { observeNode } from './operator/gauges.ts';
 import { createNodeQuarantine } from './operator/quarantine.ts';
-import { createQuestions } from './operator/questions.ts';
+import { createQuestions } from './operator/queries.ts';
 import type { NodeOptions } from './options.ts';
-import { createOwn } from './own/own.ts';
+import { createOwn } from './authoring/authoring.ts';
 import { createPeers } from './peers/peers.ts';
 import { createTopics } from './topics/topics.ts';
 import { createOutput } from './output.ts';

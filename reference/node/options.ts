@@ -21,6 +21,6 @@ export interface NodeOptions {
   readonly snapshots?: SnapshotStore;
   /** Notes next to the store. Without them, a node does not notice lost records or a copied directory. */
   readonly notes?: HomeNotes;
-  /** Records in a page of the resume point (`durable/point.ts`). Tests make it small. */
+  /** Records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

@@ -1,31 +1,31 @@
 /**
  * Output: what the layers decide is stored first, and then sent and reported.
  *
- *   durable/performer.ts      effects become writes, messages and timers
- *   durable/acknowledging.ts  notes each commit outside of the store too
- *   durable/point-keeper.ts   stores what makes the next start quick, and checks what this start skipped
- *   peers/sending.ts          messages become frames for linked peers
- *   peers/deeds.ts            what a peer did wrong is reported to the trust layer
- *   operator/telling.ts       events go to watchers, counters and the log
+ *   durable/effect-runner.ts        effects become writes, messages and timers
+ *   durable/acknowledging.ts        notes each commit outside of the store too
+ *   durable/resume-point-writer.ts  stores what makes the next start quick, and checks what this start skipped
+ *   peers/sending.ts                messages become frames for linked peers
+ *   peers/conduct-reports.ts        what a peer did wrong is reported to the trust layer
+ *   operator/events.ts              events go to watchers, counters and the log
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Verdict } from '#contracts/ledger.ts';
 import { createAcknowledging, type Acknowledging } from './durable/acknowledging.ts';
-import { createPerformer, type Performer } from './durable/performer.ts';
-import { PAGE_RECORDS } from './durable/point.ts';
-import { createPointKeeper, type PointKeeper } from './durable/point-keeper.ts';
-import type { Memory } from './memory.ts';
-import type { Metering } from './operator/metering.ts';
-import { createTelling, type Telling } from './operator/telling.ts';
+import { createPerformer, type Performer } from './durable/effect-runner.ts';
+import { PAGE_RECORDS } from './durable/resume-point.ts';
+import { createPointKeeper, type PointKeeper } from './durable/resume-point-writer.ts';
+import type { Memory } from './startup.ts';
+import type { Metering } from './operator/counters.ts';
+import { createTelling, type Telling } from './operator/events.ts';
 import type { NodeOptions } from './options.ts';
-import { createAllowances, type Allowances } from './peers/allowances.ts';
+import { createAllowances, type Allowances } from './peers/byte-quotas.ts';
 import { createSending, type Sending } from './peers/sending.ts';
 import type { Session } from './peers/session.ts';
-import { createDeeds, type Deeds } from './peers/deeds.ts';
+import { createDeeds, type Deeds } from './peers/conduct-reports.ts';
 import type { Stack } from './stack.ts';
 
 export interface Output {
-  /** The session of each linked peer. `peering.ts` changes this map, and messages are sent by it. */
+  /** The session of each linked peer. `peers/peering.ts` changes this map, and messages are sent by it. */
   readonly sessions: Map<Did, Session>;
   /** Peers linked now. */
   readonly peers: () => readonly Did[];

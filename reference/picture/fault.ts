@@ -1,5 +1,5 @@
 /** Where a run goes wrong: the moment at which a reader sees the cause. */
-import { saidIn } from './foresight.ts';
+import { saidIn } from './lookahead.ts';
 import { holds, type NodeState } from './holding.ts';
 import { momentAt, type Moment } from './moment.ts';
 import type { About, Entry, Event, Recording } from './recording.ts';

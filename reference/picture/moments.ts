@@ -4,7 +4,7 @@
  *   moment.ts      what a moment is
  *   nodes.ts       the nodes while events are read
  *   holding.ts     what one node holds
- *   foresight.ts   what becomes of entries that arrive and do not enter at once
+ *   lookahead.ts   what becomes of entries that arrive and do not enter at once
  *   quiet.ts       digests without news
  *   fault.ts       where it goes wrong
  *   sentences.ts   everything in words
@@ -13,7 +13,7 @@
  * a page: texts and tests share it.
  */
 import { badIn, isOverdue } from './fault.ts';
-import { saidIn } from './foresight.ts';
+import { saidIn } from './lookahead.ts';
 import type { Landed, Moment, Moments } from './moment.ts';
 import { createNodes, type Outcome } from './nodes.ts';
 import { hasNoNews, quietSentence, withTold, type Told } from './quiet.ts';

@@ -1,5 +1,5 @@
 /** The nodes of a run while its events are read: a new state for every change, the old one where there is none. */
-import { foresee, saidIn, type Foresight } from './foresight.ts';
+import { foresee, saidIn, type Foresight } from './lookahead.ts';
 import { afterForgetting, holds, withEntry, withoutEntry, type NodeState } from './holding.ts';
 import type { Claimed, Deed, Entry, Event, Pair, Recording } from './recording.ts';
 

@@ -15,7 +15,7 @@ import { createNode } from '#reference/node/node.ts';
 import type { Observed } from './checkers.ts';
 import { createDisk, type Disk } from './disk.ts';
 import { CURRENCY } from './founding.ts';
-import { createGate, type Gate } from './gate.ts';
+import { createGate, type Gate } from './pause.ts';
 import { createSimulatedHost, type LogLine, type SimulatedHost } from './host.ts';
 import type { Network } from './network/network.ts';
 import { createNotes, type SimulatedNotes } from './notes.ts';

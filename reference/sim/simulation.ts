@@ -17,7 +17,7 @@ import type { Conditions } from './network/conditions.ts';
 import { guarded } from './guard.ts';
 import { createMembers, type MembersOptions, type Turnover } from './members.ts';
 import type { Plan } from './nemesis/plan.ts';
-import { createStrikes } from './nemesis/strike.ts';
+import { createStrikes } from './nemesis/inject.ts';
 import { createWitness, type Latencies } from './witness.ts';
 
 export interface SimulationOptions extends Pick<

@@ -14,7 +14,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/field.ts';
+import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
 import { ROOT } from '#start/built.mjs';
 import { median, timedAsync } from './measure.ts';
 import type { Bench, Figure } from './report.ts';

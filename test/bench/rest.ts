@@ -8,8 +8,8 @@
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createActor, NODE_ALONE, type Actor } from '#reference/commands/actor.ts';
-import { foundTogether, introduce } from '#reference/commands/stage.ts';
+import { createActor, NODE_ALONE, type Actor } from '#reference/commands/node-process.ts';
+import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
 import { median } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 import { withFolder } from '#test/support/rig.ts';

@@ -9,8 +9,8 @@
  * is the same on both, and says which rate one core would carry.
  */
 import { join } from 'node:path';
-import { createActor, type Actor } from '#reference/commands/actor.ts';
-import { foundTogether, introduce } from '#reference/commands/stage.ts';
+import { createActor, type Actor } from '#reference/commands/node-process.ts';
+import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
 import type { Control } from '#reference/operations/serving/client.ts';
 import { median, slopeOf } from './measure.ts';
 import type { Bench, BenchOptions, Figure } from './report.ts';

@@ -14,7 +14,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Node } from '#contracts/node.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
-import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/herald.ts';
+import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/announce-batcher.ts';
 import { CURRENCY, TOPIC, foundCooperative, type Cooperative } from '#test/support/cooperative.ts';
 import { median, quantile, timed, timedAsync } from './measure.ts';
 import type { Bench, Figure } from './report.ts';

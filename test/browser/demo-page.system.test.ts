@@ -1,9 +1,9 @@
 /** The page of `npm run demo stay` in a real browser, with three real processes that link over QUIC. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createActor, NODE_ALONE, type Actor } from '#reference/commands/actor.ts';
+import { createActor, NODE_ALONE, type Actor } from '#reference/commands/node-process.ts';
 import { startDemoPage, type Controls, type DemoPage } from '#reference/commands/demo-page.ts';
-import { foundTogether, introduce } from '#reference/commands/stage.ts';
+import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
 import { pageOf, readControl, sceneOf } from '#reference/operations/serving/client.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';

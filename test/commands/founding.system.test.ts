@@ -7,7 +7,7 @@ import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
-import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
+import { contentLayer, publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
 import { networkText, readNetwork } from '#reference/node/genesis.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createActor, NODE_ALONE } from '#reference/commands/actor.ts';
-import { foundTogether } from '#reference/commands/stage.ts';
+import { createActor, NODE_ALONE } from '#reference/commands/node-process.ts';
+import { foundTogether } from '#reference/commands/local-cluster.ts';
 import { cleanUp, launch, temporary, until } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Did, Json, Topic } from '#contracts/identifiers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
-import { contentLayer, publicKeyOf } from '#reference/operations/home/papers.ts';
+import { contentLayer, publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { plumbs } from '#reference/operations/plumbing/layers.ts';
 import { networkOf } from '#reference/node/genesis.ts';

@@ -13,7 +13,11 @@ import { isReserved } from '#contracts/topics.ts';
 import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  publicKeyOf,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createFormat } from '#reference/layers/snapshot/snapshot.ts';

@@ -8,7 +8,11 @@ import { parse } from 'csv-parse/sync';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  publicKeyOf,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { cleanUp, inProcess, refusal, resultOf, run, temporary } from '#test/support/command.ts';
 import { FIRST_RELEASE } from '#test/support/released.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, test, vi } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
-import { publicKeyOf } from '#reference/operations/home/papers.ts';
+import { publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
 import { resolvePerson } from '#reference/operations/resolve-person.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';

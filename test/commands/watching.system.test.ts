@@ -3,7 +3,7 @@ import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import { createBook } from '#reference/host/telemetry/book.ts';
+import { createBook } from '#reference/host/telemetry/metric-store.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';

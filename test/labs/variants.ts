@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, realpathSync, renameSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findLab } from '#labs/catalog.ts';
-import { solutionOf } from '#labs/harness/matrix/field.ts';
+import { solutionOf } from '#labs/harness/matrix/subjects.ts';
 
 export const LAB = findLab('07')!;
 

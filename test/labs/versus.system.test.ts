@@ -1,7 +1,7 @@
 /** Two layers in lockstep: the correct ones show no difference, the wrong ones a small one. */
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { solutionOf, stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/field.ts';
+import { solutionOf, stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
 import { placesFor, subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
 import { versus } from '#labs/harness/versus/versus.ts';

@@ -15,7 +15,11 @@ import {
 } from '#reference/operations/daemon/daemon.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  publicKeyOf,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';

@@ -13,7 +13,7 @@ import { PROTOCOL, type Message } from '#contracts/messages.ts';
 import type { HelloFacts, Records } from '#contracts/records.ts';
 import type { DialResult, Link } from '#contracts/transport.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { readHomeNetwork } from '#reference/operations/home/papers.ts';
+import { readHomeNetwork } from '#reference/operations/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';

@@ -10,7 +10,11 @@ import { readSettings } from '#reference/config.ts';
 import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  publicKeyOf,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { checkPeers } from '#reference/operations/daemon/transports.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type TopicMessage } from '#contracts/messages.ts';
-import { ANNOUNCE_WINDOW_MS, createHerald } from '#reference/node/peers/herald.ts';
+import { ANNOUNCE_WINDOW_MS, createHerald } from '#reference/node/peers/announce-batcher.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { HOURS, inventedId, nonceOf, signerOf } from '#test/support/village.ts';
 

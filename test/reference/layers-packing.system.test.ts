@@ -6,7 +6,7 @@ import { AMOUNT_MAX } from '#contracts/ledger.ts';
 import type { Packing } from '#contracts/packing.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { create as createLog, type Log } from '#reference/layers/gossip/topic-log.ts';
-import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import { referenceJudge } from '#reference/layers/ledger/validation.ts';
 import { create, ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
 import {

@@ -1,9 +1,9 @@
 /** The verdict as a function: which status comes first where several apply. */
 import { expect, test } from 'vitest';
 import { AMOUNT_MAX, LEDGER_STATUSES } from '#contracts/ledger.ts';
-import { evidenceOf, type Evidence } from '#reference/layers/ledger/evidence.ts';
-import type { Held } from '#reference/layers/ledger/held.ts';
-import { judge } from '#reference/layers/ledger/judgement.ts';
+import { evidenceOf, type Evidence } from '#reference/layers/ledger/validation-context.ts';
+import type { Held } from '#reference/layers/ledger/stored-entry.ts';
+import { judge } from '#reference/layers/ledger/validation.ts';
 import { createLimits } from '#reference/layers/ledger/limits.ts';
 import { createState } from '#reference/layers/ledger/state.ts';
 import { alice, bob, charlie, dispute, genesis, pay } from '#test/support/histories.ts';

@@ -7,7 +7,7 @@ import type { Foreigner } from '#contracts/surroundings.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { whyHopeless } from '#reference/operations/network/hopeless-address.ts';
 import { dialLines, joiningLines } from '#reference/operations/network/link-advice.ts';
-import { adviseLonely, LONELY_MS } from '#reference/operations/network/lonely.ts';
+import { adviseLonely, LONELY_MS } from '#reference/operations/network/no-peers-warning.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 
 const home = homeAt('/home/ann/ann');

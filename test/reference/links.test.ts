@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { PARENTS_MAX, type SignedRecord } from '#contracts/records.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
-import { createWindowLog } from '#reference/layers/gossip/window-log.ts';
-import { linksAfter, linksFor } from '#reference/node/own/links.ts';
+import { createWindowLog } from '#reference/layers/gossip/retention/window-log.ts';
+import { linksAfter, linksFor } from '#reference/node/authoring/links.ts';
 import { HOURS, chain, idOf, siblings, signerOf, write } from '#test/support/village.ts';
 
 const [ann, ben] = [signerOf('ann'), signerOf('ben')];

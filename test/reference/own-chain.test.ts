@@ -6,7 +6,7 @@ import {
   CATCHING_UP_MS_MAX,
   createOwnChain,
   HEARING_MS_MAX,
-} from '#reference/node/own/own-chain.ts';
+} from '#reference/node/authoring/own-chain.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { HOURS, nonceOf, signerOf } from '#test/support/village.ts';
 

@@ -8,7 +8,7 @@ import type { GossipMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS, type Deed } from '#contracts/trust.ts';
 import { createRateLimits, SUBSCRIPTION_WORDS_MAX } from '#reference/node/peers/rates.ts';
-import { createDeeds } from '#reference/node/peers/deeds.ts';
+import { createDeeds } from '#reference/node/peers/conduct-reports.ts';
 import { trusting } from '#test/support/attesting.ts';
 import { HOURS, inventedId, nonceOf, signerOf, write } from '#test/support/village.ts';
 

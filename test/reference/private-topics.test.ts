@@ -11,7 +11,7 @@ import {
 } from '#contracts/topics.ts';
 import { printTopics } from '#reference/operations/topics/commands.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { createBook } from '#reference/node/topics/private/book.ts';
+import { createBook } from '#reference/node/topics/private/registry.ts';
 import { createRules, type Rule } from '#reference/node/topics/private/rule.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signerOf } from '#test/support/village.ts';

@@ -5,7 +5,7 @@ import type { Genesis } from '#contracts/genesis.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
-import { createQuestions } from '#reference/node/operator/questions.ts';
+import { createQuestions } from '#reference/node/operator/queries.ts';
 import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/plain.ts';
 import { councilOver } from '#test/support/council-records.ts';

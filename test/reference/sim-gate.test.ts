@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createDisk } from '#reference/sim/disk.ts';
-import { createGate } from '#reference/sim/gate.ts';
+import { createGate } from '#reference/sim/pause.ts';
 import { createSimulatedHost } from '#reference/sim/host.ts';
 import { createNetwork } from '#reference/sim/network/network.ts';
 import { shrink } from '#reference/sim/nemesis/shrink.ts';

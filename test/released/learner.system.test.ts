@@ -14,7 +14,7 @@ import {
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
-import type { Desk } from '#labs/harness/context/desk.ts';
+import type { Desk } from '#labs/harness/context/context.ts';
 import { KIT_NAMES } from '#labs/harness/context/earlier.ts';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { plain } from '#labs/harness/context/layout.ts';

@@ -19,7 +19,7 @@ import type { NodeOptions } from '#reference/node/options.ts';
 import { startControl } from '#reference/operations/serving/control.ts';
 import { homeView } from '#reference/operations/home/methods.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { readHomeNetwork, readIdentity } from '#reference/operations/home/papers.ts';
+import { readHomeNetwork, readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { commitDurably, noTransport } from '#test/support/rig.ts';
 import { cleanUp, inProcess, inProcessOf, run } from '#test/support/command.ts';
 import { FIRST_RELEASE, RELEASED } from '#test/support/released.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS } from '#contracts/trust.ts';
-import { createBook } from '#reference/host/telemetry/book.ts';
+import { createBook } from '#reference/host/telemetry/metric-store.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { allAgree, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 

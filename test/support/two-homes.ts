@@ -3,7 +3,11 @@ import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { ensureIdentity, publicKeyOf, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  publicKeyOf,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { temporary } from './command.ts';
 
 export const twoHomes = async (): Promise<readonly [alice: Home, bob: Home]> => {

@@ -4,10 +4,16 @@
  */
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
-import { within, type Actor } from '#reference/commands/actor.ts';
-import { allLinked, balancesOf, introduce, pay, type Sums } from '#reference/commands/stage.ts';
+import { within, type Actor } from '#reference/commands/node-process.ts';
+import {
+  allLinked,
+  balancesOf,
+  introduce,
+  pay,
+  type Sums,
+} from '#reference/commands/local-cluster.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
-import { readIdentity } from '#reference/operations/home/papers.ts';
+import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import type { Cast, Story } from '../graft/story.ts';
 import { killAt, killedAt } from '#labs/lab-10-snapshot/killing.ts';

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { isWorkLeft } from '../context/earlier.ts';
 import { changeNote, classOf, questionsOf, seedOfStudent } from '../context/questions.ts';
 import { keepSeed } from '../context/seed.ts';

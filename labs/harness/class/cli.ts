@@ -4,7 +4,7 @@ import { refuseDashes } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { describeWords, nearest, readWords } from '#reference/terminal/words.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { openDesk } from '../context/open.ts';
 import { endOnSignals, signalsHandled } from '../context/signals.ts';

@@ -1,6 +1,6 @@
 /** What each command of `npm run grade` has: its words, and what it does. */
 import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 
 export interface Command {
   /** What follows its name: `FOLDER OUT`. */

@@ -6,7 +6,7 @@ import { systemAdvice } from '#start/system-errors.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { filesIn, isSameFile } from '../context/folder.ts';
 import { seedFor } from '../commands/verdict/grader.ts';
-import type { Cage } from '../grading/cage.ts';
+import type { Cage } from '../grading/sandbox.ts';
 import { notPassed } from '../grading/check.ts';
 import { grade } from '../grading/grade.ts';
 import type { CheckResult, Result, Verdict } from '../grading/result.ts';

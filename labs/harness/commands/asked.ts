@@ -2,7 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { checkOf } from '../grading/known.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { quoted, shown, subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { classSeed, questionsOf, seedOfStudent } from '../context/questions.ts';
 import { seedIn } from '../context/seed.ts';

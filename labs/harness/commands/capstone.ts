@@ -19,7 +19,7 @@ import type { Calls } from '../graft/calls.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import type { Naming } from '../naming.ts';
 import { withFolder } from './asked.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { counted, field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
 import { subjectOf } from '../context/places.ts';
 import { CAPSTONE, standingOf } from './map.ts';

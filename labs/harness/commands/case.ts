@@ -6,7 +6,7 @@ import { Fault } from '#contracts/faults.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Check, Question } from '#checkpoint';
 import { drawFor } from '../grading/target.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { eventLines } from './verdict/feedback.ts';
 import type { Grading } from './verdict/grader.ts';
 import { hanging, nextLine } from '../context/layout.ts';

@@ -8,7 +8,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { readText } from '../grading/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { filesIn } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
 import { shown, type FolderSubject } from '../context/places.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { isWorkLeft, moveLeft, moveWork } from '../context/earlier.ts';
 import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.ts';
 import { counted, nextLine } from '../context/layout.ts';

@@ -8,7 +8,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
 import { grade } from '../grading/grade.ts';
 import { exitCodeOf, type CheckResult, type Result, type Where } from '../grading/result.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { gateName } from './map.ts';

@@ -3,7 +3,7 @@ import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { exitCodeOf, type Result, type Verdict } from '../grading/result.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
 import { field } from '../context/layout.ts';

@@ -5,7 +5,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { Check, Checkpoint } from '#checkpoint';
 import type { Lab } from '#labs/catalog.ts';
 import { checkOf } from '../grading/known.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { firstOpen } from './verdict/feedback.ts';
 import { shown } from '../context/places.ts';

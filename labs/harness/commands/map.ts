@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { printJson } from '#reference/terminal/envelope.ts';
 import { LABS, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
 import type { ClassFile } from '../class/class-file.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';

@@ -1,7 +1,7 @@
 /** `npm run lab name anna.kovacs`: the name that this learner has in a class. */
 import { Fault } from '#contracts/faults.ts';
 import { CLASS_FILE } from '../class/class-file.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { hanging, nextLine } from '../context/layout.ts';
 import { classIn } from '../context/questions.ts';
 

@@ -6,7 +6,7 @@ import { describeWords } from '#reference/terminal/words.ts';
 import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, refuseOthersToken, withFolder } from './asked.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import type { Graded } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';

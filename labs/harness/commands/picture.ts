@@ -16,7 +16,7 @@ import { drawFor, type Source } from '../grading/target.ts';
 import { readToken } from '../grading/token.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { foundIn } from '../gossip-world/recording.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 import { whereText } from './verdict/feedback.ts';

@@ -5,7 +5,7 @@ import { play as playIn } from '../play/play.ts';
 import { beginningOf } from '../gossip-world/own.ts';
 import type { Schedule } from '../gossip-world/draw.ts';
 import { gradingOf, withFolder } from './asked.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
 import { sceneOfToken } from './picture.ts';
 import type { Request } from './request.ts';

@@ -3,7 +3,7 @@ import { asWritten } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import type { TraceLine } from '#checkpoint';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import {
   eventLines,
   findingLines,

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CheckResult } from '../grading/result.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { shown } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
 import { restoreMissing } from './files.ts';

@@ -2,7 +2,7 @@
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { mineOf } from '../context/places.ts';
 import { standingOf } from './map.ts';

@@ -25,7 +25,7 @@ const staysWithin = (folder: string, path: string): boolean => {
   return !inside.startsWith('..') && !isAbsolute(inside) && !inside.includes('node_modules');
 };
 
-/** Its files, in order, as `lib/clock.ts`. A link out of the folder is none of them. */
+/** Its files, in order, as paths from the folder with `/`. A link out of the folder is none of them. */
 export const filesIn = (folder: string, below = ''): string[] => {
   if (!existsSync(join(folder, below))) return [];
   return readdirSync(join(folder, below), { withFileTypes: true })

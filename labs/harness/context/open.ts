@@ -1,7 +1,7 @@
 /** The desk of a command that was typed in this process. */
 import { isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { createStateFile } from './state.ts';
-import type { Desk } from './desk.ts';
+import type { Desk } from './context.ts';
 import { fitTerminal, paintFor } from './layout.ts';
 import { placesFor } from './places.ts';
 

@@ -13,7 +13,7 @@ import {
   questionsSeed,
   type ClassFile,
 } from '../class/class-file.ts';
-import type { Desk } from './desk.ts';
+import type { Desk } from './context.ts';
 import { isSameFile } from './folder.ts';
 import type { Places } from './places.ts';
 import { seedIn } from './seed.ts';

@@ -11,7 +11,7 @@ import type { Mailbox } from '#contracts/mailbox.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { RETENTION_DEFAULT } from '#contracts/topics.ts';
 import { CURRENCY, type Cluster } from '#reference/sim/cluster.ts';
-import { createDan } from './dan.ts';
+import { createDan } from './byzantine-member.ts';
 
 /** The nodes of a gate, by their places in the cluster. */
 export const NAMES = ['ann', 'ben', 'yours'] as const;

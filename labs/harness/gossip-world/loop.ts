@@ -3,7 +3,7 @@
  * goes on to what is due next: a message that comes late, or a timer.
  */
 import type { Member } from './member.ts';
-import type { Letter, Post } from './post.ts';
+import type { Letter, Post } from './network.ts';
 import type { Timeline } from './timeline.ts';
 
 /** With more messages and timers than this within ten seconds, the members never stop sending. */

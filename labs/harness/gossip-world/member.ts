@@ -17,10 +17,10 @@ import { createRandom } from '#reference/sim/random.ts';
 import { createBooks } from './books.ts';
 import { watchCalls } from './calls.ts';
 import { TOPIC, content, nameOf, records, signerOf } from './entries.ts';
-import type { Post } from './post.ts';
+import type { Post } from './network.ts';
 import type { Register } from './register.ts';
 import type { Play, State } from './run.ts';
-import { countersOf } from './speech.ts';
+import { countersOf } from './describe-message.ts';
 import type { Name } from './step.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -1,6 +1,6 @@
 /** Who runs in a world, and who is linked with whom: nodes meet and part, their processes stop and start. */
 import type { Member } from './member.ts';
-import type { Post } from './post.ts';
+import type { Post } from './network.ts';
 
 export interface Presence {
   /** A member that runs; undefined for a stopped one, and for somebody from outside. */

@@ -1,12 +1,12 @@
 /**
  * A world: a few gossip cores in one process, with everything around them played by steps.
  *
- *   member.ts     a gossip core, and its host: store, timers, books
- *   post.ts       links between members, and what becomes of each message
- *   presence.ts   who runs, and who is linked with whom
- *   loop.ts       what happens next: messages under way, then whatever time brings
- *   timeline.ts   the virtual clock, and the events of the run
- *   register.ts   every entry that exists, by name
+ *   member.ts    a gossip core, and its host: store, timers, books
+ *   network.ts   links between members, and what becomes of each message
+ *   presence.ts  who runs, and who is linked with whom
+ *   loop.ts      what happens next: messages under way, then whatever time brings
+ *   timeline.ts  the virtual clock, and the events of the run
+ *   register.ts  every entry that exists, by name
  *
  * A message arrives at once and in order unless a step says otherwise, so a schedule and a seed give the
  * same run every time. Everything that happens is noted; nothing is judged here.
@@ -18,13 +18,13 @@ import { TOPIC, signerOf } from './entries.ts';
 import { acquainted } from './links.ts';
 import { createLoop } from './loop.ts';
 import { createMember, type Member, type MemberLayers } from './member.ts';
-import { createPost, type Letter } from './post.ts';
+import { createPost, type Letter } from './network.ts';
 import { createPresence } from './presence.ts';
 import { createRegister, type Register } from './register.ts';
 import type { Play, Run } from './run.ts';
 import { readStep, type Name, type ReadStep } from './step.ts';
 import { createTimeline } from './timeline.ts';
-import { besideLast, nextOf } from './wishes.ts';
+import { besideLast, nextOf } from './next-entry.ts';
 
 export { SETTINGS } from './member.ts';
 

@@ -11,7 +11,7 @@ import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type Terms } from './check.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
-import { beforeTurn, createPatience, type Patience } from './patience.ts';
+import { beforeTurn, createPatience, type Patience } from './time-limit.ts';
 import type { CheckResult, LoadProblem, Result } from './result.ts';
 import { EditMismatch, hashOf, type Subject } from './subject.ts';
 import type { Runner } from './runner.ts';

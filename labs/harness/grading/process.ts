@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import { type Cage, commandIn, ENVIRONMENT } from './cage.ts';
-import type { Limit } from './patience.ts';
+import { type Cage, commandIn, ENVIRONMENT } from './sandbox.ts';
+import type { Limit } from './time-limit.ts';
 import { LOOK_MS, residentMB, startStopwatch } from './usage.ts';
 import type { Died, Limits, Line, Load, Question, Rehearsal } from './wire.ts';
 

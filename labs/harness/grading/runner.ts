@@ -3,8 +3,8 @@
  * that dies takes one input with it; the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
-import type { Cage } from './cage.ts';
-import { always, createPatience, type Limit, type Patience } from './patience.ts';
+import type { Cage } from './sandbox.ts';
+import { always, createPatience, type Limit, type Patience } from './time-limit.ts';
 import { type Child, startChild } from './process.ts';
 import {
   type Died,

@@ -6,7 +6,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
 import { isOfClass } from '../class/class-file.ts';
 import type { Bundle, Bundler, Unloadable } from './bundle.ts';
-import type { Cage } from './cage.ts';
+import type { Cage } from './sandbox.ts';
 import { type Code, oneLine, wordsOfThrown } from './judge.ts';
 import { kitOf } from './kit.ts';
 import type { Bundled, Written } from './others.ts';

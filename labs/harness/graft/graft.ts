@@ -12,10 +12,19 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
-import { createActor, NODE_ALONE, type Actor, type Program } from '#reference/commands/actor.ts';
+import {
+  createActor,
+  NODE_ALONE,
+  type Actor,
+  type Program,
+} from '#reference/commands/node-process.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { createTeller, foundTogether, tellOfDeliveries } from '#reference/commands/stage.ts';
+import {
+  createTeller,
+  foundTogether,
+  tellOfDeliveries,
+} from '#reference/commands/local-cluster.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { describeWords, readWords, type Vocabulary } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';

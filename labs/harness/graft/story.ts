@@ -4,7 +4,7 @@
  */
 import chalk from 'chalk';
 import type { Json } from '#contracts/identifiers.ts';
-import { withinTime, type Actor } from '#reference/commands/actor.ts';
+import { withinTime, type Actor } from '#reference/commands/node-process.ts';
 import type { Parts } from '#checkpoint';
 import {
   addressOf,
@@ -14,7 +14,7 @@ import {
   pad,
   pay,
   type Stage,
-} from '#reference/commands/stage.ts';
+} from '#reference/commands/local-cluster.ts';
 
 export interface Cast extends Stage {
   readonly yours: Actor;

@@ -5,7 +5,7 @@ import ts from 'typescript';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
 import type { Edit } from '../grading/subject.ts';
-import { solutionOf, stubOf } from './field.ts';
+import { solutionOf, stubOf } from './subjects.ts';
 
 interface Named {
   readonly name: string;

@@ -9,8 +9,8 @@
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
-import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './bench.ts';
-import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './field.ts';
+import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './grade-seeds.ts';
+import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
 import type { Mutant } from './mutant.ts';
 import type { CheckResult } from '../grading/result.ts';
 import type { Target } from '../grading/target.ts';

@@ -12,7 +12,7 @@ import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Parts } from '#checkpoint';
 import { bundleOf, isBundled } from '../grading/others.ts';
-import { solutionOf, wheatsOf, withWheat } from './field.ts';
+import { solutionOf, wheatsOf, withWheat } from './subjects.ts';
 
 /** The layers that a simulated node uses. */
 const SIMULATED: readonly LayerName[] = [

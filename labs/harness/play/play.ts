@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { bundlePage } from '#reference/picture/document.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/desk.ts';
+import type { Desk } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { stop } from '../grading/bundle.ts';
 import type { Name } from '../gossip-world/step.ts';

@@ -9,8 +9,8 @@ import type {
   Objection,
   Verdict,
 } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/layers/ledger/evidence.ts';
-import { referenceJudge } from '#reference/layers/ledger/judgement.ts';
+import type { Evidence } from '#reference/layers/ledger/validation-context.ts';
+import { referenceJudge } from '#reference/layers/ledger/validation.ts';
 import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import { createWaiting } from '#reference/layers/ledger/waiting.ts';
 import { NO_GRANTS } from './genesis.ts';

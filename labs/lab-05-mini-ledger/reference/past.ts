@@ -1,10 +1,10 @@
 /** The past of the reference behind the interface of lab 05: one number for each chain, and running totals. */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Past } from '#given/lab-05-mini-ledger';
-import { creditAfter, evidenceOf } from '#reference/layers/ledger/evidence.ts';
+import { creditAfter, evidenceOf } from '#reference/layers/ledger/validation-context.ts';
 import { createLimits } from '#reference/layers/ledger/limits.ts';
-import { takeIn } from '#reference/layers/ledger/placing.ts';
-import { joinSights, standingPlace } from '#reference/layers/ledger/sight.ts';
+import { takeIn } from '#reference/layers/ledger/insert.ts';
+import { joinSights, standingPlace } from '#reference/layers/ledger/frontier.ts';
 import { createState } from '#reference/layers/ledger/state.ts';
 import { NO_GRANTS } from './genesis.ts';
 import { createRecordOf, TOPIC } from './records.ts';

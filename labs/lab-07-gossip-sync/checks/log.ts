@@ -11,7 +11,7 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
-import { countersOf } from '#labs/harness/gossip-world/speech.ts';
+import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/words.ts';
 import { hints } from '../hints.ts';
 import {

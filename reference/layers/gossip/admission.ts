@@ -15,10 +15,10 @@ import type { GossipEvent } from '#contracts/effects.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { Records, RecordStatus, SignedRecord } from '#contracts/records.ts';
 import type { Trust } from '#contracts/trust.ts';
-import type { LogEntry } from './graph.ts';
+import type { LogEntry } from './retention/graph.ts';
 import type { Log } from './topic-log.ts';
 import type { WaitingRoom } from './waiting.ts';
-import type { Window } from './window.ts';
+import type { Window } from './retention/window.ts';
 
 /** What became of a claim. */
 export type Admission =

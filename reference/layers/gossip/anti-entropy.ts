@@ -10,10 +10,10 @@ import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Announce, type Digest, type PullResponse } from '#contracts/messages.ts';
 import type { Pull as Question } from '#contracts/reconciliation.ts';
-import type { Intake } from './intake.ts';
+import type { Intake } from './inbound.ts';
 import type { Pull } from './pulls.ts';
 import type { State } from './state.ts';
-import { asksNothing, type Voice } from './voice.ts';
+import { asksNothing, type Voice } from './outbound.ts';
 
 /** The longest that a peer can make us wait for it. */
 const REST_MS_MAX = 60_000;

@@ -11,27 +11,27 @@
  *
  * The files of this layer:
  *
- *   gossip.ts         what comes in, and which part answers
- *   push.ts           news by peers, and what they answer by id
- *   feeders.ts        which peers we ask for pushes, if we have many
- *   anti-entropy.ts   two nodes compare what they hold, and pull what is missing
- *   service.ts        what peers ask of us
- *   voice.ts          what we say of our own accord; pacing.ts how often
- *   intake.ts         records become effects; each passes admission.ts, however it came
- *   state.ts          what is remembered: topic-log.ts what is held, waiting.ts what is not whole yet,
- *                     wants.ts asked for by id, pulls.ts asked for by run, peers.ts who is here
- *   window.ts         topics that forget: gaps, old age; window-log.ts and window-chains.ts in place of
- *                     topic-log.ts, and graph.ts in place of its log-rows.ts
+ *   gossip.ts            what comes in, and which part answers
+ *   push.ts              news by peers, and what they answer by id
+ *   feeders.ts           which peers we ask for pushes, if we have many
+ *   anti-entropy.ts      two nodes compare what they hold, and pull what is missing
+ *   responder.ts         what peers ask of us
+ *   outbound.ts          what we say of our own accord; digest-timer.ts how often
+ *   inbound.ts           records become effects; each passes admission.ts, however it came
+ *   state.ts             what is remembered: topic-log.ts what is held, waiting.ts what is not whole yet,
+ *                        want-list.ts asked for by id, pulls.ts asked for by run, peers.ts who is here
+ *   retention/window.ts  topics that forget: gaps, old age; retention/window-log.ts and retention/window-chains.ts in place of
+ *                        topic-log.ts, and retention/graph.ts in place of its log-rows.ts
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
-import { createIntake } from './intake.ts';
+import { createIntake } from './inbound.ts';
 import { createPush } from './push.ts';
-import { createService } from './service.ts';
+import { createService } from './responder.ts';
 import { createState } from './state.ts';
-import { createVoice } from './voice.ts';
-import { WINDOW_TICK_MS } from './window.ts';
+import { createVoice } from './outbound.ts';
+import { WINDOW_TICK_MS } from './retention/window.ts';
 
 const nextTick: Effect = { effect: 'schedule', timer: 'window', delayMs: WINDOW_TICK_MS };
 

@@ -1,13 +1,13 @@
 /**
- * The graph of a log that keeps all its records: one row of numbers for each (columns.ts).
+ * The graph of a log that keeps all its records: one row of numbers for each (shared/columns/columns.ts).
  *
  * All that a record names is held before it comes. So a link is the number of an earlier row, and a row never changes.
- * graph.ts does the same with objects, for a log whose links may lead to records that have left.
+ * retention/graph.ts does the same with objects, for a log whose links may lead to records that have left.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { Column, Lists, type PackedLists } from '#reference/layers/shared/columns/columns.ts';
 import { Ids, type PackedIds } from '#reference/layers/shared/columns/ids.ts';
-import type { LogEntry } from './graph.ts';
+import type { LogEntry } from './retention/graph.ts';
 
 /** From 1, in the order in which records were added. */
 export type Row = number;

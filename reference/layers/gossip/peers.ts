@@ -5,7 +5,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { GossipSettings } from '#contracts/gossip.ts';
 import type { Pull as Question, Summary } from '#contracts/reconciliation.ts';
-import { createBucket, type Bucket } from './pacing.ts';
+import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
 /** What a node asks of one peer: every record, random pushes in the first two hops only, or random pushes. */
 export const WISHES = ['push-all', 'push-few', 'push-any'] as const;
@@ -31,9 +31,9 @@ export interface Peer {
   /** Nonces of its last digests, oldest first: one that was heard is not heard again. */
   readonly nonces: string[];
   /** How many digests we may still send. */
-  readonly sending: Bucket;
+  readonly sending: TokenBucket;
   /** How many it may still send: one more than we would, for clocks that run a little apart. */
-  readonly receiving: Bucket;
+  readonly receiving: TokenBucket;
 }
 
 const DIGEST_BURST = 2;
@@ -56,8 +56,8 @@ export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
         paused: undefined,
         gaps: undefined,
         nonces: [],
-        sending: createBucket(digestSpacingMs, DIGEST_BURST),
-        receiving: createBucket(digestSpacingMs, DIGEST_BURST + 1),
+        sending: createTokenBucket(digestSpacingMs, DIGEST_BURST),
+        receiving: createTokenBucket(digestSpacingMs, DIGEST_BURST + 1),
       };
       peers.set(did, peer);
       return peer;

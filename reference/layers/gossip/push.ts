@@ -5,9 +5,9 @@ import type { Effect } from '#contracts/effects.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Announce, Response } from '#contracts/messages.ts';
 import { claimedId } from './admission.ts';
-import type { Intake, Taking } from './intake.ts';
+import type { Intake, Taking } from './inbound.ts';
 import type { State } from './state.ts';
-import type { Voice } from './voice.ts';
+import type { Voice } from './outbound.ts';
 
 /** So many records may wait before their ancestors are not asked for one by one. */
 const WAITING_FEW = 16;

@@ -6,14 +6,14 @@ import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createFeeders } from './feeders.ts';
-import { createCadence } from './pacing.ts';
+import { createCadence } from './digest-timer.ts';
 import { createPeers } from './peers.ts';
 import { createPulls } from './pulls.ts';
 import { create as createLog } from './topic-log.ts';
 import { createWaitingRoom } from './waiting.ts';
-import { createWants } from './wants.ts';
-import { createWindowLog } from './window-log.ts';
-import { createWindow } from './window.ts';
+import { createWants } from './want-list.ts';
+import { createWindowLog } from './retention/window-log.ts';
+import { createWindow } from './retention/window.ts';
 
 /** Peers told of a new record among `count` nodes: clamp(ceil(log2 n) + 1, 3, 10). */
 const fanOut = (count: number): number =>

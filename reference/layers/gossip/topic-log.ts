@@ -11,7 +11,7 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { IdIndex, Tip, TopicLog } from '#contracts/knowledge.ts';
 import type { Packing } from '#contracts/packing.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import { bySequence, clockOf, type LogEntry } from './graph.ts';
+import { bySequence, clockOf, type LogEntry } from './retention/graph.ts';
 import { createLogRows, NO_ROW, type PackedRows, type Row } from './log-rows.ts';
 
 /** The log as admission needs it: it can also look at single records, and give up some. */

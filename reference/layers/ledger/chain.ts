@@ -12,7 +12,7 @@
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import type { Held } from './held.ts';
+import type { Held } from './stored-entry.ts';
 import { ROOT, type Branch, type Chain, type Place, type Rows } from './state.ts';
 
 /** A chain without records. `index` is its column in every sight. */

@@ -9,7 +9,7 @@ import type { Dispute } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { meaningOf } from '#contracts/objections.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
-import { heldOf, type Held } from './held.ts';
+import { heldOf, type Held } from './stored-entry.ts';
 import type { Rows } from './state.ts';
 
 /** The entry that a dispute is about; undefined for every other record. */

@@ -4,22 +4,22 @@
  * The oracle (test/oracle/ledger) folds the whole past of a record to judge it, and all records to compute balances.
  * This one gives the same answers at a cost that does not grow with the history, because of two facts:
  *
- *   1. What stands of a chain is a path, so a past is one number a chain (sight.ts), and two pasts join
+ *   1. What stands of a chain is a path, so a past is one number a chain (frontier.ts), and two pasts join
  *      without being looked at. The past of a record is the join of what it cites.
  *   2. What a path gave to somebody is a running total (receipts.ts), so credit is read, not summed.
  *
  * The way of a record is `decide`:
  *
- *     evidence.ts     what does it say (form.ts), and what had its author seen and been granted (limits.ts)?
- *     judgement.ts    the first status that applies
- *     waiting.ts      an ancestor is missing, or the certificate that it names: wait
- *     placing.ts      put it in its place of its author's chain (chain.ts)
- *     book.ts         move what stands, and the balances with it
- *     choosing.ts     what stands of a forked chain, if another rule than the one of this ledger was given
- *     settlement.ts   what stands in every later state, because the council has certified it
- *     disputes.ts     what somebody objects to, and what was given back
+ *     validation-context.ts  what does it say (form.ts), and what had its author seen and been granted (limits.ts)?
+ *     validation.ts          the first status that applies
+ *     waiting.ts             an ancestor is missing, or the certificate that it names: wait
+ *     insert.ts              put it in its place of its author's chain (chain.ts)
+ *     balances.ts            move what stands, and the balances with it
+ *     fork-choice.ts         what stands of a forked chain, if another rule than the one of this ledger was given
+ *     settlement.ts          what stands in every later state, because the council has certified it
+ *     disputes.ts            what somebody objects to, and what was given back
  *
- * A record is a row of columns (state.ts, held.ts). Rows can be stored, and read back without a second judgement
+ * A record is a row of columns (state.ts, stored-entry.ts). Rows can be stored, and read back without a second judgement
  * (packing.ts). The cost of an `add` follows the numbers of authors and parents only.
  *
  * A verdict is given once and never revised: it depends on the past alone. Standing and balances follow
@@ -42,17 +42,17 @@ import {
   summarise,
   tipsIn,
   type Changes,
-} from './book.ts';
-import { restandBy } from './choosing.ts';
+} from './balances.ts';
+import { restandBy } from './fork-choice.ts';
 import { createDisputes, remarkOf } from './disputes.ts';
-import { creditAfter, evidenceOf, missingOf } from './evidence.ts';
-import { heldOf, verdictAt, type Held } from './held.ts';
-import { referenceJudge, type Judge } from './judgement.ts';
+import { creditAfter, evidenceOf, missingOf } from './validation-context.ts';
+import { heldOf, verdictAt, type Held } from './stored-entry.ts';
+import { referenceJudge, type Judge } from './validation.ts';
 import { createLimits } from './limits.ts';
 import { packRows, unpackRows } from './packing.ts';
-import { takeIn, takeOut } from './placing.ts';
+import { takeIn, takeOut } from './insert.ts';
 import { createSettlement } from './settlement.ts';
-import { showsStanding, standingPlace } from './sight.ts';
+import { showsStanding, standingPlace } from './frontier.ts';
 import { createState, ROOT, type Book, type Row } from './state.ts';
 import { createWaiting } from './waiting.ts';
 

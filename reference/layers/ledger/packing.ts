@@ -8,9 +8,9 @@ import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { LedgerStatus } from '#contracts/ledger.ts';
 import type { PackedLists } from '#reference/layers/shared/columns/columns.ts';
 import type { PackedIds } from '#reference/layers/shared/columns/ids.ts';
-import { openAccount, openChain } from './book.ts';
+import { openAccount, openChain } from './balances.ts';
 import type { Disputes, Remark } from './disputes.ts';
-import { place } from './placing.ts';
+import { place } from './insert.ts';
 import { ROOT, type Chain, type Row, type Rows, type State } from './state.ts';
 
 type Packed = {

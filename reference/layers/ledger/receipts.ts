@@ -10,7 +10,7 @@
  * never how long the history is. Rejected: totals per record and account (memory grows with both);
  * remembering each author's gains from record to record (as fast, and one more thing to keep true).
  */
-import { standingPlace } from './sight.ts';
+import { standingPlace } from './frontier.ts';
 import {
   plus,
   type Amount,

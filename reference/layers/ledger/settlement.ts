@@ -15,8 +15,8 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { CutStatus } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { leadsTo, tipsOf } from './chain.ts';
-import { heldOf, type Held } from './held.ts';
-import { join } from './sight.ts';
+import { heldOf, type Held } from './stored-entry.ts';
+import { join } from './frontier.ts';
 import { ROOT, type Chain, type Place, type Rows } from './state.ts';
 
 export const createSettlement = (rows: Rows) => {

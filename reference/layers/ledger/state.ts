@@ -3,7 +3,7 @@
  *
  * Bodies stay in the record store. Of a record the ledger keeps what a descendant may ask of it: where
  * it is in its author's chain, what it moves, and how far its author could see. That is one row of some
- * columns (columns.ts), so a record is known here by a number.
+ * columns (shared/columns/columns.ts), so a record is known here by a number.
  */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -51,7 +51,7 @@ export interface Rows {
   readonly verdicts: Map<Row, Verdict>;
   /** The place that it follows, or UNLINKED. */
   readonly previous: Column<Int32Array>;
-  /** Its past and itself, chain by chain (see sight.ts). */
+  /** Its past and itself, chain by chain (see frontier.ts). */
   readonly sights: Lists;
   /** Number of the newest certificate that it or a record in its past names; 0 without one. */
   readonly seen: Column<Int32Array>;
@@ -60,7 +60,7 @@ export interface Rows {
   readonly netAmounts: Amount[];
   readonly netStarts: Column<Int32Array>;
 
-  // What follows from the columns above (placing.ts).
+  // What follows from the columns above (insert.ts).
   /** Undefined: unlinked. */
   readonly branches: (Branch | undefined)[];
   readonly sequences: Column<Int32Array>;
@@ -135,9 +135,9 @@ export interface Chain {
   readonly sides: Map<Place, readonly Branch[]>;
   /** Places with two children or more. */
   readonly forks: Set<Place>;
-  /** How far it stands, all that is held considered (see sight.ts). */
+  /** How far it stands, all that is held considered (see frontier.ts). */
   sighting: number;
-  /** What stands of it once it is forked, by a rule that was given (see choosing.ts); undefined without one. */
+  /** What stands of it once it is forked, by a rule that was given (see fork-choice.ts); undefined without one. */
   chosen: ReadonlySet<Place> | undefined;
   /** How far it stands for ever (see settlement.ts); ROOT where nothing is settled. */
   settled: Place;

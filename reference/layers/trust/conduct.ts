@@ -9,7 +9,7 @@
  */
 import { CONDUCTS_MAX, type Conduct, type Deed } from '#contracts/trust.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { createShelf } from './shelf.ts';
+import { createShelf } from './bounded-map.ts';
 
 /** What is taken away is half as much after this. */
 export const CONDUCT_HALF_LIFE_MS = 600_000;

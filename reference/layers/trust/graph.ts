@@ -21,7 +21,7 @@ import {
 } from '#contracts/trust.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord, TrustBody } from '#contracts/records.ts';
-import { createShelf } from './shelf.ts';
+import { createShelf } from './bounded-map.ts';
 
 /** Peers whose score is remembered. */
 const SCORES_MAX = 4_096;

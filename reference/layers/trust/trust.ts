@@ -5,10 +5,10 @@
  *
  * The rooms of this layer:
  *
- *   graph.ts     who trusts whom, and the score that follows
- *   conduct.ts   what a peer did to us, wearing off
- *   rates.ts     how many messages it may still say
- *   shelf.ts     a map with a bound, for what is remembered of peers
+ *   graph.ts        who trusts whom, and the score that follows
+ *   conduct.ts      what a peer did to us, wearing off
+ *   rates.ts        how many messages it may still say
+ *   bounded-map.ts  a map with a bound, for what is remembered of peers
  */
 import {
   BUCKETS_MAX,

@@ -10,7 +10,11 @@ import { isPlainKey } from '#reference/host/key-file.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { homeAt, type Home as HomeFiles } from '#reference/operations/home/home.ts';
 import { init } from '#reference/operations/home/membership.ts';
-import { ensureIdentity, parseNetwork, writeNetwork } from '#reference/operations/home/papers.ts';
+import {
+  ensureIdentity,
+  parseNetwork,
+  writeNetwork,
+} from '#reference/operations/home/key-and-genesis.ts';
 import { readNamedText } from '#reference/operations/read-input.ts';
 import { withNodeErrors } from './errors.ts';
 

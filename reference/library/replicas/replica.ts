@@ -8,7 +8,7 @@ import {
   type RecordId,
 } from '#contracts/identifiers.ts';
 import type { SignedRecord as LayerRecord } from '#contracts/records.ts';
-import { linksFor } from '#reference/node/own/links.ts';
+import { linksFor } from '#reference/node/authoring/links.ts';
 import {
   createRecords,
   type RecordBodies,
@@ -17,7 +17,7 @@ import {
   type Signer,
 } from '../records.ts';
 import { openNetwork } from './network.ts';
-import { createPerformer } from './performer.ts';
+import { createPerformer } from './effect-runner.ts';
 import { outcomeOf, type ImportReport } from './report.ts';
 import { createTopicGossip, inParts } from './topic-gossip.ts';
 import { checkTopic } from './topic.ts';

@@ -1,6 +1,6 @@
 /**
  * Reading back: at start, every record of the store is visited in the order of arrival, causes first. If the
- * node resumes from a point (`point.ts`), only the records after that point are.
+ * node resumes from a point (`resume-point.ts`), only the records after that point are.
  *
  * The store may hold less than was noted outside of it (`tally.ts`). Then it has lost something. Each record is opened
  * again, because it may be damaged. A record whose ancestors are lost is set aside: it enters its topic again later, as

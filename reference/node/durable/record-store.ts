@@ -1,7 +1,7 @@
 /**
  * The record store: under which keys records are stored, and what is stored with them.
  *
- *   format                    version of this layout, network and owner (claim.ts)
+ *   format                    version of this layout, network and owner (store-identity.ts)
  *   record/ID                 the record, canonical JSON
  *   arrival/000000000042      ID: the order in which records were stored, causes first
  *   forgotten/ID              SHA-256 of a record that was given up, so that it does not count as lost
@@ -9,7 +9,7 @@
  *   added/record/ID ...       the same four for the currencies that the stewards added (archive.ts)
  *   balance/TOPIC/ACCOUNT     minor units. A check on the founding ledger, and never the source of a balance
  *   heads/TOPIC               ids that no record names yet. The same check for the links
- *   point, point/NUMBER       what was computed from the older records, for a quick start (point.ts)
+ *   point, point/NUMBER       what was computed from the older records, for a quick start (resume-point.ts)
  *   council/accepted          how many certificates this node accepted
  *   own/TOPIC                 the end of the own chain in a topic that forgets, so that no number is signed twice
  *   said/ID, left/TOPIC/AUTHOR  what topics that forget still have (recent-records.ts)
@@ -25,7 +25,7 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { OwnTip } from '#contracts/snapshot.ts';
 import { createArchive, type Archive } from './archive.ts';
-import type { Arrivals, Resumed } from './point.ts';
+import type { Arrivals, Resumed } from './resume-point.ts';
 import {
   entriesUnder,
   genuine,

@@ -4,7 +4,7 @@
  * They do so in the order of arrival, as on the day when they came. Then balances and heads are compared with those
  * that were committed with the records. Each step was one commit, so only damage can make them differ.
  *
- * With a resume point (`point.ts`), gossip and ledger begin with what it has, and only the later records enter.
+ * With a resume point (`resume-point.ts`), gossip and ledger begin with what it has, and only the later records enter.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -12,7 +12,7 @@ import type { Gossip } from '#contracts/gossip.ts';
 import type { Write } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
-import type { Resumed } from './point.ts';
+import type { Resumed } from './resume-point.ts';
 import { accountIn, balanceKey, headsText, type Noted, type RecordStore } from './record-store.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';

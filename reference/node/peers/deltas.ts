@@ -14,7 +14,7 @@ import {
   type DigestOnLink,
 } from '#contracts/messages.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { createBucket } from '#reference/layers/gossip/pacing.ts';
+import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
 /** Sent clocks that a link keeps for each topic. A base is unknown only if so many newer clocks have not arrived. */
 export const BASES_MAX = 4;
@@ -81,8 +81,8 @@ export const createDeltas = (content: Pick<Content, 'id'>): Deltas => {
   /** Only a digest that this node sends adds a topic, so a peer cannot fill this map. */
   const topics = new Map<Topic, Bases>();
   // Half of the peer's limit, because the network may deliver many deltas at once.
-  const sending = createBucket(DELTA_SPACING_MS, DELTAS_MAX / 2);
-  const receiving = createBucket(DELTA_SPACING_MS, DELTAS_MAX);
+  const sending = createTokenBucket(DELTA_SPACING_MS, DELTAS_MAX / 2);
+  const receiving = createTokenBucket(DELTA_SPACING_MS, DELTAS_MAX);
 
   const hashOf = (clock: Clock): string => {
     const hash = content.id(clock);

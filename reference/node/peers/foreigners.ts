@@ -7,7 +7,7 @@
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
-import { createBucket } from '#reference/layers/gossip/pacing.ts';
+import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
 /** Foreigners in memory. The one that was met longest ago is forgotten first. */
 export const FOREIGNERS_MAX = 64;
@@ -43,7 +43,7 @@ interface Met {
 export const createForeigners = ({ self, monotonic, met }: ForeignersOptions): Foreigners => {
   /** By DID and network, the latest last. */
   const known = new Map<string, Met>();
-  const reports = createBucket(FOREIGN_REPORT_SPACING_MS, FOREIGN_REPORTS_MAX);
+  const reports = createTokenBucket(FOREIGN_REPORT_SPACING_MS, FOREIGN_REPORTS_MAX);
 
   return {
     meet(foreigner) {

@@ -1,22 +1,22 @@
 /**
  * Peers: links begin and end, and messages go to the gossip of their topic.
  *
- *   peering.ts             which peers to dial, and which links to keep
- *   meeting.ts session.ts  a link becomes a session with a peer that has proven its DID
- *   deltas.ts              a digest carries only the changes of its clock
- *   foreigners.ts          nodes of other networks that were met
- *   rates.ts               how many messages of a peer the node takes
- *   topics/receiving.ts    the way of a message to the gossip of its topic
+ *   peering.ts                  which peers to dial, and which links to keep
+ *   open-session.ts session.ts  a link becomes a session with a peer that has proven its DID
+ *   deltas.ts                   a digest carries only the changes of its clock
+ *   foreigners.ts               nodes of other networks that were met
+ *   rates.ts                    how many messages of a peer the node takes
+ *   topics/receiving.ts         the way of a message to the gossip of its topic
  */
-import type { Memory } from '../memory.ts';
+import type { Memory } from '../startup.ts';
 import type { NodeOptions } from '../options.ts';
-import type { Own } from '../own/own.ts';
+import type { Own } from '../authoring/authoring.ts';
 import type { Stack } from '../stack.ts';
 import { createReceiving } from '../topics/receiving.ts';
 import type { Topics } from '../topics/topics.ts';
 import type { Output } from '../output.ts';
 import { createForeigners, type Foreigners } from './foreigners.ts';
-import { createMeeting } from './meeting.ts';
+import { createMeeting } from './open-session.ts';
 import { createPeering, type Peering } from './peering.ts';
 import { createRateLimits } from './rates.ts';
 

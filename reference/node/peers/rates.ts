@@ -10,7 +10,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
-import { createBucket, type Bucket } from '#reference/layers/gossip/pacing.ts';
+import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
 /** How many messages about subscriptions the node takes from one session at once. */
 export const SUBSCRIPTION_WORDS_MAX = 64;
@@ -35,11 +35,12 @@ export interface RateLimits {
 /** Limits for a node without peers. */
 export const createRateLimits = ({ trust, monotonic, count }: RateLimitsOptions): RateLimits => {
   /** What is left to each session for messages about subscriptions. */
-  const subscriptions = new Map<Did, Bucket>();
+  const subscriptions = new Map<Did, TokenBucket>();
 
   const maySubscribe = (now: number, peer: Did): boolean => {
     const bucket =
-      subscriptions.get(peer) ?? createBucket(SUBSCRIPTION_WORD_SPACING_MS, SUBSCRIPTION_WORDS_MAX);
+      subscriptions.get(peer) ??
+      createTokenBucket(SUBSCRIPTION_WORD_SPACING_MS, SUBSCRIPTION_WORDS_MAX);
     subscriptions.set(peer, bucket);
     return bucket.take(now);
   };

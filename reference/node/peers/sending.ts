@@ -6,9 +6,9 @@ import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { GossipMessage, TopicMessage } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
-import type { Metering } from '../operator/metering.ts';
-import type { Allowances } from './allowances.ts';
-import { partsOf } from './parts.ts';
+import type { Metering } from '../operator/counters.ts';
+import type { Allowances } from './byte-quotas.ts';
+import { partsOf } from './fragmentation.ts';
 import type { Session } from './session.ts';
 
 export interface SendingOptions {

@@ -5,7 +5,7 @@
  *      |         a Hello that fits
  *   proving    both sides sign what the Hellos said (`handshake.ts`)
  *      |         a proof that fits
- *   open       gossip, and a Ping when the peer is silent (`pulse.ts`)
+ *   open       gossip, and a Ping when the peer is silent (`keepalive.ts`)
  *
  *   refused    a Hello, a proof or a frame was wrong: the link closes, and what still arrives is dropped
  *   ended      the link has closed
@@ -30,11 +30,11 @@ import type { Foreigner } from '#contracts/surroundings.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 import type { CloseReason, Link } from '#contracts/transport.ts';
-import { createBucket } from '#reference/layers/gossip/pacing.ts';
+import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 import type { Deltas } from './deltas.ts';
 import { createHandshake, type HandshakeOptions } from './handshake.ts';
 import { createOutbox } from './outbox.ts';
-import { createPulse } from './pulse.ts';
+import { createPulse } from './keepalive.ts';
 import { NO_TRAFFIC, withMessage } from './traffic.ts';
 
 /** Hellos, proofs, pings and pongs of one link: so many at once, then one in so much time. */
@@ -115,8 +115,8 @@ export const createSession = (options: SessionOptions): Session => {
   const pulse = createPulse(settings, openedAt);
   const outbox = createOutbox(link, settings.queuedBytesMax);
   const decoder = frames.decoder();
-  const words = createBucket(SESSION_WORD_SPACING_MS, SESSION_WORDS_MAX);
-  const slips = createBucket(SLIP_SPACING_MS, SLIPS_MAX);
+  const words = createTokenBucket(SESSION_WORD_SPACING_MS, SESSION_WORDS_MAX);
+  const slips = createTokenBucket(SLIP_SPACING_MS, SLIPS_MAX);
   const timers = new Set<Cancel>();
   let state: State = 'greeting';
   /** The peer can read compressed frames. */

@@ -10,7 +10,7 @@
  * Turns only save time: one vote for each number is what makes decisions safe.
  *
  * The next steps after a notice are arithmetic too. If its steward voted for the notice, the node also proposes them,
- * in the same turns, and votes for it (`succession.ts` of the council).
+ * in the same turns, and votes for it (`layers/council/succession.ts` of the council).
  */
 import type {
   Abstention,

@@ -15,7 +15,7 @@ import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts'
 import type { Ledger } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
-import type { Contests } from '../own/contest.ts';
+import type { Contests } from '../authoring/contest.ts';
 
 export interface FoundingOptions {
   readonly council: Pick<CouncilLayer, 'self' | 'chain' | 'succession'>;

@@ -17,8 +17,8 @@ import type { Genesis } from '#contracts/genesis.ts';
 import { currencyIn, ledgerTopic } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { Ledgers } from '../currencies/ledgers.ts';
-import type { Author } from '../own/author.ts';
-import type { Publish } from '../own/publisher.ts';
+import type { Author } from '../authoring/author.ts';
+import type { Publish } from '../authoring/publisher.ts';
 
 export interface SigningOptions {
   readonly council: CouncilLayer;

@@ -11,7 +11,7 @@ import { NO_OBJECTION } from '#contracts/objections.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
 import type { CouncilSettings } from '#contracts/settings.ts';
-import type { Contests } from '../own/contest.ts';
+import type { Contests } from '../authoring/contest.ts';
 import { createAutomaticVotes, type AutomaticVotes } from './automatic-votes.ts';
 import { createFounding } from './founding.ts';
 import { createSigning, type SigningOptions } from './signing.ts';

@@ -37,7 +37,7 @@ export const othersIn = (
 export const createCoordination = (options: CoordinationOptions): Node['coordination'] => {
   const { self, policies, gossips, store, topicPeers } = options;
 
-  /** All topics except private ones, which the shelf stores (`private/shelf.ts`). */
+  /** All topics except private ones, which the shelf stores (`private/storage.ts`). */
   const snapshotted = (): readonly TopicPolicy[] =>
     policies.all().filter(({ topic }) => !isPrivate(topic));
 

@@ -5,7 +5,7 @@ import type { Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import type { TopicOpenStatus, TopicPolicy } from '#contracts/topics.ts';
-import type { Performer } from '../durable/performer.ts';
+import type { Performer } from '../durable/effect-runner.ts';
 import type { Policies } from './policies.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { recall } from '../durable/restore.ts';

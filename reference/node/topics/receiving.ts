@@ -2,7 +2,7 @@
  * Receiving: the way of a peer's message to the gossip of its topic.
  *
  * Three questions are the same for every topic, so they are answered here and not in gossip. Is the topic open? May the
- * peer read it? How many bytes may the answer have (`peers/allowances.ts`)?
+ * peer read it? How many bytes may the answer have (`peers/byte-quotas.ts`)?
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
@@ -19,8 +19,8 @@ import type {
 import type { NodeCount } from '#contracts/node.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
-import type { CountedFields } from '../operator/metering.ts';
-import type { Allowances } from '../peers/allowances.ts';
+import type { CountedFields } from '../operator/counters.ts';
+import type { Allowances } from '../peers/byte-quotas.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
 import type { TopicPeers } from './topic-peers.ts';
 
@@ -61,7 +61,7 @@ export interface ReceivingOptions {
   readonly brought: (peer: Did, effects: readonly Effect[]) => void;
   /** Takes invitations out of every message first. True if nothing else is in it (`private/private-topics.ts`). */
   readonly takeInvitations?: (peer: Did, message: GossipMessage) => boolean;
-  /** The message for gossip. An answer to a question of the guard becomes an Announce (`own/guard.ts`). */
+  /** The message for gossip. An answer to a question of the guard becomes an Announce (`authoring/signing-guard.ts`). */
   readonly answered: (peer: Did, message: TopicMessage) => TopicMessage;
   /** A peer that may read a topic has sent its digest. */
   readonly claimed: (peer: Did, digest: Digest) => void;

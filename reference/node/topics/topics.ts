@@ -13,11 +13,11 @@
 import type { Effect } from '#contracts/effects.ts';
 import { TRUST_TOPIC, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { createKeeper, type Keeper } from '../durable/keeper.ts';
-import type { Memory } from '../memory.ts';
-import type { Questions } from '../operator/questions.ts';
+import { createKeeper, type Keeper } from '../durable/snapshotter.ts';
+import type { Memory } from '../startup.ts';
+import type { Questions } from '../operator/queries.ts';
 import type { NodeOptions } from '../options.ts';
-import type { Own } from '../own/own.ts';
+import type { Own } from '../authoring/authoring.ts';
 import type { Stack } from '../stack.ts';
 import type { Output } from '../output.ts';
 import { createCoordination, othersIn } from './coordination.ts';

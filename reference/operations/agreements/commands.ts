@@ -19,7 +19,7 @@ const readDocument = async (file: string): Promise<Json> => {
   const bytes = await readNamedText(file, CONTENT_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('usage', `${file}: ${messageOf(error)}. Expected the file of a contract`);
   });
-  const { contentLayer } = await import('../home/papers.ts');
+  const { contentLayer } = await import('../home/key-and-genesis.ts');
   const parsed = contentLayer().parse(bytes);
   if (parsed.ok) {
     warnOfOddText(file, bytes.toString(), 'contract');
@@ -59,7 +59,7 @@ const printContract = ({
 const check = async (_home: Home, spoken: Spoken): Promise<number> => {
   const document = await readDocument(spoken.rest[0]!);
   const { readAgreement } = await import('./agreements.ts');
-  const { publicKeyOf } = await import('../home/papers.ts');
+  const { publicKeyOf } = await import('../home/key-and-genesis.ts');
   const read = readAgreement(document, (did) => publicKeyOf(did).ok);
   return show(read.ok ? accepted(view(read.value)) : read, spoken, printContract);
 };

@@ -14,7 +14,7 @@ import { createSigner } from '#reference/layers/records/signer.ts';
 import { openNode, runningOr } from '../ask.ts';
 import { notWritten } from '../books/target.ts';
 import type { Home } from '../home/home.ts';
-import { newPassphrase } from '../home/papers.ts';
+import { newPassphrase } from '../home/key-and-genesis.ts';
 import { FILES, headerOf, packBackup, type FileName, type Header } from './format.ts';
 
 /** The store of a home, and whose it is as far as it says so. */

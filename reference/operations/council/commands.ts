@@ -154,7 +154,7 @@ const verifyFile = async (home: Home, spoken: Spoken): Promise<number> => {
   const bytes = await readNamedText(file, FILE_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('usage', `${file}: ${messageOf(error)}. Expected a file that "council export" wrote`); // prettier-ignore
   });
-  const { readHomeNetwork } = await import('../home/papers.ts');
+  const { readHomeNetwork } = await import('../home/key-and-genesis.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { verifyCertificates } = await import('./certificate-file.ts');
   const network = await readHomeNetwork(home);

@@ -19,7 +19,7 @@ import { formatAddress } from '#reference/host/transport/address.ts';
 import { commandsHere } from '../council/here.ts';
 import type { Home } from '../home/home.ts';
 import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
-import { adviseLonely } from '../network/lonely.ts';
+import { adviseLonely } from '../network/no-peers-warning.ts';
 import { isOffline, ownHosts, reachableAt } from '../network/reachable.ts';
 import { eventView } from '../serving/events.ts';
 import { createPrinter } from '../serving/printing.ts';

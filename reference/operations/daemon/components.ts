@@ -29,11 +29,11 @@ import { portOf } from '../serving/client.ts';
 import { startControl, type ControlServer } from '../serving/control.ts';
 import { createComponent } from '#reference/host/supervision/component.ts';
 import type { RestartPolicy } from '#reference/host/supervision/supervision.ts';
-import { createBook } from '#reference/host/telemetry/book.ts';
+import { createBook } from '#reference/host/telemetry/metric-store.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
 import type { Home } from '../home/home.ts';
-import { readHomeNetwork, readIdentity } from '../home/papers.ts';
+import { readHomeNetwork, readIdentity } from '../home/key-and-genesis.ts';
 import { recall } from '../home/remembered.ts';
 import { openTransport, type TransportKind } from './transports.ts';
 

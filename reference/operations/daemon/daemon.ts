@@ -17,7 +17,7 @@ import type { SupervisionEvent } from '#reference/host/supervision/supervision.t
 import { createSupervisor, type Ending } from '#reference/host/supervision/supervisor.ts';
 import { componentsOf, type DaemonOptions } from './components.ts';
 import type { Home } from '../home/home.ts';
-import { readHomeNetwork, readIdentity } from '../home/papers.ts';
+import { readHomeNetwork, readIdentity } from '../home/key-and-genesis.ts';
 import { glance } from '../home/remembered.ts';
 
 export type { DaemonOptions } from './components.ts';

@@ -10,7 +10,7 @@ import { readNamedText } from '../read-input.ts';
 import { foundNetwork } from './found.ts';
 import type { Home } from './home.ts';
 import { membersText } from './members.ts';
-import { ensureIdentity, networkIn, publicKeyOf, writeNetwork } from './papers.ts';
+import { ensureIdentity, networkIn, publicKeyOf, writeNetwork } from './key-and-genesis.ts';
 import { spelledPlainly } from './spelling.ts';
 
 export interface Founded {

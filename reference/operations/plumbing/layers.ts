@@ -7,7 +7,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
 import { checkProof } from '#reference/layers/quarantine/proof.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import { contentLayer, publicKeyOf } from '../home/papers.ts';
+import { contentLayer, publicKeyOf } from '../home/key-and-genesis.ts';
 
 export type Result = Outcome<{ readonly [name: string]: Json }, string>;
 

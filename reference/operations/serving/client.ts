@@ -179,7 +179,7 @@ const readPath = async (
   })();
 };
 
-/** The store of a running node (`store-lines.ts`). */
+/** The store of a running node (`host/store-lines.ts`). */
 export const readStore = (control: Control): Promise<AsyncIterable<Uint8Array>> =>
   readPath(control, '/store');
 

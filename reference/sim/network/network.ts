@@ -22,11 +22,11 @@
  *
  * A promise of a transport's `close` is kept by virtual time: run the scheduler before awaiting it.
  *
- *   party.ts        one node: it listens, dials, and has its end of each link
- *   link.ts         two ends, with a queue and a window in each direction
- *   topology.ts     which address reaches which, and under which conditions (`conditions.ts`)
- *   path.ts         what becomes of one frame on its way
- *   traffic.ts      what is counted
+ *   endpoint.ts  one node: it listens, dials, and has its end of each link
+ *   link.ts      two ends, with a queue and a window in each direction
+ *   topology.ts  which address reaches which, and under which conditions (`conditions.ts`)
+ *   path.ts      what becomes of one frame on its way
+ *   traffic.ts   what is counted
  */
 import assert from 'node:assert/strict';
 import type { Did } from '#contracts/identifiers.ts';
@@ -34,7 +34,7 @@ import type { Transport } from '#contracts/transport.ts';
 import type { Random } from '../random.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { Conditions } from './conditions.ts';
-import { createParty, type Common, type Party } from './party.ts';
+import { createParty, type Common, type Party } from './endpoint.ts';
 import { createTopology, type Topology } from './topology.ts';
 import { createTrafficBook, type Traffic } from './traffic.ts';
 

@@ -45,7 +45,7 @@ const partingIn = (
   ];
 };
 
-/** The same times as in `strike.ts`. */
+/** The same times as in `nemesis/inject.ts`. */
 const swizzleIn = (
   { clog, free, stepMs, holdMs }: Extract<Deed, { do: 'swizzle' }>,
   atMs: number,

@@ -1,5 +1,5 @@
 /** What a simulation found, in the words of a recording. */
-import { saidIn } from '#reference/picture/foresight.ts';
+import { saidIn } from '#reference/picture/lookahead.ts';
 import type { About, Entry, Event, Found } from '#reference/picture/recording.ts';
 import type { Violation } from '../checkers.ts';
 import type { SimulationReport } from '../simulation.ts';

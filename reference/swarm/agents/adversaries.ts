@@ -17,7 +17,7 @@ import type {
   SwarmMessage,
   Vote,
 } from '#contracts/swarm.ts';
-import { addVoter, noVoters, type Goods } from './holding.ts';
+import { addVoter, noVoters, type Goods } from './acceptance.ts';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import { signState, stateId, stateMessage, VERSION_MAX } from '#reference/layers/swarm/state.ts';
 import { signVote, voteMessage } from '../vote.ts';

@@ -8,7 +8,7 @@
  * (Bortnikov et al., "Brahms", 2009, limit pushes for this reason).
  */
 import type { AgentNumber, SwarmAgent, SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
-import type { Goods, Holding, Taken } from './holding.ts';
+import type { Goods, Holding, Taken } from './acceptance.ts';
 
 /** Why something was not listened to. */
 export const DROPS = ['shunned', 'inbox_full', 'repeated', 'unasked'] as const;

@@ -7,8 +7,8 @@
 import type { AgentNumber, Proposal, StateId, SwarmMessage } from '#contracts/swarm.ts';
 import { propose } from '../agents/adversaries.ts';
 import { createAgent } from '../agents/agent.ts';
-import type { Holding } from '../agents/holding.ts';
-import { createHolding } from '../agents/ladder.ts';
+import type { Holding } from '../agents/acceptance.ts';
+import { createHolding } from '../agents/rules.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
 import { messageBytes } from '../engines/messages.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber, Proposal } from '#contracts/swarm.ts';
 import type { Adversary } from '../agents/adversaries.ts';
-import type { Holding, Seat } from '../agents/holding.ts';
+import type { Holding, Seat } from '../agents/acceptance.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 /** More agents than that are for the bulk engine. */

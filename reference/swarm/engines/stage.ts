@@ -3,9 +3,9 @@ import type { AgentNumber, Proposal, Standing, SwarmAgent, SwarmKeys } from '#co
 import { createLiars, pairOf, propose, type Liar } from '../agents/adversaries.ts';
 import { createAgent, type CorrectAgent, type Drop } from '../agents/agent.ts';
 import { createChecks, type Checks } from './checks.ts';
-import type { Seat } from '../agents/holding.ts';
+import type { Seat } from '../agents/acceptance.ts';
 import { createKeys, keysOf } from './keys.ts';
-import { createHolding, isFinal } from '../agents/ladder.ts';
+import { createHolding, isFinal } from '../agents/rules.ts';
 import { refuseNonsense, type MessageOptions } from './options.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { genesis } from '#reference/layers/swarm/state.ts';

@@ -27,7 +27,7 @@ import { recordsOf } from '#reference/host/mdns/service.ts';
 import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
 import { schemas } from '#reference/layers/frames/schemas.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
-import { GAP_MS_MAX } from '#reference/layers/gossip/window.ts';
+import { GAP_MS_MAX } from '#reference/layers/gossip/retention/window.ts';
 import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { createReadAddedDecision, faultIn } from '#reference/node/currencies/added-decision.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
@@ -610,7 +610,7 @@ it('has the numbers and formulas of the code in its sentences', () => {
     `checkpoint of at most ${NOTICE_HEADS_MAX} heads, or a ruling of at most 20 lines`,
     `at most ${READERS_MAX} readers`,
     `waits ${GAP_MS_MAX / 1_000} s`,
-    `more than ${inSource('layers/gossip/window', /AHEAD_MS_MAX = (\w+)/) / 60_000} minutes ahead`,
+    `more than ${inSource('layers/gossip/retention/window', /AHEAD_MS_MAX = (\w+)/) / 60_000} minutes ahead`,
     'above 1 KiB',
     `at most ${RATIO_MAX} times`,
     `\`protocol\` \`${messages.PROTOCOL}\``,

@@ -241,7 +241,9 @@ describe('the page', () => {
   });
 
   it('marks the events that lower the conduct of a peer', () => {
-    const [deeds = ''] = /^const DEEDS\b.*?^};/ms.exec(textOf('reference/node/peers/deeds.ts'))!;
+    const [deeds = ''] = /^const DEEDS\b.*?^};/ms.exec(
+      textOf('reference/node/peers/conduct-reports.ts'),
+    )!;
     const marked = rows.filter(([, meaning = '']) => meaning.includes('Lowers conduct.'));
     expect(namesIn(marked).toSorted()).toEqual(deeds.match(/(?<=^ {2})\w+(?=: ')/gm)?.toSorted());
   });

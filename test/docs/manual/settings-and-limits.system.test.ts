@@ -66,10 +66,10 @@ import {
   EVENTS_KEPT_MAX,
   STREAMS_MAX,
 } from '#reference/operations/serving/stream.ts';
-import { LABEL_VALUES_MAX, SPANS_MAX } from '#reference/host/telemetry/book.ts';
+import { LABEL_VALUES_MAX, SPANS_MAX } from '#reference/host/telemetry/metric-store.ts';
 import { LINES_MAX as LOG_LINES_MAX, SPAN_MS } from '#reference/host/log-rate.ts';
-import { PEERS_NAMED_MAX } from '#reference/node/operator/observing.ts';
-import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/herald.ts';
+import { PEERS_NAMED_MAX } from '#reference/node/operator/gauges.ts';
+import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/announce-batcher.ts';
 import {
   EVENT_BYTES_WAITING_MAX,
   EVENT_MS_MAX,
@@ -82,7 +82,7 @@ import {
   SUBSCRIPTION_WORD_SPACING_MS,
 } from '#reference/node/peers/rates.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
-import { WANTS_MAX } from '#reference/layers/gossip/wants.ts';
+import { WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
 import { NOTE_BYTES_MAX } from '#contracts/bodies.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { ATTESTATION_DAYS_MAX } from '#contracts/node.ts';

@@ -4,7 +4,7 @@ import { grouped } from '#reference/commands/swarm/chart.ts';
 import { swarm } from '#reference/commands/swarm/swarm.ts';
 import { AGENTS_MAX, CONTACTS_MAX, FAN_OUT_MAX } from '#reference/commands/swarm/world/plan.ts';
 import { world } from '#reference/commands/swarm/world/world.ts';
-import { INTERVAL_MS, QUIET_MS, WARM_UP_MS } from '#reference/swarm/worlds/journey.ts';
+import { INTERVAL_MS, QUIET_MS, WARM_UP_MS } from '#reference/swarm/worlds/spread.ts';
 import { CHURN_MS, UNRELIABLE_LOSS } from '#reference/swarm/worlds/members.ts';
 import {
   NEWEST_WEIGHT,

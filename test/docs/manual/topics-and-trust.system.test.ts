@@ -12,7 +12,7 @@ import {
   type Deed,
 } from '#contracts/trust.ts';
 import { withFoundingTrust } from '#reference/node/founding-trust.ts';
-import { createAllowances } from '#reference/node/peers/allowances.ts';
+import { createAllowances } from '#reference/node/peers/byte-quotas.ts';
 import { createPolicies, TRUST_POLICY } from '#reference/node/topics/policies.ts';
 import { open } from '#reference/operations/topics/commands.ts';
 import { CONDUCT_HALF_LIFE_MS, createConduct } from '#reference/layers/trust/conduct.ts';

@@ -6,7 +6,7 @@ import type { Response } from '#contracts/messages.ts';
 import type { Pull, Summary } from '#contracts/reconciliation.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
-import { createService } from '#reference/layers/gossip/service.ts';
+import { createService } from '#reference/layers/gossip/responder.ts';
 import type { State } from '#reference/layers/gossip/state.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';

@@ -9,7 +9,13 @@ import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
 import type { Lab } from '#labs/catalog.ts';
-import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/field.ts';
+import {
+  mutantsOf,
+  solutionOf,
+  stubOf,
+  wheatsOf,
+  withWheat,
+} from '#labs/harness/matrix/subjects.ts';
 
 /** Texts by their names: `clock.ts`, or `labs/mine/lab-07-gossip-sync/clock.ts`. */
 export type Files = { readonly [file: string]: string };

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { findLab, type Lab, LABS } from '#labs/catalog.ts';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { isWritten, takeSubmission } from '#labs/harness/class/submissions/submission.ts';
-import { stubOf } from '#labs/harness/matrix/field.ts';
+import { stubOf } from '#labs/harness/matrix/subjects.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 import { below, commit, type Files, writeFiles, zipped } from './classes.ts';
 

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findLab, type Lab } from '#labs/catalog.ts';
-import type { Desk } from '#labs/harness/context/desk.ts';
+import type { Desk } from '#labs/harness/context/context.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import { createStateFile } from '#labs/harness/context/state.ts';
 

@@ -2,7 +2,7 @@
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { commandIn, findCage } from '#labs/harness/grading/cage.ts';
+import { commandIn, findCage } from '#labs/harness/grading/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { createRunner } from '#labs/harness/grading/runner.ts';
 import { makeEmptyFolder, makeFolder, targetOf, TERMS } from './fixture/lab.ts';

@@ -1,6 +1,6 @@
 /** Limits of time after an endless loop: the order of the checks decides, not the order of the answers. */
 import { expect, it } from 'vitest';
-import { createPatience } from '#labs/harness/grading/patience.ts';
+import { createPatience } from '#labs/harness/grading/time-limit.ts';
 
 it('gives later checks less time after a loop, and earlier ones all of it', () => {
   const next = createPatience(2_000);

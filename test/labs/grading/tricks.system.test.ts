@@ -1,6 +1,6 @@
 /** Programs that do not do their work, in the cage that this computer offers: no points, and one line that says why. */
 import { expect, it } from 'vitest';
-import { findCage } from '#labs/harness/grading/cage.ts';
+import { findCage } from '#labs/harness/grading/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 import { TRICKS } from './fixture/tricks.ts';

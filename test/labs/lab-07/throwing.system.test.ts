@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { gradeSeeds } from '#labs/harness/matrix/bench.ts';
-import { solutionOf } from '#labs/harness/matrix/field.ts';
+import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
+import { solutionOf } from '#labs/harness/matrix/subjects.ts';
 
 const lab = findLab('07')!;
 const { checks } = await lab.checkpoint();

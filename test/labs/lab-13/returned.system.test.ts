@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import type { Check } from '#labs/checkpoint.ts';
-import { gradeSeeds } from '#labs/harness/matrix/bench.ts';
-import { solutionOf } from '#labs/harness/matrix/field.ts';
+import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
+import { solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { GROUPS_LOOP, inOverlay } from '#solutions/lab-13-hierarchical-swarm/mutants/edits.ts';
 import * as solution from '#solutions/lab-13-hierarchical-swarm/overlay.ts';

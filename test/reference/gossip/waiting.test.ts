@@ -3,7 +3,7 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createWaitingRoom } from '#reference/layers/gossip/waiting.ts';
-import { createWants, WANTS_MAX } from '#reference/layers/gossip/wants.ts';
+import { createWants, WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import {
   announce,

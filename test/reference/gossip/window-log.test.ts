@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { createWindowLog, type WindowLog } from '#reference/layers/gossip/window-log.ts';
+import { createWindowLog, type WindowLog } from '#reference/layers/gossip/retention/window-log.ts';
 import { mallory, quinn, trudy } from '#test/support/facing.ts';
 import { chain, idOf, inventedId, siblings, write } from '#test/support/village.ts';
 

@@ -1,6 +1,6 @@
 /** The parts of a world: delays, near peers, members, and the way of one state. */
 import { describe, expect, it } from 'vitest';
-import { createJourney, type JourneyOptions } from '#reference/swarm/worlds/journey.ts';
+import { createJourney, type JourneyOptions } from '#reference/swarm/worlds/spread.ts';
 import { createMembers, type MembersOptions } from '#reference/swarm/worlds/members.ts';
 import { nearestAmong } from '#reference/swarm/worlds/nearest.ts';
 import { createNearPeers, PAUSE_MS, type NearPeers } from '#reference/swarm/worlds/peers.ts';

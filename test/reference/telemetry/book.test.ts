@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { COUNTERS, HISTOGRAMS, OBSERVED, type Reading } from '#contracts/telemetry.ts';
-import { lowestOf, PEERS_NAMED_MAX } from '#reference/node/operator/observing.ts';
+import { lowestOf, PEERS_NAMED_MAX } from '#reference/node/operator/gauges.ts';
 import {
   createBook,
   LABEL_CHARACTERS_MAX,
   LABEL_VALUES_MAX,
   SPANS_MAX,
-} from '#reference/host/telemetry/book.ts';
+} from '#reference/host/telemetry/metric-store.ts';
 
 const valuesOf = (readings: readonly Reading[], name: string): ReadonlyMap<string, number> => {
   const found = readings.find((reading) => reading.name === name);

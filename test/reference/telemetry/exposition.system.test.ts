@@ -1,6 +1,6 @@
 /** What Prometheus reads, whatever has been counted. */
 import { describe, expect, it } from 'vitest';
-import { createBook } from '#reference/host/telemetry/book.ts';
+import { createBook } from '#reference/host/telemetry/metric-store.ts';
 import { createExposition } from '#reference/host/telemetry/exposition.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { promtool, promtoolMissing } from '#test/support/promtool.ts';

@@ -17,12 +17,12 @@ import {
   type Telemetry,
 } from '#contracts/telemetry.ts';
 import { readSettings } from '#reference/config.ts';
-import { observeNode } from '#reference/node/operator/observing.ts';
+import { observeNode } from '#reference/node/operator/gauges.ts';
 import { startControl } from '#reference/operations/serving/control.ts';
 import { eventView } from '#reference/operations/serving/events.ts';
 import { fill } from '#reference/layers/reconciliation/filter.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
-import { createBook } from '#reference/host/telemetry/book.ts';
+import { createBook } from '#reference/host/telemetry/metric-store.ts';
 import { counters, histograms, observed } from '#reference/host/telemetry/instruments.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';

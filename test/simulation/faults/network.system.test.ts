@@ -12,7 +12,7 @@ import {
 } from '#reference/sim/nemesis/shapes.ts';
 import { planOf } from '#reference/sim/nemesis/draw.ts';
 import { createMembers } from '#reference/sim/members.ts';
-import { createStrikes } from '#reference/sim/nemesis/strike.ts';
+import { createStrikes } from '#reference/sim/nemesis/inject.ts';
 import { allAgree, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import {
   balancesTextOf,

@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { seedFor } from '../../commands/verdict/grader.ts';
 import type { ClassFile } from '../class-file.ts';
 import { type Grade, readGrade, writtenGrade } from '../document.ts';
-import type { Cage } from '../../grading/cage.ts';
+import type { Cage } from '../../grading/sandbox.ts';
 import { gradeStudent, type StudentTerms } from '../grade-student.ts';
 import { kitHere } from '../kit.ts';
 import { writeWhole } from '../reports.ts';

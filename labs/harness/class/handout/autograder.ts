@@ -10,7 +10,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import { findCage } from '../../grading/cage.ts';
+import { findCage } from '../../grading/sandbox.ts';
 import { readClassFile } from '../class-file.ts';
 import { LIST_FILE, readClassList, type Listed } from '../cohort/list.ts';
 import { ownerOf } from '../cohort/owners.ts';

@@ -68,7 +68,7 @@ export const writeKit = async (
   write(CLASS_FILE, writtenClassFile(classFile));
 };
 
-/** `a/b/c.ts` is in `a` and in `a/b`. */
+/** `a/b/c.md` is in `a` and in `a/b`. */
 const foldersOf = (path: string): string[] => {
   const folder = dirname(path);
   return folder === '.' ? [] : [folder, ...foldersOf(folder)];

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Finding } from '#checkpoint';
-import { mutantsOf, solutionOf } from '../../matrix/field.ts';
+import { mutantsOf, solutionOf } from '../../matrix/subjects.ts';
 import type { Mutant } from '../../matrix/mutant.ts';
 import type { Cohort, Graded } from '../cohort/graded.ts';
 import { grouped } from './grouped.ts';

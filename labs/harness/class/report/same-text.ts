@@ -10,7 +10,7 @@ import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { readText } from '../../grading/source-text.ts';
-import { solutionOf, stubOf, wheatsOf } from '../../matrix/field.ts';
+import { solutionOf, stubOf, wheatsOf } from '../../matrix/subjects.ts';
 import type { Cohort, Graded } from '../cohort/graded.ts';
 import { type Piece, piecesOf } from './structure.ts';
 

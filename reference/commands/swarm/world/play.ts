@@ -6,7 +6,7 @@ import {
   INTERVAL_MS,
   type JourneyOptions,
   type Moment,
-} from '#reference/swarm/worlds/journey.ts';
+} from '#reference/swarm/worlds/spread.ts';
 import { createMembers, type Members } from '#reference/swarm/worlds/members.ts';
 import { createPlane, createRegions, type World } from '#reference/swarm/worlds/worlds.ts';
 import type { Watching } from '../play.ts';

@@ -1,5 +1,5 @@
 /** Where the state is, for a terminal: a strip over time for each region, or maps of the plane. It uses no colour. */
-import type { Moment } from '#reference/swarm/worlds/journey.ts';
+import type { Moment } from '#reference/swarm/worlds/spread.ts';
 import { fitted } from '../../../terminal/fitted.ts';
 import { grouped, percent } from '../chart.ts';
 import type { Played } from './play.ts';

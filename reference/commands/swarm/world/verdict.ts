@@ -1,5 +1,5 @@
 /** The verdict of a run in a world: whether all agents received the state, and if not, why and which word helps. */
-import { QUIET_MS } from '#reference/swarm/worlds/journey.ts';
+import { QUIET_MS } from '#reference/swarm/worlds/spread.ts';
 import { grouped, percent } from '../chart.ts';
 import type { Verdict } from '../verdict.ts';
 import type { WorldPlan } from './plan.ts';

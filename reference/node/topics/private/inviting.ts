@@ -6,7 +6,7 @@
  * pause.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
-import type { PrivateTopic } from './book.ts';
+import type { PrivateTopic } from './registry.ts';
 
 const PAUSE_MS_MIN = 5_000;
 const PAUSE_MS_MAX = 600_000;

@@ -13,9 +13,9 @@ import {
   type TopicOpenStatus,
   type TopicPolicy,
 } from '#contracts/topics.ts';
-import type { Channel, PrivateTopic } from './book.ts';
+import type { Channel, PrivateTopic } from './registry.ts';
 import type { PrivateTopics, PrivateTopicsOptions } from './private-topics.ts';
-import { isForSome, isSameAccess } from './shelf.ts';
+import { isForSome, isSameAccess } from './storage.ts';
 
 export interface NamedOptions extends PrivateTopicsOptions {
   readonly privateTopics: PrivateTopics;

@@ -2,7 +2,7 @@
  * Private topics: only their readers can find them. People use a name such as `board:a`, and nodes use a hash
  * (`rule.ts`).
  *
- * The node stores what it knows about them in a book (`book.ts`). When the book changes, it opens and closes the topics
+ * The node stores what it knows about them in a book (`registry.ts`). When the book changes, it opens and closes the topics
  * behind each name. Lists of readers are taken out of each message before gossip gets it. So a message may contain both
  * a new list and records by an author on that list.
  *
@@ -21,9 +21,9 @@ import type { OpenTopics } from '../open-topics.ts';
 import type { Policies } from '../policies.ts';
 import type { Gossips } from '../gossips.ts';
 import type { TopicPeers } from '../topic-peers.ts';
-import type { Channel, PrivateTopic } from './book.ts';
+import type { Channel, PrivateTopic } from './registry.ts';
 import { createInviting } from './inviting.ts';
-import { readersFor, type Shelf } from './shelf.ts';
+import { readersFor, type Shelf } from './storage.ts';
 
 export interface PrivateTopicsOptions {
   readonly self: Did;

@@ -11,7 +11,7 @@ import { writeReport } from '#labs/harness/class/cohort/report.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
 import { concernsOf } from '#labs/harness/class/report/concerns.ts';
 import { stop } from '#labs/harness/grading/grade.ts';
-import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/field.ts';
+import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
 
 const lab = findLab('01')!;
 const home = mkdtempSync(path.join(tmpdir(), 'report-'));

@@ -5,7 +5,7 @@ import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Graded } from '#labs/harness/class/cohort/graded.ts';
 import { sameText } from '#labs/harness/class/report/same-text.ts';
 import { piecesOf } from '#labs/harness/class/report/structure.ts';
-import { solutionOf, wheatsOf } from '#labs/harness/matrix/field.ts';
+import { solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
 
 const structure = (text: string) => piecesOf(text).map(({ fingerprint }) => fingerprint);
 

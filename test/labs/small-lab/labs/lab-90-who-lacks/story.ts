@@ -1,6 +1,6 @@
 /** A story of its own: everybody runs the learner's layer, and nobody is told an address. */
 import type { Story } from '#labs/harness/graft/story.ts';
-import { agree, allLinked, pay } from '#reference/commands/stage.ts';
+import { agree, allLinked, pay } from '#reference/commands/local-cluster.ts';
 
 export const story: Story = {
   everywhere: true,

@@ -1,0 +1,175 @@
+/**
+ * The post of a world: which nodes are linked, and what becomes of a message between two of them.
+ *
+ *   linked    both can send to each other
+ *   cut       a link on which every message is lost, and nobody notices
+ *   fate      what a schedule has decided about a message in one direction: lost, twice, late
+ *   holding   messages wait until a step decides about them
+ *
+ * Every message is noted when it is sent, together with its fate.
+ */
+import type { TopicMessage } from '#contracts/messages.ts';
+import { pairName } from './links.ts';
+import { whyMalformed } from './malformed.ts';
+import type { Register } from './register.ts';
+import type { Fate } from './run.ts';
+import { piecesOf, saidIn } from './describe-message.ts';
+import type { Timeline } from './timeline.ts';
+
+const LATE_MS = 500;
+
+/** A message under way. */
+export interface Letter {
+  readonly from: string;
+  readonly to: string;
+  readonly message: TopicMessage;
+  /** The place of the `say` among the events. */
+  readonly of: number;
+}
+
+export interface LateLetter extends Letter {
+  readonly atMs: number;
+}
+
+export interface Post {
+  link(left: string, right: string): void;
+  /** The link ends; messages that wait on it are lost. */
+  unlink(left: string, right: string): void;
+  isLinked(left: string, right: string): boolean;
+  /** From now on every message between the two is lost, and so are those that wait. */
+  cut(left: string, right: string): void;
+  /** The cut ends, and messages that were still to be lost, doubled or late are not. */
+  mend(left: string, right: string): void;
+  /**
+   * Decides about a message in this direction: the first, second, ... of those that nothing has decided
+   * about, messages that wait before those that will be sent. One that arrives need not be waited for.
+   */
+  decide(from: string, to: string, fate: Exclude<Fate, 'waits'>, place: number): void;
+  /** From now on messages wait. */
+  hold(): void;
+  /** Every message that waits arrives, and none waits any more. */
+  release(): void;
+  /** Sends a message. If no frame can carry it, that is noted instead. */
+  send(from: string, to: string, message: TopicMessage): void;
+  /** Notes a message that the caller delivers by hand: it arrives, whatever was decided. */
+  byHand(from: string, to: string, message: TopicMessage): Letter;
+  /** Takes out the next message that arrives at once. */
+  next(): Letter | undefined;
+  /** The next message that comes late. */
+  nextLate(): LateLetter | undefined;
+  /** Takes out what `nextLate` returns. */
+  takeLate(): void;
+}
+
+/** `pieceMax`: an answer to a pull with more entries than this is sent in pieces. */
+export const createPost = (
+  timeline: Timeline,
+  entryOf: Register['entryOf'],
+  pieceMax: number,
+): Post => {
+  const linked = new Set<string>();
+  const cuts = new Set<string>();
+  /** By direction, `ann ben`: about the next messages. Nothing is decided where a place is empty. */
+  const fates = new Map<string, (Fate | undefined)[]>();
+  /** What arrives at once. */
+  const queue: Letter[] = [];
+  /** Everything is late by the same time, so the first to be sent is the first to arrive. */
+  const late: LateLetter[] = [];
+  /** What waits, in the order in which it was sent. */
+  let waiting: Letter[] = [];
+  let isHolding = false;
+
+  const note = (from: string, to: string, message: TopicMessage, fate: Fate): Letter => {
+    const said = saidIn(message, entryOf);
+    const held = fate === 'waits' && { held: true as const };
+    const of = timeline.note({ on: 'say', node: from, to, said, fate, ...held });
+    return { from, to, message, of };
+  };
+
+  const fateOf = (from: string, to: string): Fate => {
+    const pair = pairName(from, to);
+    if (!linked.has(pair) || cuts.has(pair)) return 'is lost';
+    return fates.get(`${from} ${to}`)?.shift() ?? (isHolding ? 'waits' : 'arrives');
+  };
+
+  /** Sends a message on its way, as was decided about it. */
+  const carry = (letter: Letter, fate: Fate): void => {
+    if (fate === 'arrives') queue.push(letter);
+    if (fate === 'arrives twice') queue.push(letter, letter);
+    if (fate === 'comes late') late.push({ ...letter, atMs: timeline.nowMs + LATE_MS });
+    if (fate === 'waits') waiting.push(letter);
+  };
+
+  /** These have waited; now this becomes of them. */
+  const settle = (isMeant: (letter: Letter) => boolean, fate: Fate): void => {
+    const meant = waiting.filter(isMeant);
+    waiting = waiting.filter((letter) => !isMeant(letter));
+    for (const letter of meant) {
+      timeline.decide(letter.of, fate);
+      if (fate === 'is lost') timeline.note({ on: 'miss', node: letter.to, of: letter.of });
+      carry(letter, fate);
+    }
+  };
+
+  const loseWaiting = (left: string, right: string): void => {
+    const pair = pairName(left, right);
+    settle(({ from, to }) => pairName(from, to) === pair, 'is lost');
+  };
+
+  return {
+    link: (left, right) => void linked.add(pairName(left, right)),
+    unlink(left, right) {
+      linked.delete(pairName(left, right));
+      loseWaiting(left, right);
+    },
+    isLinked: (left, right) => linked.has(pairName(left, right)),
+    cut(left, right) {
+      cuts.add(pairName(left, right));
+      loseWaiting(left, right);
+    },
+    mend(left, right) {
+      cuts.delete(pairName(left, right));
+      fates.delete(`${left} ${right}`);
+      fates.delete(`${right} ${left}`);
+    },
+    decide(from, to, fate, place) {
+      const open = waiting.filter((letter) => letter.from === from && letter.to === to);
+      const decided = open[place - 1];
+      if (decided) {
+        settle((letter) => letter === decided, fate);
+        return;
+      }
+      // Nobody can tell which message will be sent, so none is passed before it waits.
+      if (fate === 'arrives') return;
+      const way = `${from} ${to}`;
+      const next = [...(fates.get(way) ?? [])];
+      let at = -1;
+      for (let left = place - open.length; left > 0; left--) {
+        do at += 1;
+        while (next[at] !== undefined);
+      }
+      next[at] = fate;
+      fates.set(way, Array.from(next));
+    },
+    hold: () => void (isHolding = true),
+    release() {
+      isHolding = false;
+      settle(() => true, 'arrives');
+    },
+    send(from, to, message) {
+      const malformed = whyMalformed(message);
+      if (malformed) {
+        timeline.note({ on: 'malformed', node: from, ...malformed });
+        return;
+      }
+      for (const piece of piecesOf(message, pieceMax)) {
+        const fate = fateOf(from, to);
+        carry(note(from, to, piece, fate), fate);
+      }
+    },
+    byHand: (from, to, message) => note(from, to, message, 'arrives'),
+    next: () => queue.shift(),
+    nextLate: () => late[0],
+    takeLate: () => void late.shift(),
+  };
+};

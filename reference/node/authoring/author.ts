@@ -1,0 +1,202 @@
+/**
+ * The author: turns what a person states into a signed record, and publishes it.
+ *
+ * The receiver of a service signs the entry: the provider is debited, the author credited. Before it is published, the
+ * author's own ledger judges it, because a refused entry would use up a number. Notes, attestations, proposals and
+ * votes are signed here too, in topics of their own.
+ */
+import type { Effect } from '#contracts/effects.ts';
+import type { Host } from '#contracts/host.ts';
+import { currencyIn, ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import type {
+  DisputeStatus,
+  Network,
+  Payment,
+  PaymentStatus,
+  PublishStatus,
+} from '#contracts/node.ts';
+import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import {
+  asJson,
+  linksOf,
+  type EntryBody,
+  type EntryLine,
+  type RecordBodies,
+  type RecordKind,
+  type Records,
+  type SignedRecord,
+  type Signer,
+} from '#contracts/records.ts';
+import type { OwnTip } from '#contracts/snapshot.ts';
+import { isReserved } from '#contracts/topics.ts';
+import type { Trust } from '#contracts/trust.ts';
+import { isDurable, isLedger } from '../topics/policies.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import type { Dating } from './timestamps.ts';
+import { linksAfter, linksFor, type Links, type Read } from './links.ts';
+
+export interface AuthorOptions {
+  readonly host: Pick<Host, 'monotonic'>;
+  readonly dating: Dating;
+  readonly network: Network;
+  readonly signer: Signer;
+  readonly records: Records;
+  /** Opens own records as peers will, without the check of the signature. */
+  readonly unsigned: Pick<Records, 'open'>;
+  readonly gossips: Gossips;
+  readonly ledger: Ledger;
+  readonly read: Read;
+  /** The end of the own chain in a topic that forgets. */
+  readonly ownTip: (topic: Topic) => OwnTip | undefined;
+  readonly trust: Pick<Trust, 'mayPublish'>;
+}
+
+/** A signed record and the effects that publish it. */
+export interface Authored {
+  readonly record: SignedRecord;
+  readonly effects: readonly Effect[];
+}
+
+type WriteStatus = Exclude<PublishStatus, 'topic_reserved'>;
+
+export interface Author {
+  pay(payment: Payment): Outcome<Authored, PaymentStatus>;
+  /** An objection to an entry that names the author. */
+  dispute(topic: Topic, entry: RecordId, reason: string): Outcome<Authored, DisputeStatus>;
+  /** An entry with exactly these lines. */
+  enter(currency: string, body: EntryBody): Outcome<Authored, PaymentStatus>;
+  /** A record of a topic that is no ledger. */
+  write<Kind extends RecordKind>(
+    kind: Kind,
+    topic: Topic,
+    body: RecordBodies[Kind],
+  ): Outcome<Authored, WriteStatus>;
+  /** A text in a topic that people opened. */
+  note(topic: Topic, text: string): Outcome<Authored, PublishStatus>;
+}
+
+export const createAuthor = (options: AuthorOptions): Author => {
+  const { host, dating, network, signer, records, unsigned, gossips, ledger, read, ownTip, trust } =
+    options;
+
+  const enter: Author['enter'] = (currency, body) => {
+    const topic = ledgerTopic(currency);
+    if (!isLedger(topic) || !gossips.has(topic)) {
+      const open = [...gossips.keys()].filter(isLedger).map(currencyIn);
+      return refused('currency_unknown', `expected one of ${open.join(', ')}, got ${currency}`);
+    }
+    return judged('icn/entry/1', topic, body);
+  };
+
+  /** Signs and publishes a record of a ledger, if the own ledger accepts it. */
+  const judged = <Kind extends RecordKind>(
+    kind: Kind,
+    topic: Topic,
+    body: RecordBodies[Kind],
+  ): Outcome<Authored, DisputeStatus> => {
+    const gossip = gossipOf(gossips, topic);
+    if ((gossip.waiting().own ?? 0) > 0) return refused('sequence_conflict', OWN_WAITS);
+    const end = settledEnd(topic);
+    if (end === undefined && gossip.knowledge.forked().includes(signer.did)) {
+      return refused('sequence_conflict', OWN_FORK);
+    }
+    const links = linksFor(gossip.knowledge, signer.did, read, end);
+    const record = draft(kind, topic, { ...links, ...grantFor(kind, topic, links) }, body);
+    const { status, reason } = ledger.judge(record);
+    return status === 'accepted' ? accepted(published(record)) : refused(status, reason);
+  };
+
+  /**
+   * If the own chain has forks and the council has decided all of them: the end of the branch that stands, where the
+   * author goes on. Else undefined.
+   */
+  const settledEnd = (topic: Topic): RecordId | undefined => {
+    const own = new Set([signer.did]);
+    const forks = ledger.conflicts(topic, own);
+    const areDecided = forks.every(({ children }) => children.some((id) => ledger.isSettled(id)));
+    if (forks.length === 0 || !areDecided) return undefined;
+    const tips = ledger.tips(topic, own).get(signer.did) ?? [];
+    return tips.find((id) => ledger.standing(id) === 'stands');
+  };
+
+  /**
+   * The newest certificate that grants credit to this node, unless a linked entry names it. An entry names no other
+   * certificate, because a peer without it would have to wait, and the verdict would be the same.
+   */
+  const grantFor = (
+    kind: RecordKind,
+    topic: Topic,
+    links: Links,
+  ): Pick<SignedRecord, 'certificate'> => {
+    const certificate =
+      kind === 'icn/entry/1' ? ledger.certificateFor(topic, signer.did, linksOf(links)) : undefined;
+    return certificate === undefined ? {} : { certificate };
+  };
+
+  const write: Author['write'] = (kind, topic, body) => {
+    const gossip = gossips.get(topic);
+    if (!gossip) return refused('topic_unknown', `${topic} is not open here`);
+    if (!trust.mayPublish(topic, signer.did)) {
+      return refused('not_permitted', `this node may not publish in ${topic}`);
+    }
+    const links = isDurable(topic)
+      ? linksFor(gossip.knowledge, signer.did, read)
+      : linksAfter(ownTip(topic), gossip.knowledge, signer.did, read);
+    return accepted(published(draft(kind, topic, links, body)));
+  };
+
+  const draft = <Kind extends RecordKind>(
+    kind: Kind,
+    topic: Topic,
+    links: Links & Pick<SignedRecord, 'certificate'>,
+    body: RecordBodies[Kind],
+  ): SignedRecord => {
+    const { previousTimestamp, ...place } = links;
+    const timestamp = Math.max(dating(links.parents), previousTimestamp);
+    const author = signer.did;
+    return records.sign(
+      { kind, network: network.id, topic, author, ...place, timestamp, body },
+      signer,
+    );
+  };
+
+  /** Throws if peers would refuse the record, because then they would refuse all later ones of this chain too. */
+  const published = (record: SignedRecord): Authored => {
+    const form = unsigned.open(asJson(record));
+    if (!form.ok)
+      throw new Error(
+        `the record was not published, because peers would refuse it: ${form.reason}`,
+      );
+    const effects = gossipOf(gossips, record.topic).publish(host.monotonic(), record);
+    return { record, effects };
+  };
+
+  return {
+    enter,
+    pay({ currency, to, amount, memo, refunds }) {
+      const accounts: EntryLine[] = [
+        { account: to, debit: String(amount) },
+        { account: signer.did, credit: String(amount) },
+      ];
+      const body = { accounts, ...(memo !== undefined && { memo }), ...(refunds && { refunds }) };
+      return enter(currency, body);
+    },
+
+    dispute: (topic, entry, reason) => judged('icn/dispute/1', topic, { entry, reason }),
+
+    note: (topic, text) =>
+      isReserved(topic)
+        ? refused('topic_reserved', `${topic} takes no notes: open a topic of your own`)
+        : write('icn/note/1', topic, { text }),
+    write,
+  };
+};
+
+/** The own ledger would accept such an entry, but it would count nowhere. */
+const OWN_FORK =
+  'this key has signed two records with the same number, so nothing that it signs counts until the stewards choose one of them. "npm run node ledger conflicts" shows both. Ask a steward to type "npm run node council propose checkpoint deciding ID", with the id of the right one. If somebody else has a copy of this key, ask for "npm run node council propose replace OLD by NEW" instead';
+
+/** After a loss, own records may arrive before the ones that they follow. */
+const OWN_WAITS =
+  'records of this key wait for earlier records. A new record could get a number that is already used. Link this node with a peer that has the missing records, and try again when "npm run node topics" shows none waiting';

@@ -1,0 +1,126 @@
+/**
+ * The own chain: a node must not sign one number twice, and its store cannot promise that alone.
+ *
+ * A disk that was restored from a backup lacks the last own records, but peers have them. So before its first record
+ * after a start, a node waits for the digests of its linked peers. A digest says how many records of each author the
+ * peer has. If a peer claims more own records than this node has, the node waits until they arrive, but not longer than
+ * CATCHING_UP_MS_MAX. So a liar can delay a node, and cannot stop it.
+ *
+ * If no peer is linked, a payment is signed at once. A vote is not, if there are other stewards: alone it decides
+ * nothing, and a second vote for one number does harm. So in the council's topic, at least one peer must have answered.
+ */
+import { Fault } from '#contracts/faults.ts';
+import type { Cancel, Host } from '#contracts/host.ts';
+import type { Did, Topic } from '#contracts/identifiers.ts';
+import type { Digest } from '#contracts/messages.ts';
+
+/** How long a node waits for the digests of linked peers before its first record. */
+export const HEARING_MS_MAX = 2_000;
+/** How long it waits in all if a peer claims more own records than this node has. */
+export const CATCHING_UP_MS_MAX = 10_000;
+/** How often the node checks whether it still has to wait. */
+const CHECK_MS = 100;
+
+export interface OwnChainOptions {
+  readonly self: Did;
+  readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
+  /** Peers linked now. */
+  readonly peers: () => readonly Did[];
+  /** How many own records this node has. */
+  readonly lengthOf: (topic: Topic) => number;
+  /** Whether at least one peer must have sent its digest. */
+  readonly needsWitness: (topic: Topic) => boolean;
+  /** Whether the guard still waits for answers of peers (`signing-guard.ts`). */
+  readonly isAsking: (topic: Topic) => boolean;
+}
+
+export interface OwnChain {
+  /** A peer has sent its digest. */
+  heard(peer: Did, digest: Digest): void;
+  /** Whether a peer has sent its digest, or none has to. */
+  isWitnessed(topic: Topic): boolean;
+  /**
+   * Calls `run` when there is nothing more to wait for. After the first time, and if no peer is linked, that is at
+   * once. If a digest is needed and none came within HEARING_MS_MAX, `run` is called too, and `isWitnessed` stays
+   * false. If the node stops before, `lost` is called instead.
+   */
+  whenKnown(topic: Topic, run: () => void, lost: (error: Error) => void): void;
+  stop(): void;
+}
+
+/** What peers have said about the own chain in one topic. */
+interface Claims {
+  readonly peers: Set<Did>;
+  /** The highest number of an own record that a peer claims to have. */
+  longest: number;
+  /** There is nothing more to wait for until the next start. */
+  isKnown: boolean;
+}
+
+export const createOwnChain = (options: OwnChainOptions): OwnChain => {
+  const { self, host, peers, lengthOf, needsWitness, isAsking } = options;
+  const claims = new Map<Topic, Claims>();
+  /** Signatures that wait, by the timer of their next check. */
+  const waiting = new Map<Cancel, (error: Error) => void>();
+
+  const claimsIn = (topic: Topic): Claims => {
+    const found = claims.get(topic) ?? { peers: new Set<Did>(), longest: 0, isKnown: false };
+    claims.set(topic, found);
+    return found;
+  };
+
+  /** Whether there is nothing more to wait for. */
+  const isOver = (topic: Topic, elapsedMs: number): boolean => {
+    const { peers: answered, longest: claimed } = claimsIn(topic);
+    if (claimed > lengthOf(topic)) {
+      if (elapsedMs < CATCHING_UP_MS_MAX) return false;
+      host.log('warn', 'own_chain_behind', { topic, claimed, held: lengthOf(topic) });
+      return true;
+    }
+    if (elapsedMs >= HEARING_MS_MAX) return true;
+    return isWitnessed(topic) && peers().every((peer) => answered.has(peer));
+  };
+
+  const isWitnessed = (topic: Topic): boolean =>
+    claimsIn(topic).peers.size > 0 || !needsWitness(topic);
+
+  return {
+    heard(peer, { topic, clock }) {
+      const found = claimsIn(topic);
+      if (found.isKnown) return;
+      found.peers.add(peer);
+      found.longest = Math.max(found.longest, clock[self] ?? 0);
+    },
+    isWitnessed,
+    whenKnown(topic, run, lost) {
+      const found = claimsIn(topic);
+      const beganAt = host.monotonic();
+      const check = (): void => {
+        const elapsedMs = host.monotonic() - beganAt;
+        if (isAsking(topic)) {
+          // The guard then refuses the signature, and says what to do.
+          if (peers().length === 0 || elapsedMs >= CATCHING_UP_MS_MAX) return run();
+        } else if (found.isKnown) {
+          return run();
+        } else if (isOver(topic, elapsedMs)) {
+          found.isKnown = isWitnessed(topic);
+          return run();
+        }
+        const cancel = host.after(CHECK_MS, () => {
+          waiting.delete(cancel);
+          check();
+        });
+        waiting.set(cancel, lost);
+      };
+      check();
+    },
+    stop() {
+      const stopped = new Fault('node_not_running', 'the node has stopped');
+      for (const [cancel, lost] of waiting) {
+        cancel();
+        lost(stopped);
+      }
+      waiting.clear();
+    },
+  };
+};

@@ -1,0 +1,276 @@
+/**
+ * The performer: the effects of a layer become writes, messages and timers.
+ *
+ * One call is one step, and one step is one commit. The commit holds what the effects store, and what follows from
+ * that: the new balances of the ledger, the heads of the topic, and what quarantine keeps for the operator. Messages
+ * and events wait until the commit is durable (`steps.ts`). Announcements may wait a moment longer
+ * (`peers/announce-batcher.ts`).
+ */
+import type { Effect } from '#contracts/effects.ts';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import type { CouncilLayer, CouncilStep } from '#contracts/council.ts';
+import { Fault } from '#contracts/faults.ts';
+import type { Cancel, DurableStore, Host, Write } from '#contracts/host.ts';
+import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Ledger, LedgerChange } from '#contracts/ledger.ts';
+import type { TopicMessage } from '#contracts/messages.ts';
+import type { MergeDecision } from '#contracts/merge.ts';
+import type { NodeCount, NodeEvent } from '#contracts/node.ts';
+import type { MergeBatch, Quarantine } from '#contracts/quarantine.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import type { RecordStore } from './record-store.ts';
+import type { CountedFields } from '../operator/counters.ts';
+import { createHerald } from '../peers/announce-batcher.ts';
+import { createSteps } from './steps.ts';
+import { isDurable, isLedger } from '../topics/policies.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+
+export interface PerformerOptions {
+  readonly host: Host;
+  readonly gossips: Gossips;
+  readonly ledger: Ledger;
+  readonly quarantine: Quarantine;
+  readonly store: RecordStore;
+  /** As the host's store. `done` runs when the commit is also noted outside of the store. */
+  readonly commit: DurableStore['commit'];
+  /** Sends a message of any length to each of these peers. */
+  readonly send: (peers: readonly Did[], message: TopicMessage) => void;
+  /** Takes a record of a topic that is no ledger. Gives the writes that belong to it. */
+  readonly attested: (record: SignedRecord) => readonly Write[];
+  readonly council: Pick<CouncilLayer, 'add' | 'entryAdded'>;
+  readonly tell: (event: NodeEvent) => void;
+  readonly count: (event: NodeCount, fields: CountedFields) => void;
+  /** Takes the report on the entries of each step, also if none of them was news. */
+  readonly merged: (decision: MergeDecision) => void;
+  /** The store can promise nothing any more. Called once. */
+  readonly failed: (error: Error) => void;
+}
+
+export interface Performer {
+  /**
+   * Performs the effects of one step of a topic's gossip. `done` runs when the writes are durable and the messages
+   * are on their way. If the store fails or the node has stopped, `lost` runs instead, with a Fault.
+   */
+  perform(
+    topic: Topic,
+    effects: readonly Effect[],
+    done?: () => void,
+    lost?: (error: Error) => void,
+  ): void;
+  /** As `perform`. Resolves where `done` runs, and rejects with the Fault where `lost` runs. */
+  performed(topic: Topic, effects: readonly Effect[]): Promise<void>;
+  /** Calls `then` after each step of a topic. */
+  follow(topic: Topic, then: () => void): void;
+  /** A topic was closed: drops its timers, and announcements that still wait. */
+  forget(topic: Topic): void;
+  /** Drops announcements that still wait for this peer. */
+  disconnected(peer: Did): void;
+  /** Commits writes that follow from no effect, after all earlier steps. Resolves when they are durable. */
+  write(writes: readonly Write[]): Promise<void>;
+  /** No timer runs any more, and no later step is performed. */
+  stop(): void;
+}
+
+/** What one step has gathered so far. */
+interface Step {
+  readonly writes: Write[];
+  /** By key, because only the last balance of an account has to be written. */
+  readonly balances: Map<string, Write>;
+  /** Messages to peers and events for watchers. They run when the commit is durable. */
+  readonly afterCommit: (() => void)[];
+  readonly stored: RecordId[];
+  /** Certificates that got their last vote in this step. Entries may wait for them. */
+  readonly certified: RecordId[];
+  /** The report on entries of the ledger. The first entry of the step begins it. */
+  batch: MergeBatch | undefined;
+}
+
+const newStep = (): Step => ({
+  writes: [],
+  balances: new Map(),
+  afterCommit: [],
+  stored: [],
+  certified: [],
+  batch: undefined,
+});
+
+const nothing = (): void => undefined;
+
+/** Events about genuine records that did not enter the topic, or have to wait. */
+const GENUINE: ReadonlySet<NodeCount> = new Set([
+  'ancestors_missing',
+  'record_behind',
+  'record_dated_ahead',
+  'record_surplus_child',
+]);
+
+export const createPerformer = (options: PerformerOptions): Performer => {
+  const { host, gossips, ledger, quarantine, store, attested, council, tell, count } = options;
+  const herald = createHerald({ host, send: options.send });
+  const steps = createSteps(options, options.failed);
+  /** By topic and name: two gossips may use the same one. */
+  const timers = new Map<string, Cancel>();
+  const followers = new Map<Topic, () => void>();
+  let stopped = false;
+
+  const perform: Performer['perform'] = (topic, effects, done = nothing, lost = nothing) => {
+    if (stopped) {
+      lost(new Fault('node_not_running', 'the node has stopped'));
+      return;
+    }
+    const step = newStep();
+    for (const effect of effects) gather(topic, effect, step);
+    complete(topic, step);
+    const committed = (): void => {
+      store.durable(step.stored);
+      for (const run of step.afterCommit) run();
+      done();
+    };
+    steps.run(step.writes, committed, lost);
+    // Steps of their own, after the one that stores the votes: a restart finds them in this order.
+    for (const id of step.certified) release(id);
+    followers.get(topic)?.();
+  };
+
+  const gather = (topic: Topic, effect: Effect, step: Step): void => {
+    const { writes, afterCommit, stored } = step;
+    switch (effect.effect) {
+      case 'store':
+        writes.push(...store.keep(effect.record, depthOf(effect.record)));
+        stored.push(effect.record.id);
+        break;
+      case 'forget':
+        writes.push(...store.forget(effect.id));
+        ledger.forget(effect.id);
+        break;
+      case 'deliver':
+        deliver(effect.record, effect.peer, step);
+        break;
+      case 'send':
+        afterCommit.push(() => herald.send([effect.peer], effect.message));
+        break;
+      case 'broadcast':
+        afterCommit.push(() => herald.send(effect.peers, effect.message));
+        break;
+      case 'schedule':
+        schedule(topic, effect.timer, effect.delayMs);
+        break;
+      case 'log':
+        count(effect.event, { peer: effect.peer, detail: effect.detail });
+        if (effect.claim === undefined) break;
+        if (isLedger(topic)) {
+          batchOf(step).note(effect.event, effect.claim, effect.peer, effect.detail ?? '');
+        } else if (GENUINE.has(effect.event)) {
+          writes.push(...store.seen(effect.claim as unknown as SignedRecord)); // It was opened.
+        }
+        break;
+    }
+  };
+
+  /** Adds an entry to the ledger, which gives its verdict and the new balances. */
+  const deliver = (record: SignedRecord, peer: Did | undefined, step: Step): void => {
+    const { writes, afterCommit } = step;
+    if (!isLedger(record.topic)) {
+      writes.push(...attested(record));
+      afterCommit.push(() => tell({ event: 'heard', record }));
+      if (record.topic === COUNCIL_TOPIC) noteCouncil(council.add(record), step);
+      return;
+    }
+    const change = ledger.add(record);
+    batchOf(step).added(record, change, peer);
+    noteBalances(change, step);
+    const verdict = change.verdicts[0]?.verdict;
+    if (verdict) afterCommit.push(() => tell({ event: 'delivered', record, verdict }));
+    noteCouncil(council.entryAdded(record.id), step);
+  };
+
+  const batchOf = (step: Step): MergeBatch => (step.batch ??= quarantine.begin());
+
+  const noteBalances = (change: LedgerChange, step: Step): void => {
+    for (const { topic, account, balance } of change.balances) {
+      for (const write of store.balance(topic, account, balance)) {
+        step.balances.set(write.key, write);
+      }
+    }
+  };
+
+  /** What certificates changed, in the same commit as the record that completed them. */
+  const noteCouncil = ({ accepted, certified, changes, events }: CouncilStep, step: Step): void => {
+    step.certified.push(...certified);
+    if (changes.length > 0) step.writes.push(store.accepted(accepted));
+    for (const change of changes) {
+      noteBalances(change, step);
+      if (change.displaced.length > 0) batchOf(step).moved(change.displaced);
+    }
+    for (const event of events) step.afterCommit.push(() => tell(event));
+  };
+
+  /** In a full topic a record may have left again in the same step. */
+  const depthOf = ({ topic, id }: SignedRecord): number => {
+    const { knowledge } = gossipOf(gossips, topic);
+    return !isDurable(topic) && knowledge.has(id) ? knowledge.depth(id) : 0;
+  };
+
+  /** Adds the writes that only the whole step can give: last balances, marks, the merge report and heads. */
+  const complete = (topic: Topic, { writes, balances, batch, afterCommit }: Step): void => {
+    writes.push(...balances.values());
+    const gossip = gossipOf(gossips, topic);
+    const marks = gossip.marks?.();
+    if (marks) writes.push(...store.marks(topic, marks));
+    const merged = batch?.close(host.now());
+    // Duplicates are no news and write nothing, and they count too.
+    if (merged) afterCommit.push(() => options.merged(merged.decision));
+    if (merged && merged.writes.length > 0) {
+      writes.push(...merged.writes);
+      afterCommit.push(() => tell({ event: 'merged', decision: merged.decision }));
+    }
+    if (writes.length > 0 && isDurable(topic)) {
+      writes.push(...store.heads(topic, gossip.knowledge.heads()));
+    }
+  };
+
+  const schedule = (topic: Topic, timer: string, delayMs: number): void => {
+    const key = `${topic} ${timer}`;
+    timers.get(key)?.();
+    const cancel = host.after(delayMs, () => {
+      timers.delete(key);
+      perform(topic, gossipOf(gossips, topic).elapsed(host.monotonic(), timer));
+    });
+    timers.set(key, cancel);
+  };
+
+  /** Lets in the entries that waited for a certificate. */
+  const release = (certificate: RecordId): void => {
+    for (const [topic, gossip] of gossips) {
+      const effects = gossip.certified?.(host.monotonic(), certificate) ?? [];
+      if (effects.length > 0) perform(topic, effects);
+    }
+  };
+
+  return {
+    perform,
+    performed: (topic, effects) =>
+      new Promise((resolve, reject) => perform(topic, effects, resolve, reject)),
+    follow: (topic, then) => void followers.set(topic, then),
+    forget(topic) {
+      for (const [key, cancel] of timers) {
+        if (!key.startsWith(`${topic} `)) continue;
+        cancel();
+        timers.delete(key);
+      }
+      herald.closed(topic);
+    },
+    disconnected: (peer) => herald.disconnected(peer),
+    write: (writes) =>
+      new Promise((resolve, reject) => {
+        if (stopped) reject(new Fault('node_not_running', 'the node has stopped'));
+        else steps.run(writes, resolve, reject);
+      }),
+    stop() {
+      stopped = true;
+      for (const cancel of timers.values()) cancel();
+      timers.clear();
+      herald.stop();
+    },
+  };
+};

@@ -1,0 +1,140 @@
+/**
+ * The resume point: what ledger and gossip have computed from the older records, so that a start need not read them.
+ *
+ *   point/000000 ...   pages: what the layers packed of some arrivals (contracts/packing.ts)
+ *   point              the hash of each page, and the tally of the arrivals that they cover
+ *
+ * A page is written once, so the cost for a record does not grow with the store. The point is only a short cut: if it
+ * does not fit the store in any way, the node reads all records. The records that it covers are checked after the
+ * start (`resume-point-writer.ts`). Added currencies have no point.
+ */
+import type { Content } from '#contracts/content.ts';
+import type { DurableStore, Write } from '#contracts/host.ts';
+import type { Json, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import { noteOf, tallyOf, type Tally } from './tally.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import { isLedger } from '../topics/policies.ts';
+
+/** Records in a page. A start reads fewer than this one by one. */
+export const PAGE_RECORDS = 4_096;
+
+/** Raise it when a page or a verdict changes. A point of another version is written again from the records. */
+export const POINT_VERSION = 1;
+const HEAD = 'point';
+const PAGES = 'point/';
+const PAGE_DIGITS = 6;
+
+/** The write after which the next start reads all records. */
+export const DROP_POINT: Write = { key: HEAD, value: undefined };
+
+/** The pages so far. */
+export interface Point {
+  /** The SHA-256 of each. */
+  readonly pages: readonly string[];
+  readonly tally: Tally;
+}
+
+/** A point from which the layers have resumed. */
+export interface Resumed {
+  readonly point: Point;
+  /** The records of the stewards before it, in order. They have to enter again. */
+  readonly others: readonly RecordId[];
+}
+
+/** Records of the founding currencies and of the stewards, in the order of arrival. Both lists have one length. */
+export interface Arrivals {
+  readonly ids: RecordId[];
+  readonly topics: Topic[];
+}
+
+type Page = {
+  /** The records of the stewards, in order. The council packs nothing. */
+  readonly others: readonly RecordId[];
+  /** Null if the page has no entry. */
+  readonly ledger: Json;
+  readonly logs: { readonly [topic: Topic]: Json };
+};
+
+/** The layers whose state a point has. */
+export interface Packers {
+  readonly content: Pick<Content, 'hash'>;
+  readonly gossips: Gossips;
+  readonly ledger: Pick<Ledger, 'packing'>;
+}
+
+const keyOf = (page: number): string => `${PAGES}${String(page).padStart(PAGE_DIGITS, '0')}`;
+
+const idsIn = ({ ids, topics }: Arrivals, isWanted: (topic: Topic) => boolean): RecordId[] =>
+  ids.filter((_, index) => isWanted(topics[index]!));
+
+/** Undefined if a layer cannot pack these records. */
+const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefined => {
+  const entries = idsIn(arrivals, isLedger);
+  const packed = entries.length === 0 ? null : ledger.packing?.pack(entries);
+  if (packed === undefined) return undefined;
+  const logs: { [topic: Topic]: Json } = {};
+  for (const topic of [...new Set(arrivals.topics)].filter(isLedger)) {
+    const log = gossipOf(gossips, topic).packing?.pack(idsIn(arrivals, (each) => each === topic));
+    if (log === undefined) return undefined;
+    logs[topic] = log;
+  }
+  return { others: idsIn(arrivals, (topic) => !isLedger(topic)), ledger: packed, logs };
+};
+
+/**
+ * Moves a point over the arrivals after it, in pages of `pageRecords`. `tally` is that of all arrivals. Gives the new
+ * point and its writes, or undefined if a layer cannot pack them.
+ */
+export const advancePoint = (
+  packers: Packers,
+  before: Point | undefined,
+  { ids, topics }: Arrivals,
+  tally: Tally,
+  pageRecords: number,
+): { readonly point: Point; readonly writes: readonly Write[] } | undefined => {
+  const pages = [...(before?.pages ?? [])];
+  const writes: Write[] = [];
+  for (let from = 0; from < ids.length; from += pageRecords) {
+    const to = from + pageRecords;
+    const page = pageOf(packers, { ids: ids.slice(from, to), topics: topics.slice(from, to) });
+    if (!page) return undefined;
+    const value = JSON.stringify(page);
+    writes.push({ key: keyOf(pages.length), value });
+    pages.push(packers.content.hash(value));
+  }
+  const head = JSON.stringify({ version: POINT_VERSION, pages, tally: noteOf(tally) });
+  return { point: { pages, tally }, writes: [...writes, { key: HEAD, value: head }] };
+};
+
+export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
+  store.get(HEAD) !== undefined;
+
+/** Fills empty layers from the point. Throws if the point cannot be used. The layers are then of no use either. */
+export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get'>): Resumed => {
+  const { content, gossips, ledger } = packers;
+  const head = JSON.parse(store.get(HEAD)!) as Omit<Point, 'tally'> & {
+    readonly version: number;
+    readonly tally: Json;
+  };
+  if (head.version !== POINT_VERSION)
+    throw new Error(`it has version ${head.version}, not ${POINT_VERSION}`);
+  const others: RecordId[] = [];
+  for (const [index, sha256] of head.pages.entries()) {
+    const text = store.get(keyOf(index)) ?? '';
+    // Before it is unpacked: a damaged length in a column could take all memory.
+    if (content.hash(text) !== sha256) throw new Error(`${keyOf(index)} is damaged or missing`);
+    const page = JSON.parse(text) as Page;
+    if (page.ledger !== null) packingOf(ledger).unpack(page.ledger);
+    for (const [topic, log] of Object.entries(page.logs)) {
+      packingOf(gossipOf(gossips, topic)).unpack(log);
+    }
+    others.push(...page.others);
+  }
+  return { point: { pages: head.pages, tally: tallyOf(head.tally) }, others };
+};
+
+const packingOf = ({ packing }: Pick<Ledger, 'packing'>): NonNullable<Ledger['packing']> => {
+  if (!packing) throw new Error('a layer of this node cannot unpack');
+  return packing;
+};
