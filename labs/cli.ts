@@ -3,13 +3,13 @@ import { refuseDashes } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { openDesk } from './harness/context/open.ts';
-import { readRequest, vocabulary } from './harness/commands/request.ts';
+import { readRequest, optionSpec } from './harness/commands/request.ts';
 import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
 import { troubleOf } from './harness/context/trouble.ts';
 import { addPrograms } from './harness/course/programs.ts';
 
 const typed = process.argv.slice(2);
-openEnvelope(typed, vocabulary);
+openEnvelope(typed, optionSpec);
 const isData = ['json', 'text', 'mermaid'].some((word) => typed.includes(word));
 const desk = openDesk(isData);
 
@@ -20,7 +20,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 const main = async (): Promise<number> => {
   try {
-    await refuseDashes(['lab', ...typed], process.env, vocabulary);
+    await refuseDashes(['lab', ...typed], process.env, optionSpec);
     const request = readRequest(typed);
     // These have processes to end in order, and listen to the signals themselves.
     const isOrderly = request.isPlayed || ['graft', 'versus'].includes(request.action);

@@ -4,7 +4,7 @@ import { Fault } from '#contracts/faults.ts';
 import { refuseDashes } from './commands/dashes.ts';
 import { closeEnvelope, giveReason, isEnvelopeOpen, openEnvelope } from './terminal/envelope.ts';
 import { EXIT, exitOf, failureOf, reportFailure } from './terminal/exit.ts';
-import { nearest, type Vocabulary } from './terminal/words.ts';
+import { nearest, type OptionSpec } from './terminal/words.ts';
 
 type Command = (words: readonly string[]) => Promise<number>;
 
@@ -17,9 +17,9 @@ const commands: { readonly [name: string]: () => Promise<Command> } = {
 };
 
 /** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
-const enveloped = async (name: string): Promise<Vocabulary> => {
-  if (name === 'sim') return (await import('./commands/sim/words.ts')).vocabulary;
-  return name === 'swarm' ? (await import('./commands/swarm/swarm.ts')).vocabulary : {};
+const enveloped = async (name: string): Promise<OptionSpec> => {
+  if (name === 'sim') return (await import('./commands/sim/words.ts')).optionSpec;
+  return name === 'swarm' ? (await import('./commands/swarm/swarm.ts')).optionSpec : {};
 };
 
 const main = async (typed: readonly string[]): Promise<number> => {

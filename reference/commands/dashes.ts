@@ -5,7 +5,7 @@
  * leaves its value behind among the words. What was meant is put together again here.
  */
 import { Fault } from '#contracts/faults.ts';
-import type { Vocabulary } from '../terminal/words.ts';
+import type { OptionSpec } from '../terminal/words.ts';
 
 type Environment = { readonly [name: string]: string | undefined };
 
@@ -40,7 +40,7 @@ export const refuseDashes = async (
   typed: readonly string[],
   environment: Environment,
   /** Of a command that is none of `reference/`. */
-  ownWords: Vocabulary = {},
+  ownWords: OptionSpec = {},
 ): Promise<void> => {
   // To know every word of every command takes a while, and most commands are typed without dashes.
   if (!Object.keys(environment).some(mayBeFlag)) return;
@@ -53,7 +53,7 @@ export const refuseDashes = async (
 };
 
 /** The words of every command: people mistake one for another, and npm takes the flags of all. */
-export const vocabularies = async (): Promise<readonly Vocabulary[]> => {
+export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
   const [demo, sim, swarm, { subcommands }, { plumbing }] = await Promise.all([
     import('./demo.ts'),
     import('./sim/words.ts'),
@@ -66,10 +66,10 @@ export const vocabularies = async (): Promise<readonly Vocabulary[]> => {
     ...(await moreWords?.()),
   }));
   return [
-    demo.vocabulary,
-    sim.vocabulary,
-    swarm.vocabulary,
-    plumbing.vocabulary,
+    demo.optionSpec,
+    sim.optionSpec,
+    swarm.optionSpec,
+    plumbing.optionSpec,
     ...(await Promise.all(ofNode)),
   ];
 };
@@ -91,9 +91,9 @@ const NPMS_OWN = 'verbose';
 export const wordsMeant = (
   typed: readonly string[],
   environment: Environment,
-  known: readonly Vocabulary[],
+  known: readonly OptionSpec[],
 ): readonly string[] | undefined => {
-  const flags = known.flatMap((vocabulary) => Object.entries(vocabulary));
+  const flags = known.flatMap((optionSpec) => Object.entries(optionSpec));
   const all = new Set(
     flags.map(([flag]) => flag).filter((flag) => flag !== NPMS_OWN && !NO_TRACE.has(flag)),
   );

@@ -31,10 +31,10 @@ import {
   type Stage,
 } from './local-cluster.ts';
 import { commandsHere } from '../terminal/commands-here.ts';
-import { describeWords, readWords, type Vocabulary } from '../terminal/words.ts';
+import { describeWords, readWords, type OptionSpec } from '../terminal/words.ts';
 
 /** Every word of the command. */
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   webtransport: { summary: 'links go over WebTransport instead of QUIC' },
   stay: { summary: 'keeps the three running until Ctrl-C, and opens their live page' },
 };
@@ -172,7 +172,7 @@ const help = (): string =>
   [
     'npm run demo [WORDS]: three nodes in three processes trade, lose links and agree again.',
     '',
-    ...describeWords(vocabulary),
+    ...describeWords(optionSpec),
     '',
     'Ends within seconds and removes its files. Exit code 0: every step succeeded.',
   ].join('\n');
@@ -183,7 +183,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
     console.log(commandsHere(help()));
     return EXIT.ok;
   }
-  const spoken = readWords(typed, vocabulary, 0);
+  const args = readWords(typed, optionSpec, 0);
   const say = createTeller();
   let signalled = false;
   const interrupted = new Promise<void>((resolve) => {
@@ -197,7 +197,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
 
   let actors: readonly Actor[] = [];
   try {
-    const transport = spoken.values.has('webtransport') ? 'WebTransport' : 'QUIC';
+    const transport = args.values.has('webtransport') ? 'WebTransport' : 'QUIC';
     const cast = await rehearse(directory, transport, say);
     actors = cast.actors;
     say('three keys, three stores, one founding document');
@@ -207,7 +207,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
       say('interrupted');
       return EXIT.interrupted;
     }
-    if (spoken.values.has('stay')) await epilogue(cast, interrupted);
+    if (args.values.has('stay')) await epilogue(cast, interrupted);
     say(chalk.green.bold('done: nothing was lost, nothing was minted, nobody was in charge'));
     if (process.env['npm_lifecycle_event'] === 'start') console.log(commandsHere(NEXT));
     return EXIT.ok;

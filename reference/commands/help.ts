@@ -2,7 +2,7 @@
 import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import type { Subcommand } from '#reference/operations/subcommand.ts';
 import { explained, fitted } from '../terminal/fitted.ts';
-import { describeWords, type Vocabulary } from '../terminal/words.ts';
+import { describeWords, type OptionSpec } from '../terminal/words.ts';
 
 export type Described = Pick<Subcommand, 'usage' | 'summary' | 'verbs'>;
 
@@ -35,12 +35,12 @@ export const overview = (groups: Groups<Described>): string =>
 export const helpOf = (
   name: string,
   { usage, summary, verbs }: Described,
-  vocabulary: Vocabulary,
+  optionSpec: OptionSpec,
 ): string =>
   [
     ...fitted([`npm run node ${name} ${usage}`.trimEnd(), `  ${summary}`]),
     '',
     ...(verbs ? [...inRows(verbs), ''] : []),
     'Words, with defaults in brackets:',
-    ...describeWords(vocabulary),
+    ...describeWords(optionSpec),
   ].join('\n');

@@ -48,7 +48,7 @@ import { homeNamed } from './named-home.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { mayBePath, typedPath } from '../terminal/path.ts';
 import { commandsHere } from '../terminal/commands-here.ts';
-import { readWords, type Vocabulary } from '../terminal/words.ts';
+import { readWords, type OptionSpec } from '../terminal/words.ts';
 
 /** The subcommands under their headings, as the help and the manual list them. */
 export const groups: Groups<Subcommand> = {
@@ -87,22 +87,22 @@ export const node = async (typed: readonly string[]): Promise<number> => {
   const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
   // `verify` is both: it checks a signature on standard input, or the store of this node.
   if (isPlumbing(name) && (!found || (!isHelp && isPiped(words)))) {
-    const { commands, vocabulary, run } = plumbing;
+    const { commands, optionSpec, run } = plumbing;
     if (isHelp) {
-      console.log(helpOf(name, { usage: '', ...commands[name] }, vocabulary));
+      console.log(helpOf(name, { usage: '', ...commands[name] }, optionSpec));
       return EXIT.ok;
     }
     const code = await run(name, words);
     if (code !== undefined) return code;
   }
   if (!found) throw unknownName(asked, words, subcommands, Object.keys(plumbing.commands));
-  const vocabulary = { ...found.words, ...(await found.moreWords?.()) };
+  const optionSpec = { ...found.words, ...(await found.moreWords?.()) };
   if (isHelp) {
-    console.log(helpOf(name, found, vocabulary));
+    console.log(helpOf(name, found, optionSpec));
     return EXIT.ok;
   }
   refuseMisplaced(name, words, subcommands);
-  return perform(name, found, vocabulary, words);
+  return perform(name, found, optionSpec, words);
 };
 
 /** The subcommand and its words. `help pay` and `pay -h` are `pay help`. */
@@ -124,18 +124,18 @@ const isPiped = (words: readonly string[]): boolean =>
 const perform = (
   name: string,
   { usage, restMin, restMax, run }: Subcommand,
-  vocabulary: Vocabulary,
+  optionSpec: OptionSpec,
   words: readonly string[],
 ): Promise<number> => {
   const endsWithText = /^[A-Z]+ TEXT$/.test(usage);
-  const spoken = readWords(words, vocabulary, restMax, endsWithText);
-  if (spoken.rest.length < restMin) {
+  const args = readWords(words, optionSpec, restMax, endsWithText);
+  if (args.rest.length < restMin) {
     throw new Fault('usage', `expected: npm run node ${name} ${usage}`);
   }
-  const home = homeNamed(name, spoken.values.get('data'));
+  const home = homeNamed(name, args.values.get('data'));
   // NAME=VALUE is an argument of a contract, and no path.
   const rest = mayBePath(usage)
-    ? spoken.rest.map((word) => (word.includes('=') ? word : typedPath(word)))
-    : spoken.rest;
-  return run(home, { ...spoken, rest });
+    ? args.rest.map((word) => (word.includes('=') ? word : typedPath(word)))
+    : args.rest;
+  return run(home, { ...args, rest });
 };

@@ -7,7 +7,7 @@ import { Fault } from '#contracts/faults.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { printError, printLine } from '#reference/terminal/print.ts';
 import { allPrintable, printable } from '#reference/terminal/text.ts';
-import { nearest, type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
+import { nearest, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from './ask.ts';
 import type { Home } from './home/home.ts';
 import type { Answer } from './method.ts';
@@ -22,25 +22,25 @@ interface Described {
   /** How many words may follow that are none of `words`; 0 unless told. */
   readonly restMin?: number;
   readonly restMax?: number;
-  readonly words?: Vocabulary;
+  readonly words?: OptionSpec;
 }
 
 export interface Subcommand extends Required<Described> {
   /** Words that take a while to load, for `start` alone: every setting of a node. */
-  readonly moreWords?: () => Promise<Vocabulary>;
+  readonly moreWords?: () => Promise<OptionSpec>;
   /** What its second word may be, if that chooses what is done. */
   readonly verbs?: { readonly [verb: string]: Subcommand };
   /** Gives the exit code. */
-  run(home: Home, spoken: Spoken): Promise<number>;
+  run(home: Home, args: ParsedArgs): Promise<number>;
 }
 
 /** Words that every subcommand knows. */
-const common: Vocabulary = {
+const common: OptionSpec = {
   data: { value: 'DIR', summary: 'the data directory', byDefault: '.murmuration' },
   json: { summary: 'prints the answer as JSON' },
 };
 
-export const currencyWord: Vocabulary = {
+export const currencyWord: OptionSpec = {
   currency: { value: 'NAME', summary: 'the currency', byDefault: 'the first of the network' },
 };
 
@@ -65,10 +65,10 @@ export type Older<Value, Field extends keyof Value> = Omit<Value, Field> &
 /** Prints an answer, for people or as JSON, and gives the exit code. A refusal needs no printer. */
 export const show = <Value>(
   answer: Answer<Value>,
-  spoken: Spoken,
+  args: ParsedArgs,
   print: Printer<Value> = () => [],
 ): number => {
-  if (spoken.values.has('json')) {
+  if (args.values.has('json')) {
     console.log(JSON.stringify(answer.ok ? { ok: true, result: answer.value } : answer));
   } else if (answer.ok) {
     for (const line of print(allPrintable(answer.value))) printLine(line);
@@ -81,7 +81,7 @@ export const show = <Value>(
 interface Question<Name extends MethodName> extends Described {
   readonly method: Name;
   /** Its parameters, from what was typed; none unless told. */
-  readonly params?: (spoken: Spoken) => ParamsOf<Name>;
+  readonly params?: (args: ParsedArgs) => ParamsOf<Name>;
   readonly print: Printer<ResultOf<Name>>;
   /** A node that does not run has no answer to it. */
   readonly onlyRunning?: boolean;
@@ -97,8 +97,8 @@ export const question = <Name extends MethodName>({
 }: Question<Name>): Subcommand =>
   subcommand({
     ...described,
-    run: async (home, spoken) =>
-      show(newer(await ask(home, method, params?.(spoken), onlyRunning)), spoken, print),
+    run: async (home, args) =>
+      show(newer(await ask(home, method, params?.(args), onlyRunning)), args, print),
   });
 
 interface Choice {
@@ -108,7 +108,7 @@ interface Choice {
   /** By the second word; under '' what is done without one. */
   readonly verbs: { readonly [verb: string]: Subcommand };
   /** Words that go with every verb. */
-  readonly words?: Vocabulary;
+  readonly words?: OptionSpec;
 }
 
 /** A subcommand of two words, such as `quarantine list`: the second one chooses. */

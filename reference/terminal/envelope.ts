@@ -10,7 +10,7 @@
 import { constants } from 'node:os';
 import type { FaultCode } from '#contracts/faults.ts';
 import { EXIT } from './exit.ts';
-import type { Spoken, Vocabulary, Word } from './words.ts';
+import type { ParsedArgs, OptionSpec, Word } from './words.ts';
 
 /** The statuses of an envelope. It can also have one of FAULT_CODES. */
 export const ENVELOPE_STATUSES = [
@@ -35,7 +35,7 @@ const STATUS_OF: { readonly [code: number]: EnvelopeStatus } = {
   [EXIT.stalled]: 'stalled',
 };
 
-/** The entry for a vocabulary. */
+/** The entry for an option spec. */
 export const envelope: Word = {
   summary: 'one line of JSON: ok, status, reason, result',
   mayBeValue: true,
@@ -58,7 +58,7 @@ let isPrinted = false;
 export const isEnvelopeOpen = (): boolean => contents !== undefined;
 
 /** Whether the answer is JSON, with or without an envelope. */
-export const wantsJson = ({ values }: Spoken): boolean =>
+export const wantsJson = ({ values }: ParsedArgs): boolean =>
   values.has('json') || values.has('envelope');
 
 /** Prints the result of a command as JSON. If an envelope is open, the result goes into it instead. */
@@ -103,19 +103,19 @@ const onSignal = (signal: (typeof SIGNALS)[number]): void => {
 };
 
 /** Whether `envelope` was typed as a word, and not as the value of another word. Other words may be wrong. */
-const isAskedFor = (typed: readonly string[], vocabulary: Vocabulary): boolean => {
+const isAskedFor = (typed: readonly string[], optionSpec: OptionSpec): boolean => {
   for (let at = 0; at < typed.length; at++) {
     const word = typed[at]!;
-    if (!Object.hasOwn(vocabulary, word)) continue;
+    if (!Object.hasOwn(optionSpec, word)) continue;
     if (word === 'envelope') return true;
-    if (vocabulary[word]!.value !== undefined) at += 1;
+    if (optionSpec[word]!.value !== undefined) at += 1;
   }
   return false;
 };
 
 /** Opens the envelope if the words ask for it. From then on, it is also printed if a signal ends the process. */
-export const openEnvelope = (typed: readonly string[], vocabulary: Vocabulary): void => {
-  if (!isAskedFor(typed, vocabulary)) return;
+export const openEnvelope = (typed: readonly string[], optionSpec: OptionSpec): void => {
+  if (!isAskedFor(typed, optionSpec)) return;
   contents = {};
   for (const signal of SIGNALS) process.on(signal, onSignal);
   process.once('exit', closeEarly);

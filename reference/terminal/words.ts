@@ -21,10 +21,10 @@ export interface Word {
   readonly mayBeValue?: boolean;
 }
 
-export type Vocabulary = { readonly [word: string]: Word };
+export type OptionSpec = { readonly [word: string]: Word };
 
 /** What was typed: values by word ('' for a word that stands alone), and the rest in order. */
-export interface Spoken {
+export interface ParsedArgs {
   readonly values: ReadonlyMap<string, string>;
   readonly rest: readonly string[];
 }
@@ -67,17 +67,17 @@ export const nearest = (word: string, known: readonly string[]): string | undefi
 const usage = (message: string): Fault => new Fault('usage', message);
 
 /**
- * Reads words against a vocabulary. At most `restMax` words may be none of it: names, files, DIDs.
+ * Reads words against an option spec. At most `restMax` words may be none of it: names, files, DIDs.
  * Throws Fault `usage`: an unknown word, a word twice, a word without its value, a dashed flag. A value
- * is no word of the vocabulary: whoever means it says more than that one word, or `./data` of a file.
+ * is no word of the option spec: whoever means it says more than that one word, or `./data` of a file.
  * `endsWithText`: the last of the rest is a text, which people forget to put in quotes.
  */
 export const readWords = (
   typed: readonly string[],
-  vocabulary: Vocabulary,
+  optionSpec: OptionSpec,
   restMax: number,
   endsWithText = false,
-): Spoken => {
+): ParsedArgs => {
   /** The text that the next word may belong to. */
   let text: string | undefined;
   const values = new Map<string, string>();
@@ -88,9 +88,9 @@ export const readWords = (
       const meant = word.replace(/^-+/, '').replace('=', ' ');
       throw usage(`words here have no dashes${meant === '' ? '' : `: say "${meant}"`}`);
     }
-    const known = Object.hasOwn(vocabulary, word) ? vocabulary[word] : undefined;
+    const known = Object.hasOwn(optionSpec, word) ? optionSpec[word] : undefined;
     if (!known) {
-      if (rest.length >= restMax) throw unknownWord(word, vocabulary, text);
+      if (rest.length >= restMax) throw unknownWord(word, optionSpec, text);
       rest.push(word);
       text = endsWithText && rest.length === restMax ? word : undefined;
       continue;
@@ -101,8 +101,8 @@ export const readWords = (
       known.isNewer && rest.length === 0 ? `. If it is a name, type "${capital(word)}"` : '';
     if (value === undefined) throw usage(`"${word}" wants ${known.value} after it${way}`);
     // Else `pay bob 10 memo data DIR` would say "data", and take the directory for a currency.
-    const isText = known.value === 'TEXT' && vocabulary[value]?.isNewer === true;
-    if (Object.hasOwn(vocabulary, value) && !isText && !vocabulary[value]!.mayBeValue) {
+    const isText = known.value === 'TEXT' && optionSpec[value]?.isNewer === true;
+    if (Object.hasOwn(optionSpec, value) && !isText && !optionSpec[value]!.mayBeValue) {
       throw usage(`"${word}" wants ${known.value} after it, and "${value}" is the next word${way}`);
     }
     values.set(word, mayBePath(known.value ?? '') ? typedPath(value) : value);
@@ -112,8 +112,8 @@ export const readWords = (
   return { values, rest };
 };
 
-const unknownWord = (word: string, vocabulary: Vocabulary, text: string | undefined): Fault => {
-  const known = Object.keys(vocabulary);
+const unknownWord = (word: string, optionSpec: OptionSpec, text: string | undefined): Fault => {
+  const known = Object.keys(optionSpec);
   const meant = nearest(word, known);
   if (meant === undefined && text !== undefined) {
     return usage(`"${word}" means nothing here; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`); // prettier-ignore
@@ -128,7 +128,7 @@ export const listed = (text: string): string[] => text.split(',').map((each) => 
 
 /** One of a closed list; undefined where the word was not said. Throws Fault `usage`. */
 export const oneOf = <Choice extends string>(
-  { values }: Spoken,
+  { values }: ParsedArgs,
   word: string,
   choices: readonly Choice[],
 ): Choice | undefined => {
@@ -140,7 +140,7 @@ export const oneOf = <Choice extends string>(
 
 /** A whole number between bounds. Throws Fault `usage` naming the word. */
 export const wholeNumber = (
-  { values }: Spoken,
+  { values }: ParsedArgs,
   word: string,
   byDefault: number,
   [min, max]: readonly [min: number, max: number],
@@ -155,7 +155,12 @@ export const wholeNumber = (
 };
 
 /** A share such as 0.2. Throws Fault `usage` naming the word. */
-export const share = ({ values }: Spoken, word: string, byDefault: number, max: number): number => {
+export const share = (
+  { values }: ParsedArgs,
+  word: string,
+  byDefault: number,
+  max: number,
+): number => {
   const text = values.get(word);
   if (text === undefined) return byDefault;
   const number = /^(0|0?\.\d+|1)$/.test(text) ? Number(text) : Number.NaN;
@@ -169,9 +174,9 @@ export const share = ({ values }: Spoken, word: string, byDefault: number, max: 
 export const shareText = (number: number): string =>
   number.toLocaleString('en', { maximumSignificantDigits: 17 });
 
-/** The help of a vocabulary: a line a word. */
-export const describeWords = (vocabulary: Vocabulary): string[] => {
-  const rows = Object.entries(vocabulary).map(([word, { value, summary, byDefault }]) => [
+/** The help of an option spec: a line a word. */
+export const describeWords = (optionSpec: OptionSpec): string[] => {
+  const rows = Object.entries(optionSpec).map(([word, { value, summary, byDefault }]) => [
     value === undefined ? word : `${word} ${value}`,
     byDefault === undefined ? summary : `${summary} (${byDefault})`,
   ]);

@@ -10,8 +10,8 @@ import {
   nearest,
   readWords,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { Fault } from '#contracts/faults.ts';
 import { describeReport, reportAsJson, type Bench } from './report.ts';
@@ -37,7 +37,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
 /** They take minutes: run when they are named. */
 const PATIENT: readonly string[] = ['delivery', 'rest', 'soak'];
 
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   full: {
     summary:
       'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000, lab with every lab',
@@ -59,14 +59,14 @@ const help = async (): Promise<string[]> => {
     '',
     ...lines,
     '',
-    ...describeWords(vocabulary),
+    ...describeWords(optionSpec),
     '',
     'Exit code 0 whatever the figures: a benchmark is not a test.',
   ];
 };
 
 /** The benchmarks that were asked for; without a name all that take seconds. */
-const chosenFrom = ({ rest: [name] }: Spoken): [string, () => Promise<Bench>][] => {
+const chosenFrom = ({ rest: [name] }: ParsedArgs): [string, () => Promise<Bench>][] => {
   if (name === undefined) {
     return Object.entries(benches).filter(([each]) => !PATIENT.includes(each));
   }
@@ -79,21 +79,21 @@ const chosenFrom = ({ rest: [name] }: Spoken): [string, () => Promise<Bench>][] 
 
 const main = async (typed: readonly string[]): Promise<number> => {
   try {
-    await refuseDashes(['bench', ...typed], process.env, vocabulary);
+    await refuseDashes(['bench', ...typed], process.env, optionSpec);
     if (typed[0] === 'help') {
       for (const line of await help()) console.log(line);
       return EXIT.ok;
     }
-    const spoken = readWords(typed, vocabulary, 1);
-    for (const [, load] of chosenFrom(spoken)) {
+    const args = readWords(typed, optionSpec, 1);
+    for (const [, load] of chosenFrom(args)) {
       const report = await (
         await load()
       ).run({
-        full: spoken.values.has('full') || spoken.values.has('million'),
-        million: spoken.values.has('million'),
-        minutes: wholeNumber(spoken, 'minutes', 3, [1, 1_440]),
+        full: args.values.has('full') || args.values.has('million'),
+        million: args.values.has('million'),
+        minutes: wholeNumber(args, 'minutes', 3, [1, 1_440]),
       });
-      if (spoken.values.has('json')) console.log(JSON.stringify(reportAsJson(report)));
+      if (args.values.has('json')) console.log(JSON.stringify(reportAsJson(report)));
       else for (const line of describeReport(report)) console.log(line);
     }
     return EXIT.ok;

@@ -1,11 +1,11 @@
 /** Flags with dashes: what npm does to them, and the command that is shown instead. */
 import { describe, expect, it } from 'vitest';
-import { vocabulary as labWords } from '#labs/harness/commands/request.ts';
+import { optionSpec as labWords } from '#labs/harness/commands/request.ts';
 import { mayBeFlag, refuseDashes, vocabularies, wordsMeant } from '#reference/commands/dashes.ts';
-import type { Vocabulary } from '#reference/terminal/words.ts';
+import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** Those of the labs and the benchmarks are handed in by their own command lines. */
-const known: readonly Vocabulary[] = [
+const known: readonly OptionSpec[] = [
   ...(await vocabularies()),
   labWords,
   { full: { summary: 'a word of bench' } },
@@ -54,7 +54,7 @@ describe('a flag that npm took', () => {
   });
 
   it('may be any word of any command', () => {
-    const words = known.flatMap((vocabulary) => Object.entries(vocabulary));
+    const words = known.flatMap((optionSpec) => Object.entries(optionSpec));
     expect(words.map(([word]) => word)).toEqual(
       expect.arrayContaining([
         'stay',

@@ -8,18 +8,18 @@ import {
   readWords,
   share,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { countWork } from '#test/support/beats.ts';
 
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   seed: { value: 'SEED', summary: 'replays that very run', byDefault: 'a fresh one' },
   nodes: { value: 'N', summary: 'nodes' },
   json: { summary: 'answers as JSON' },
 };
 
-const read = (words: readonly string[], restMax = 2) => readWords(words, vocabulary, restMax);
+const read = (words: readonly string[], restMax = 2) => readWords(words, optionSpec, restMax);
 const refusalOf = (run: () => unknown): string => {
   try {
     run();
@@ -76,24 +76,24 @@ describe('reading words', () => {
     const typed = fc.array(fc.oneof(fc.constantFrom('seed', 'nodes', 'json'), fc.string()));
     fc.assert(
       fc.property(typed, (words) => {
-        let spoken: Spoken;
+        let args: ParsedArgs;
         try {
-          spoken = readWords(words, vocabulary, words.length);
+          args = readWords(words, optionSpec, words.length);
         } catch (error) {
           expect(error).toMatchObject({ code: 'usage' });
           return;
         }
-        const values = [...spoken.values].flatMap(([word, value]) =>
-          vocabulary[word]?.value === undefined ? [word] : [word, value],
+        const values = [...args.values].flatMap(([word, value]) =>
+          optionSpec[word]?.value === undefined ? [word] : [word, value],
         );
-        expect([...spoken.rest, ...values].sort()).toEqual([...words].sort());
+        expect([...args.rest, ...values].sort()).toEqual([...words].sort());
       }),
     );
   });
 });
 
 describe('numbers in words', () => {
-  const spoken = (value: string): Spoken => ({ values: new Map([['nodes', value]]), rest: [] });
+  const args = (value: string): ParsedArgs => ({ values: new Map([['nodes', value]]), rest: [] });
   const hostile = [
     '-1',
     '1e3',
@@ -109,26 +109,24 @@ describe('numbers in words', () => {
   ];
 
   it.each([...hostile, '1', '201'])('refuses %j where 2 to 200 nodes are asked for', (text) => {
-    const message = refusalOf(() => wholeNumber(spoken(text), 'nodes', 5, [2, 200]));
+    const message = refusalOf(() => wholeNumber(args(text), 'nodes', 5, [2, 200]));
     expect(message).toBe(`nodes: expected a whole number from 2 to 200, got ${text}`);
   });
 
   it('takes both bounds, leading zeros, and the default where nothing was said', () => {
     const numbers = ['2', '200', '007'].map((text) =>
-      wholeNumber(spoken(text), 'nodes', 5, [2, 200]),
+      wholeNumber(args(text), 'nodes', 5, [2, 200]),
     );
     expect(numbers).toEqual([2, 200, 7]);
     expect(wholeNumber({ values: new Map(), rest: [] }, 'nodes', 5, [2, 200])).toBe(5);
   });
 
   it.each(hostile.concat('0.91', '1', '.', '0.'))('refuses %j as a share up to 0.9', (text) => {
-    expect(refusalOf(() => share(spoken(text), 'nodes', 0.2, 0.9))).toMatch(
-      /a share from 0 to 0.9/,
-    );
+    expect(refusalOf(() => share(args(text), 'nodes', 0.2, 0.9))).toMatch(/a share from 0 to 0.9/);
   });
 
   it('takes shares with and without a leading zero', () => {
-    expect(['0', '.5', '0.9'].map((text) => share(spoken(text), 'nodes', 0.2, 0.9))).toEqual([
+    expect(['0', '.5', '0.9'].map((text) => share(args(text), 'nodes', 0.2, 0.9))).toEqual([
       0, 0.5, 0.9,
     ]);
   });
@@ -161,7 +159,7 @@ describe('what was meant', () => {
   });
 
   it('describes each word in a line of its own, values and defaults included', () => {
-    expect(describeWords(vocabulary)).toEqual([
+    expect(describeWords(optionSpec)).toEqual([
       '  seed SEED  replays that very run (a fresh one)',
       '  nodes N    nodes',
       '  json       answers as JSON',

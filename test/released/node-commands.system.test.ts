@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Vocabulary } from '#reference/terminal/words.ts';
+import type { OptionSpec } from '#reference/terminal/words.ts';
 import { currentName } from '#reference/operations/old-names.ts';
 import { inProcessOf, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
 import {
@@ -180,8 +180,8 @@ const typeAll = async (version: Version, program: Commands) => {
 };
 
 /** A word, and whether a value follows it. */
-const wordsOf = (vocabulary: Vocabulary): readonly string[] =>
-  Object.entries(vocabulary).map(([word, { value }]) => (value === undefined ? word : `${word} _`));
+const wordsOf = (optionSpec: OptionSpec): readonly string[] =>
+  Object.entries(optionSpec).map(([word, { value }]) => (value === undefined ? word : `${word} _`));
 
 describe.each(VERSIONS)('of %s', (version) => {
   it('every subcommand of node is there, with its words', async () => {

@@ -1,7 +1,7 @@
 /** Makes the script that plays a prediction in a worker. */
 import { join } from 'node:path';
 import { messageOf } from '../../../reference/contracts/faults.ts';
-import { readPlan, vocabulary } from '../../../reference/commands/swarm/plan.ts';
+import { readPlan, optionSpec } from '../../../reference/commands/swarm/plan.ts';
 import { readWords } from '../../../reference/terminal/words.ts';
 import { ROOT, workerScript } from '../worker-script.ts';
 import type { Experiment, Section } from './section.ts';
@@ -27,7 +27,7 @@ const programOf = (experiment: Experiment): { program: string; given?: object } 
       return { program: inWorker('schedule.ts'), given };
     }
     case 'swarm': {
-      const given = readPlan(readWords(experiment.words.split(' '), vocabulary, 1));
+      const given = readPlan(readWords(experiment.words.split(' '), optionSpec, 1));
       return { program: inWorker('swarm.ts'), given };
     }
   }

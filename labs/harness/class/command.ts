@@ -1,14 +1,14 @@
 /** What each command of `npm run grade` has: its words, and what it does. */
-import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
+import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 import type { Desk } from '../context/context.ts';
 
 export interface Command {
   /** What follows its name: `FOLDER OUT`. */
   readonly usage: string;
   readonly summary: string;
-  readonly words: Vocabulary;
-  /** So many words may be none of the vocabulary. */
+  readonly words: OptionSpec;
+  /** So many words may be none of the option spec. */
   readonly restMax: number;
   /** Does it, and gives the exit code. Throws Fault `usage` for what was typed wrongly. */
-  run(spoken: Spoken, desk: Desk): Promise<number>;
+  run(args: ParsedArgs, desk: Desk): Promise<number>;
 }

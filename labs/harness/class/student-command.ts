@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import { envelope, giveReason, printJson, wantsJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import type { Spoken, Vocabulary, Word } from '#reference/terminal/words.ts';
+import type { ParsedArgs, OptionSpec, Word } from '#reference/terminal/words.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { LABS } from '#labs/catalog.ts';
 import type { Desk } from '../context/context.ts';
@@ -31,7 +31,7 @@ const formatWords = Object.entries(FORMATS).map(([name, { summary }]): [string, 
   { value: 'FILE', summary },
 ]);
 
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   of: { value: 'PATH', summary: 'grades that folder or zip file instead, or `solution`' },
   as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
   to: { value: 'DIR', summary: 'writes all formats into that folder' },
@@ -52,7 +52,7 @@ interface Wanted {
   readonly isNamed: boolean;
 }
 
-const reportsFor = ({ values }: Spoken, { places }: Desk): Wanted => {
+const reportsFor = ({ values }: ParsedArgs, { places }: Desk): Wanted => {
   const folder = values.get('to');
   const all = folder === undefined ? [] : Object.values(FORMATS);
   const inFolder = all.map((format) => ({
@@ -88,14 +88,14 @@ const showProgress = (text: string): void => {
 const unwritten = (error: unknown): string =>
   systemAdvice(error) ?? `a report cannot be written: ${(error as Error).message}`;
 
-const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
-  const { values, rest } = spoken;
+const run = async (args: ParsedArgs, desk: Desk): Promise<number> => {
+  const { values, rest } = args;
   if (values.has('schema')) {
     printJson(z.toJSONSchema(gradeSchema, { io: 'input' }), desk.say, 2);
     return EXIT.ok;
   }
   const of = values.get('of');
-  const { reports, isNamed } = reportsFor(spoken, desk);
+  const { reports, isNamed } = reportsFor(args, desk);
   const labs = rest.length > 0 ? labsNamed(...rest) : (labsOfClass(classOf(desk)) ?? LABS);
   const asked = { labs, of, as: values.get('as') };
   if (of === undefined) for (const line of classNotes(desk)) desk.note(line);
@@ -136,7 +136,7 @@ const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
   const loading = grade.labs.find((result) => result.problem)?.problem;
   const code = exitCodeOf({ checks, ...(loading && { problem: loading }) });
   giveReason(reasonOf({ checks, problem: loading }));
-  if (wantsJson(spoken)) printJson(grade, desk.say, 2);
+  if (wantsJson(args)) printJson(grade, desk.say, 2);
   else {
     const page = reports.find(({ format }) => format === FORMATS.html) ?? reports[0];
     const report = page && problem === undefined ? shown(desk.places, page.path) : undefined;
@@ -152,7 +152,7 @@ const run = async (spoken: Spoken, desk: Desk): Promise<number> => {
 export const student: Command = {
   usage: '[LABS] [WORDS]',
   summary: `grades your labs, or those you name, such as 07 gossip. The report is ${REPORTS}/${FORMATS.html.file}`,
-  words: vocabulary,
+  words: optionSpec,
   restMax: LABS.length,
   run,
 };

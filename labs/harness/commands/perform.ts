@@ -11,11 +11,11 @@ import type { Graded } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
-import { vocabulary, type Action, type Request } from './request.ts';
+import { optionSpec, type Action, type Request } from './request.ts';
 
 const help = ({ say }: Desk): number => {
-  const words = describeWords(vocabulary);
-  const column = words[0]!.indexOf(Object.values(vocabulary)[0]!.summary);
+  const words = describeWords(optionSpec);
+  const column = words[0]!.indexOf(Object.values(optionSpec)[0]!.summary);
   say(
     ...hanging(
       '',

@@ -1,11 +1,11 @@
 /** What `npm run lab ...` was told, in words: the lab, what to do with it, and how. */
 import { Fault } from '#contracts/faults.ts';
 import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
-import { nearest, readWords, type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
+import { nearest, readWords, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { LABS, PHASES, findLab, type Lab, type Phase } from '#labs/catalog.ts';
 
 /** Every word of the command. */
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   watch: { summary: 'grades again at every save, the red check first' },
   hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
   case: {
@@ -104,7 +104,7 @@ const GO_WITH: { readonly [Name in Action]: readonly string[] } = {
   help: [],
 };
 
-const ACTIONS = Object.keys(vocabulary).filter((word): word is Action =>
+const ACTIONS = Object.keys(optionSpec).filter((word): word is Action =>
   Object.hasOwn(GO_WITH, word),
 );
 
@@ -149,7 +149,7 @@ export const labOf = (name: string): Lab | undefined =>
 const labNamed = (name: string): Lab => {
   const lab = labOf(name);
   if (lab) return lab;
-  const meant = nearest(name, [...Object.keys(vocabulary), ...LABS.map((lab) => lab.name)]);
+  const meant = nearest(name, [...Object.keys(optionSpec), ...LABS.map((lab) => lab.name)]);
   const known = LABS.map(({ number }) => number).join(', ');
   throw usage(
     meant !== undefined && !/^\d+$/.test(name)
@@ -175,13 +175,13 @@ const joinNames = (typed: readonly string[]): readonly string[] => {
   const at = typed.findIndex((word) => word === 'as' || word === 'name') + 1;
   if (at === 0) return typed;
   const isOther = (word: string): boolean =>
-    Object.hasOwn(vocabulary, word) || /^\d{1,2}(?:\.\d+)?$/.test(word);
+    Object.hasOwn(optionSpec, word) || /^\d{1,2}(?:\.\d+)?$/.test(word);
   const end = typed.findIndex((word, place) => place > at && isOther(word));
   const name = typed.slice(at, end === -1 ? undefined : end);
   return name.length < 2 ? typed : typed.toSpliced(at, name.length, name.join(' '));
 };
 
-const actionOf = ({ values, rest }: Spoken): Action => {
+const actionOf = ({ values, rest }: ParsedArgs): Action => {
   const said = ACTIONS.filter((word) => values.has(word));
   if (said.includes('help')) return 'help';
   if (said.join() === 'replay,play') return 'replay';
@@ -207,7 +207,7 @@ const labsNamed = (word: string, names: string): readonly Lab[] =>
   });
 
 /** What to type in place of a word that the capstone does not have. */
-const capstoneHelp = (word: string, values: Spoken['values']): string => {
+const capstoneHelp = (word: string, values: ParsedArgs['values']): string => {
   const list = values.get('with') ?? values.get('without');
   if (list?.endsWith(',')) return `write the layers without spaces: ${list}${word}`;
   const meant = nearest(word, GO_WITH.capstone);
@@ -228,9 +228,9 @@ export const readRequest = (typed: readonly string[]): Request => {
   const own = joinNames(before);
   const isOfTwo = own.includes('capstone') || own.some((word) => CHECK.test(word));
   const restMax = own.includes('case') ? 3 : isOfTwo ? 2 : 1;
-  const spoken = readWords(own, vocabulary, restMax);
-  const { values, rest } = spoken;
-  const action = actionOf(spoken);
+  const args = readWords(own, optionSpec, restMax);
+  const { values, rest } = args;
+  const action = actionOf(args);
   const typedCheck = OF_ONE_CHECK.includes(action)
     ? rest.find((word) => CHECK.test(word))
     : undefined;
@@ -290,7 +290,7 @@ export const readRequest = (typed: readonly string[]): Request => {
     to: values.get('to'),
     isPlayed: values.has('play'),
     phase: values.has('gate') ? phaseNamed(values.get('gate')!) : undefined,
-    json: wantsJson(spoken),
+    json: wantsJson(args),
     withMine: mine === 'mine',
     // `capstone with mine` is what the capstone does anyway.
     only: isCapstone && mine !== undefined && mine !== 'mine' ? labsNamed('with', mine) : undefined,

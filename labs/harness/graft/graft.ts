@@ -26,7 +26,7 @@ import {
   tellOfDeliveries,
 } from '#reference/commands/local-cluster.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
-import { describeWords, readWords, type Vocabulary } from '#reference/terminal/words.ts';
+import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
@@ -41,7 +41,7 @@ import { tellSwarm } from './swarm.ts';
 import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
 import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 
-const vocabulary: Vocabulary = { help: { summary: 'these lines' } };
+const optionSpec: OptionSpec = { help: { summary: 'these lines' } };
 
 /** Nothing of a learner's node needs to be kept: whoever does not listen is ended. */
 const PATIENCE_MS = 500;
@@ -55,7 +55,7 @@ const help = (lab: Lab): number => {
       `npm run lab ${lab.number} graft [of PATH] [with mine]: the real node with your layer, between two of the reference.`,
     ),
     '',
-    ...describeWords(vocabulary),
+    ...describeWords(optionSpec),
     nextLine(`npm run lab ${lab.number} graft`),
   );
   return EXIT.ok;
@@ -334,7 +334,7 @@ export const graft = async (
   words: readonly string[],
   others: readonly Naming[] = [],
 ): Promise<number> => {
-  const { values } = readWords(words, vocabulary, 0);
+  const { values } = readWords(words, optionSpec, 0);
   if (values.has('help')) return help(naming.lab);
   const listenNoMore = endOnSignals();
   // The checks are run first, and the nodes need a moment to start: nobody should wait before an empty screen.

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { startDaemon, untilStopped } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { readWords, type Vocabulary } from '#reference/terminal/words.ts';
+import { readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';
@@ -16,7 +16,7 @@ import { guarded, type Watch } from './guard.ts';
 import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
 import { NODE } from './limits.ts';
 
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   grafts: { value: 'FILE', summary: "the learner's labs, bundled, as JSON" },
   multicast: { summary: 'finds others by mDNS on loopback' },
   counts: { summary: 'logs how often functions of the learner are called' },
@@ -55,7 +55,7 @@ const graftedLayers = async (file: string, isCounted: boolean): Promise<NodeLaye
 };
 
 const run = async (): Promise<void> => {
-  const { values } = readWords(process.argv.slice(2), vocabulary, 0);
+  const { values } = readWords(process.argv.slice(2), optionSpec, 0);
   const word = (name: string): string => values.get(name)!;
   const daemon = await startDaemon({
     home: homeAt(word('data')),

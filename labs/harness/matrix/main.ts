@@ -15,8 +15,8 @@ import {
   describeWords,
   readWords,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
 import { counted } from '../context/layout.ts';
@@ -30,7 +30,7 @@ const SEEDS_MAX = 10_000;
 const MUTANT_SEEDS_MAX = 20;
 
 /** Every word of the command. */
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   lab: { value: 'NUMBER', summary: 'that lab alone' },
   seeds: { value: 'N', summary: 'seeds of what must pass', byDefault: String(SEEDS) },
   without: { value: 'CHECK', summary: 'leaves a check out, and must then fail: the red control' },
@@ -49,9 +49,9 @@ const labsNamed = (name: string | undefined): readonly Lab[] => {
   return lab ? [lab] : LABS;
 };
 
-const readRequest = async (spoken: Spoken): Promise<Request> => {
-  const labs = labsNamed(spoken.values.get('lab'));
-  const without = spoken.values.get('without');
+const readRequest = async (args: ParsedArgs): Promise<Request> => {
+  const labs = labsNamed(args.values.get('lab'));
+  const without = args.values.get('without');
   const checkpoints = await Promise.all(labs.map((lab) => lab.checkpoint()));
   const ids = checkpoints.flatMap(({ checks }) => checks.map(({ id }) => id));
   if (without !== undefined && !ids.includes(without)) {
@@ -59,7 +59,7 @@ const readRequest = async (spoken: Spoken): Promise<Request> => {
   }
   return {
     labs,
-    seeds: wholeNumber(spoken, 'seeds', SEEDS, [1, SEEDS_MAX]),
+    seeds: wholeNumber(args, 'seeds', SEEDS, [1, SEEDS_MAX]),
     without: without === undefined ? [] : [without],
   };
 };
@@ -134,17 +134,17 @@ const placesOf = ({ rows }: Matrix): string[] => {
 };
 
 const main = async (typed: readonly string[]): Promise<number> => {
-  await refuseDashes(['matrix', ...typed], process.env, vocabulary);
-  const spoken = readWords(typed, vocabulary, 0);
-  if (spoken.values.has('help')) {
+  await refuseDashes(['matrix', ...typed], process.env, optionSpec);
+  const args = readWords(typed, optionSpec, 0);
+  if (args.values.has('help')) {
     say(
       'npm run matrix [WORDS]: the checks of the labs are neither too strict nor too lax.',
       '',
-      ...describeWords(vocabulary),
+      ...describeWords(optionSpec),
     );
     return EXIT.ok;
   }
-  const { labs, seeds, without } = await readRequest(spoken);
+  const { labs, seeds, without } = await readRequest(args);
   const matrix = await runMatrix({
     labs,
     seeds,

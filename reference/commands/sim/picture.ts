@@ -6,7 +6,7 @@ import { createRecorder, type Recorder } from '#reference/sim/recorder/recorder.
 import type { SimulationReport } from '#reference/sim/simulation.ts';
 import { quoted } from '../../terminal/text.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
-import type { Spoken } from '../../terminal/words.ts';
+import type { ParsedArgs } from '../../terminal/words.ts';
 import { MISSED_HINT } from './print.ts';
 import { canaryOf, planOfTrial, runTrial, succeeded, type Trial } from './trial.ts';
 
@@ -26,7 +26,7 @@ const OTHERS: { readonly [kind in Picture['as']]: readonly string[] } = {
 };
 
 /** The picture that the words ask for, if they ask for one. Throws Fault `usage` for words that do not go together. */
-export const pictureIn = ({ values }: Spoken): Picture | undefined => {
+export const pictureIn = ({ values }: ParsedArgs): Picture | undefined => {
   const as = KINDS.find((kind) => values.has(kind));
   const to = values.get('to');
   if (to !== undefined && as !== 'html') {

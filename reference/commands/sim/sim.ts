@@ -40,9 +40,9 @@ import {
   readWords,
   share,
   wholeNumber,
-  type Spoken,
+  type ParsedArgs,
 } from '../../terminal/words.ts';
-import { vocabulary } from './words.ts';
+import { optionSpec } from './words.ts';
 
 const listed = (list: { readonly [name: string]: { readonly summary: string } }): string[] => {
   const width = Math.max(...Object.keys(list).map((name) => name.length));
@@ -64,7 +64,7 @@ const help = (): string =>
   [
     ...fitted(['npm run sim [WORDS]: runs real nodes with a simulated network, disk and clock.']),
     '',
-    ...describeWords(vocabulary),
+    ...describeWords(optionSpec),
     '',
     'Nemeses (faults around the nodes):',
     ...listed(NEMESES),
@@ -90,45 +90,45 @@ const NODES_MAX = 200;
 
 const CHOSEN = ['nodes', 'entries', 'loss', 'duplicates', 'order', 'partitions', 'crashes'];
 
-const readKnobs = (spoken: Spoken): Trial['knobs'] => {
-  if (spoken.values.has('mixture') || spoken.values.has('many')) {
-    const chosen = CHOSEN.find((word) => spoken.values.has(word));
+const readKnobs = (args: ParsedArgs): Trial['knobs'] => {
+  if (args.values.has('mixture') || args.values.has('many')) {
+    const chosen = CHOSEN.find((word) => args.values.has(word));
     if (chosen === undefined) return undefined;
     throw new Fault('usage', `"${chosen}" means nothing here: in a mixture, the seed chooses it`);
   }
   return {
-    nodes: wholeNumber(spoken, 'nodes', 5, [2, NODES_MAX]),
-    entries: wholeNumber(spoken, 'entries', 60, [0, 100_000]),
-    loss: share(spoken, 'loss', 0.2, 0.9),
-    duplicates: share(spoken, 'duplicates', 0.1, 1),
-    reorder: !spoken.values.has('order'),
-    partitions: wholeNumber(spoken, 'partitions', 2, [0, 100]),
-    crashes: wholeNumber(spoken, 'crashes', 2, [0, 100]),
+    nodes: wholeNumber(args, 'nodes', 5, [2, NODES_MAX]),
+    entries: wholeNumber(args, 'entries', 60, [0, 100_000]),
+    loss: share(args, 'loss', 0.2, 0.9),
+    duplicates: share(args, 'duplicates', 0.1, 1),
+    reorder: !args.values.has('order'),
+    partitions: wholeNumber(args, 'partitions', 2, [0, 100]),
+    crashes: wholeNumber(args, 'crashes', 2, [0, 100]),
   };
 };
 
 /** A trial has only the options that apply, so that a run without them keeps its replay command and its JSON. */
-const readChurn = (spoken: Spoken): ChurnOptions => {
-  const churn = share(spoken, 'churn', 0, 1);
-  const peers = wholeNumber(spoken, 'peers', PEERS_DEFAULT, [1, NODES_MAX - 1]);
+const readChurn = (args: ParsedArgs): ChurnOptions => {
+  const churn = share(args, 'churn', 0, 1);
+  const peers = wholeNumber(args, 'peers', PEERS_DEFAULT, [1, NODES_MAX - 1]);
   return {
-    ...(spoken.values.has('churn') && { churn }),
-    ...((spoken.values.has('peers') || churn > 0) && { peers }),
+    ...(args.values.has('churn') && { churn }),
+    ...((args.values.has('peers') || churn > 0) && { peers }),
   };
 };
 
-const readTrial = (spoken: Spoken): Trial => {
-  const canary = spoken.values.get('canary');
-  const nemeses = spoken.values.get('nemeses')?.split(',') ?? [];
+const readTrial = (args: ParsedArgs): Trial => {
+  const canary = args.values.get('canary');
+  const nemeses = args.values.get('nemeses')?.split(',') ?? [];
   const trial: Trial = {
-    seed: spoken.values.get('seed') ?? freshSeed(),
-    knobs: readKnobs(spoken),
-    ...readChurn(spoken),
+    seed: args.values.get('seed') ?? freshSeed(),
+    knobs: readKnobs(args),
+    ...readChurn(args),
     nemeses: nemeses.map((name) => known('nemeses', name, NEMESES)),
     canary: canary === undefined ? undefined : known('canary', canary, canaries),
     kept: undefined,
   };
-  const text = spoken.values.get('keep');
+  const text = args.values.get('keep');
   if (text === undefined) return trial;
   const count = fullPlanOf(trial).actions.length;
   const numbers = readNumbers(text, count);
@@ -149,12 +149,12 @@ const printLogged: SimulationOptions['log'] = (node, { timeMs, level, event, fie
 /** Runs a trial; what a broken assertion throws is told with the words that replay it. */
 const run = async (
   trial: Trial,
-  spoken: Spoken,
+  args: ParsedArgs,
   recorder: Recorder | undefined,
 ): Promise<SimulationReport> => {
   try {
     if (isEnvelopeOpen()) return await runApart(trial);
-    if (spoken.values.has('trace')) return await runTrial(trial, { log: printLogged, recorder });
+    if (args.values.has('trace')) return await runTrial(trial, { log: printLogged, recorder });
     return await withProgress((progressed) => runTrial(trial, { recorder, progressed }));
   } catch (error) {
     console.error(`  replay: ${commandsHere(replayCommand(trial))}`);
@@ -178,23 +178,23 @@ const SHRINK_RUNS_MAX = 500;
 
 const runOne = async (
   trial: Trial,
-  spoken: Spoken,
+  args: ParsedArgs,
   picture: Picture | undefined,
 ): Promise<number> => {
   if (picture) await checkPicture(picture);
-  const json = wantsJson(spoken);
+  const json = wantsJson(args);
   const isTalking = !json && (picture === undefined || picture.as === 'html');
   if (isTalking) console.log(commandsHere(replayCommand(trial)));
-  if (spoken.values.has('show') && isTalking) printPlan(trial);
+  if (args.values.has('show') && isTalking) printPlan(trial);
   if (isTalking) warnIfSlow(trial);
   const recorder = picture && recorderOf(trial);
   const beganMs = performance.now();
-  const report = await run(trial, spoken, recorder);
+  const report = await run(trial, args, recorder);
   const tookMs = performance.now() - beganMs;
   if (json) printJson(jsonOf(report, trial));
   else if (isTalking) printRun(report, trial, tookMs);
   let smaller: Trial | undefined;
-  if (spoken.values.has('shrink') && isTalking) {
+  if (args.values.has('shrink') && isTalking) {
     if (report.violations.length === 0) console.log('nothing to make smaller: every law held');
     else smaller = await showSmaller(trial, report);
   }
@@ -228,14 +228,14 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     console.log(commandsHere(help()));
     return EXIT.ok;
   }
-  const spoken = readWords(typed, vocabulary, 0);
-  if (spoken.values.has('trace') && spoken.values.has('envelope')) {
+  const args = readWords(typed, optionSpec, 0);
+  if (args.values.has('trace') && args.values.has('envelope')) {
     throw new Fault('usage', 'use "trace" or "envelope", not both');
   }
-  const picture = pictureIn(spoken);
-  const trial = readTrial(spoken);
-  if (!spoken.values.has('many')) return runOne(trial, spoken, picture);
-  const runs = wholeNumber(spoken, 'many', 1, [1, 1_000_000]);
+  const picture = pictureIn(args);
+  const trial = readTrial(args);
+  if (!args.values.has('many')) return runOne(trial, args, picture);
+  const runs = wholeNumber(args, 'many', 1, [1, 1_000_000]);
   const worth = Math.min(availableParallelism(), Math.floor(runs / RUNS_PER_WORKER_MIN));
   return runMany({
     runs,
@@ -243,7 +243,7 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     nemeses: trial.nemeses,
     churn: trial.churn,
     peers: trial.peers,
-    workers: wholeNumber(spoken, 'workers', Math.max(1, worth), [1, 64]),
-    json: wantsJson(spoken),
+    workers: wholeNumber(args, 'workers', Math.max(1, worth), [1, 64]),
+    json: wantsJson(args),
   });
 };

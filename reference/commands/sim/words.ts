@@ -1,9 +1,9 @@
 /** The words of `npm run sim`, apart from what they do: `dashes.ts` reads them, and must not load a simulator. */
 import { envelope } from '../../terminal/envelope.ts';
-import type { Vocabulary } from '../../terminal/words.ts';
+import type { OptionSpec } from '../../terminal/words.ts';
 
 /** Every word of the command. */
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   seed: { value: 'SEED', summary: 'the same seed gives the same run', byDefault: 'random' },
   nodes: { value: 'N', summary: 'number of nodes, 2 to 200', byDefault: '5' },
   entries: { value: 'N', summary: 'number of payments that are tried', byDefault: '60' },

@@ -9,7 +9,7 @@ import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { printError, printLine } from '../../terminal/print.ts';
 import { printable } from '../../terminal/printable.ts';
-import { wholeNumber, type Spoken } from '../../terminal/words.ts';
+import { wholeNumber, type ParsedArgs } from '../../terminal/words.ts';
 import { grouped } from './chart.ts';
 import { writeNamedFile, type Addition, type Form } from './form.ts';
 import { readPlan, replayWords, type Plan } from './plan.ts';
@@ -59,32 +59,32 @@ const prove = (plan: Plan, played: Played, agent: number, file: string | undefin
   };
 };
 
-const audit = (spoken: Spoken): Promise<number> => {
-  const plan = readPlan(spoken);
+const audit = (args: ParsedArgs): Promise<number> => {
+  const plan = readPlan(args);
   if (plan.agents > AUDIT_AGENTS_MAX) {
     throw new Fault(
       'usage',
       `audit: expected at most ${grouped(AUDIT_AGENTS_MAX)} agents, got ${grouped(plan.agents)}; type fewer agents, or leave out "audit"`,
     );
   }
-  const agent = wholeNumber(spoken, 'audit', 0, [0, plan.agents - 1]);
-  return runPlan(spoken, plan, (played) => prove(plan, played, agent, spoken.values.get('proof')));
+  const agent = wholeNumber(args, 'audit', 0, [0, plan.agents - 1]);
+  return runPlan(args, plan, (played) => prove(plan, played, agent, args.values.get('proof')));
 };
 
 export const auditing: Form = {
   word: 'audit',
   summary:
     'npm run swarm [AGENTS] audit AGENT [WORDS]: runs the gossip, and then proves the state of one agent.',
-  vocabulary: {
+  optionSpec: {
     audit: { value: 'AGENT', summary: 'the number of the agent, from 0' },
     proof: { value: 'FILE', summary: 'writes the proof to a file' },
   },
-  borrowed: Object.keys(spreading.vocabulary),
+  borrowed: Object.keys(spreading.optionSpec),
   examples: { 'npm run swarm 1000000 audit 4711 proof 4711.proof': 'a proof of 752 bytes' },
   run: audit,
 };
 
-const keyIn = ({ values }: Spoken): Uint8Array => {
+const keyIn = ({ values }: ParsedArgs): Uint8Array => {
   const text = values.get('key');
   if (text === undefined) {
     throw new Fault('usage', '"check" needs "key HEX": the public key that "audit" printed');
@@ -102,15 +102,15 @@ const readProof = (file: string): Promise<Uint8Array> =>
     throw new Fault('store_failed', `check: ${file} cannot be read: ${cause}`);
   });
 
-const check = async (spoken: Spoken): Promise<number> => {
-  const [stray] = spoken.rest;
+const check = async (args: ParsedArgs): Promise<number> => {
+  const [stray] = args.rest;
   if (stray !== undefined) {
     throw new Fault('usage', `"${stray}" means nothing with "check"; type "check FILE key HEX"`);
   }
-  const file = spoken.values.get('check')!;
-  const opened = openAudit(verifierOf(keyIn(spoken)), 0, await readProof(file));
+  const file = args.values.get('check')!;
+  const opened = openAudit(verifierOf(keyIn(args)), 0, await readProof(file));
   if (opened.ok) {
-    if (wantsJson(spoken)) printJson({ ok: true, ...opened.value });
+    if (wantsJson(args)) printJson({ ok: true, ...opened.value });
     else {
       printLine(`valid: the owner of this key signed that ${stateOf(opened.value)}`);
       printLine('The proof does not show that this is true, or that other agents agree.');
@@ -119,7 +119,7 @@ const check = async (spoken: Spoken): Promise<number> => {
     return EXIT.ok;
   }
   const reason = `${file} is refused: ${opened.reason}`;
-  if (wantsJson(spoken)) printJson({ ok: false, status: opened.status, reason });
+  if (wantsJson(args)) printJson({ ok: false, status: opened.status, reason });
   else printError(`${opened.status}: ${printable(reason)}`);
   giveReason(reason);
   return EXIT.failed;
@@ -129,7 +129,7 @@ export const checking: Form = {
   word: 'check',
   summary:
     'npm run swarm check FILE key HEX: checks a proof, without a run. If the proof is refused, the exit code is 1.',
-  vocabulary: {
+  optionSpec: {
     check: { value: 'FILE', summary: 'the file with the proof' },
     key: { value: 'HEX', summary: 'the public key of the aggregator' },
   },

@@ -1,7 +1,7 @@
 /** A form of `npm run swarm`: one kind of run, with the words that it accepts. */
 import { writeFileSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import type { Spoken, Vocabulary } from '../../terminal/words.ts';
+import type { ParsedArgs, OptionSpec } from '../../terminal/words.ts';
 
 export interface Form {
   /** The word that selects this form. The form without such a word is the default. */
@@ -9,13 +9,13 @@ export interface Form {
   /** The heading of its part of the help. */
   readonly summary: string;
   /** The words that its part of the help explains. */
-  readonly vocabulary: Vocabulary;
+  readonly optionSpec: OptionSpec;
   /** Words of other forms that this form accepts, too. */
   readonly borrowed: readonly string[];
   /** Commands, and what each one shows. */
   readonly examples: { readonly [typed: string]: string };
   /** Runs the form and returns the exit code. Throws Fault `usage` for impossible words. */
-  run(spoken: Spoken): Promise<number>;
+  run(args: ParsedArgs): Promise<number>;
 }
 
 /** What a word adds to the output of a run. */

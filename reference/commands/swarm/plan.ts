@@ -7,14 +7,14 @@ import { LIAR_SHARE_BOUND, smallestCommittee } from '#reference/swarm/sizing/com
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { envelope } from '../../terminal/envelope.ts';
-import { oneOf, wholeNumber, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import { oneOf, wholeNumber, type ParsedArgs, type OptionSpec } from '../../terminal/words.ts';
 import { telemetryWords } from './telemetry/words.ts';
 
 export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];
 
 /** The words of the default form. */
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   fanout: { value: 'K', summary: 'agents that each agent contacts in a round', byDefault: '1' },
   engine: {
     value: 'NAME',
@@ -84,7 +84,7 @@ const bytesPerAgent = (plan: Plan): number => {
 };
 
 /** The number of agents. Throws Fault `usage`. */
-export const sizeIn = ({ rest: [text] }: Spoken): number => {
+export const sizeIn = ({ rest: [text] }: ParsedArgs): number => {
   if (text === undefined) return AGENTS_DEFAULT;
   const digits = text.replaceAll('_', '');
   const agents = /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN;
@@ -97,11 +97,11 @@ export const sizeIn = ({ rest: [text] }: Spoken): number => {
 export const SEED_MAX = NUMBER_MAX;
 
 /** The seed that was typed, or a random one. Throws Fault `usage`. */
-export const seedIn = (spoken: Spoken): number =>
-  wholeNumber(spoken, 'seed', randomInt(1, SEED_MAX + 1), [0, SEED_MAX]);
+export const seedIn = (args: ParsedArgs): number =>
+  wholeNumber(args, 'seed', randomInt(1, SEED_MAX + 1), [0, SEED_MAX]);
 
 /** The number of liars, typed as a count or as a share of all. Throws Fault `usage`. */
-export const liarsIn = ({ values }: Spoken, agents: number): number => {
+export const liarsIn = ({ values }: ParsedArgs, agents: number): number => {
   const text = values.get('liars') ?? '0';
   const isShare = /^0?\.\d{1,9}$/.test(text);
   const isCount = /^\d{1,10}$/.test(text);
@@ -115,25 +115,25 @@ export const liarsIn = ({ values }: Spoken, agents: number): number => {
   return liars;
 };
 
-export const groupsIn = (spoken: Spoken, agents: number): Plan['groups'] => {
-  if (!spoken.values.has('groups')) {
-    if (!spoken.values.has('ambassadors')) return undefined;
+export const groupsIn = (args: ParsedArgs, agents: number): Plan['groups'] => {
+  if (!args.values.has('groups')) {
+    if (!args.values.has('ambassadors')) return undefined;
     throw refuse('"ambassadors" means nothing without "groups SIZE"');
   }
-  const size = wholeNumber(spoken, 'groups', 0, [0, NUMBER_MAX]);
+  const size = wholeNumber(args, 'groups', 0, [0, NUMBER_MAX]);
   if (size < 2) {
     throw refuse(`groups: expected at least 2 agents in a group, got ${size}`);
   }
   if (size > agents) throw refuse(`groups: a group of ${size} is larger than the swarm`);
-  const ambassadors = wholeNumber(spoken, 'ambassadors', Math.min(AMBASSADORS_DEFAULT, size), [
+  const ambassadors = wholeNumber(args, 'ambassadors', Math.min(AMBASSADORS_DEFAULT, size), [
     1,
     size,
   ]);
   return { size, ambassadors };
 };
 
-export const fanOutIn = (spoken: Spoken, agents: number, groups: Plan['groups']): number => {
-  const fanOut = wholeNumber(spoken, 'fanout', 1, [0, NUMBER_MAX]);
+export const fanOutIn = (args: ParsedArgs, agents: number, groups: Plan['groups']): number => {
+  const fanOut = wholeNumber(args, 'fanout', 1, [0, NUMBER_MAX]);
   if (fanOut === 0) throw refuse('fanout: with 0 nobody contacts anybody; expected at least 1');
   const among = groups?.size ?? agents;
   if (fanOut >= among) {
@@ -148,16 +148,16 @@ export const fanOutIn = (spoken: Spoken, agents: number, groups: Plan['groups'])
 type Choice = Pick<Plan, 'engine' | 'rule' | 'lie'>;
 
 /** Which engine can play what was asked for. */
-const choiceIn = (spoken: Spoken, agents: number, liars: number): Choice => {
-  const lie = oneOf(spoken, 'lie', LIES) ?? 'silent';
-  const asked = oneOf(spoken, 'rule', ACCEPTANCE_RULES);
+const choiceIn = (args: ParsedArgs, agents: number, liars: number): Choice => {
+  const lie = oneOf(args, 'lie', LIES) ?? 'silent';
+  const asked = oneOf(args, 'rule', ACCEPTANCE_RULES);
   const isCertified = asked === undefined || asked === 'committee';
   const engine =
-    oneOf(spoken, 'engine', ENGINES) ?? (isCertified && lie === 'silent' ? 'bulk' : 'messages');
+    oneOf(args, 'engine', ENGINES) ?? (isCertified && lie === 'silent' ? 'bulk' : 'messages');
   if (lie !== 'silent' && liars === 0) {
     throw refuse(`lie ${lie}: there are no liars; add "liars N"`);
   }
-  if (engine === 'skipping' && spoken.values.has('groups')) {
+  if (engine === 'skipping' && args.values.has('groups')) {
     throw refuse('the skipping engine cannot play groups; type "engine bulk"');
   }
   if (engine !== 'messages') {
@@ -180,11 +180,11 @@ const choiceIn = (spoken: Spoken, agents: number, liars: number): Choice => {
 const BOUNDED: readonly AcceptanceRule[] = ['direct-votes', 'relayed-votes'];
 
 /** Whether the plan goes beyond what its rule survives; refused unless it was asked for. */
-const goesBeyond = (spoken: Spoken, { rule }: Choice, agents: number, liars: number): boolean => {
+const goesBeyond = (args: ParsedArgs, { rule }: Choice, agents: number, liars: number): boolean => {
   if (rule === undefined || !BOUNDED.includes(rule)) return false;
   const { faultsMax } = quorumOf(agents);
   if (liars <= faultsMax) return false;
-  if (spoken.values.has('anyway')) return true;
+  if (args.values.has('anyway')) return true;
   throw refuse(
     `liars: ${rule} among ${agents} agents survives at most ${faultsMax} liars, got ${liars}; to run it with more, add "anyway"`,
   );
@@ -206,22 +206,22 @@ const committeeOf = (rule: Plan['rule'], agents: number, liars: number): number 
 const COMMITTEE_MIN = 4;
 
 /** Reads a plan. Throws Fault `usage` with the reason. */
-export const readPlan = (spoken: Spoken): Plan => {
-  const agents = sizeIn(spoken);
-  const liars = liarsIn(spoken, agents);
-  const groups = groupsIn(spoken, agents);
-  const fanOut = fanOutIn(spoken, agents, groups);
-  const choice = choiceIn(spoken, agents, liars);
+export const readPlan = (args: ParsedArgs): Plan => {
+  const agents = sizeIn(args);
+  const liars = liarsIn(args, agents);
+  const groups = groupsIn(args, agents);
+  const fanOut = fanOutIn(args, agents, groups);
+  const choice = choiceIn(args, agents, liars);
   const plan: Plan = {
     agents,
     fanOut,
     ...choice,
     liars,
-    isBeyond: goesBeyond(spoken, choice, agents, liars),
+    isBeyond: goesBeyond(args, choice, agents, liars),
     groups,
     committee: committeeOf(choice.rule, agents, liars),
-    verify: spoken.values.has('verify'),
-    seed: seedIn(spoken),
+    verify: args.values.has('verify'),
+    seed: seedIn(args),
   };
   const bytes = agents * bytesPerAgent(plan);
   if (bytes > MEMORY_BYTES_MAX) {

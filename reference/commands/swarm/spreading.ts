@@ -5,14 +5,14 @@ import { EXIT } from '../../terminal/exit.ts';
 import { printLine } from '../../terminal/print.ts';
 import { svgChart } from './chart.ts';
 import { writeNamedFile, type Addition, type Form } from './form.ts';
-import { AGENTS_DEFAULT, readPlan, replayWords, vocabulary, type Plan } from './plan.ts';
+import { AGENTS_DEFAULT, readPlan, replayWords, optionSpec, type Plan } from './plan.ts';
 import { bareLoop, play, type Played } from './play.ts';
 import { jsonOf, printRun, titleOf } from './print.ts';
 import { createWatching } from './progress.ts';
 import { reportResult } from './telemetry/result.ts';
 import { startObservation } from './telemetry/telemetry.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
-import type { Spoken } from '../../terminal/words.ts';
+import type { ParsedArgs } from '../../terminal/words.ts';
 
 const EXAMPLES = {
   'npm run swarm 1000000': 'a million agents',
@@ -44,11 +44,11 @@ const calibrate = (
 
 /** Plays a plan, prints it with the addition for its end, and returns the exit code. */
 export const runPlan = async (
-  spoken: Spoken,
+  args: ParsedArgs,
   plan: Plan,
   additionTo?: (played: Played) => Addition,
 ): Promise<number> => {
-  const observation = await startObservation(spoken);
+  const observation = await startObservation(args);
   const telemetry = observation?.telemetry ?? noSwarmTelemetry;
   const watching = createWatching();
   let played: Played;
@@ -69,16 +69,16 @@ export const runPlan = async (
   });
   const bareMs = calibrate(plan, played);
   const added = additionTo?.(played);
-  if (wantsJson(spoken))
+  if (wantsJson(args))
     printJson({ ...jsonOf(plan, played, bareMs), ...saved?.fields, ...added?.fields });
   else {
     printRun(plan, played, bareMs);
     for (const line of [saved, added].flatMap((each) => each?.lines ?? [])) printLine(line);
   }
-  const file = spoken.values.get('svg');
+  const file = args.values.get('svg');
   if (file !== undefined) {
     writeNamedFile('svg', file, svgChart(titleOf(plan), played));
-    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
+    if (!wantsJson(args)) console.log(`chart in ${file}`);
   }
   giveReason(reason, code === EXIT.failed ? 'law_broken' : undefined);
   return code;
@@ -86,8 +86,8 @@ export const runPlan = async (
 
 export const spreading: Form = {
   summary: `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
-  vocabulary,
+  optionSpec,
   borrowed: [],
   examples: EXAMPLES,
-  run: (spoken) => runPlan(spoken, readPlan(spoken)),
+  run: (args) => runPlan(args, readPlan(args)),
 };

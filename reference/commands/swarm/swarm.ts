@@ -3,7 +3,12 @@ import { Fault } from '#contracts/faults.ts';
 import { ALGORITHMS } from '#reference/swarm/consensus/catalog.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { explained, fitted } from '../../terminal/fitted.ts';
-import { describeWords, readWords, type Spoken, type Vocabulary } from '../../terminal/words.ts';
+import {
+  describeWords,
+  readWords,
+  type ParsedArgs,
+  type OptionSpec,
+} from '../../terminal/words.ts';
 import { auditing, checking } from './audit.ts';
 import { advise } from './consensus/advise.ts';
 import { algorithm } from './consensus/algorithm.ts';
@@ -16,9 +21,9 @@ import { world } from './world/world.ts';
 const FORMS: readonly Form[] = [spreading, world, algorithm, compare, advise, auditing, checking];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
-export const vocabulary: Vocabulary = Object.fromEntries(
+export const optionSpec: OptionSpec = Object.fromEntries(
   FORMS.toReversed().flatMap((form) =>
-    Object.entries(form.vocabulary).map(([word, meaning]) => [
+    Object.entries(form.optionSpec).map(([word, meaning]) => [
       word,
       form === spreading ? meaning : { ...meaning, mayBeValue: true },
     ]),
@@ -36,10 +41,10 @@ export const EXITS: { readonly [code: number]: string } = {
   [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 
-const helpOf = ({ summary, vocabulary, borrowed, examples }: Form): string[] => [
+const helpOf = ({ summary, optionSpec, borrowed, examples }: Form): string[] => [
   ...fitted([summary]),
   '',
-  ...describeWords(vocabulary),
+  ...describeWords(optionSpec),
   ...(borrowed.length > 0 ? fitted([`  also: ${borrowed.join(', ')}`]) : []),
   '',
   ...Object.entries(examples).flatMap(([typed, shows]) => explained(typed, shows, 55)),
@@ -53,11 +58,11 @@ const help = (): string =>
     ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
   ].join('\n');
 
-const accepts = ({ vocabulary, borrowed }: Form, word: string): boolean =>
-  Object.hasOwn(vocabulary, word) || borrowed.includes(word);
+const accepts = ({ optionSpec, borrowed }: Form, word: string): boolean =>
+  Object.hasOwn(optionSpec, word) || borrowed.includes(word);
 
 /** The form that the words select. Throws Fault `usage` if one of the words belongs to another form. */
-const formOf = ({ values }: Spoken): Form => {
+const formOf = ({ values }: ParsedArgs): Form => {
   const form = FORMS.findLast(({ word }) => word === undefined || values.has(word))!;
   const stray = [...values.keys()].find((word) => !accepts(form, word));
   if (stray === undefined) return form;
@@ -70,7 +75,7 @@ const formOf = ({ values }: Spoken): Form => {
 
 /** `help` counts anywhere, as in `compare help`, except as the name of a file. */
 const asksForHelp = (typed: readonly string[]): boolean =>
-  typed.some((word, at) => word === 'help' && vocabulary[typed[at - 1] ?? '']?.value !== 'FILE');
+  typed.some((word, at) => word === 'help' && optionSpec[typed[at - 1] ?? '']?.value !== 'FILE');
 
 /** Runs the command; gives its exit code. */
 export const swarm = async (typed: readonly string[]): Promise<number> => {
@@ -78,10 +83,10 @@ export const swarm = async (typed: readonly string[]): Promise<number> => {
     console.log(help());
     return EXIT.ok;
   }
-  const spoken = readWords(typed, vocabulary, 1);
-  const [name] = spoken.rest;
+  const args = readWords(typed, optionSpec, 1);
+  const [name] = args.rest;
   if (ALGORITHMS.some((each) => each === name)) {
     throw new Fault('usage', `to run ${name}, type "algorithm ${name}"`);
   }
-  return formOf(spoken).run(spoken);
+  return formOf(args).run(args);
 };

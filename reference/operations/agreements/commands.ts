@@ -5,7 +5,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
@@ -56,12 +56,12 @@ const printContract = ({
 ];
 
 /** Needs no node: the language decides. */
-const check = async (_home: Home, spoken: Spoken): Promise<number> => {
-  const document = await readDocument(spoken.rest[0]!);
+const check = async (_home: Home, args: ParsedArgs): Promise<number> => {
+  const document = await readDocument(args.rest[0]!);
   const { readAgreement } = await import('./agreements.ts');
   const { publicKeyOf } = await import('../home/key-and-genesis.ts');
   const read = readAgreement(document, (did) => publicKeyOf(did).ok);
-  return show(read.ok ? accepted(view(read.value)) : read, spoken, printContract);
+  return show(read.ok ? accepted(view(read.value)) : read, args, printContract);
 };
 
 /** `time=3` and the like. */
@@ -93,11 +93,11 @@ const printRun = ({
   id === null ? 'nothing was signed' : `entry ${short(id)} is signed and stored here`,
 ];
 
-const run = async (home: Home, spoken: Spoken): Promise<number> => {
+const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   const {
     values,
     rest: [file = '', rule = '', ...words],
-  } = spoken;
+  } = args;
   const given = argumentsIn(words);
   const answer = await ask(home, 'contract.run', {
     document: await readDocument(file),
@@ -106,14 +106,14 @@ const run = async (home: Home, spoken: Spoken): Promise<number> => {
     dry: values.has('dry'),
     most: values.get('most'),
   });
-  return show(answer, spoken, printRun);
+  return show(answer, args, printRun);
 };
 
-const state = async (home: Home, spoken: Spoken): Promise<number> => {
+const state = async (home: Home, args: ParsedArgs): Promise<number> => {
   const answer = await ask(home, 'contract.state', {
-    document: await readDocument(spoken.rest[0]!),
+    document: await readDocument(args.rest[0]!),
   });
-  return show(answer, spoken, (agreed) => [
+  return show(answer, args, (agreed) => [
     `${agreed.contract}, ${agreed.id}`,
     `made by ${counted(agreed.counted, 'entry', 'entries')}, ${agreed.passedOver} passed over`,
     ...pairs(agreed.state),

@@ -27,12 +27,12 @@ export const backup = subcommand({
   words: {
     sealed: { summary: 'encrypts the key in the backup with a passphrase' },
   },
-  async run(home, spoken) {
+  async run(home, args) {
     const { backup: copy } = await import('./backup.ts');
-    const made = await copy(home, spoken.rest[0]!, spoken.values.has('sealed'));
+    const made = await copy(home, args.rest[0]!, args.values.has('sealed'));
     if (!made) return EXIT.interrupted;
     const isTaken = await wouldBeTaken(made.file);
-    return show(accepted(made), spoken, (told) => {
+    return show(accepted(made), args, (told) => {
       const { key: _, ...facts } = told;
       return [...pairs(facts), ...aboutKey(told, home), ...(isTaken ? [TAKEN_BY_GIT] : [])];
     });
@@ -44,9 +44,9 @@ export const restore = subcommand({
   summary: 'makes a new data directory from a backup',
   restMin: 1,
   restMax: 1,
-  async run(home, spoken) {
+  async run(home, args) {
     const { restore: unpack } = await import('./restore.ts');
-    return show(accepted(await unpack(home, spoken.rest[0]!)), spoken, (made) => [
+    return show(accepted(await unpack(home, args.rest[0]!)), args, (made) => [
       ...pairs(made),
       'Only one copy of a data directory may run: stop the old node, and never start it again.',
       `next: npm run node start data ${quoted(made.directory)}`,

@@ -2,7 +2,7 @@
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { counted } from '#reference/terminal/text.ts';
-import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
+import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import { question, show, subcommand } from '../subcommand.ts';
@@ -16,16 +16,16 @@ export const verify = question({
   ],
 });
 
-const onlyCurrency: Vocabulary = {
+const onlyCurrency: OptionSpec = {
   currency: { value: 'NAME', summary: 'only the ledger of this currency', byDefault: 'all' },
 };
 
-const runExport = async (home: Home, spoken: Spoken): Promise<number> => {
-  const file = spoken.rest[0];
+const runExport = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const file = args.rest[0];
   if (file !== undefined) await refuseLasting(file);
-  const answer = await ask(home, 'ledger.export', { currency: spoken.values.get('currency') });
-  if (!answer.ok || (file === undefined && spoken.values.has('json'))) {
-    return show(answer, spoken);
+  const answer = await ask(home, 'ledger.export', { currency: args.values.get('currency') });
+  if (!answer.ok || (file === undefined && args.values.has('json'))) {
+    return show(answer, args);
   }
   const text = answer.value.map((line) => `${line}\n`).join('');
   if (file === undefined) {
@@ -33,7 +33,7 @@ const runExport = async (home: Home, spoken: Spoken): Promise<number> => {
     return EXIT.ok;
   }
   await writeExport(file, text);
-  return show(accepted({ file, records: answer.value.length }), spoken, (written) => [
+  return show(accepted({ file, records: answer.value.length }), args, (written) => [
     `${counted(written.records, 'record', 'records')} to ${written.file}`,
   ]);
 };
@@ -52,5 +52,5 @@ export const importRecords = subcommand({
   restMin: 1,
   restMax: 1,
   words: onlyCurrency,
-  run: async (home, spoken) => (await import('./import.ts')).runImport(home, spoken),
+  run: async (home, args) => (await import('./import.ts')).runImport(home, args),
 });

@@ -12,7 +12,7 @@ import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import { RECORD_BYTES_MAX } from '#contracts/records.ts';
 import { claimedBy } from './claims.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { openNode } from '../ask.ts';
 import { BACKUP_BEGIN } from '../backup/format.ts';
 import type { Home } from '../home/home.ts';
@@ -161,8 +161,8 @@ const printImported = (value: ReturnType<typeof summarise>): readonly string[] =
   ];
 };
 
-export const runImport = async (home: Home, spoken: Spoken): Promise<number> => {
-  const source = readRecords(spoken.rest[0]!);
+export const runImport = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const source = readRecords(args.rest[0]!);
   const node = openNode(home);
   /** By the numbers of their lines. */
   const outside = new Map<number, Outsider>();
@@ -186,10 +186,10 @@ export const runImport = async (home: Home, spoken: Spoken): Promise<number> => 
     for await (const lot of lots()) {
       if (source.fault && source.count === 0) break;
       const answer = await node.ask('ledger.import', {
-        currency: spoken.values.get('currency'),
+        currency: args.values.get('currency'),
         lines: lot.map(({ text }) => text),
       });
-      if (!answer.ok) return show(answer, spoken);
+      if (!answer.ok) return show(answer, args);
       last = answer.value;
       if (!('outside' in last)) throw new Fault('node_unreachable', OLDER_NODE);
       taken += last.taken;
@@ -205,9 +205,9 @@ export const runImport = async (home: Home, spoken: Spoken): Promise<number> => 
   if (source.fault || !last) {
     const { status, reason } = source.fault!;
     const before = source.count === 0 ? '' : `; ${taken} records before it were new`;
-    return show(refused(status, `${reason}${before}`), spoken);
+    return show(refused(status, `${reason}${before}`), args);
   }
   const value = summarise(source.count, taken, last, [...outside.values()]);
-  const code = show(accepted(value), spoken, printImported);
+  const code = show(accepted(value), args, printImported);
   return outside.size === 0 && value.hindrance === null ? code : EXIT.failed;
 };

@@ -2,7 +2,7 @@
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import { verify } from '../books/commands.ts';
 import { refuseLasting, writeExport } from '../books/target.ts';
@@ -119,15 +119,15 @@ const printVoted = ({
   `voted for ${short(proposal)}${gist === undefined ? '' : `: ${gist}`}`,
 ];
 
-const exportTo = async (home: Home, spoken: Spoken): Promise<number> => {
-  const file = spoken.rest[0]!;
+const exportTo = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const file = args.rest[0]!;
   await refuseLasting(file);
   const chain = await ask(home, 'council.export');
-  if (!chain.ok) return show(chain, spoken);
+  if (!chain.ok) return show(chain, args);
   await writeExport(file, `${JSON.stringify(chain.value, null, 1)}\n`);
   return show(
     accepted({ file, certificates: chain.value.certificates.length }),
-    spoken,
+    args,
     (written) => [
       `${counted(written.certificates, 'certificate', 'certificates')} to ${written.file}`,
     ],
@@ -149,8 +149,8 @@ const printProven = ({ certificates, stewards, quorum }: Proven): readonly strin
 ];
 
 /** Needs neither a node nor its store: the founding document is enough. */
-const verifyFile = async (home: Home, spoken: Spoken): Promise<number> => {
-  const file = spoken.rest[0]!;
+const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const file = args.rest[0]!;
   const bytes = await readNamedText(file, FILE_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('usage', `${file}: ${messageOf(error)}. Expected a file that "council export" wrote`); // prettier-ignore
   });
@@ -158,7 +158,7 @@ const verifyFile = async (home: Home, spoken: Spoken): Promise<number> => {
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { verifyCertificates } = await import('./certificate-file.ts');
   const network = await readHomeNetwork(home);
-  return show(verifyCertificates(referenceLayers, network, bytes), spoken, printProven);
+  return show(verifyCertificates(referenceLayers, network, bytes), args, printProven);
 };
 
 export const council = choice({
@@ -169,8 +169,8 @@ export const council = choice({
   verbs: {
     status: subcommand({
       summary: 'shows stewards, certificates, open proposals',
-      run: async (home, spoken) =>
-        showHere(home, await ask(home, 'council.status'), spoken, printStatus),
+      run: async (home, args) =>
+        showHere(home, await ask(home, 'council.status'), args, printStatus),
     }),
     propose,
     vote: subcommand({
@@ -178,19 +178,14 @@ export const council = choice({
       usage: 'ID',
       restMin: 1,
       restMax: 1,
-      run: async (home, spoken) =>
-        showHere(
-          home,
-          await ask(home, 'council.vote', { id: spoken.rest[0]! }),
-          spoken,
-          printVoted,
-        ),
+      run: async (home, args) =>
+        showHere(home, await ask(home, 'council.vote', { id: args.rest[0]! }), args, printVoted),
     }),
     verify: subcommand({
       summary: 'checks the certificates in FILE; without FILE, checks the store of this node',
       usage: '[FILE]',
       restMax: 1,
-      run: (home, spoken) => (spoken.rest.length > 0 ? verifyFile : verify.run)(home, spoken),
+      run: (home, args) => (args.rest.length > 0 ? verifyFile : verify.run)(home, args),
     }),
     export: subcommand({
       summary: 'writes all certificates to a file',

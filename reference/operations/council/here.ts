@@ -1,5 +1,5 @@
 /** Commands in an answer that its reader types: they name the directory of the node, unless it is the usual one. */
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import type { Home } from '../home/home.ts';
 import type { Answer } from '../method.ts';
 import { dataWords } from '../network/link-advice.ts';
@@ -16,11 +16,11 @@ export const commandsHere = (home: Home, text: string): string =>
 export const showHere = <Value>(
   home: Home,
   answer: Answer<Value>,
-  spoken: Spoken,
+  args: ParsedArgs,
   print: Printer<Value>,
 ): number =>
   show(
     answer.ok ? answer : { ...answer, reason: commandsHere(home, answer.reason) },
-    spoken,
+    args,
     (value) => print(value).map((line) => commandsHere(home, line)),
   );

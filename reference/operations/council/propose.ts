@@ -2,7 +2,7 @@
 import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { counted } from '#reference/terminal/text.ts';
-import { listed, type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
+import { listed, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
@@ -11,7 +11,7 @@ import { readNamedText } from '../read-input.ts';
 import { subcommand, type Older } from '../subcommand.ts';
 import { showHere } from './here.ts';
 
-export const proposalWords: Vocabulary = {
+export const proposalWords: OptionSpec = {
   deciding: {
     value: 'ID,...',
     summary: 'checkpoint: entries after a fork that shall count',
@@ -32,7 +32,7 @@ export const proposalWords: Vocabulary = {
 };
 
 /** Words of decisions that released versions do not know. */
-const noticeWords: Vocabulary = {
+const noticeWords: OptionSpec = {
   name: { value: 'NAME', summary: 'member: the name', isNewer: true },
   decimals: {
     value: 'N',
@@ -57,13 +57,13 @@ const PROPOSE = `${MEMBER} | ${MEMBERS} | ${CURRENCY} | propose checkpoint [CURR
 const usage = (expected: string): Fault =>
   new Fault('usage', `expected: npm run node council ${expected}`);
 
-const need = ({ values }: Spoken, word: string): string => {
+const need = ({ values }: ParsedArgs, word: string): string => {
   const value = values.get(word);
   if (value === undefined) throw usage(PROPOSE);
   return value;
 };
 
-const limitsOf = ({ values }: Spoken) => ({
+const limitsOf = ({ values }: ParsedArgs) => ({
   baseline: values.get('baseline'),
   cap: values.get('cap'),
 });
@@ -78,19 +78,19 @@ const membersIn = async (file: string) => {
 };
 
 /** What a steward asks for, from the words for it. */
-const wishOf = async (spoken: Spoken): Promise<ParamsOf<'council.propose'>> => {
+const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> => {
   const {
     values,
     rest: [kind, operand, currency],
-  } = spoken;
+  } = args;
   if (kind === 'member') {
     const name = values.get('name');
     if (operand === undefined || name === undefined) throw usage(MEMBER);
-    return { kind, account: operand, name, currency, ...limitsOf(spoken) };
+    return { kind, account: operand, name, currency, ...limitsOf(args) };
   }
   if (kind === 'members') {
     if (operand === undefined) throw usage(MEMBERS);
-    return { kind, members: await membersIn(operand), currency, ...limitsOf(spoken) };
+    return { kind, members: await membersIn(operand), currency, ...limitsOf(args) };
   }
   if (kind === 'currency') {
     const decimals = values.get('decimals');
@@ -101,7 +101,7 @@ const wishOf = async (spoken: Spoken): Promise<ParamsOf<'council.propose'>> => {
       name: operand,
       decimals: decimals === undefined ? undefined : Number(decimals),
       shown: values.get('shown'),
-      ...limitsOf(spoken),
+      ...limitsOf(args),
     };
   }
   if (kind === 'replace') {
@@ -123,11 +123,11 @@ const wishOf = async (spoken: Spoken): Promise<ParamsOf<'council.propose'>> => {
   if (operand === undefined) throw usage(PROPOSE);
   switch (kind) {
     case 'ruling': {
-      const [from, to, amount] = [need(spoken, 'from'), need(spoken, 'to'), need(spoken, 'amount')];
-      return { kind, dispute: operand, from, to, amount, reason: need(spoken, 'reason') };
+      const [from, to, amount] = [need(args, 'from'), need(args, 'to'), need(args, 'amount')];
+      return { kind, dispute: operand, from, to, amount, reason: need(args, 'reason') };
     }
     case 'stewards': {
-      const quorum = need(spoken, 'quorum');
+      const quorum = need(args, 'quorum');
       if (!/^\d{1,3}$/.test(quorum)) throw usage(PROPOSE);
       return { kind, stewards: listed(operand), quorum: Number(quorum) };
     }
@@ -168,12 +168,12 @@ export const propose = subcommand({
   usage: 'WHAT',
   restMax: 3,
   words: noticeWords,
-  async run(home, spoken) {
+  async run(home, args) {
     const asked = {
-      ...(await wishOf(spoken)),
-      ...(spoken.values.has('anyway') && { anyway: true }),
+      ...(await wishOf(args)),
+      ...(args.values.has('anyway') && { anyway: true }),
     };
     const answer = newer(await ask(home, 'council.propose', asked));
-    return showHere(home, answer, spoken, printProposed);
+    return showHere(home, answer, args, printProposed);
   },
 });

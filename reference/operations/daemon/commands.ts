@@ -12,8 +12,8 @@ import {
   listed,
   oneOf,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';
 import { commandsHere } from '../council/here.ts';
@@ -27,7 +27,7 @@ import { show, subcommand } from '../subcommand.ts';
 import type { Daemon } from './daemon.ts';
 import { checkPeers, TRANSPORTS } from './transports.ts';
 
-const startWords: Vocabulary = {
+const startWords: OptionSpec = {
   port: {
     value: 'N',
     summary: 'the port for peers: UDP for QUIC, TCP for WebTransport; 0 is any free port',
@@ -54,7 +54,7 @@ const startWords: Vocabulary = {
 };
 
 /** Every setting of a node is a word of `start`. */
-const settingWords = async (): Promise<Vocabulary> => {
+const settingWords = async (): Promise<OptionSpec> => {
   const { settingsSchema } = await import('#reference/config.ts');
   return Object.fromEntries(
     Object.entries(settingsSchema.shape).map(([name, schema]) => {
@@ -70,15 +70,15 @@ const settingWords = async (): Promise<Vocabulary> => {
 const startedView = (
   { node, address, control, multicastUnavailable }: Daemon,
   hosts: readonly string[],
-  spoken: Spoken,
+  args: ParsedArgs,
 ) => ({
   did: node.did,
   network: node.network.genesis.name,
   address,
   addresses: reachableAt(address, hosts),
-  transport: spoken.values.get('transport') ?? 'quic',
+  transport: args.values.get('transport') ?? 'quic',
   control: control?.address ?? null,
-  multicast: spoken.values.has('alone')
+  multicast: args.values.has('alone')
     ? 'not wanted'
     : (node.search?.reason ?? multicastUnavailable ?? null),
 });
@@ -136,20 +136,20 @@ const createTelling = (
   };
 };
 
-const run = async (home: Home, spoken: Spoken): Promise<number> => {
-  const { values } = spoken;
+const run = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const { values } = args;
   // Loaded here: a question to a running node passes through this file and needs none of it.
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
   const isSetting = ([word]: readonly [string, string]) =>
     Object.hasOwn(settingsSchema.shape, word);
   const settings = readSettings(Object.fromEntries([...values].filter(isSetting)));
   const peers = listed(values.get('peers') ?? '').filter((each) => each !== '');
-  const transport = oneOf(spoken, 'transport', TRANSPORTS) ?? 'quic';
+  const transport = oneOf(args, 'transport', TRANSPORTS) ?? 'quic';
   const host = values.get('host') ?? '0.0.0.0';
   const networkInterface = values.get('interface');
   checkPeers(transport, peers);
-  const port = wholeNumber(spoken, 'port', 0, [0, 65_535]);
-  const controlPort = wholeNumber(spoken, 'control', 0, [0, 65_535]);
+  const port = wholeNumber(args, 'port', 0, [0, 65_535]);
+  const controlPort = wholeNumber(args, 'control', 0, [0, 65_535]);
   const { runDaemon } = await import('./daemon.ts');
   const { createCalls } = await import('../council/calls.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
@@ -179,7 +179,7 @@ const run = async (home: Home, spoken: Spoken): Promise<number> => {
         node.searching({ places: [], reason: 'this node was started with "alone"' });
       }
       const { search = { places: [], reason: daemon.multicastUnavailable } } = node;
-      show(accepted(startedView(daemon, hosts, spoken)), spoken, (started) =>
+      show(accepted(startedView(daemon, hosts, args)), args, (started) =>
         printStarted(started, search),
       );
       const calls = createCalls(node);
@@ -207,9 +207,9 @@ export const start = subcommand({
   summary: 'runs the node until Ctrl-C',
   words: startWords,
   moreWords: settingWords,
-  async run(home, spoken) {
-    const code = await run(home, spoken);
-    if (code === EXIT.ok && !spoken.values.has('json')) console.log(`${timeNow()} stopped`);
+  async run(home, args) {
+    const code = await run(home, args);
+    if (code === EXIT.ok && !args.values.has('json')) console.log(`${timeNow()} stopped`);
     return code;
   },
 });

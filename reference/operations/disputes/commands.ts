@@ -91,8 +91,8 @@ const print = (all: readonly Filed[], currency: string | undefined): readonly st
 export const disputes = subcommand({
   summary: 'lists the disputes and their refunds',
   words: { currency: { ...currencyWord['currency']!, byDefault: 'all; with "json", the first' } },
-  async run(home, spoken) {
-    const { values } = spoken;
+  async run(home, args) {
+    const { values } = args;
     const currency = values.get('currency');
     const isEverywhere = currency === undefined && !values.has('json');
     const answer = await ask(
@@ -103,7 +103,7 @@ export const disputes = subcommand({
     // A running node of an earlier version has one currency.
     const isOlder = !answer.ok && isEverywhere && answer.status === 'params_invalid';
     const given = isOlder ? await ask(home, 'ledger.disputes', {}) : answer;
-    return show(given, spoken, (filed) => print(filed, currency));
+    return show(given, args, (filed) => print(filed, currency));
   },
 });
 

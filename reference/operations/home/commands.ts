@@ -2,17 +2,17 @@
 import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { pairs, quoted } from '#reference/terminal/text.ts';
-import type { Vocabulary } from '#reference/terminal/words.ts';
+import type { OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import { someOf } from '../people.ts';
 import { show, subcommand } from '../subcommand.ts';
 import type { Founded, Joined } from './membership.ts';
 
-const sealedWord: Vocabulary = {
+const sealedWord: OptionSpec = {
   sealed: { summary: 'encrypts the new key with a passphrase' },
 };
 
-const foundingWords: Vocabulary = {
+const foundingWords: OptionSpec = {
   name: { value: 'NAME', summary: 'your name in the cooperative', byDefault: 'founder' },
   members: {
     value: 'NAME=DID,...|FILE',
@@ -69,8 +69,8 @@ export const init = subcommand({
     ...foundingWords,
     ...sealedWord,
   },
-  async run(home, spoken) {
-    const { values } = spoken;
+  async run(home, args) {
+    const { values } = args;
     const idle = Object.keys(foundingWords).find((word) => values.has(word));
     if (!values.has('network') && idle !== undefined) {
       throw new Fault('usage', `"${idle}" is for founding a network: add "network NAME"`);
@@ -80,7 +80,7 @@ export const init = subcommand({
       throw new Fault('usage', 'network: type the name of your cooperative in place of NAME');
     }
     const membership = await import('./membership.ts');
-    return show(accepted(await membership.init(home, values)), spoken, printFounded);
+    return show(accepted(await membership.init(home, values)), args, printFounded);
   },
 });
 
@@ -102,10 +102,10 @@ export const join = subcommand({
   restMin: 1,
   restMax: 1,
   words: sealedWord,
-  async run(home, spoken) {
+  async run(home, args) {
     const membership = await import('./membership.ts');
-    const joined = await membership.join(home, spoken.rest[0]!, spoken.values.has('sealed'));
-    return show(accepted(joined), spoken, printJoined);
+    const joined = await membership.join(home, args.rest[0]!, args.values.has('sealed'));
+    return show(accepted(joined), args, printJoined);
   },
 });
 
@@ -116,17 +116,17 @@ export const claim = subcommand({
   usage: `[${SURE}]`,
   summary: 'lets a copied or damaged directory sign again',
   restMax: 1,
-  async run(home, spoken) {
-    const [word] = spoken.rest;
+  async run(home, args) {
+    const [word] = args.rest;
     if (word !== undefined && word !== SURE) {
       throw new Fault('usage', `claim: expected ${SURE} or nothing, got ${word}`);
     }
     const answer = await ask(home, 'home.claim', { anyway: word === SURE });
     const next = `npm run node claim ${SURE} data ${quoted(home.directory)}`;
     if (!answer.ok && answer.status === 'claim_risky') {
-      return show({ ...answer, reason: `${answer.reason}. To do it: ${next}` }, spoken);
+      return show({ ...answer, reason: `${answer.reason}. To do it: ${next}` }, args);
     }
-    return show(answer, spoken, ({ claimed }) => [
+    return show(answer, args, ({ claimed }) => [
       claimed
         ? 'this directory signs again, with the records that it holds'
         : 'nothing is missing, and this directory signs already: there is nothing to claim',

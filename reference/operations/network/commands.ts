@@ -96,11 +96,11 @@ const noLinkLines = (status: Status, home: Home): readonly string[] => {
 
 export const peers = subcommand({
   summary: 'lists open links, and dials that failed',
-  async run(home, spoken) {
+  async run(home, args) {
     const links = await ask(home, 'network.peers', {}, true);
-    if (!links.ok || spoken.values.has('json')) return show(links, spoken);
+    if (!links.ok || args.values.has('json')) return show(links, args);
     const about = await ask(home, 'network.status', {}, true);
-    return show(about, spoken, (status: Status) =>
+    return show(about, args, (status: Status) =>
       links.value.length === 0
         ? noLinkLines(status, home)
         : [
@@ -165,14 +165,14 @@ export const dial = subcommand({
   restMin: 1,
   restMax: 1,
   words: { forget: { summary: 'stops dialling the address; an open link stays open' } },
-  async run(home, spoken) {
-    const [address = ''] = spoken.rest;
-    const forget = spoken.values.has('forget');
+  async run(home, args) {
+    const [address = ''] = args.rest;
+    const forget = args.values.has('forget');
     const answer = await ask(home, 'network.dial', { address, ...(forget && { forget }) }, true);
-    if (!answer.ok || spoken.values.has('json')) return show(answer, spoken);
-    if (forget) return show(answer, spoken, () => [`no longer dials ${printable(address)}`]);
+    if (!answer.ok || args.values.has('json')) return show(answer, args);
+    if (forget) return show(answer, args, () => [`no longer dials ${printable(address)}`]);
     const lines = await dialLinesOf(home, address);
-    return show(answer, spoken, () => lines);
+    return show(answer, args, () => lines);
   },
 });
 

@@ -24,12 +24,12 @@ export const balances = subcommand({
   usage: '[CURRENCY]',
   restMax: 1,
   words: sheetWords,
-  async run(home, spoken) {
-    const [typed] = spoken.rest;
+  async run(home, args) {
+    const [typed] = args.rest;
     const balancesIn = (currency?: string) => ask(home, 'ledger.balance', { currency });
-    if (!wantsSheet(spoken)) return show(await balancesIn(typed), spoken, print);
+    if (!wantsSheet(args)) return show(await balancesIn(typed), args, print);
     const all = await askInEach(balancesIn, typed);
-    if (!all.ok) return show(all, spoken);
+    if (!all.ok) return show(all, args);
     const rows = all.value.flatMap(({ accounts, idle = [], ...unit }: Balances) =>
       [...accounts, ...idle].map(({ name, balance, limit, did }) => [
         name,
@@ -39,6 +39,6 @@ export const balances = subcommand({
         did,
       ]),
     );
-    return showSheet(spoken, ['account', 'balance', 'may owe', 'currency', 'DID'], rows);
+    return showSheet(args, ['account', 'balance', 'may owe', 'currency', 'DID'], rows);
   },
 });

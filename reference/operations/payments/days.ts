@@ -1,8 +1,8 @@
 /** Days as people type them: `from 2026-12-01 to 2026-12-31`. A day is one of UTC. */
 import { Fault } from '#contracts/faults.ts';
-import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
+import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 
-export const periodWords: Vocabulary = {
+export const periodWords: OptionSpec = {
   from: { value: 'DAY', summary: 'the first day, such as 2026-12-01 (UTC)', isNewer: true },
   to: { value: 'DAY', summary: 'the last day, which is included', isNewer: true },
 };
@@ -24,7 +24,7 @@ const dayAfter = (word: string, text: string): number => {
 /** The period that was typed: from its first moment until the one after its end. Throws Fault `usage`. */
 export const periodOf = ({
   values,
-}: Spoken): { readonly from?: number; readonly until?: number } => {
+}: ParsedArgs): { readonly from?: number; readonly until?: number } => {
   const [from, to] = ['from', 'to'].map((word) => {
     const text = values.get(word);
     return text === undefined ? undefined : dayAfter(word, text);
@@ -39,5 +39,5 @@ export const periodOf = ({
 };
 
 /** ` from 2026-12-01 to 2026-12-31`, as far as it was typed. */
-export const periodText = ({ values }: Spoken): string =>
+export const periodText = ({ values }: ParsedArgs): string =>
   ['from', 'to'].map((word) => (values.has(word) ? ` ${word} ${values.get(word)}` : '')).join('');

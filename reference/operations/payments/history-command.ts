@@ -3,7 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { counted, quoted, table } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Cell } from '#reference/terminal/sheet.ts';
-import { capital, wholeNumber, type Spoken } from '#reference/terminal/words.ts';
+import { capital, wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
@@ -60,7 +60,7 @@ const finality = (entries: readonly Entry[], way: string): string => {
 };
 
 /** What was typed, for the entries after this one. */
-const nextPage = ({ values, rest }: Spoken, cursor: string): string => {
+const nextPage = ({ values, rest }: ParsedArgs, cursor: string): string => {
   const words = [...values].filter(([word]) => word !== 'after').flat();
   const typed = [...rest, ...words].filter((word) => word !== '').map(quoted);
   return ['npm run node history', ...typed, 'after', short(cursor)].join(' ');
@@ -68,26 +68,26 @@ const nextPage = ({ values, rest }: Spoken, cursor: string): string => {
 
 const print = (
   { account, entries: all, cursor, others = [], isSteward = false, ...unit }: History,
-  spoken: Spoken,
+  args: ParsedArgs,
 ): readonly string[] => {
   // A ruling may only move a balance from a replaced key to the new one, and the history is that of both.
-  const entries = spoken.values.has('all')
+  const entries = args.values.has('all')
     ? all
     : all.filter(({ kind, change }) => kind !== 'ruling' || Number(change) !== 0);
-  const columns = columnsOf(account, spoken.values.has('all'))
+  const columns = columnsOf(account, args.values.has('all'))
     .map(([heading, cell]) => ({ heading, cells: entries.map(cell) }))
     .filter(({ cells }) => cells.some((cell) => cell !== ''));
   const rows = entries.map((_, row) => columns.map(({ cells }) => cells[row]!));
   const headings = columns.map(({ heading }) => heading);
-  const which = spoken.values.has('after') ? 'the next ' : 'the first ';
+  const which = args.values.has('after') ? 'the next ' : 'the first ';
   const count = `${cursor === null ? '' : which}${counted(rows.length, 'entry', 'entries')}`;
   const way = isSteward ? `: npm run node council propose checkpoint ${unitText(unit)}` : '';
   return [
-    `${account}, ${unitText(unit)}: ${count}${periodText(spoken)}`,
+    `${account}, ${unitText(unit)}: ${count}${periodText(args)}`,
     ...(rows.length > 0
       ? [...withTimes(table(headings, rows), entries), finality(entries, way)]
       : []),
-    ...(cursor === null ? [] : [`more: ${nextPage(spoken, cursor)}`]),
+    ...(cursor === null ? [] : [`more: ${nextPage(args, cursor)}`]),
     ...others.map(
       (each) =>
         `also ${counted(each.count, 'entry', 'entries')} in ${unitText(each)}: add "currency ${unitText(each)}"`,
@@ -137,24 +137,24 @@ const sheetRows = ({ entries, ...unit }: History): readonly (readonly Cell[])[] 
   });
 
 /** A member may have the name of a word. In capitals it is the name. */
-const hintsAbout = ({ values }: Spoken, { entries }: History): readonly string[] => {
+const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
   const names = new Set(entries.flatMap(({ lines = [] }: Entry) => lines.map(({ name }) => name)));
   return [...values.keys()]
     .filter((word) => names.has(word))
     .map((word) => `"${word}" is a word here. For the member, type "${capital(word)}"`);
 };
 
-const run = async (home: Home, spoken: Spoken): Promise<number> => {
-  const { values, rest } = spoken;
-  const isSheet = wantsSheet(spoken);
+const run = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const { values, rest } = args;
+  const isSheet = wantsSheet(args);
   if (values.has('all') && rest[0] !== undefined) {
     throw new Fault('usage', `history: "all" is everybody, and "${rest[0]}" is one account: type one of them`); // prettier-ignore
   }
   const asked = { account: rest[0], after: values.get('after') };
   const typed = values.get('currency');
-  const limit = wholeNumber(spoken, 'limit', HISTORY_ROWS_MAX, [1, HISTORY_ROWS_MAX]);
+  const limit = wholeNumber(args, 'limit', HISTORY_ROWS_MAX, [1, HISTORY_ROWS_MAX]);
   const everybody = values.has('all') || (isSheet && rest.length === 0);
-  const period = periodOf(spoken);
+  const period = periodOf(args);
   const isNewer = everybody || Object.keys(period).length > 0;
   const entries = () => ask(home, 'ledger.history', { ...asked, currency: typed, limit });
   const journal = (currency?: string) =>
@@ -166,20 +166,20 @@ const run = async (home: Home, spoken: Spoken): Promise<number> => {
       limit: isSheet && !values.has('limit') ? undefined : limit,
     });
   const hint = (given: History): void => {
-    for (const each of hintsAbout(spoken, given)) process.stderr.write(`${commandsHere(each)}\n`);
+    for (const each of hintsAbout(args, given)) process.stderr.write(`${commandsHere(each)}\n`);
   };
   if (isSheet) {
     const all = await askInEach(journal, typed);
-    if (!all.ok) return show(all, spoken);
+    if (!all.ok) return show(all, args);
     all.value.forEach(hint);
-    return showSheet(spoken, SHEET_HEADINGS, all.value.flatMap(sheetRows));
+    return showSheet(args, SHEET_HEADINGS, all.value.flatMap(sheetRows));
   }
   // People see rulings, too. Programs of earlier versions expect entries.
   const answer = isNewer || !values.has('json') ? await journal(typed) : await entries();
   const isOlder = !answer.ok && answer.status === 'method_unknown';
   const given = isOlder && !isNewer ? await entries() : newer(answer);
   if (given.ok) hint(given.value);
-  return show<History>(given, spoken, (value) => print(value, spoken));
+  return show<History>(given, args, (value) => print(value, args));
 };
 
 export const history = subcommand({

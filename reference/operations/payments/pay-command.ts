@@ -43,9 +43,9 @@ export const pay = subcommand({
       isNewer: true,
     },
   },
-  async run(home, spoken) {
-    const { values, rest } = spoken;
-    if (values.has('from')) return (await import('./list/commands.ts')).payList(home, spoken);
+  async run(home, args) {
+    const { values, rest } = args;
+    if (values.has('from')) return (await import('./list/commands.ts')).payList(home, args);
     const [to, amount, currency] = rest;
     if (to === undefined || amount === undefined) {
       throw new Fault('usage', `expected: npm run node pay ${USAGE}, or: npm run node pay from FILE`); // prettier-ignore
@@ -60,6 +60,6 @@ export const pay = subcommand({
       // Only where it was typed: a node that was started before an update may not know it.
       anyway: values.has('anyway') || undefined,
     });
-    return show(answer, spoken, print);
+    return show(answer, args, print);
   },
 });

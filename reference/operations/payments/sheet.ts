@@ -4,18 +4,18 @@ import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { MARK, sheetOf, type Cell } from '#reference/terminal/sheet.ts';
-import type { Spoken, Vocabulary } from '#reference/terminal/words.ts';
+import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 import { refuseLasting, writeExport } from '../books/target.ts';
 import { show } from '../subcommand.ts';
 
-export const sheetWords: Vocabulary = {
+export const sheetWords: OptionSpec = {
   csv: { summary: 'prints CSV, for a spreadsheet' },
   semicolon: { summary: 'prints CSV with ";" and 10,50, as in German or French' },
   file: { value: 'FILE', summary: 'writes the CSV to this file' },
 };
 
 /** Whether a table was asked for. Throws Fault `usage` where JSON was, too. */
-export const wantsSheet = ({ values }: Spoken): boolean => {
+export const wantsSheet = ({ values }: ParsedArgs): boolean => {
   const word = Object.keys(sheetWords).find((each) => values.has(each));
   if (word !== undefined && values.has('json')) {
     throw new Fault('usage', `"${word}" and "json" are two forms of one answer: type one of them`);
@@ -31,12 +31,12 @@ const isBehindNpm = (): boolean =>
 
 /** Prints a table, or writes it to the file that was typed; gives the exit code. */
 export const showSheet = async (
-  spoken: Spoken,
+  args: ParsedArgs,
   headings: readonly string[],
   rows: readonly (readonly Cell[])[],
 ): Promise<number> => {
-  const text = sheetOf([headings, ...rows], spoken.values.has('semicolon'));
-  const file = spoken.values.get('file');
+  const text = sheetOf([headings, ...rows], args.values.has('semicolon'));
+  const file = args.values.get('file');
   if (file === undefined) {
     process.stdout.write(process.stdout.isTTY ? text : MARK + text);
     if (isBehindNpm()) {
@@ -46,7 +46,7 @@ export const showSheet = async (
   }
   await refuseLasting(file);
   await writeExport(file, MARK + text);
-  return show(accepted({ file, rows: rows.length }), spoken, (written) => [
+  return show(accepted({ file, rows: rows.length }), args, (written) => [
     `${counted(written.rows, 'row', 'rows')} to ${written.file}`,
   ]);
 };

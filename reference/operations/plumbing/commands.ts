@@ -9,7 +9,7 @@ import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { refused } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { readWords, type Vocabulary } from '#reference/terminal/words.ts';
+import { readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import { readAll, readLines } from '../read-input.ts';
 import type { Result } from './layers.ts';
 
@@ -26,7 +26,7 @@ type Name = keyof typeof commands;
 type Plumb = (input: Uint8Array) => Result;
 
 /** Words that every plumbing command knows. */
-const vocabulary: Vocabulary = {
+const optionSpec: OptionSpec = {
   lines: { summary: 'reads one value per line, and prints one answer per line' },
   json: { summary: 'makes "canon" print an object, as the others do' },
 };
@@ -78,16 +78,16 @@ const answerLines = async (plumb: Plumb): Promise<number | undefined> => {
  * with nothing on standard input it is not ours, and `undefined` says so.
  */
 const run = async (name: Name, words: readonly string[]): Promise<number | undefined> => {
-  const spoken = readWords(words, vocabulary, 0);
+  const args = readWords(words, optionSpec, 0);
   const silence = name === 'verify' ? undefined : EXIT.ok;
-  if (spoken.values.has('lines')) return (await answerLines(await load(name))) ?? silence;
+  if (args.values.has('lines')) return (await answerLines(await load(name))) ?? silence;
   const input = await readAll(process.stdin, CONTENT_BYTES_MAX);
   if (input.length === 0 && name === 'verify') return undefined;
   if (input.toString().trim() === '') {
     console.log(asLine(nothingCame(name)));
     return EXIT.failed;
   }
-  return answerOne(await load(name), input, name === 'canon' && !spoken.values.has('json'));
+  return answerOne(await load(name), input, name === 'canon' && !args.values.has('json'));
 };
 
-export const plumbing = { commands, vocabulary, run };
+export const plumbing = { commands, optionSpec, run };

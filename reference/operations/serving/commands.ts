@@ -2,7 +2,7 @@
 import chalk from 'chalk';
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { printError, printLine } from '#reference/terminal/print.ts';
 import type { Home } from '../home/home.ts';
 import { nobodyRuns } from '../home/running-nodes.ts';
@@ -28,11 +28,11 @@ const controlOf = async (home: Home): Promise<Control> => {
 
 export const page = subcommand({
   summary: 'prints the local address of the live page',
-  async run(home, spoken) {
+  async run(home, args) {
     const control = await controlOf(home);
     const port = portOf(control);
     if (isBlockedPort(port)) printError(`${chalk.yellow('warning')}: ${blockedPortAdvice(port)}`);
-    return show(accepted({ page: pageOf(control) }), spoken, ({ page: address }) => [address]);
+    return show(accepted({ page: pageOf(control) }), args, ({ page: address }) => [address]);
   },
 });
 
@@ -40,7 +40,7 @@ export const page = subcommand({
 const RESUME_MS = 500;
 
 /** A stream that broke is taken up again where it ended, as long as the node is there. */
-const runWatch = async (home: Home, spoken: Spoken): Promise<number> => {
+const runWatch = async (home: Home, args: ParsedArgs): Promise<number> => {
   const control = await controlOf(home);
   // A wrong address is known at once, not after the first event.
   await callNode(control, 'network.status');
@@ -52,7 +52,7 @@ const runWatch = async (home: Home, spoken: Spoken): Promise<number> => {
   const printForPeople = createPrinter(printLine);
   const print: Heard = (event, id) => {
     after = id || after;
-    if (spoken.values.has('json')) console.log(JSON.stringify(event));
+    if (args.values.has('json')) console.log(JSON.stringify(event));
     else printForPeople(event as EventView);
   };
   while (!stop.signal.aborted) {

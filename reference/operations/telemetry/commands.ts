@@ -35,10 +35,10 @@ const printSpans = (spans: ResultOf<'node.spans'>): readonly string[] => {
 export const spans = subcommand({
   summary: 'lists recent operations and their durations',
   words: { otlp: { summary: 'prints OTLP JSON for OpenTelemetry; implies "json"' } },
-  async run(home, spoken) {
-    const otlp = spoken.values.has('otlp');
+  async run(home, args) {
+    const otlp = args.values.has('otlp');
     const answer = await ask(home, 'node.spans', { otlp }, true);
-    const values = otlp && answer.ok ? new Map([['json', '']]) : spoken.values;
-    return show(answer, { ...spoken, values }, printSpans);
+    const values = otlp && answer.ok ? new Map([['json', '']]) : args.values;
+    return show(answer, { ...args, values }, printSpans);
   },
 });

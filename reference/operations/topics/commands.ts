@@ -67,13 +67,13 @@ const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly str
 /** People also see who invites them; a script asks for that by itself. */
 export const topics = subcommand({
   summary: 'lists the topics and counts their records',
-  async run(home, spoken) {
+  async run(home, args) {
     const node = openNode(home);
     try {
-      const code = show(await node.ask('gossip.topics'), spoken, printTopics);
+      const code = show(await node.ask('gossip.topics'), args, printTopics);
       const invited = await node.ask('gossip.invitations');
       const isNews = invited.ok && invited.value.length > 0;
-      if (isNews && !spoken.values.has('json')) show(invited, spoken, printInvitations);
+      if (isNews && !args.values.has('json')) show(invited, args, printInvitations);
       return code;
     } finally {
       await node.close();
@@ -116,8 +116,8 @@ export const open = question({
   },
   onlyRunning: true,
   method: 'gossip.open',
-  params(spoken) {
-    const { values, rest } = spoken;
+  params(args) {
+    const { values, rest } = args;
     const names = values.get('for');
     const allowed = names === undefined ? undefined : listed(names);
     if (allowed?.includes('')) {
@@ -126,16 +126,16 @@ export const open = question({
     return {
       topic: rest[0]!,
       allowed,
-      minTrust: oneOf(spoken, 'trusted', TRUST_CLASSES),
+      minTrust: oneOf(args, 'trusted', TRUST_CLASSES),
       by: values.get('by'),
       // Only where it was typed: a node that was started before an update may not know it.
       public: values.has('public') || undefined,
       scope: values.has('local') ? 'local' : 'network',
-      records: wholeNumber(spoken, 'records', RETENTION_DEFAULT.recordsMax, [
+      records: wholeNumber(args, 'records', RETENTION_DEFAULT.recordsMax, [
         1,
         RETENTION_RECORDS_MAX,
       ]),
-      days: wholeNumber(spoken, 'days', DAYS, [1, TOPIC_DAYS_MAX]),
+      days: wholeNumber(args, 'days', DAYS, [1, TOPIC_DAYS_MAX]),
     };
   },
   print: ({ topic, access, scope, opener }) => [
@@ -178,9 +178,9 @@ export const read = question({
   },
   onlyRunning: true,
   method: 'gossip.said',
-  params: (spoken) => ({
-    topic: spoken.rest[0]!,
-    limit: wholeNumber(spoken, 'limit', NOTES_MAX, [1, NOTES_MAX]),
+  params: (args) => ({
+    topic: args.rest[0]!,
+    limit: wholeNumber(args, 'limit', NOTES_MAX, [1, NOTES_MAX]),
   }),
   print: ({ said }) =>
     said.length > 0

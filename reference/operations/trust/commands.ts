@@ -90,10 +90,10 @@ export const trust = choice({
         },
       },
       method: 'trust.attest',
-      params: (spoken) => ({
-        who: spoken.rest[0]!,
-        score: scoreOf(spoken.rest[1]!),
-        days: wholeNumber(spoken, 'days', ATTESTATION_DAYS_DEFAULT, [1, ATTESTATION_DAYS_MAX]),
+      params: (args) => ({
+        who: args.rest[0]!,
+        score: scoreOf(args.rest[1]!),
+        days: wholeNumber(args, 'days', ATTESTATION_DAYS_DEFAULT, [1, ATTESTATION_DAYS_MAX]),
       }),
       print: ({ name, score, direct, class: trustClass, id, peers }) => [
         `you trust ${name} ${score}, ${until(direct?.expiresAt)}: ${trustClass}; record ${short(id)}`,

@@ -55,7 +55,7 @@ const tablesOf = (group: { readonly [name: string]: Subcommand }): string => {
 
 hasTables('commands', {
   common: () => wordsOf(COMMON),
-  plumbing: () => wordsOf(plumbing.vocabulary),
+  plumbing: () => wordsOf(plumbing.optionSpec),
   ...Object.fromEntries(
     Object.entries(groups).map(([heading, group]) => [heading, () => tablesOf(group)]),
   ),

@@ -53,8 +53,8 @@ hasTables(PAGE, {
         algorithms.join(', '),
       ]),
     ),
-  'algorithm words': () => wordsOf(algorithm.vocabulary),
-  'advise words': () => wordsOf(advise.vocabulary),
+  'algorithm words': () => wordsOf(algorithm.optionSpec),
+  'advise words': () => wordsOf(advise.optionSpec),
 });
 
 it('has the lies and the numbers of the code', () => {

@@ -7,7 +7,7 @@ import { FORMATS } from '#labs/harness/class/formats/formats.ts';
 import { resultSchema } from '#labs/harness/class/result-schema.ts';
 import { student } from '#labs/harness/class/student-command.ts';
 import { TEACHERS } from '#labs/harness/class/teachers.ts';
-import { vocabulary } from '#labs/harness/commands/request.ts';
+import { optionSpec } from '#labs/harness/commands/request.ts';
 import { exitCodeOf, type Replay } from '#labs/harness/grading/result.ts';
 import { LIMITS } from '#labs/harness/grading/wire.ts';
 import { textOf } from '#test/support/text.ts';
@@ -38,7 +38,7 @@ const formats = (): string =>
   );
 
 hasTables(PAGE, {
-  'lab words': () => wordsOf(vocabulary),
+  'lab words': () => wordsOf(optionSpec),
   'grade words': () => wordsOf(Object.fromEntries(otherWords)),
   formats,
   'grade commands': gradeCommands,

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Vocabulary } from '#reference/terminal/words.ts';
+import type { OptionSpec } from '#reference/terminal/words.ts';
 import { textOf } from '#test/support/text.ts';
 
 export type Row = readonly string[];
@@ -67,7 +67,7 @@ export const fenced = (language: string, ...lines: readonly string[]): string =>
   [`\`\`\`${language}`, ...lines, '```'].join('\n');
 
 /** The words of a command, as its help explains them. */
-export const wordsOf = (words: Vocabulary): string =>
+export const wordsOf = (words: OptionSpec): string =>
   table(
     ['word', 'what it does'],
     Object.entries(words).map(([word, { value, summary, byDefault }]) => [

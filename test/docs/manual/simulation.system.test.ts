@@ -1,16 +1,16 @@
 /** The page on simulation agrees with the code. */
 import { describe, expect, it } from 'vitest';
 import { ACCEPTANCE_RULES, LIES } from '#contracts/swarm.ts';
-import { vocabulary as demoWords } from '#reference/commands/demo.ts';
+import { optionSpec as demoWords } from '#reference/commands/demo.ts';
 import { EXITS as SIM_EXITS, sim } from '#reference/commands/sim/sim.ts';
-import { vocabulary as simWords } from '#reference/commands/sim/words.ts';
+import { optionSpec as simWords } from '#reference/commands/sim/words.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
   AGENTS_DEFAULT,
   COMMITTEE_CHANCE_MAX,
   ENGINES,
   readPlan,
-  vocabulary as swarmWords,
+  optionSpec as swarmWords,
 } from '#reference/commands/swarm/plan.ts';
 import { EXITS as SWARM_EXITS, swarm } from '#reference/commands/swarm/swarm.ts';
 import { exitOfVerdict, VERDICTS } from '#reference/commands/swarm/verdict.ts';

@@ -59,7 +59,7 @@ hasTables(PAGE, {
       ['name', 'meaning'],
       registry.attributes.map(({ key, brief }) => [code(key), brief]),
     ),
-  'audit words': () => wordsOf({ ...auditing.vocabulary, ...checking.vocabulary }),
+  'audit words': () => wordsOf({ ...auditing.optionSpec, ...checking.optionSpec }),
 });
 
 it('has the limits of the code', () => {

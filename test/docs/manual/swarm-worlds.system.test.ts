@@ -28,7 +28,7 @@ const example = (await printed(EXAMPLE)).split('\ntrace ')[0]!;
 
 hasTables(PAGE, {
   example: () => fenced('text', `$ npm run swarm ${EXAMPLE}`, example, '...'),
-  words: () => wordsOf(world.vocabulary),
+  words: () => wordsOf(world.optionSpec),
 });
 
 it('lists all worlds and all choices of peers', () => {

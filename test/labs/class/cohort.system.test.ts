@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { readRequest, vocabulary } from '#labs/harness/class/cohort/request.ts';
+import { readRequest, optionSpec } from '#labs/harness/class/cohort/request.ts';
 import { readGrade } from '#labs/harness/class/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { cleanUp, launch, type Ran, ROOT, temporary, within } from '#test/support/command.ts';
@@ -91,6 +91,6 @@ test.each([
   [['test', 'new', 'list', 'nothing.csv'], /nothing.csv: there is no such file/],
 ])('%j is refused with the cause', async (words, cause) => {
   const request = async () =>
-    readRequest(readWords(words, vocabulary, 2), { here: ROOT, course: ROOT });
+    readRequest(readWords(words, optionSpec, 2), { here: ROOT, course: ROOT });
   await expect(request()).rejects.toThrow(cause);
 });

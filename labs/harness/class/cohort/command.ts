@@ -12,7 +12,7 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { type Entrants, takeAll } from './entrants.ts';
 import { ownersIn, type Owners } from './owners.ts';
 import { writeReport } from './report.ts';
-import { readRequest, type Request, vocabulary } from './request.ts';
+import { readRequest, type Request, optionSpec } from './request.ts';
 import { gradeAll, type Progress } from './run.ts';
 
 /** What a teacher should know before the marks come. */
@@ -60,8 +60,8 @@ const marksOf = (out: string, graded: Awaited<ReturnType<typeof gradeAll>>) => (
   })),
 });
 
-const run: Command['run'] = async (spoken, desk) => {
-  const request = await readRequest(spoken, desk.places);
+const run: Command['run'] = async (args, desk) => {
+  const request = await readRequest(args, desk.places);
   const { submissions, out, classFile, withSemicolon } = request;
   const owners = await ownersIn(submissions, request.list);
   const entrants = await takeAll(owners.owners, request.labs, temporaryFolder());
@@ -94,7 +94,7 @@ const run: Command['run'] = async (spoken, desk) => {
 export const cohort: Command = {
   usage: 'SUBMISSIONS OUT',
   summary: 'grades a class',
-  words: vocabulary,
+  words: optionSpec,
   restMax: 2,
   run,
 };

@@ -4,13 +4,13 @@ import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
-import { type Spoken, type Vocabulary } from '#reference/terminal/words.ts';
+import { type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { type ClassFile, classFileIn } from '../class-file.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
 import { LIST_FILE, type Listed, readClassList } from './list.ts';
 
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   labs: {
     value: 'NUMBERS',
     summary: 'such as 07,08',
@@ -83,7 +83,7 @@ const listAt = (named: string | undefined, places: readonly string[]) => {
 
 /** Reads the class list and the class file too. Throws Fault `usage`. */
 export const readRequest = async (
-  { values, rest }: Spoken,
+  { values, rest }: ParsedArgs,
   { here, course }: { readonly here: string; readonly course: string },
 ): Promise<Request> => {
   const [from, to] = rest.map((word) => typedPath(word));

@@ -17,7 +17,7 @@ import { commandsHere } from '../../../terminal/commands-here.ts';
 import { printJson, wantsJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import { explained, fitted } from '../../../terminal/fitted.ts';
-import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
+import { oneOf, wholeNumber, type ParsedArgs } from '../../../terminal/words.ts';
 import { grouped } from '../chart.ts';
 import type { Form } from '../form.ts';
 import { AGENTS_DEFAULT, agentsIn } from './setup.ts';
@@ -25,15 +25,15 @@ import { AGENTS_DEFAULT, agentsIn } from './setup.ts';
 const DELAY_MS_DEFAULT = 1_000;
 const HOUR_MS = 3_600_000;
 
-const demandIn = (spoken: Spoken): Demand => {
-  const size = spoken.values.get('size');
-  const rest = [...spoken.rest, ...(size === undefined ? [] : [size])];
+const demandIn = (args: ParsedArgs): Demand => {
+  const size = args.values.get('size');
+  const rest = [...args.rest, ...(size === undefined ? [] : [size])];
   if (rest.length > 1) throw new Fault('usage', `the size was given twice: ${rest.join(' and ')}`);
-  const agents = agentsIn({ ...spoken, rest }, STRATEGY_AGENTS_MAX, 'advise');
+  const agents = agentsIn({ ...args, rest }, STRATEGY_AGENTS_MAX, 'advise');
   return {
     agents,
-    latencyMsMax: wholeNumber(spoken, 'delay', DELAY_MS_DEFAULT, [1, HOUR_MS]),
-    faults: oneOf(spoken, 'faults', FAULT_MODELS) ?? 'byzantine',
+    latencyMsMax: wholeNumber(args, 'delay', DELAY_MS_DEFAULT, [1, HOUR_MS]),
+    faults: oneOf(args, 'faults', FAULT_MODELS) ?? 'byzantine',
   };
 };
 
@@ -121,9 +121,9 @@ const runOf = (strategy: Strategy, demand: Demand): { command: string; expected:
   };
 };
 
-const run = (spoken: Spoken): Promise<number> => {
-  const demand = demandIn(spoken);
-  const roundTripMs = wholeNumber(spoken, 'roundtrip', PRICES_DEFAULT.roundTripMs, [0, HOUR_MS]);
+const run = (args: ParsedArgs): Promise<number> => {
+  const demand = demandIn(args);
+  const roundTripMs = wholeNumber(args, 'roundtrip', PRICES_DEFAULT.roundTripMs, [0, HOUR_MS]);
   const strategy = chooseStrategy(demand, { ...PRICES_DEFAULT, roundTripMs });
   const reason = reasonOf(strategy, demand);
   const { command, expected } = runOf(strategy, demand);
@@ -144,7 +144,7 @@ const run = (spoken: Spoken): Promise<number> => {
     '',
     `    ${commandsHere(command)}`,
   ];
-  if (!wantsJson(spoken)) console.log(lines.join('\n'));
+  if (!wantsJson(args)) console.log(lines.join('\n'));
   else printJson({ ok: true, reason, plan: { ...demand, roundTripMs }, ...strategy, command });
   return Promise.resolve(EXIT.ok);
 };
@@ -152,7 +152,7 @@ const run = (spoken: Spoken): Promise<number> => {
 export const advise: Form = {
   word: 'advise',
   summary: 'npm run swarm [AGENTS] advise: chooses a consensus algorithm, and says why.',
-  vocabulary: {
+  optionSpec: {
     advise: { summary: 'prints the choice, and the command that runs it' },
     size: { value: 'N', summary: 'another way to give AGENTS', byDefault: String(AGENTS_DEFAULT) },
     delay: {

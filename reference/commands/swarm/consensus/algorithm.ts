@@ -5,7 +5,7 @@ import { TIMEOUT_ROUNDS_DEFAULT } from '#reference/swarm/consensus/run.ts';
 import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import { printLine } from '../../../terminal/print.ts';
-import { oneOf, wholeNumber, type Spoken } from '../../../terminal/words.ts';
+import { oneOf, wholeNumber, type ParsedArgs } from '../../../terminal/words.ts';
 import type { Form } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
 import { playRecorded } from '../telemetry/consensus.ts';
@@ -25,12 +25,12 @@ import {
 
 const RUNS_MAX = 1_000_000;
 
-const once = async (setup: Setup, spoken: Spoken, watching: Watcher): Promise<number> => {
+const once = async (setup: Setup, args: ParsedArgs, watching: Watcher): Promise<number> => {
   const options = optionsOf(setup);
-  const { run, saved } = await playRecorded(spoken, setup, options, watching);
+  const { run, saved } = await playRecorded(args, setup, options, watching);
   watching.wipe();
-  if (run === undefined) return stopped(wantsJson(spoken));
-  if (wantsJson(spoken)) printJson({ ...jsonOf(setup, options, run), ...saved?.fields });
+  if (run === undefined) return stopped(wantsJson(args));
+  if (wantsJson(args)) printJson({ ...jsonOf(setup, options, run), ...saved?.fields });
   else {
     printRun(setup, options, run);
     for (const line of saved?.lines ?? []) printLine(line);
@@ -41,24 +41,24 @@ const once = async (setup: Setup, spoken: Spoken, watching: Watcher): Promise<nu
   return exit;
 };
 
-const run = async (spoken: Spoken): Promise<number> => {
-  const name = oneOf(spoken, 'algorithm', ALGORITHMS)!;
-  const agents = agentsIn(spoken, CATALOG[name].agentsMax, `algorithm ${name}`);
+const run = async (args: ParsedArgs): Promise<number> => {
+  const name = oneOf(args, 'algorithm', ALGORITHMS)!;
+  const agents = agentsIn(args, CATALOG[name].agentsMax, `algorithm ${name}`);
   const unused = name === 'gossip' ? 'timeout' : 'fanout';
-  if (spoken.values.has(unused)) {
+  if (args.values.has(unused)) {
     throw new Fault('usage', `"${unused}" cannot be used with "algorithm ${name}"`);
   }
-  const setup = readSetup(spoken, name, agents);
-  const runs = wholeNumber(spoken, 'many', 0, [1, RUNS_MAX]);
-  const recorded = Object.keys(telemetryWords).find((word) => spoken.values.has(word));
+  const setup = readSetup(args, name, agents);
+  const runs = wholeNumber(args, 'many', 0, [1, RUNS_MAX]);
+  const recorded = Object.keys(telemetryWords).find((word) => args.values.has(word));
   if (runs > 0 && recorded) {
     throw new Fault('usage', `"${recorded}" records one run; type "mixture" in place of "many"`);
   }
   const watching = createWatching();
   try {
     return await (runs > 0
-      ? many(setup, runs, wantsJson(spoken), watching)
-      : once(setup, spoken, watching));
+      ? many(setup, runs, wantsJson(args), watching)
+      : once(setup, args, watching));
   } finally {
     watching.end();
   }
@@ -67,7 +67,7 @@ const run = async (spoken: Spoken): Promise<number> => {
 export const algorithm: Form = {
   word: 'algorithm',
   summary: `npm run swarm [AGENTS] algorithm NAME: one decision by a consensus algorithm, by default among ${AGENTS_DEFAULT} agents.`,
-  vocabulary: {
+  optionSpec: {
     algorithm: { value: 'NAME', summary: ALGORITHMS.join(', ') },
     leader: { value: 'FAULT', summary: `the fault of the first leader: ${LEADERS.join(', ')}` },
     ...DISTURBANCE_WORDS,

@@ -9,7 +9,7 @@ import { commandsHere } from '../../../terminal/commands-here.ts';
 import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import { fitted } from '../../../terminal/fitted.ts';
-import type { Spoken } from '../../../terminal/words.ts';
+import type { ParsedArgs } from '../../../terminal/words.ts';
 import { writeNamedFile, type Form } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
 import { sectionsOf, setupsOf, TRIALS, type Column } from './comparison.ts';
@@ -74,7 +74,7 @@ const jsonOf = ({ algorithm, trials }: Column): object => ({
   ),
 });
 
-const report = (spoken: Spoken, typed: Setup, columns: readonly Column[]): number => {
+const report = (args: ParsedArgs, typed: Setup, columns: readonly Column[]): number => {
   const broken = columns
     .flatMap(({ trials }) => Object.values(trials))
     .find(({ setup, run }) => breaksPromise(optionsOf(setup), run));
@@ -94,33 +94,33 @@ const report = (spoken: Spoken, typed: Setup, columns: readonly Column[]): numbe
     `one run: ${commandsHere(commandOf(columns[0]!.trials.lyingLeader.setup))}`,
     `again: ${commandsHere(again)}`,
   ];
-  if (wantsJson(spoken)) printJson({ ok: !broken, reason, again, algorithms: columns.map(jsonOf) });
+  if (wantsJson(args)) printJson({ ok: !broken, reason, again, algorithms: columns.map(jsonOf) });
   else console.log(lines.join('\n'));
-  const file = spoken.values.get('svg');
+  const file = args.values.get('svg');
   if (file !== undefined) {
     const captions = wrapAnsi(`${title}\n${again}`, CAPTION_COLUMNS).split('\n');
     writeNamedFile('svg', file, tableSvg(captions, titles, sections));
-    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
+    if (!wantsJson(args)) console.log(`chart in ${file}`);
   }
   const exit = broken ? exitOfRun(optionsOf(broken.setup), broken.run) : EXIT.ok;
   giveReason(reason.join('; '), exit === EXIT.failed ? 'law_broken' : undefined);
   return exit;
 };
 
-const run = async (spoken: Spoken): Promise<number> => {
-  const typed = readSetup(spoken, 'raft', agentsIn(spoken, COMPARE_AGENTS_MAX, 'compare'));
+const run = async (args: ParsedArgs): Promise<number> => {
+  const typed = readSetup(args, 'raft', agentsIn(args, COMPARE_AGENTS_MAX, 'compare'));
   if (typed.liars > typed.agents - 2) {
     throw new Fault('usage', `liars: expected at most ${typed.agents - 2}, got ${typed.liars}`);
   }
   const watching = createWatching();
   const columns = await playColumns(typed, watching).finally(watching.end);
-  return columns ? report(spoken, typed, columns) : stopped(wantsJson(spoken));
+  return columns ? report(args, typed, columns) : stopped(wantsJson(args));
 };
 
 export const compare: Form = {
   word: 'compare',
   summary: `npm run swarm [AGENTS] compare: the four algorithms in one table, by default among ${AGENTS_DEFAULT} agents.`,
-  vocabulary: { compare: { summary: 'plays each algorithm with the same faults' } },
+  optionSpec: { compare: { summary: 'plays each algorithm with the same faults' } },
   borrowed: [
     'liars',
     ...Object.keys(DISTURBANCE_WORDS),

@@ -22,8 +22,8 @@ import {
   share,
   shareText,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '../../../terminal/words.ts';
 import { liarsIn, seedIn } from '../plan.ts';
 
@@ -51,7 +51,7 @@ const FAULTS_MAX = 100;
 const FAN_OUT_MAX = 20;
 
 /** The words that disturb the network or the agents until the calm. */
-export const DISTURBANCE_WORDS: Vocabulary = {
+export const DISTURBANCE_WORDS: OptionSpec = {
   loss: { value: 'SHARE', summary: 'share of messages that are lost', byDefault: '0' },
   delay: { value: 'ROUNDS', summary: 'the largest extra delay of a message', byDefault: '0' },
   partitions: { value: 'N', summary: 'how often the network splits', byDefault: '0' },
@@ -67,8 +67,8 @@ export const DISTURBANCE_WORDS: Vocabulary = {
 const refuse = (reason: string): Fault => new Fault('usage', reason);
 
 /** The number of agents, which is small by default. Throws Fault `usage` above `max`. */
-export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
-  const [text = String(AGENTS_DEFAULT)] = spoken.rest;
+export const agentsIn = (args: ParsedArgs, max: number, what: string): number => {
+  const [text = String(AGENTS_DEFAULT)] = args.rest;
   const agents = /^[\d_]{1,15}$/.test(text) ? Number(text.replaceAll('_', '')) : 0;
   if (agents < 2) {
     throw refuse(`expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`); // prettier-ignore
@@ -78,33 +78,33 @@ export const agentsIn = (spoken: Spoken, max: number, what: string): number => {
   throw refuse(`${what}: expected at most ${max} agents, got ${agents}${hint}`);
 };
 
-const disturbancesIn = (spoken: Spoken): DisturbanceCounts => {
+const disturbancesIn = (args: ParsedArgs): DisturbanceCounts => {
   const counts = {
-    loss: share(spoken, 'loss', 0, 1),
-    delayRounds: wholeNumber(spoken, 'delay', 0, [0, FAULTS_MAX]),
-    partitions: wholeNumber(spoken, 'partitions', 0, [0, FAULTS_MAX]),
-    crashes: wholeNumber(spoken, 'crashes', 0, [0, FAULTS_MAX]),
-    isolates: spoken.values.has('isolate'),
+    loss: share(args, 'loss', 0, 1),
+    delayRounds: wholeNumber(args, 'delay', 0, [0, FAULTS_MAX]),
+    partitions: wholeNumber(args, 'partitions', 0, [0, FAULTS_MAX]),
+    crashes: wholeNumber(args, 'crashes', 0, [0, FAULTS_MAX]),
+    isolates: args.values.has('isolate'),
   };
-  const calmRound = wholeNumber(spoken, 'calm', CALM_ROUND_DEFAULT, [2, ROUNDS_MAX]);
+  const calmRound = wholeNumber(args, 'calm', CALM_ROUND_DEFAULT, [2, ROUNDS_MAX]);
   if (Object.values(counts).some(Boolean)) return { ...counts, calmRound };
-  if (!spoken.values.has('calm')) return { ...counts, calmRound: 0 };
+  if (!args.values.has('calm')) return { ...counts, calmRound: 0 };
   throw refuse('"calm" means nothing without a fault that ends, such as "loss 0.2"');
 };
 
-const canaryIn = (spoken: Spoken, algorithm: AlgorithmName): CanaryName | undefined =>
+const canaryIn = (args: ParsedArgs, algorithm: AlgorithmName): CanaryName | undefined =>
   oneOf(
-    spoken,
+    args,
     'canary',
     (Object.entries(CANARIES) as [CanaryName, Canary][])
       .filter(([, { algorithms }]) => algorithms.includes(algorithm))
       .map(([name]) => name),
   );
 
-const refuseContradictions = (spoken: Spoken, setup: Setup): void => {
+const refuseContradictions = (args: ParsedArgs, setup: Setup): void => {
   const { agents, leader, lie, liars, isMixture } = setup;
   const faultWords = ['leader', 'lie', 'liars', ...Object.keys(DISTURBANCE_WORDS)];
-  const drawn = isMixture ? faultWords.find((word) => spoken.values.has(word)) : undefined;
+  const drawn = isMixture ? faultWords.find((word) => args.values.has(word)) : undefined;
   if (drawn) throw refuse(`"${drawn}" cannot be used with "mixture" or "many": the seed draws the faults`); // prettier-ignore
   if (lie !== 'silent' && liars === 0)
     throw refuse(`lie ${lie}: there are no liars; add "liars N"`);
@@ -117,21 +117,21 @@ const refuseContradictions = (spoken: Spoken, setup: Setup): void => {
 };
 
 /** Reads the words of a run. Throws Fault `usage` with the reason. */
-export const readSetup = (spoken: Spoken, algorithm: AlgorithmName, agents: number): Setup => {
+export const readSetup = (args: ParsedArgs, algorithm: AlgorithmName, agents: number): Setup => {
   const setup: Setup = {
     algorithm,
     agents,
-    leader: oneOf(spoken, 'leader', LEADERS),
-    lie: oneOf(spoken, 'lie', LIES) ?? 'silent',
-    liars: liarsIn(spoken, agents),
-    ...disturbancesIn(spoken),
-    timeoutRounds: wholeNumber(spoken, 'timeout', TIMEOUT_ROUNDS_DEFAULT, [2, FAULTS_MAX]),
-    fanOut: wholeNumber(spoken, 'fanout', 1, [1, Math.min(agents - 1, FAN_OUT_MAX)]),
-    isMixture: spoken.values.has('mixture') || spoken.values.has('many'),
-    canary: canaryIn(spoken, algorithm),
-    seed: seedIn(spoken),
+    leader: oneOf(args, 'leader', LEADERS),
+    lie: oneOf(args, 'lie', LIES) ?? 'silent',
+    liars: liarsIn(args, agents),
+    ...disturbancesIn(args),
+    timeoutRounds: wholeNumber(args, 'timeout', TIMEOUT_ROUNDS_DEFAULT, [2, FAULTS_MAX]),
+    fanOut: wholeNumber(args, 'fanout', 1, [1, Math.min(agents - 1, FAN_OUT_MAX)]),
+    isMixture: args.values.has('mixture') || args.values.has('many'),
+    canary: canaryIn(args, algorithm),
+    seed: seedIn(args),
   };
-  refuseContradictions(spoken, setup);
+  refuseContradictions(args, setup);
   return setup;
 };
 

@@ -2,7 +2,7 @@
 import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
 import type { Run, RunOptions } from '#reference/swarm/consensus/run.ts';
 import { consensusReporter } from '#reference/swarm/telemetry/consensus.ts';
-import type { Spoken } from '../../../terminal/words.ts';
+import type { ParsedArgs } from '../../../terminal/words.ts';
 import { playRun } from '../consensus/play.ts';
 import { reasonOf } from '../consensus/report.ts';
 import { commandOf, type Setup } from '../consensus/setup.ts';
@@ -12,12 +12,12 @@ import { startObservation } from './telemetry.ts';
 
 /** The same as `playRun`. It also writes the files of telemetry that the words name. */
 export const playRecorded = async (
-  spoken: Spoken,
+  args: ParsedArgs,
   setup: Setup,
   options: RunOptions,
   watching: Watching,
 ): Promise<{ readonly run: Run | undefined; readonly saved?: Addition }> => {
-  const observation = await startObservation(spoken);
+  const observation = await startObservation(args);
   if (!observation) return { run: await playRun(options, watching) };
   const { observe, finish } = consensusReporter(observation.telemetry, options);
   const run = await playRun({ ...options, observe }, watching);

@@ -3,7 +3,7 @@ import { omittedOf, STORED_MAX, type Recorder } from '#reference/swarm/telemetry
 import { exposeMetrics } from '#reference/host/telemetry/exposition.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { printable } from '../../../terminal/printable.ts';
-import type { Spoken } from '../../../terminal/words.ts';
+import type { ParsedArgs } from '../../../terminal/words.ts';
 import { grouped } from '../chart.ts';
 import { writeNamedFile, type Addition } from '../form.ts';
 import { pageOf, type Heading } from './page.ts';
@@ -15,7 +15,7 @@ export interface Ending extends Heading {
 }
 
 export const saveFiles = async (
-  { values }: Spoken,
+  { values }: ParsedArgs,
   recorder: Recorder,
   ending: Ending,
 ): Promise<Addition> => {

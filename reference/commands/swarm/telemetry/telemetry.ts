@@ -3,7 +3,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
-import type { Spoken } from '../../../terminal/words.ts';
+import type { ParsedArgs } from '../../../terminal/words.ts';
 import type { Addition } from '../form.ts';
 import type { Ending } from './files.ts';
 import { telemetryWords } from './words.ts';
@@ -15,7 +15,7 @@ export interface Observation {
 }
 
 /** Refuses files before the run, so that a long run is not lost. */
-const checkFiles = ({ values }: Spoken): void => {
+const checkFiles = ({ values }: ParsedArgs): void => {
   const svg = values.get('svg');
   const wordOf = new Map(svg === undefined ? [] : [[resolve(svg), 'svg']]);
   for (const word of [...Object.keys(telemetryWords), 'proof']) {
@@ -38,11 +38,11 @@ const checkFiles = ({ values }: Spoken): void => {
 };
 
 /** Starts to record a run, if the words ask for that. Throws Fault `usage` or `store_failed` for a wrong file. */
-export const startObservation = async (spoken: Spoken): Promise<Observation | undefined> => {
-  checkFiles(spoken);
-  if (!Object.keys(telemetryWords).some((word) => spoken.values.has(word))) return undefined;
+export const startObservation = async (args: ParsedArgs): Promise<Observation | undefined> => {
+  checkFiles(args);
+  if (!Object.keys(telemetryWords).some((word) => args.values.has(word))) return undefined;
   const { createRecorder } = await import('#reference/swarm/telemetry/recorder.ts');
   const { saveFiles } = await import('./files.ts');
   const telemetry = createRecorder(() => performance.timeOrigin + performance.now());
-  return { telemetry, save: (ending) => saveFiles(spoken, telemetry, ending) };
+  return { telemetry, save: (ending) => saveFiles(args, telemetry, ending) };
 };

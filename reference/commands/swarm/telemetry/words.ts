@@ -1,7 +1,7 @@
 /** The words that record a run. */
-import type { Vocabulary } from '../../../terminal/words.ts';
+import type { OptionSpec } from '../../../terminal/words.ts';
 
-export const telemetryWords: Vocabulary = {
+export const telemetryWords: OptionSpec = {
   metrics: {
     value: 'FILE',
     summary: 'writes the metrics of the run, in the text format of Prometheus',

@@ -7,8 +7,8 @@ import {
   share,
   shareText,
   wholeNumber,
-  type Spoken,
-  type Vocabulary,
+  type ParsedArgs,
+  type OptionSpec,
 } from '../../../terminal/words.ts';
 import { fanOutIn, groupsIn, liarsIn, seedIn, sizeIn, type Plan } from '../plan.ts';
 
@@ -22,7 +22,7 @@ const REGION_AGENTS_MIN = 2;
 const DELAY_MS_DEFAULT = 50;
 const DELAY_MS_RANGE = [5, 500] as const;
 
-export const vocabulary: Vocabulary = {
+export const optionSpec: OptionSpec = {
   world: {
     value: WORLDS.join('|'),
     summary: 'regions (fast links inside, slow links between) or plane (agents on a square)',
@@ -73,25 +73,25 @@ export interface WorldPlan extends Pick<Plan, 'agents' | 'fanOut' | 'liars' | 'g
 
 const refuse = (reason: string): Fault => new Fault('usage', reason);
 
-const regionsIn = (spoken: Spoken, world: WorldName, agents: number): number | undefined => {
+const regionsIn = (args: ParsedArgs, world: WorldName, agents: number): number | undefined => {
   if (world === 'plane') {
-    const stray = ['regions', 'groups', 'ambassadors'].find((word) => spoken.values.has(word));
+    const stray = ['regions', 'groups', 'ambassadors'].find((word) => args.values.has(word));
     if (stray === undefined) return undefined;
     throw refuse(`"${stray}" cannot be used on the plane; type "world regions"`);
   }
   const fitting = Math.max(2, Math.floor(agents / REGION_AGENTS_MIN));
   const byDefault = Math.min(REGIONS_DEFAULT, fitting);
-  const regions = wholeNumber(spoken, 'regions', byDefault, [2, REGIONS_MAX]);
+  const regions = wholeNumber(args, 'regions', byDefault, [2, REGIONS_MAX]);
   if (agents >= regions * REGION_AGENTS_MIN) return regions;
   throw refuse(
     `${regions} regions need at least ${regions * REGION_AGENTS_MIN} agents, got ${agents}`,
   );
 };
 
-const peersIn = (spoken: Spoken): Pick<WorldPlan, 'peers' | 'learning'> => {
-  const hasGroups = spoken.values.has('groups');
-  const peers = oneOf(spoken, 'peers', PEER_CHOICES) ?? (hasGroups ? 'uniform' : 'mixed');
-  const learning = oneOf(spoken, 'learning', ['on', 'off']);
+const peersIn = (args: ParsedArgs): Pick<WorldPlan, 'peers' | 'learning'> => {
+  const hasGroups = args.values.has('groups');
+  const peers = oneOf(args, 'peers', PEER_CHOICES) ?? (hasGroups ? 'uniform' : 'mixed');
+  const learning = oneOf(args, 'learning', ['on', 'off']);
   if (peers === 'uniform') {
     if (learning !== 'on') return { peers, learning: false };
     throw refuse(
@@ -103,23 +103,23 @@ const peersIn = (spoken: Spoken): Pick<WorldPlan, 'peers' | 'learning'> => {
 };
 
 /** Reads a plan. Throws Fault `usage` with the reason. */
-export const readWorldPlan = (spoken: Spoken): WorldPlan => {
-  const world = oneOf(spoken, 'world', WORLDS)!;
-  const agents = sizeIn(spoken);
+export const readWorldPlan = (args: ParsedArgs): WorldPlan => {
+  const world = oneOf(args, 'world', WORLDS)!;
+  const agents = sizeIn(args);
   if (agents > AGENTS_MAX) {
     throw refuse(
       `world: expected at most ${AGENTS_MAX} agents, got ${agents}; for more agents, leave out "world"`,
     );
   }
-  const regions = regionsIn(spoken, world, agents);
-  const groups = groupsIn(spoken, agents);
+  const regions = regionsIn(args, world, agents);
+  const groups = groupsIn(args, agents);
   const regionSize = Math.ceil(agents / (regions ?? 1));
   if (groups && groups.size > regionSize) {
     throw refuse(
       `groups: a group of ${groups.size} is larger than a region; expected at most ${regionSize}`,
     );
   }
-  const fanOut = fanOutIn(spoken, agents, groups);
+  const fanOut = fanOutIn(args, agents, groups);
   const fanOutMax = Math.min(FAN_OUT_MAX, Math.floor(CONTACTS_MAX / agents));
   if (fanOut > fanOutMax) {
     throw refuse(
@@ -130,14 +130,14 @@ export const readWorldPlan = (spoken: Spoken): WorldPlan => {
     agents,
     world,
     regions,
-    delayMs: wholeNumber(spoken, 'delay', DELAY_MS_DEFAULT, DELAY_MS_RANGE),
+    delayMs: wholeNumber(args, 'delay', DELAY_MS_DEFAULT, DELAY_MS_RANGE),
     fanOut,
-    ...peersIn(spoken),
+    ...peersIn(args),
     groups,
-    liars: liarsIn(spoken, agents),
-    unreliable: share(spoken, 'unreliable', 0, 1),
-    churn: share(spoken, 'churn', 0, 1),
-    seed: seedIn(spoken),
+    liars: liarsIn(args, agents),
+    unreliable: share(args, 'unreliable', 0, 1),
+    churn: share(args, 'churn', 0, 1),
+    seed: seedIn(args),
   };
 };
 

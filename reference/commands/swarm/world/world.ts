@@ -1,25 +1,25 @@
 /** The form `npm run swarm world`: how one state travels if some agents are near and others are far. */
 import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
-import type { Spoken } from '../../../terminal/words.ts';
+import type { ParsedArgs } from '../../../terminal/words.ts';
 import { writeNamedFile, type Form } from '../form.ts';
 import { createWatching } from '../progress.ts';
 import { exitOfVerdict } from '../verdict.ts';
-import { AGENTS_MAX, readWorldPlan, vocabulary } from './plan.ts';
+import { AGENTS_MAX, readWorldPlan, optionSpec } from './plan.ts';
 import { play } from './play.ts';
 import { jsonOf, printRun, titleOf } from './print.ts';
 import { svgChart } from './svg-chart.ts';
 import { explain, verdictOf } from './verdict.ts';
 
-const run = async (spoken: Spoken): Promise<number> => {
-  const plan = readWorldPlan(spoken);
+const run = async (args: ParsedArgs): Promise<number> => {
+  const plan = readWorldPlan(args);
   const watching = createWatching();
   const played = await play(plan, watching).finally(() => watching.end());
-  if (wantsJson(spoken)) printJson(jsonOf(plan, played));
+  if (wantsJson(args)) printJson(jsonOf(plan, played));
   else printRun(plan, played);
-  const file = spoken.values.get('svg');
+  const file = args.values.get('svg');
   if (file !== undefined && played.moments.length > 0) {
     writeNamedFile('svg', file, svgChart(titleOf(plan, played), played));
-    if (!wantsJson(spoken)) console.log(`chart in ${file}`);
+    if (!wantsJson(args)) console.log(`chart in ${file}`);
   }
   giveReason(explain(plan, played).join('; '));
   return exitOfVerdict(verdictOf(played));
@@ -28,7 +28,7 @@ const run = async (spoken: Spoken): Promise<number> => {
 export const world: Form = {
   word: 'world',
   summary: `npm run swarm [AGENTS] world regions|plane [WORDS]: simulates gossip with delays, among up to ${AGENTS_MAX} agents.`,
-  vocabulary,
+  optionSpec,
   borrowed: ['fanout', 'liars', 'groups', 'ambassadors', 'seed', 'svg', 'json', 'envelope'],
   examples: {
     'npm run swarm world regions peers nearest': 'the state stays in one region',

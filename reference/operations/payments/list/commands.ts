@@ -9,7 +9,7 @@ import { Fault } from '#contracts/faults.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { counted, printable, table } from '#reference/terminal/text.ts';
-import type { Spoken } from '#reference/terminal/words.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { printError } from '#reference/terminal/print.ts';
 import { openNode, type OpenNode } from '../../ask.ts';
 import type { Home } from '../../home/home.ts';
@@ -30,7 +30,7 @@ const refuseLines = (
   file: string,
   listed: readonly Listed[],
   wrong: Check['wrong'],
-  spoken: Spoken,
+  args: ParsedArgs,
 ): number => {
   const lines = wrong.map(({ index, reason }) => `line ${listed[index]!.line}: ${reason}`);
   if (lines.some((line) => line.includes('"anyway"'))) {
@@ -39,8 +39,8 @@ const refuseLines = (
     );
   }
   const summary = `nothing is paid: ${counted(wrong.length, 'line', 'lines')} of ${file} cannot be paid`;
-  if (spoken.values.has('json')) {
-    return show(refused('list_wrong', [summary, ...lines].join('; ')), spoken);
+  if (args.values.has('json')) {
+    return show(refused('list_wrong', [summary, ...lines].join('; ')), args);
   }
   printError(`${chalk.red('list_wrong')}: ${printable(summary)}`);
   for (const line of lines) printError(`  ${printable(line)}`);
@@ -109,15 +109,15 @@ const payAll = async (
   return accepted({ ids, elsewhere, peers, isRunning });
 };
 
-export const payList = async (home: Home, spoken: Spoken): Promise<number> => {
-  const { values, rest } = spoken;
+export const payList = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const { values, rest } = args;
   const file = values.get('from') ?? '';
   const stray = rest[0] ?? ['memo', 'refunds'].find((word) => values.has(word));
   if (stray !== undefined) {
     throw new Fault('usage', `pay from ${file}: "${stray}" belongs in the file, as a column`);
   }
   const read = await readList(file);
-  if (!read.ok) return show(read, spoken);
+  if (!read.ok) return show(read, args);
   const listed = read.value;
   const node = openNode(home);
   const interrupt = new AbortController();
@@ -129,11 +129,11 @@ export const payList = async (home: Home, spoken: Spoken): Promise<number> => {
         days: values.has('anyway') ? undefined : DAYS,
       }),
     );
-    if (!checked.ok) return show(checked, spoken);
+    if (!checked.ok) return show(checked, args);
     const { wrong, since, payments, totals } = checked.value;
     const isJson = values.has('json');
-    if (wrong.length > 0) return refuseLines(file, listed, wrong, spoken);
-    if (!isJson) show(checked, spoken, (value) => printList(listed, value));
+    if (wrong.length > 0) return refuseLines(file, listed, wrong, args);
+    if (!isJson) show(checked, args, (value) => printList(listed, value));
     const due = payments.flatMap((each, index) => (each.paid === null ? [{ each, index }] : []));
     const isDry = values.has('dry');
     // A second Ctrl-C ends the process.
@@ -146,11 +146,11 @@ export const payList = async (home: Home, spoken: Spoken): Promise<number> => {
       interrupt.signal,
     );
     if (!paid.ok) {
-      const code = show(paid, spoken);
+      const code = show(paid, args);
       return paid.status === 'stopped' ? EXIT.interrupted : code;
     }
     const { ids, elsewhere, peers, isRunning } = paid.value;
-    return show(accepted({ dry: isDry, ids, payments, totals }), spoken, () => {
+    return show(accepted({ dry: isDry, ids, payments, totals }), args, () => {
       if (isDry) return ['nothing is paid: "dry" only shows'];
       const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
       const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
