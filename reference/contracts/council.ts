@@ -78,6 +78,26 @@ export interface AddedCurrencies {
   checkpoint(topic: Topic, chosen: readonly RecordId[]): ReturnType<NodeCouncil['checkpoint']>;
 }
 
+/**
+ * The rules of the council for added currencies. The node has their ledgers, so it passes the ledger that a rule is
+ * applied to.
+ */
+export interface AddedCurrencyRules extends Pick<AddedCurrencies, 'carriedBy'> {
+  /** The notice that carries a decision. Refuses a decision that does not fit into one. */
+  noticeOf(added: AddedDecision): Outcome<Ruling, 'decision_invalid'>;
+  /** The methods of `AddedCurrencies` about checkpoints, for one currency and its ledger. */
+  checkpointsIn(
+    topic: Topic,
+    ledger: Ledger,
+  ): {
+    examine(checkpoint: Checkpoint): Finding;
+    decides(checkpoint: Checkpoint): readonly RecordId[];
+    checkpoint(chosen: readonly RecordId[]): ReturnType<NodeCouncil['checkpoint']>;
+  };
+  /** By the name of each added currency, the number of the certificate that added it. */
+  since(): ReadonlyMap<string, number>;
+}
+
 /** Why a node may neither propose nor vote now. */
 export type CouncilObjection =
   'council_impossible' | 'not_a_steward' | 'council_stopped' | 'council_behind';
@@ -123,6 +143,7 @@ export interface CouncilLayer {
   /** Proposals, votes, and the certificates that they make. */
   readonly chain: Council;
   readonly succession: Succession;
+  readonly addedCurrencies: AddedCurrencyRules;
 
   /** Sets how many certificates this node accepted in earlier runs. Call it at start, before any record is added. */
   resume(count: number): void;

@@ -112,7 +112,6 @@ export const createNode = async (given: NodeOptions): Promise<Node> => {
     follow: following.follow,
     decisions: createDecisions({
       ...stack,
-      self: signer.did,
       founding: network.genesis,
       gossips,
     }),

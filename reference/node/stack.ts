@@ -1,7 +1,7 @@
 /** The stack: makes the layers of one node. Each gets the layers that it needs, and this is the only place for that. */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
-import type { CouncilLayer } from '#contracts/council.ts';
+import type { AddedCurrencyRules, CouncilLayer } from '#contracts/council.ts';
 import type { Frames } from '#contracts/frames.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
@@ -13,7 +13,6 @@ import type { TopicPolicy } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
 import { notedBefore } from './durable/acknowledging.ts';
 import { createRecordStore, type RecordStore } from './durable/record-store.ts';
-import { createReadAddedDecision } from './currencies/added-decision.ts';
 import { createLedgers, type Ledgers } from './currencies/ledgers.ts';
 import type { NodeOptions } from './options.ts';
 import { createHistory } from './operator/history.ts';
@@ -87,10 +86,9 @@ export const createStack = (options: NodeOptions): Stack => {
   const { read } = store;
 
   const swarm = layers.swarm();
-  const readDecision = createReadAddedDecision(genesis, content, isDid);
   const openBooks = (): Books => {
-    const { merkle } = swarm;
-    const ledger = createLedgers({ create: layers.ledger, genesis, merkle, readDecision });
+    const rules = (): AddedCurrencyRules => council.addedCurrencies;
+    const ledger = createLedgers({ create: layers.ledger, genesis, rules });
     const history = createHistory(ledger, read);
     const council = layers.council({
       self,

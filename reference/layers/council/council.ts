@@ -1,13 +1,14 @@
 /**
  * The council: the stewards decide together. Their records come in, and certificates enter the ledger.
  *
- *   chain.ts         proposals and votes become a chain of certificates
- *   acceptance.ts    a certificate enters the ledger if this node's own fold agrees
- *   checkpoint.ts    folds the entries that a checkpoint covers, and compares the result
- *   heads.ts         the checkpoint that this node would propose
- *   decisions.ts     which decisions can be certified at all
- *   facts.ts         what notices say: names, currencies, replaced keys
- *   succession.ts    the decisions that result from notices
+ *   chain.ts             proposals and votes become a chain of certificates
+ *   acceptance.ts        a certificate enters the ledger if this node's own fold agrees
+ *   checkpoint.ts        folds the entries that a checkpoint covers, and compares the result
+ *   heads.ts             the checkpoint that this node would propose
+ *   decisions.ts         which decisions can be certified at all
+ *   facts.ts             what notices say: names, currencies, replaced keys
+ *   succession.ts        the decisions that result from notices
+ *   added-currencies.ts  decisions about a currency that was added after the founding
  *
  * Proposals and votes are records in COUNCIL_TOPIC, signed like all others. Whether this steward has voted is read from
  * them in the step that signs, and not from a note next to them (`node/steward/`).
@@ -24,6 +25,7 @@ import type { LedgerChange } from '#contracts/ledger.ts';
 import { refused } from '#contracts/outcome.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createAcceptance } from './acceptance.ts';
+import { createAddedCurrencyRules } from './added-currencies.ts';
 import { createChain } from './chain.ts';
 import { examine } from './checkpoint.ts';
 import { faultOf } from './decisions.ts';
@@ -166,6 +168,7 @@ export const create: CreateCouncilLayer = (options) => {
     self,
     chain,
     succession,
+    addedCurrencies: createAddedCurrencyRules(options, accepted),
     resume: acceptance.resume,
     add,
     entryAdded,

@@ -8,22 +8,14 @@
  * is 58 KiB, and a test holds it there. So nothing needs to be measured.
  */
 import * as z from 'zod';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import {
-  COUNCIL_GRANTS_MAX,
-  COUNCIL_TOPIC,
-  HEADS_MAX,
-  STEWARDS_MAX,
-  type Decision,
-} from '#contracts/certificates.ts';
-import {
-  CURRENCY_PATTERN,
   HASH_PATTERN,
   LEDGER_TOPIC_PATTERN,
   TRUST_TOPIC,
   type Did,
   type Json,
   type NetworkId,
-  type RecordId,
   type Topic,
 } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -36,10 +28,15 @@ import {
   type SignedRecord,
 } from '#contracts/records.ts';
 import { isPrivate, isReserved, TOPIC_PATTERN } from '#contracts/topics.ts';
+import {
+  decisionOf,
+  lineOf,
+  listOf,
+  recordId,
+  spelled,
+  textOf,
+} from '#reference/layers/shared/schemas.ts';
 import { SIGNATURE_PATTERN } from './signature.ts';
-
-/** Sign and size are for the ledger to judge; 40 digits are enough to say something out of range. */
-const AMOUNT_PATTERN = /^-?(0|[1-9][0-9]{0,39})$/;
 
 /** Reads a claim as a record, or says what is malformed about it. */
 export type ReadShape = (claim: Json) => Outcome<SignedRecord, 'malformed'>;
@@ -177,72 +174,3 @@ const createSchemas = (isDid: (text: string) => boolean): Schemas => {
     }),
   };
 };
-
-/** A text that follows a pattern; `what` is the pattern in words, for the reason. */
-const spelled = <Text extends string = string>(pattern: RegExp, what: string): z.ZodType<Text> =>
-  z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
-
-/** The length is judged first: a claim has room for half a million items, each with its complaint. */
-const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType<Item[]> =>
-  z
-    .custom<unknown[]>(
-      (value) => Array.isArray(value) && value.length <= itemsMax,
-      `expected a list of at most ${itemsMax}`,
-    )
-    .pipe(z.array(item));
-
-const hash = spelled(HASH_PATTERN, '64 lower-case hex digits');
-const recordId = spelled<RecordId>(HASH_PATTERN, 'a record id of 64 lower-case hex digits');
-const amount = spelled(AMOUNT_PATTERN, 'a decimal integer of at most 40 digits');
-const textOf = (bytesMax: number) =>
-  z
-    .string()
-    .refine((text) => Buffer.byteLength(text) <= bytesMax, `expected at most ${bytesMax} bytes`);
-
-/** What a council may decide, as far as a shape can say: the kind chooses the rest. */
-export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
-  z.discriminatedUnion('kind', [
-    z.strictObject({
-      kind: z.literal('checkpoint'),
-      heads: listOf(recordId, HEADS_MAX).refine(
-        (heads) => heads.every((head, index) => index === 0 || head > heads[index - 1]!),
-        'expected ids in ascending order, each once',
-      ),
-      count: z.int().min(0),
-      entriesRoot: hash,
-      balancesRoot: hash,
-    }),
-    z.strictObject({
-      kind: z.literal('grant'),
-      grants: listOf(
-        z.strictObject({
-          account: did,
-          currency: spelled(CURRENCY_PATTERN, 'a currency'),
-          baseline: z.int().min(0),
-          cap: z.int().min(0),
-          untilSequence: z.int().min(1),
-        }),
-        COUNCIL_GRANTS_MAX,
-      ),
-    }),
-    z.strictObject({
-      kind: z.literal('ruling'),
-      topic: spelled(LEDGER_TOPIC_PATTERN, 'a ledger topic'),
-      dispute: recordId,
-      accounts: listOf(lineOf(did), LINES_MAX),
-      reason: textOf(MEMO_BYTES_MAX),
-    }),
-    z.strictObject({
-      kind: z.literal('stewards'),
-      stewards: listOf(did, STEWARDS_MAX),
-      quorum: z.int().min(1),
-    }),
-  ]);
-
-const lineOf = (account: z.ZodType<Did>) =>
-  z
-    .strictObject({ account, debit: z.exactOptional(amount), credit: z.exactOptional(amount) })
-    .refine(
-      ({ debit, credit }) => (debit === undefined) !== (credit === undefined),
-      'expected exactly one of debit and credit',
-    );

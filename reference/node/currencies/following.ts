@@ -7,7 +7,6 @@
  *
  *   unfollowed/NAME    in the store: the operator does not want this currency
  */
-import type { Content } from '#contracts/content.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { DurableStore, Host } from '#contracts/host.ts';
@@ -15,8 +14,6 @@ import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { NodeCurrencies } from '#contracts/currencies.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
-import { currencyKind } from '#reference/layers/council/currencies.ts';
-import { noticesIn } from '#reference/layers/council/notices.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import type { Performer } from '../durable/effect-runner.ts';
 import { entriesUnder } from '../durable/reading-back.ts';
@@ -36,8 +33,7 @@ export interface FollowingOptions {
   readonly host: Pick<Host, 'monotonic' | 'log'>;
   /** The founding document. */
   readonly founding: Genesis;
-  readonly content: Pick<Content, 'parseCanonical'>;
-  readonly council: Pick<CouncilLayer, 'succession' | 'accepted'>;
+  readonly council: Pick<CouncilLayer, 'succession' | 'addedCurrencies'>;
   readonly ledger: Pick<Ledgers, 'hindrance'>;
   readonly gossips: Gossips;
   readonly unfollowed: Set<string>;
@@ -109,14 +105,6 @@ export const createFollowing = (options: FollowingOptions): Following => {
     }
   };
 
-  /** By the names of added currencies, the numbers of the certificates that added them. */
-  const numbers = (): ReadonlyMap<string, number> => {
-    const known = founding.currencies.map((currency) => ({ currency }));
-    const notices = noticesIn(options.content, council.accepted, currencyKind, known);
-    // Later notices only say how people write a currency.
-    return new Map(notices.toReversed().map(({ fact, number }) => [fact.currency.name, number]));
-  };
-
   options.watch(({ event }) => {
     if (event === 'certified') review();
   });
@@ -125,7 +113,7 @@ export const createFollowing = (options: FollowingOptions): Following => {
     genesis,
     currencies() {
       const added = addedAmong(all(), founding);
-      const since = numbers();
+      const since = council.addedCurrencies.since();
       return all().currencies.map((currency) => {
         const isFounding = !added.includes(currency.name);
         const number = isFounding ? undefined : since.get(currency.name);

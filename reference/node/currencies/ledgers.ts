@@ -6,22 +6,17 @@
  * the same roots. Every ledger learns every certificate, because an entry names the one that grants its author credit.
  */
 import type { Certified } from '#contracts/certificates.ts';
-import type { AddedCurrencies } from '#contracts/council.ts';
+import type { AddedCurrencies, AddedCurrencyRules } from '#contracts/council.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { CreateLedger, Ledger, LedgerChange } from '#contracts/ledger.ts';
-import { accepted, refused } from '#contracts/outcome.ts';
-import type { Merkle } from '#contracts/swarm.ts';
-import { checkpointOf, examine } from '#reference/layers/council/checkpoint.ts';
-import { createHeads, type Heads } from '#reference/layers/council/heads.ts';
-import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
 import { createQueue, type Queue } from './queue.ts';
 
 export interface LedgersOptions {
   readonly create: CreateLedger;
   readonly genesis: Genesis;
-  readonly merkle: Pick<Merkle, 'root'>;
-  readonly readDecision: AddedCurrencies['carriedBy'];
+  /** A function, because the council is made after the ledgers: it needs them. */
+  readonly rules: () => AddedCurrencyRules;
 }
 
 /** All ledgers of a node, as one. The ledger of an added currency is made when it is first asked for. */
@@ -50,7 +45,7 @@ const together = (changes: readonly LedgerChange[]): LedgerChange => ({
 });
 
 export const createLedgers = (options: LedgersOptions): Ledgers => {
-  const { create, genesis, merkle, readDecision } = options;
+  const { create, genesis, rules } = options;
   const founding = create({ genesis });
   const foundingTopics = new Set(genesis.currencies.map(({ name }) => ledgerTopic(name)));
   const added = new Map<Topic, Added>();
@@ -64,7 +59,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     if (known) return known;
     const ledger = create({ genesis: { ...genesis, grants: [] } });
     for (const certificate of learned) ledger.learn(certificate);
-    const queue = createQueue(ledger, merkle);
+    const queue = createQueue(ledger, rules().checkpointsIn(topic, ledger).examine);
     for (const each of decided) if (each.topic === topic) queue.add(each.certified);
     added.set(topic, { ledger, queue });
     return { ledger, queue };
@@ -73,8 +68,8 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
   const of = (topic: Topic): Ledger =>
     foundingTopics.has(topic) ? founding : addedIn(topic).ledger;
 
-  const headsOf = (topic: Topic): Heads =>
-    createHeads({ topics: [topic], ledger: of(topic), merkle });
+  const checkpointsIn = (topic: Topic): ReturnType<AddedCurrencyRules['checkpointsIn']> =>
+    rules().checkpointsIn(topic, of(topic));
 
   /** The ledger that has a record. */
   const having = (id: RecordId): Ledger => {
@@ -107,7 +102,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     certificateFor: (topic, author, links) => of(topic).certificateFor(topic, author, links),
     certify(certificate) {
       const change = founding.certify(certificate);
-      const found = readDecision(certificate.decision);
+      const found = rules().carriedBy(certificate.decision);
       if (!found) return change;
       const { topic, decision } = found;
       const certified = { ...certificate, decision };
@@ -138,24 +133,15 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
       [...foundingTopics, ...added.keys()].some(
         (topic) => of(topic).credit(topic, account).limit > 0n,
       ),
-    carriedBy: readDecision,
+    carriedBy: (decision) => rules().carriedBy(decision),
     isFollowed: (topic) => followed.has(topic),
     decided: (topic) =>
       followed.has(topic) && added.get(topic)?.queue.hindrance === undefined
         ? decided.filter((each) => each.topic === topic).map(({ certified }) => certified)
         : undefined,
-    examine: (topic, checkpoint) => examine(merkle, of(topic), checkpoint),
-    decides: (topic, checkpoint) => headsOf(topic).decides(checkpoint),
-    checkpoint(topic, chosen) {
-      const ledger = of(topic);
-      const whole = headsOf(topic).checkpoint(chosen);
-      if (!whole.ok || whole.value.heads.length <= NOTICE_HEADS_MAX) return whole;
-      const heads = [...new Set([...chosen, ...whole.value.heads])].slice(0, NOTICE_HEADS_MAX);
-      const cut = ledger.cut(heads);
-      return cut.ok
-        ? accepted(checkpointOf(merkle, heads, cut.value))
-        : refused('decision_invalid', cut.reason);
-    },
+    examine: (topic, checkpoint) => checkpointsIn(topic).examine(checkpoint),
+    decides: (topic, checkpoint) => checkpointsIn(topic).decides(checkpoint),
+    checkpoint: (topic, chosen) => checkpointsIn(topic).checkpoint(chosen),
     hindrance: (topic) => added.get(topic)?.queue.hindrance,
     isWaiting: (certificate) =>
       [...added.values()].some(({ queue }) => queue.isWaiting(certificate)),

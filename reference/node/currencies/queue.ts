@@ -4,11 +4,10 @@
  * A checkpoint waits until its heads are here. If this node's own fold gives another result, neither this checkpoint nor
  * any later decision about the currency is accepted. Other currencies go on.
  */
-import type { Certified } from '#contracts/certificates.ts';
+import type { Certified, Checkpoint } from '#contracts/certificates.ts';
+import type { Finding } from '#contracts/council.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange } from '#contracts/ledger.ts';
-import type { Merkle } from '#contracts/swarm.ts';
-import { examine } from '#reference/layers/council/checkpoint.ts';
 
 export interface Queue {
   /** A decision was certified. Gives what it changed, if it could enter at once. */
@@ -21,7 +20,11 @@ export interface Queue {
   readonly hindrance: string | undefined;
 }
 
-export const createQueue = (ledger: Ledger, merkle: Pick<Merkle, 'root'>): Queue => {
+/** @param examine computes a checkpoint again from this ledger, and compares. */
+export const createQueue = (
+  ledger: Ledger,
+  examine: (checkpoint: Checkpoint) => Finding,
+): Queue => {
   const waiting: Certified[] = [];
   /** Heads that the first of them lacks. */
   const awaited = new Set<RecordId>();
@@ -29,7 +32,7 @@ export const createQueue = (ledger: Ledger, merkle: Pick<Merkle, 'root'>): Queue
 
   /** Whether the first one may enter. */
   const isRight = ({ number, decision }: Certified): boolean => {
-    const found = decision.kind === 'checkpoint' && examine(merkle, ledger, decision);
+    const found = decision.kind === 'checkpoint' && examine(decision);
     hindrance = undefined;
     if (!found || found.finding === 'right') return true;
     if (found.finding === 'waits') for (const id of found.missing) awaited.add(id);

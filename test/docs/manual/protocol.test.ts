@@ -29,7 +29,7 @@ import { schemas } from '#reference/layers/frames/schemas.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { GAP_MS_MAX } from '#reference/layers/gossip/retention/window.ts';
 import { referenceLayers as layers } from '#reference/layers/layers.ts';
-import { createReadAddedDecision, faultIn } from '#reference/node/currencies/added-decision.ts';
+import { createAddedCurrencyRules } from '#reference/layers/council/added-currencies.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
 import { createRules } from '#reference/node/topics/private/rule.ts';
 import { fill, FILTER_IDS_MAX } from '#reference/layers/reconciliation/filter.ts';
@@ -477,19 +477,23 @@ describe('notices', () => {
   });
   const read = (body: object) => noticeIn(content, ruling(body))!;
   const isDid = (text: string): boolean => records.publicKey(text).ok;
+  const swarm = layers.swarm();
+  const rules = createAddedCurrencyRules({ self: bob.did, genesis, content, swarm, isDid }, []);
 
   it('are read in all four forms', () => {
     expect(namingKind(isDid).read(read(notices.names))).toEqual(notices.names);
     expect([givenName({ account: bob.did, name: 'Jörg' })]).toEqual(notices.names.names);
     expect(currencyKind.read(read(notices.currency))).toEqual(notices.currency);
     expect(replacementKind(isDid).read(read(notices.replaced))).toEqual(notices.replaced);
-    const carried = createReadAddedDecision(genesis, content, isDid)(ruling(notices.decision));
+    const carried = rules.carriedBy(ruling(notices.decision));
     expect(carried).toEqual({ topic: 'ledger:eur', decision: checkpoint });
   });
 
   it('carry rulings of at most 20 lines', () => {
     const accounts = Array.from({ length: 11 }, () => linesOf('1')).flat();
-    expect(faultIn(TOPIC, { ...ruling({}), accounts })).toContain('at most 20');
+    expect(rules.noticeOf({ topic: TOPIC, decision: { ...ruling({}), accounts } })).toMatchObject({
+      reason: expect.stringContaining('at most 20'),
+    });
   });
 
   it('have their special reasons of disputes', () => {

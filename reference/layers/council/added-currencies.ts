@@ -1,0 +1,101 @@
+/**
+ * Decisions about entries of an added currency: which branch of a fork stands, and what a dispute moves.
+ *
+ * Nodes of earlier versions have no such entries, and would wait for them without end. So the decision is carried by a
+ * notice: `{"currency": "eur", "decision": {...}}`. A notice has room for 50 heads of a checkpoint, or 20 lines.
+ */
+import * as z from 'zod';
+import type { Certified, Decision } from '#contracts/certificates.ts';
+import type { AddedCurrencyRules, AddedDecision, CouncilLayerOptions } from '#contracts/council.ts';
+import {
+  currencyIn,
+  ledgerTopic,
+  type Did,
+  type Json,
+  type Topic,
+} from '#contracts/identifiers.ts';
+import { accepted, refused } from '#contracts/outcome.ts';
+import { decisionOf } from '#reference/layers/shared/schemas.ts';
+import { checkpointOf, examine } from './checkpoint.ts';
+import { currencyKind } from './currencies.ts';
+import { faultOf } from './decisions.ts';
+import { createHeads } from './heads.ts';
+import { BODY_BYTES_MAX, NOTICE_HEADS_MAX, noticeIn, noticeOf, noticesIn } from './notices.ts';
+
+const NOTICE_LINES_MAX = 20;
+
+/** Why a decision does not fit in a notice about this ledger; undefined if it does. */
+const faultIn = (topic: Topic, decision: Decision): string | undefined => {
+  if (decision.kind === 'checkpoint') {
+    const { length } = decision.heads;
+    return length > NOTICE_HEADS_MAX
+      ? `expected at most ${NOTICE_HEADS_MAX} heads, got ${length}`
+      : undefined;
+  }
+  if (decision.kind !== 'ruling') return `a ${decision.kind} is about all currencies`;
+  if (decision.topic !== topic)
+    return `expected a ruling in ${topic}, got one in ${decision.topic}`;
+  const { length } = decision.accounts;
+  if (length > NOTICE_LINES_MAX) return `expected at most ${NOTICE_LINES_MAX} lines, got ${length}`;
+  return faultOf(decision, () => 0);
+};
+
+/** @param certificates the accepted certificates: a list that grows. */
+export const createAddedCurrencyRules = (
+  options: Pick<CouncilLayerOptions, 'self' | 'genesis' | 'content' | 'swarm' | 'isDid'>,
+  certificates: readonly Certified[],
+): AddedCurrencyRules => {
+  const { self, genesis, content, isDid } = options;
+  const { merkle } = options.swarm;
+  const did = z.custom<Did>((value) => typeof value === 'string' && isDid(value));
+  const notice = z.strictObject({ currency: z.string(), decision: decisionOf(did) });
+
+  return {
+    carriedBy(carrier) {
+      const body = noticeIn(content, carrier);
+      const { data } = body ? notice.safeParse(body) : {};
+      if (!data || genesis.currencies.some(({ name }) => name === data.currency)) return undefined;
+      const topic = ledgerTopic(data.currency);
+      const { decision } = data;
+      return faultIn(topic, decision) === undefined
+        ? { topic, decision: decision as AddedDecision['decision'] }
+        : undefined;
+    },
+
+    noticeOf({ topic, decision }) {
+      const fault = faultIn(topic, decision);
+      if (fault !== undefined) return refused('decision_invalid', fault);
+      const body = { currency: currencyIn(topic), decision: decision as unknown as Json };
+      const excess = Buffer.byteLength(JSON.stringify(body)) - BODY_BYTES_MAX;
+      if (excess > 0) {
+        const reason = `the reason is ${excess} bytes too long for a decision about an added currency`;
+        return refused('decision_invalid', reason);
+      }
+      return accepted(noticeOf(content, ledgerTopic(genesis.currencies[0]!.name), self, body));
+    },
+
+    checkpointsIn(topic, ledger) {
+      const heads = createHeads({ topics: [topic], ledger, merkle });
+      return {
+        examine: (checkpoint) => examine(merkle, ledger, checkpoint),
+        decides: heads.decides,
+        checkpoint(chosen) {
+          const whole = heads.checkpoint(chosen);
+          if (!whole.ok || whole.value.heads.length <= NOTICE_HEADS_MAX) return whole;
+          const some = [...new Set([...chosen, ...whole.value.heads])].slice(0, NOTICE_HEADS_MAX);
+          const cut = ledger.cut(some);
+          return cut.ok
+            ? accepted(checkpointOf(merkle, some, cut.value))
+            : refused('decision_invalid', cut.reason);
+        },
+      };
+    },
+
+    since() {
+      const founding = genesis.currencies.map((currency) => ({ currency }));
+      const notices = noticesIn(content, certificates, currencyKind, founding);
+      // Later notices only say how people write a currency.
+      return new Map(notices.toReversed().map(({ fact, number }) => [fact.currency.name, number]));
+    },
+  };
+};

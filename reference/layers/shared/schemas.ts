@@ -1,0 +1,96 @@
+/** The schemas of fields that records share with the notices of the council. */
+import * as z from 'zod';
+import type { EntryLine } from '#contracts/bodies.ts';
+import {
+  COUNCIL_GRANTS_MAX,
+  HEADS_MAX,
+  STEWARDS_MAX,
+  type Decision,
+} from '#contracts/certificates.ts';
+import {
+  CURRENCY_PATTERN,
+  HASH_PATTERN,
+  LEDGER_TOPIC_PATTERN,
+  type Did,
+  type RecordId,
+} from '#contracts/identifiers.ts';
+import { LINES_MAX, MEMO_BYTES_MAX } from '#contracts/records.ts';
+
+/** Sign and size are for the ledger to judge; 40 digits are enough to say something out of range. */
+const AMOUNT_PATTERN = /^-?(0|[1-9][0-9]{0,39})$/;
+
+/** A text that follows a pattern; `what` is the pattern in words, for the reason. */
+export const spelled = <Text extends string = string>(
+  pattern: RegExp,
+  what: string,
+): z.ZodType<Text> =>
+  z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
+
+/** The length is judged first: a claim has room for half a million items, each with its complaint. */
+export const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType<Item[]> =>
+  z
+    .custom<unknown[]>(
+      (value) => Array.isArray(value) && value.length <= itemsMax,
+      `expected a list of at most ${itemsMax}`,
+    )
+    .pipe(z.array(item));
+
+const hash = spelled(HASH_PATTERN, '64 lower-case hex digits');
+export const recordId: z.ZodType<RecordId> = spelled<RecordId>(
+  HASH_PATTERN,
+  'a record id of 64 lower-case hex digits',
+);
+const amount = spelled(AMOUNT_PATTERN, 'a decimal integer of at most 40 digits');
+export const textOf = (bytesMax: number): z.ZodType<string> =>
+  z
+    .string()
+    .refine((text) => Buffer.byteLength(text) <= bytesMax, `expected at most ${bytesMax} bytes`);
+
+/** A line of an entry or of a ruling. */
+export const lineOf = (account: z.ZodType<Did>): z.ZodType<EntryLine> =>
+  z
+    .strictObject({ account, debit: z.exactOptional(amount), credit: z.exactOptional(amount) })
+    .refine(
+      ({ debit, credit }) => (debit === undefined) !== (credit === undefined),
+      'expected exactly one of debit and credit',
+    );
+
+/** What a council may decide, as far as a shape can say: the kind chooses the rest. */
+export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
+  z.discriminatedUnion('kind', [
+    z.strictObject({
+      kind: z.literal('checkpoint'),
+      heads: listOf(recordId, HEADS_MAX).refine(
+        (heads) => heads.every((head, index) => index === 0 || head > heads[index - 1]!),
+        'expected ids in ascending order, each once',
+      ),
+      count: z.int().min(0),
+      entriesRoot: hash,
+      balancesRoot: hash,
+    }),
+    z.strictObject({
+      kind: z.literal('grant'),
+      grants: listOf(
+        z.strictObject({
+          account: did,
+          currency: spelled(CURRENCY_PATTERN, 'a currency'),
+          baseline: z.int().min(0),
+          cap: z.int().min(0),
+          untilSequence: z.int().min(1),
+        }),
+        COUNCIL_GRANTS_MAX,
+      ),
+    }),
+    z.strictObject({
+      kind: z.literal('ruling'),
+      topic: spelled(LEDGER_TOPIC_PATTERN, 'a ledger topic'),
+      dispute: recordId,
+      accounts: listOf(lineOf(did), LINES_MAX),
+      reason: textOf(MEMO_BYTES_MAX),
+    }),
+    z.strictObject({
+      kind: z.literal('stewards'),
+      stewards: listOf(did, STEWARDS_MAX),
+      quorum: z.int().min(1),
+    }),
+  ]);
