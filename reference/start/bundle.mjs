@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { oldPaths } from './old-paths.mjs';
 
 /** The folder of the kit: a clone, or an installed package. */
 export const ROOT = path.resolve(fileURLToPath(new URL('../..', import.meta.url)));
@@ -113,6 +114,6 @@ export const scriptOptions = (outdir, toRoot) =>
     external: EXTERNAL,
     // V8 builds the tables of such a literal when it reads the script; `new RegExp` waits until it is called.
     supported: { 'regexp-set-notation': false },
-    plugins: [ownPlaces, atFirstCall],
+    plugins: [ownPlaces, atFirstCall, oldPaths(ROOT)],
     banner: { js: bannerOf(toRoot) },
   });

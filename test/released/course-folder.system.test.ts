@@ -9,29 +9,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Grade } from '#labs/harness/class/document.ts';
 import { launch, temporary, within, type Ran } from '#test/support/command.ts';
 import { npm, npmDone, packedKit, textsIn, type Tarball } from '#test/support/installed.ts';
-import {
-  LATER_RELEASES,
-  RELEASED,
-  storedJson,
-  VERSIONS,
-  type Version,
-} from '#test/support/released.ts';
+import { LATER_RELEASES, RELEASED, storedJson, VERSIONS } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
-import { typeErrors } from './type-errors.ts';
+import { importsOf, typeErrors, type Names } from './type-errors.ts';
 
 /** Programs of the chapters that take half a second, and import different parts of the kit. */
 const CHEAP = ['02-names.ts', '09-first-hole.ts', '10-settled.ts', '11-power-cut.ts'];
-
-/** A module that imports every value and type that a release has promised to programs and labs. */
-const importsOf = (version: Version): string =>
-  Object.entries(
-    storedJson<{ readonly [path: string]: readonly string[] }>(version, 'exports.json'),
-  )
-    .map(([path, names], index) => {
-      const renamed = names.map((name) => `${name} as ${name}${index}_`);
-      return `import type { ${renamed.join(', ')} } from '${path}';\n`;
-    })
-    .join('');
 
 const pointsOf = ({ student, questions, labs }: Grade) => ({
   student,
@@ -121,13 +104,23 @@ describe.each(LATER_RELEASES)('a course folder of %s after an upgrade', (version
 
   it('compiles its labs and programs, and finds every name that a release exported', () => {
     const imports = VERSIONS.map((each) => {
-      writeFileSync(join(course, `${each}.ts`), importsOf(each));
+      writeFileSync(join(course, `${each}.ts`), importsOf(storedJson<Names>(each, 'exports.json')));
       return `${each}.ts`;
     });
     const labs = readdirSync(course).filter((name) => name.startsWith('lab-'));
     // `programs/list.mts` is left out, because it had a type error in its own release.
     const files = [...[...labs, 'modules/run'].flatMap(filesIn), 'programs/embed.mts'];
     expect(typeErrors(course, [...files, ...imports])).toEqual([]);
+  });
+
+  it('finds the files of the package by their old paths, with the names that they had', () => {
+    // Only a teacher's lab imports these, and it needs a clone.
+    const onlyInClone = /^#labs\/(?:commands|grading|graft|matrix)\//;
+    const names = Object.entries(storedJson<Names>(version, 'imports.json')).filter(
+      ([path]) => !onlyInClone.test(path),
+    );
+    writeFileSync(join(course, 'old-paths.ts'), importsOf(Object.fromEntries(names)));
+    expect(typeErrors(course, ['old-paths.ts'])).toEqual([]);
   });
 
   it.each(CHEAP)('runs modules/run/%s', async (name) => {

@@ -8,9 +8,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { copyKit } from '#test/labs/small-lab/kit.ts';
 import { temporary } from '#test/support/command.ts';
 import { npm } from '#test/support/installed.ts';
-import { LATER_RELEASES, RELEASED } from '#test/support/released.ts';
+import { LATER_RELEASES, RELEASED, storedJson } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
-import { typeErrors } from './type-errors.ts';
+import { importsOf, typeErrors, type Names } from './type-errors.ts';
 
 describe.each(LATER_RELEASES)('labs that were written for %s', (version) => {
   const archive = join(RELEASED, version, 'teacher-labs.tgz');
@@ -26,13 +26,14 @@ describe.each(LATER_RELEASES)('labs that were written for %s', (version) => {
     writeFileSync(catalog, readFileSync(catalog, 'utf8').replace(endOfLastList, rows));
   });
 
-  it('compile, with their rows of the catalogue', () => {
+  it('compile, with their rows of the catalogue, and find all that labs imported', () => {
     const alone = temporary();
     unpack(archive, alone);
     const files = readdirSync(alone, { recursive: true, encoding: 'utf8' }).filter((name) =>
       name.endsWith('.ts'),
     );
-    expect(typeErrors(kit, [...files, 'labs/catalog.ts'])).toEqual([]);
+    writeFileSync(join(kit, 'old-paths.ts'), importsOf(storedJson<Names>(version, 'imports.json')));
+    expect(typeErrors(kit, [...files, 'labs/catalog.ts', 'old-paths.ts'])).toEqual([]);
   });
 
   it('give all points to the solution of lab 90', async () => {

@@ -23,3 +23,15 @@ export const typeErrors = (project: string, names: readonly string[]): readonly 
       ),
   );
 };
+
+/** The names that modules export, by the path under which they are imported. */
+export type Names = { readonly [path: string]: readonly string[] };
+
+/** A module that imports each of these values and types. */
+export const importsOf = (modules: Names): string =>
+  Object.entries(modules)
+    .map(([path, names], index) => {
+      const renamed = names.map((name) => `${name} as ${name}${index}_`);
+      return `import type { ${renamed.join(', ')} } from '${path}';\n`;
+    })
+    .join('');
