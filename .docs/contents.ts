@@ -57,6 +57,7 @@ export const readContents = (): readonly Part[] =>
   [
     partOf('Course', [
       ...withItsTable('modules/README.md'),
+      'reference/README.md',
       'modules/gossip-without-consensus.md',
       'modules/glossary.md',
     ]),

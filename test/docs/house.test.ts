@@ -73,7 +73,7 @@ describe('the house', () => {
     const there = readdirSync(`${ROOT}reference`, { withFileTypes: true }).map((entry) =>
       entry.isDirectory() ? `${entry.name}/` : entry.name,
     );
-    expect(named.sort()).toEqual(there.sort());
+    expect(['README.md', ...named].sort()).toEqual(there.sort());
   });
 
   it('has a room, a contract and a factory for every layer', () => {

@@ -14,6 +14,7 @@ export const PAGES = [
   'README.md',
   'manual.md',
   'labs/README.md',
+  'reference/README.md',
   'reference/library/README.md',
   ...pagesIn('modules'),
   ...MANUAL_PAGES,

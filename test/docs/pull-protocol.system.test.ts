@@ -1,4 +1,4 @@
-/** The specification in chapter 09 is complete: a node that was written from it alone agrees with the reference. */
+/** The specification of the pull protocol is complete: a node that was written from it alone agrees with the reference. */
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { fill, openFilter } from '#reference/layers/reconciliation/filter.ts';

@@ -1,4 +1,4 @@
-/** The page on development agrees with the code. */
+/** The pages on development and on benchmarks agree with the code. */
 import { expect, it } from 'vitest';
 import { textOf } from '#test/support/text.ts';
 import { code, rowsUnder, sectionOf, tablesIn } from './page.ts';
@@ -47,6 +47,6 @@ it('names the licence of every package that these bring along', () => {
 
 it('lists the benchmarks that there are', () => {
   const names = textOf('test/bench/main.ts').match(/(?<=^ {2})\w+(?=: async)/gm) ?? [];
-  const [listed = []] = tablesIn(sectionOf('development', 'Benchmarks'));
+  const [listed = []] = tablesIn(sectionOf('benchmarks', 'Run them'));
   expect(listed.map(([name]) => name)).toEqual(names.map(code));
 });

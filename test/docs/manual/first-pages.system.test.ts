@@ -1,4 +1,4 @@
-/** The README and the first page of the manual lead to every page, and agree with the code. */
+/** The first page of the manual leads to every page. It and the README agree with the code. */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -48,9 +48,9 @@ it('the first page of the manual has at most 10 000 bytes', () => {
   expect(Buffer.byteLength(pageOf('manual.md'))).toBeLessThanOrEqual(10_000);
 });
 
-it.each(['README.md', 'manual.md'])('%s links to every page of the manual by its title', (page) => {
+it('manual.md links to every page of the manual by its title', () => {
   const links = MANUAL_PAGES.map((path) => `[${/^# (.+)/.exec(pageOf(path))?.[1]}](${path})`);
-  expect(links.filter((link) => !pageOf(page).includes(link))).toEqual([]);
+  expect(links.filter((link) => !pageOf('manual.md').includes(link))).toEqual([]);
 });
 
 it.each(MANUAL_PAGES)('%s has no row twice in a table', (page) => {

@@ -37,12 +37,10 @@ import {
   wordsOf,
 } from './page.ts';
 
-const PAGE = 'simulation';
-
 const exitCodes = (exits: typeof SIM_EXITS) => () =>
   table(['code', 'meaning'], Object.entries(exits));
 
-hasTables(PAGE, {
+hasTables('simulation', {
   'demo words': () => wordsOf(demoWords),
   'sim words': () => wordsOf(simWords),
   nemeses: () =>
@@ -59,8 +57,11 @@ hasTables(PAGE, {
         laws.map(code).join(', '),
       ]),
     ),
-  'swarm words': () => wordsOf(swarmWords),
   'sim exit codes': exitCodes(SIM_EXITS),
+});
+
+hasTables('swarm', {
+  'swarm words': () => wordsOf(swarmWords),
   'swarm exit codes': exitCodes(SWARM_EXITS),
 });
 
@@ -70,21 +71,21 @@ const printed = async (command: typeof sim, words: string): Promise<string> =>
 const planOf = (words: string) => readPlan(readWords(words.split(' '), swarmWords, 1));
 
 it.each([
-  ['Laws', LAWS],
-  ['Engines', ENGINES],
-  ['Rules', ACCEPTANCE_RULES],
-  ['Lies', LIES],
-])('lists all %s', (heading, names) => {
-  expect(namesUnder(PAGE, heading)).toEqual(names);
+  ['Laws', 'simulation', LAWS],
+  ['Engines', 'swarm', ENGINES],
+  ['Rules', 'swarm', ACCEPTANCE_RULES],
+  ['Lies', 'swarm', LIES],
+])('lists all %s', (heading, page, names) => {
+  expect(namesUnder(page, heading)).toEqual(names);
 });
 
 it.each([
-  ['sim', 'The simulator', sim],
-  ['sim', 'Churn', sim],
-  ['swarm', 'The swarm', swarm],
-])('shows what %s prints under %s', async (name, heading, command) => {
+  ['sim', 'The simulator', 'simulation', sim],
+  ['sim', 'Churn', 'simulation', sim],
+  ['swarm', 'A run', 'swarm', swarm],
+])('shows what %s prints under %s', async (name, heading, page, command) => {
   const [typed = '', ...shown] = /(?:^ {4}.*\n)+/m
-    .exec(sectionOf(PAGE, heading))![0]
+    .exec(sectionOf(page, heading))![0]
     .trim()
     .split(/\n +/);
   const plain = (text: string): string => text.replace(/took [\d.]+ s/, '').replace(/\s+/g, ' ');
@@ -94,7 +95,7 @@ it.each([
 
 describe('the swarm', () => {
   it('has the bounds of the code', () => {
-    const page = pageOf(PAGE).replace(/\s+/g, ' ');
+    const page = pageOf('swarm').replace(/\s+/g, ' ');
     const agentsMax = grouped(MESSAGE_AGENTS_MAX);
     for (const bound of [
       `By default it is ${grouped(AGENTS_DEFAULT)}.`,
@@ -111,7 +112,7 @@ describe('the swarm', () => {
   });
 
   it('has the quorum of the code', () => {
-    expect(sectionOf(PAGE, 'Rules')).toMatch(
+    expect(sectionOf('swarm', 'Rules')).toMatch(
       /f += floor\(\(n - 1\) \/ 3\)\n +quorum = floor\(\(n \+ f\) \/ 2\) \+ 1\n/,
     );
     for (let n = 1; n <= 20; n++) {
@@ -121,17 +122,17 @@ describe('the swarm', () => {
   });
 
   it('has committees of these sizes', () => {
-    const rows = rowsUnder(PAGE, 'Committees');
+    const rows = rowsUnder('swarm', 'Committees');
     const sizeOf = (share = '') => planOf(`1000000 rule committee liars ${share}`).committee;
     expect(rows).toHaveLength(2);
     expect(rows).toEqual(rows.map(([share]) => [share, String(sizeOf(share))]));
   });
 
   it('is late with these chances', () => {
-    expect(sectionOf(PAGE, 'Expected rounds')).toContain(
+    expect(sectionOf('swarm', 'Expected rounds')).toContain(
       'q = (s * e^-(1 - s))^k\n    chance that a run is more than x rounds late < x * q^(x - 1)\n',
     );
-    const rows = rowsUnder(PAGE, 'Expected rounds').filter(([share]) => share!.startsWith('1/'));
+    const rows = rowsUnder('swarm', 'Expected rounds').filter(([share]) => share!.startsWith('1/'));
     expect(rows).toHaveLength(3);
     for (const [share = '', shown] of rows) {
       const s = 1 / Number(share.slice(2));
@@ -152,20 +153,20 @@ describe('JSON', () => {
 
   it('has the fields and verdicts of sim', async () => {
     const small = 'seed 1 nodes 2 entries 3 partitions 0 crashes 0';
-    expect(namesUnder(PAGE, 'Fields of sim').sort()).toEqual(
+    expect(namesUnder('simulation', 'Fields of sim').sort()).toEqual(
       await fieldsOf(sim, [small, `${small} churn 0.5 canary mint keep 1`]),
     );
-    const [, verdicts = ''] = rowsUnder(PAGE, 'Fields of sim').find(
+    const [, verdicts = ''] = rowsUnder('simulation', 'Fields of sim').find(
       ([name]) => name === '`verdict`',
     )!;
     expect(codesIn(verdicts).sort()).toEqual([...SIM_VERDICTS].sort());
   });
 
   it('has the fields and verdicts of swarm', async () => {
-    expect(namesUnder(PAGE, 'Fields of swarm').sort()).toEqual(
+    expect(namesUnder('swarm', 'Fields of swarm').sort()).toEqual(
       await fieldsOf(swarm, ['20 seed 1 rule committee', '20 seed 1 groups 10']),
     );
-    expect(rowsUnder(PAGE, 'Verdicts of swarm').map(([name, , exit]) => [name, exit])).toEqual(
+    expect(rowsUnder('swarm', 'Verdicts of swarm').map(([name, , exit]) => [name, exit])).toEqual(
       VERDICTS.map((verdict) => [code(verdict), String(exitOfVerdict(verdict))]),
     );
   });

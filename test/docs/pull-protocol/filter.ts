@@ -1,5 +1,5 @@
 /**
- * The filter of the pull protocol, written from the specification in chapter 09 and from nothing else.
+ * The filter of the pull protocol, written from its page in the manual and from nothing else.
  */
 export interface Filter {
   readonly salt: string;

@@ -1,4 +1,4 @@
-/** One node pulls from another, as chapter 09 says: over frames, with a waiting room, and at the end by id. */
+/** One node pulls from another, as the specification says: over frames, with a waiting room, and at the end by id. */
 import type { Message } from '#contracts/messages.ts';
 import { create as createFrames } from '#reference/layers/frames/frames.ts';
 import { saltOf, textOf } from './histories.ts';

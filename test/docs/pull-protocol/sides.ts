@@ -1,4 +1,4 @@
-/** Both kinds of node behind one interface: the reference, and the one that was written from chapter 09. */
+/** Both kinds of node behind one interface: the reference, and the one that was written from the specification. */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';

@@ -35,6 +35,7 @@ const WITHOUT = [
   'labs/harness/class/report/',
   'labs/harness/matrix/',
   'labs/mine/',
+  'modules/manual/benchmarks.md',
   'modules/manual/development.md',
   'modules/teaching.md',
   'test/bench/',
