@@ -9,7 +9,7 @@ import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createReference } from '#reference/layers/ledger/ledger.ts';
-import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
+import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { alice, build, dora, emil, genesis, movesOf, observe, type Move } from '#test/support/histories.ts'; // prettier-ignore
 

@@ -8,7 +8,7 @@ import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { create as createLog, type Log } from '#reference/layers/gossip/topic-log.ts';
 import { referenceJudge } from '#reference/layers/ledger/validation.ts';
 import { create, ledgerWith } from '#reference/layers/ledger/ledger.ts';
-import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
+import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import {
   alice,
   bob,

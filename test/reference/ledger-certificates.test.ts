@@ -11,7 +11,7 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createReference } from '#reference/layers/ledger/ledger.ts';
-import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
+import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import {
   alice,
   bob,

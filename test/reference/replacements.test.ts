@@ -16,7 +16,7 @@ import {
   replacementsIn,
 } from '#reference/layers/council/replacements.ts';
 import { create as createReference } from '#reference/layers/ledger/ledger.ts';
-import { create as createPlain } from '#test/oracle/ledger/ledger.ts';
+import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { alice, bob, build, DIDS, emil, genesis, HOURS, movesOf, pay } from '#test/support/histories.ts'; // prettier-ignore
 

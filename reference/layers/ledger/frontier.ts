@@ -19,7 +19,7 @@
  * the join of what it cites; the state of a node is the join of all it holds; one function serves both.
  *
  * Cost: 4 bytes a chain in each record. Rejected: the set of all tips per chain (no bound where
- * an author forks often); folding each past anew (as test/oracle/ledger does: the cost grows with the history).
+ * an author forks often); folding each past anew (as reference/layers/ledger/plain does: the cost grows with the history).
  */
 import { leadsTo, meet, placeAt } from './chain.ts';
 import type { Place, Rows } from './state.ts';

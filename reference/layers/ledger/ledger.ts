@@ -1,7 +1,7 @@
 /**
  * The ledger: the fold that the contract defines, one record at a time.
  *
- * The oracle (test/oracle/ledger) folds the whole past of a record to judge it, and all records to compute balances.
+ * The oracle (reference/layers/ledger/plain) folds the whole past of a record to judge it, and all records to compute balances.
  * This one gives the same answers at a cost that does not grow with the history, because of two facts:
  *
  *   1. What stands of a chain is a path, so a past is one number a chain (frontier.ts), and two pasts join

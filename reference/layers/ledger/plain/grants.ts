@@ -1,0 +1,72 @@
+/**
+ * Credit limits in the plain ledger. The genesis has the first grants, and certificates of the council add more.
+ *
+ * Certificates are numbered. A grant counts for an entry if the entry, or one in its past, names the certificate of
+ * that grant or a later one.
+ */
+import type { Certified } from '#contracts/certificates.ts';
+import { PROVIDED_PER_LIMIT_UNIT, type Genesis, type Grant } from '#contracts/genesis.ts';
+import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import type { Entries } from './entries.ts';
+import { earnedBefore, type Position, type State } from './past.ts';
+
+export interface Grants {
+  learn(certificate: Certified): void;
+  /** Whether the entry names a certificate that has not arrived. */
+  lacksCertificate(entry: SignedRecord): boolean;
+  /** How much the author of an entry may owe after it, in minor units. */
+  limitOf(entry: SignedRecord, past: State): bigint;
+  /** The same for an entry that would name the newest certificate. */
+  newestLimitAt(position: Position, past: State): bigint;
+  /** See `Ledger.certificateFor`. */
+  certificateFor(topic: Topic, author: Did, past: Entries): RecordId | undefined;
+}
+
+const grantsIn = ({ decision }: Certified): readonly Grant[] =>
+  decision.kind === 'grant' ? decision.grants : [];
+
+const isFor = ({ currency, account }: Grant, topic: Topic, author: Did): boolean =>
+  ledgerTopic(currency) === topic && account === author;
+
+export const createGrants = (genesis: Genesis): Grants => {
+  const learned = new Map<RecordId, Certified>();
+
+  /** The number of the newest certificate that one of these entries names, or 0. */
+  const newestNamedBy = (entries: readonly SignedRecord[]): number =>
+    entries.reduce((newest, { certificate }) => {
+      const number = certificate === undefined ? 0 : learned.get(certificate)!.number;
+      return Math.max(newest, number);
+    }, 0);
+
+  /** The highest limit of all grants that apply, from the certificates up to this number. */
+  const limitAt = (position: Position, past: State, certificateNumber: number): bigint => {
+    const { topic, author, sequence } = position;
+    const certificates = [...learned.values()].filter(({ number }) => number <= certificateNumber);
+    const bonus = earnedBefore(position, past) / PROVIDED_PER_LIMIT_UNIT;
+    let limit = 0n;
+    for (const grant of [...genesis.grants, ...certificates.flatMap(grantsIn)]) {
+      if (!isFor(grant, topic, author) || sequence > grant.untilSequence) continue;
+      const uncapped = BigInt(grant.baseline) + bonus;
+      const granted = uncapped < BigInt(grant.cap) ? uncapped : BigInt(grant.cap);
+      if (granted > limit) limit = granted;
+    }
+    return limit;
+  };
+
+  return {
+    learn(certificate) {
+      learned.set(certificate.id, certificate);
+    },
+    lacksCertificate: ({ certificate }) => certificate !== undefined && !learned.has(certificate),
+    limitOf: (entry, past) =>
+      limitAt(entry, past, newestNamedBy([...past.entries.values(), entry])),
+    newestLimitAt: (position, past) => limitAt(position, past, learned.size),
+    certificateFor(topic, author, past) {
+      const newest = [...learned.values()].findLast((certificate) =>
+        grantsIn(certificate).some((grant) => isFor(grant, topic, author)),
+      );
+      return newest && newest.number > newestNamedBy([...past.values()]) ? newest.id : undefined;
+    },
+  };
+};

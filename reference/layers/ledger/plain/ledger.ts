@@ -1,0 +1,136 @@
+/**
+ * The plain ledger: the ledger of lab 05, with all rules of the node. Read it before the incremental one.
+ *
+ *     entries.ts      what an entry says by itself: `balancesOf` and `objection`
+ *     past.ts         what its author could know, and which entries count
+ *     fork-rule.ts    `standing`, the rule for forks of lab 09
+ *
+ * A first reading can skip grants.ts, checkpoints.ts, disputes.ts and queries.ts.
+ *
+ * This ledger keeps entries with their verdicts, and computes everything else again after each change. So it is easy
+ * to check, and each entry costs more than the one before. A node runs the incremental ledger in the folder above.
+ * Tests give both the same entries and compare the answers, which is why the two must not import each other's code.
+ * The plain ledger always uses its own rule for forks, and ignores the option `standing`.
+ */
+import type { Decision } from '#contracts/certificates.ts';
+import type { RecordId } from '#contracts/identifiers.ts';
+import {
+  PENDING_MAX,
+  type CreateLedger,
+  type LedgerChange,
+  type LedgerStatus,
+  type Verdict,
+} from '#contracts/ledger.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { isDispute, mayFile } from './disputes.ts';
+import { balanceOf, continuesChain, linksOf, objection, type Decided } from './entries.ts';
+import { createGrants } from './grants.ts';
+import { balanceBefore, balancesIn, fold, pastOf } from './past.ts';
+import { changesBetween, createQueries } from './queries.ts';
+
+const withReason = ({ sequence, author }: SignedRecord, status: LedgerStatus): Verdict => ({
+  status,
+  reason: `record ${sequence} of ${author} is ${status}`,
+});
+
+export const create: CreateLedger = ({ genesis }) => {
+  const decided = new Map<RecordId, Decided>();
+  /** The oldest entry comes first. */
+  const waiting = new Map<RecordId, SignedRecord>();
+  /** The credit limits: from the genesis, and from certificates of the council. */
+  const grants = createGrants(genesis);
+  /** What the council has decided, by the id of the certificate. */
+  const decisions = new Map<RecordId, Decision>();
+  let state = fold(new Map());
+
+  const isReady = (entry: SignedRecord): boolean =>
+    linksOf(entry).every((id) => decided.has(id)) && !grants.lacksCertificate(entry);
+
+  /** The first status that applies. Once an entry is ready, it depends only on the entry and its past. */
+  const verdictOf = (entry: SignedRecord): LedgerStatus => {
+    const refusal = objection(entry);
+    if (refusal) return refusal;
+    if (!isReady(entry)) return 'pending';
+
+    const past = fold(pastOf(linksOf(entry), decided));
+    // Only the author of an entry, or an account that it names, may dispute it.
+    if (isDispute(entry) && !mayFile(entry, past)) return 'unauthorised';
+    if (!continuesChain(entry, decided)) return 'sequence_conflict';
+    const previous = entry.previous && decided.get(entry.previous);
+    if (previous && entry.timestamp < previous.timestamp) return 'timestamp_conflict';
+
+    // A grant can end, so an author may owe more than its limit. It can still sign what costs it nothing.
+    const change = balanceOf([entry], entry.author);
+    const after = balanceBefore(entry, past) + change;
+    return change < 0n && after < -grants.limitOf(entry, past) ? 'over_limit' : 'accepted';
+  };
+
+  const judge = (entry: SignedRecord): Verdict => {
+    const isKnown = decided.has(entry.id) || waiting.has(entry.id);
+    return withReason(entry, isKnown ? 'duplicate' : verdictOf(entry));
+  };
+
+  const ready = (): SignedRecord | undefined => [...waiting.values()].find(isReady);
+
+  /** Decides each waiting entry that is ready, folds all entries again, and returns what has changed. */
+  const update = (): LedgerChange => {
+    const verdicts: { id: RecordId; verdict: Verdict }[] = [];
+    for (let next = ready(); next; next = ready()) {
+      const { id } = next;
+      const status = verdictOf(next);
+      decided.set(id, { ...next, status, isLinked: continuesChain(next, decided) });
+      waiting.delete(id);
+      verdicts.push({ id, verdict: withReason(next, status) });
+    }
+    const before = state;
+    state = fold(new Map(decided), [...decisions.values()]);
+    return { verdicts, ...changesBetween(before, state) };
+  };
+
+  const add = (entry: SignedRecord): LedgerChange => {
+    const { id } = entry;
+    const verdict = judge(entry);
+    const unchanged = { verdicts: [{ id, verdict }], displaced: [], balances: [] };
+    if (verdict.status === 'duplicate') return unchanged;
+    waiting.set(id, entry);
+    if (isReady(entry)) return update();
+    // A link may never arrive, so the number of waiting entries needs a limit.
+    const [oldest] = waiting.keys();
+    if (waiting.size > PENDING_MAX) waiting.delete(oldest!);
+    return unchanged;
+  };
+
+  /** Removes an entry, and the entries after it in its author's chain. */
+  const remove = (id: RecordId): void => {
+    waiting.delete(id);
+    decided.delete(id);
+    for (const entry of decided.values()) if (entry.previous === id) remove(entry.id);
+  };
+
+  return {
+    add,
+    judge,
+    verdict(id) {
+      const entry = decided.get(id);
+      if (entry) return withReason(entry, entry.status);
+      const pending = waiting.get(id);
+      return pending && withReason(pending, verdictOf(pending));
+    },
+    balances: (topic) => balancesIn(state, topic),
+
+    // Lab 05 has nothing like the rest. Gossip calls `forget` when a fork has too many rivals to keep them all.
+    forget(id) {
+      remove(id);
+      update();
+    },
+    learn(certificate) {
+      grants.learn(certificate);
+      return update();
+    },
+    certify({ id, decision }) {
+      decisions.set(id, decision);
+      return update();
+    },
+    ...createQueries(() => state, grants),
+  };
+};
