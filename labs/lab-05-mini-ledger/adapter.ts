@@ -1,7 +1,7 @@
 /**
  * A whole ledger of the node: the learner's rules inside the ledger of the reference.
  *
- * The reference keeps chains, certificates and disputes, and refuses what has no place in a chain. The learner's code
+ * The reference keeps chains, certificates and disputes, and refuses what does not continue a chain. The learner's code
  * gives all other verdicts and the balances. This holds for a topic as long as nobody has signed two entries with one
  * number and the council has not changed a balance. Lab 05 has no rules for these, so the reference takes over.
  */
@@ -9,8 +9,8 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange, LedgerOptions, Verdict } from '#contracts/ledger.ts';
 import { amountOf, linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { CreateLedger, Entry, Past, Ledger as Rules } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/layers/ledger/validation-context.ts';
-import { referenceJudge } from '#reference/layers/ledger/validation.ts';
+import type { ValidationContext } from '#reference/layers/ledger/validation-context.ts';
+import { referenceValidator } from '#reference/layers/ledger/validation.ts';
 import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import type { Adapter } from '../checkpoint.ts';
 
@@ -40,7 +40,7 @@ const ledgerBy =
     const ruledByCouncil = new Set<Topic>();
     /** The balances of each topic after the last change. */
     const shown = new Map<Topic, Balances>();
-    /** Of the entry that is judged now. */
+    /** The limit of the entry that is being judged. */
     let limit = 0n;
 
     const rulesOf = (topic: Topic): Rules => {
@@ -58,13 +58,13 @@ const ledgerBy =
     /** Asks the learner's code, unless the reference refuses a record for a reason that lab 05 does not know. */
     const judgeBy =
       (ask: (own: Rules, entry: Entry) => string | undefined) =>
-      (evidence: Evidence): Verdict => {
-        const { record, missing } = evidence;
-        const given = referenceJudge.judge(evidence);
+      (context: ValidationContext): Verdict => {
+        const { record, missing } = context;
+        const given = referenceValidator.judge(context);
         if (missing !== undefined) return given;
         const isRuled =
           RULED.includes(given.status) && record.kind === 'icn/entry/1' && hasNoFork(record);
-        const { balance, limit: most } = evidence.credit();
+        const { balance, limit: most } = context.credit();
         // If a grant has ended, an author may owe more than its limit. It can still sign what takes nothing from it.
         limit = most > -balance ? most : -balance;
         const entry = entryOf(record);

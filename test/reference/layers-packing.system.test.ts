@@ -6,7 +6,7 @@ import { AMOUNT_MAX } from '#contracts/ledger.ts';
 import type { Packing } from '#contracts/packing.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { create as createLog, type Log } from '#reference/layers/gossip/topic-log.ts';
-import { referenceJudge } from '#reference/layers/ledger/validation.ts';
+import { referenceValidator } from '#reference/layers/ledger/validation.ts';
 import { create, ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import {
@@ -43,7 +43,7 @@ const carry = (
 const cuts = [fc.integer({ min: 0, max: LENGTH }), fc.integer({ min: 1, max: 12 })] as const;
 
 describe('a ledger', () => {
-  test('unpacks any beginning of any history, takes the rest, and answers as the plain fold', () => {
+  test('unpacks any beginning of any history, takes the rest, and answers as the plain ledger', () => {
     const alike = fc.property(movesOf(LENGTH), ...cuts, (moves, cut, size) => {
       const records = distinct(build(moves));
       const [first, second, plain] = [
@@ -105,10 +105,10 @@ describe('a ledger', () => {
     expect(pack([one.id])).toBeUndefined();
   });
 
-  test('does not pack the verdicts of another judge', () => {
+  test('does not pack the verdicts of another validator', () => {
     const other = ledgerWith({
-      ...referenceJudge,
-      add: (evidence) => referenceJudge.add(evidence),
+      ...referenceValidator,
+      add: (context) => referenceValidator.add(context),
     });
     expect(other({ genesis }).packing).toBeUndefined();
   });

@@ -1,7 +1,7 @@
 /**
  * What certificates do to the ledger: a settled tip decides forks, for ever; a ruling moves balances.
  *
- * The state is a function of the set of records and certificates. So the plain fold and the reference are
+ * The state is a function of the set of records and certificates. So the plain ledger and the reference are
  * given the same ones in different orders, and asked everything.
  */
 import * as fc from 'fast-check';
@@ -100,7 +100,7 @@ const shuffled = <Item>(items: readonly Item[], weights: readonly number[]): Ite
     .map(({ item }) => item);
 
 describe('a ledger with certificates', () => {
-  test('is the same function of the set in both readings, in any order of arrival', () => {
+  test('is the same function of the set in both ledgers, in any order of arrival', () => {
     let decided = 0;
     fc.assert(
       fc.property(
@@ -165,7 +165,7 @@ describe('a ledger with certificates', () => {
       expect(forked.map(({ id }) => ledger.standing(id))).toEqual(['stands', 'fork', 'stands', 'stands']); // prettier-ignore
       expect(forked.map(({ id }) => ledger.isSettled(id))).toEqual([true, false, true, false]);
       expect(ledger.balance(HOURS, alice)).toBe(-121n);
-      // A child beside a settled record is evidence, and changes nothing.
+      // A child beside a settled record proves a fork, and changes nothing.
       const late = pay(alice, bob, 5, { id: '0'.repeat(64) });
       expect(ledger.add(late).balances).toEqual([]);
       expect(ledger.standing(first.id)).toBe('stands');

@@ -1,5 +1,5 @@
 /**
- * The reference and the plain fold cannot be told apart.
+ * The reference and the plain ledger cannot be told apart.
  *
  * Both ledgers are given the same random history, record by record, and asked everything that can be
  * asked. The plain one folds the whole past each time and remembers nothing, so where they differ, the
@@ -78,7 +78,7 @@ const surplusOf = (ledger: Ledger, records: readonly SignedRecord[]): RecordId[]
     })
     .filter((family) => family.length > 0);
 
-describe('the reference ledger and the plain fold', () => {
+describe('the reference ledger and the plain ledger', () => {
   test('answer alike after every record of any delivery of any history', () => {
     const states = new Map<DisputeState, number>();
     const alike = fc.property(movesOf(LENGTH), deliveryOf(LENGTH, true), (moves, delivery) => {

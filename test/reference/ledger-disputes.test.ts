@@ -1,6 +1,6 @@
 /**
  * Disputes by hand: who may file one, what settles it, and that nothing but the set decides. That reference
- * and plain fold agree on random ones is in ledger-differential.system.test.ts.
+ * and plain ledger agree on random ones is in ledger-differential.system.test.ts.
  */
 import { describe, expect, it } from 'vitest';
 import type { CreateLedger, Ledger } from '#contracts/ledger.ts';
@@ -22,12 +22,12 @@ import {
   sketch,
 } from '#test/support/histories.ts';
 
-const readings: readonly (readonly [string, CreateLedger])[] = [
+const ledgers: readonly (readonly [string, CreateLedger])[] = [
   ['reference', createReference],
   ['plain', createPlain],
 ];
 
-describe.each(readings)('a dispute (%s)', (_name, create) => {
+describe.each(ledgers)('a dispute (%s)', (_name, create) => {
   const ledgerOf = (...records: readonly SignedRecord[]): Ledger => {
     const ledger = create({ genesis });
     for (const record of records) ledger.add(record);

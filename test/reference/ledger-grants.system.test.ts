@@ -2,7 +2,7 @@
  * Grants by certificate: who may sign for what, by the certificates in the past of what is signed.
  *
  * A verdict is a function of a record, its past, and the certificates up to the newest one named there.
- * So both readings of the ledger are given the same records and certificates, in different orders, and no
+ * So both ledgers are given the same records and certificates, in different orders, and no
  * order, no repetition and no withheld name may make one give more credit than another.
  */
 import * as fc from 'fast-check';
@@ -100,7 +100,7 @@ const statusesOf = (ledger: Ledger, records: readonly SignedRecord[]) =>
   records.map(({ id }) => ledger.verdict(id)?.status);
 
 describe('grants by certificate', () => {
-  test('any order, and any repetition, gives one answer in both readings', () => {
+  test('any order, and any repetition, gives one answer in both ledgers', () => {
     const seen = { pending: 0, bought: 0 };
     fc.assert(
       fc.property(...cases, weights, (moves, choices, names, order) => {

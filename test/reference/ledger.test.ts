@@ -1,5 +1,5 @@
 /**
- * The laws of the ledger, each for the reference and for the plain fold.
+ * The laws of the ledger, each for the reference and for the plain ledger.
  *
  * Records are written by hand, so that a law reads as a story: who paid whom, having seen what.
  */
@@ -55,7 +55,7 @@ const granting = (...grants: readonly Partial<Grant>[]): Genesis => ({
 
 describe.each([
   ['reference', createReference],
-  ['plain fold', createPlain],
+  ['plain ledger', createPlain],
 ])('%s', (_name, create) => {
   describe('double entry', () => {
     test('Alice provides 10 h to Bob, Bob 5 h to Charlie, Charlie 3 h to Alice: +7, -5, -2', () => {
@@ -89,7 +89,7 @@ describe.each([
       expect([...ledger.balances(HOURS)]).toEqual([[bob, 0n]]);
     });
 
-    test('each currency has a book of its own', () => {
+    test('each currency has balances of its own', () => {
       const ledger = create({ genesis });
       addAll(ledger, pay(bob, alice, 10), pay(alice, bob, 4, { topic: EUROS }));
       expect(ledger.balance(HOURS, alice)).toBe(10n);
@@ -434,7 +434,7 @@ describe.each([
 });
 
 describe('bounds', () => {
-  test('the waiting room holds PENDING_MAX records and gives up the oldest', () => {
+  test('at most PENDING_MAX records wait, and the oldest is dropped', () => {
     const ledger = createReference({ genesis });
     const absent = pay(bob, alice, 1);
     const waiting = Array.from({ length: PENDING_MAX + 1 }, (_, index) =>

@@ -9,8 +9,8 @@ import type {
   Objection,
   Verdict,
 } from '#given/lab-05-mini-ledger';
-import type { Evidence } from '#reference/layers/ledger/validation-context.ts';
-import { referenceJudge } from '#reference/layers/ledger/validation.ts';
+import type { ValidationContext } from '#reference/layers/ledger/validation-context.ts';
+import { referenceValidator } from '#reference/layers/ledger/validation.ts';
 import { ledgerWith } from '#reference/layers/ledger/ledger.ts';
 import { createWaiting } from '#reference/layers/ledger/waiting.ts';
 import { NO_GRANTS } from './genesis.ts';
@@ -19,14 +19,14 @@ import { createRecordOf, linesOf, TOPIC } from './records.ts';
 type Waiting = Entry & { readonly id: RecordId };
 
 /** The reference refuses an entry with one line as empty; here it is one whose sides differ. */
-const wordOf = (status: string): Verdict =>
+const labVerdictOf = (status: string): Verdict =>
   status === 'empty' ? 'unbalanced' : (status as Verdict);
 
 const createWith = (limitOf: (entry: Entry) => bigint): Ledger => {
-  /** Of the entry that is judged now. */
+  /** The limit of the entry that is being judged. */
   let limit = 0n;
-  const judge = (evidence: Evidence) =>
-    referenceJudge.judge({ ...evidence, credit: () => ({ ...evidence.credit(), limit }) });
+  const judge = (context: ValidationContext) =>
+    referenceValidator.judge({ ...context, credit: () => ({ ...context.credit(), limit }) });
   const ledger = ledgerWith({ judge, add: judge })({ genesis: NO_GRANTS });
   const recordOf = createRecordOf();
   const missingOf = ({ links }: Entry) =>
@@ -38,15 +38,15 @@ const createWith = (limitOf: (entry: Entry) => bigint): Ledger => {
     limit = limitOf(entry);
     const [decided] = ledger.add(recordOf(entry)).verdicts;
     const released = waiting.release(id).flatMap(decide);
-    return [{ id, verdict: wordOf(decided!.verdict.status) }, ...released];
+    return [{ id, verdict: labVerdictOf(decided!.verdict.status) }, ...released];
   };
 
   return {
     verdictOf(entry) {
       const id = entry.id as RecordId;
-      if (ledger.standing(id) !== undefined) return wordOf(ledger.verdict(id)!.status);
+      if (ledger.standing(id) !== undefined) return labVerdictOf(ledger.verdict(id)!.status);
       limit = limitOf(entry);
-      return wordOf(ledger.judge(recordOf(entry)).status);
+      return labVerdictOf(ledger.judge(recordOf(entry)).status);
     },
     add(added) {
       const entry = added as Waiting;

@@ -1,24 +1,24 @@
 /**
- * The book of one topic: who stands where, and what everybody's balance is.
+ * The accounts and chains of each topic, and the balances as running sums.
  *
- * A balance is a sum over the records that stand, and what stands of a chain is a path. So when a new
- * record moves the end of that path, the book takes back what the path loses and enters what it gains.
- * For an honest author that is one record. For a fork it is everything above it, once: a frozen author
- * does not move again, except to a smaller child or a lower fork. An entry leaves whole, so the sum
- * over all accounts stays zero.
+ * A balance is a sum over the records that stand, and in each chain these form a path. When the frontier of a chain
+ * moves, `rebook` reverts the records that leave the path and applies those that join it. For an honest author that is
+ * one record. A fork reverts everything after it, once. The frontier then moves only for a smaller rival, an earlier
+ * fork or a checkpoint. A record is applied or reverted as a whole, so the sum over all accounts stays zero.
  */
 import type { Conflict, Cut, LedgerChange, Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
-import { childrenOf, createChain, meet, pathTo, tipsOf } from './chain.ts';
-import { countsAt } from './stored-entry.ts';
-import { standingPlace } from './frontier.ts';
+import { childrenOf, createChain, commonAncestor, pathTo, tipsOf } from './chain.ts';
+import { acceptedNetsAt } from './stored-entry.ts';
+import { lastStanding } from './frontier.ts';
 import {
   ROOT,
   type Account,
-  type Book,
+  type TopicState,
   type Chain,
   type Net,
-  type Place,
+  type Frontier,
+  type LinkedRow,
   type Rows,
   type State,
 } from './state.ts';
@@ -26,8 +26,8 @@ import {
 /** What one call has changed so far. */
 export interface Changes {
   readonly verdicts: { readonly id: RecordId; readonly verdict: Verdict }[];
-  readonly displaced: Set<Place>;
-  /** The balance before the call of each account touched. */
+  readonly displaced: Set<LinkedRow>;
+  /** For each account that the call has touched, its balance before the call. */
   readonly before: Map<Account, bigint>;
 }
 
@@ -38,29 +38,29 @@ export const createChanges = (): Changes => ({
   before: new Map(),
 });
 
-/** Of a topic in which nothing was written. */
-export const EMPTY_BOOK: Book = { accounts: new Map(), chains: new Map() };
+/** The state of a topic without records. */
+export const EMPTY_TOPIC: TopicState = { accounts: new Map(), chains: new Map() };
 
-/** The book of this topic, opened if need be. */
-const openBook = ({ books }: State, topic: Topic): Book => {
-  let book = books.get(topic);
-  if (!book) books.set(topic, (book = { accounts: new Map(), chains: new Map() }));
-  return book;
+/** The state of this topic. It is created at the first use. */
+const openTopic = ({ topics }: State, topic: Topic): TopicState => {
+  let topicState = topics.get(topic);
+  if (!topicState) topics.set(topic, (topicState = { accounts: new Map(), chains: new Map() }));
+  return topicState;
 };
 
-/** This account, opened if need be. */
+/** This account. It is created at the first use. */
 export const openAccount = (state: State, topic: Topic, did: Did): Account => {
-  const book = openBook(state, topic);
-  let account = book.accounts.get(did);
+  const topicState = openTopic(state, topic);
+  let account = topicState.accounts.get(did);
   if (!account) {
     const balances = { balance: 0n, mentions: 0, ruled: 0n, rulings: 0 };
-    account = { topic, did, ...balances, named: [], payers: new Set(), receipts: new Map() };
-    book.accounts.set(did, account);
+    account = { topic, did, ...balances, history: [], payers: new Set(), receipts: new Map() };
+    topicState.accounts.set(did, account);
   }
   return account;
 };
 
-/** What a record says of each account, the accounts opened if need be. */
+/** The same nets, with the account in place of each DID. */
 export const openNets = (
   state: State,
   topic: Topic,
@@ -68,9 +68,9 @@ export const openNets = (
 ): readonly Net[] =>
   [...nets].map(([did, amount]) => ({ account: openAccount(state, topic, did), amount }));
 
-/** The chain of this author, begun if need be. */
+/** The chain of this author. It is created at the first use. */
 export const openChain = (state: State, topic: Topic, author: Did): Chain => {
-  const { chains } = openBook(state, topic);
+  const { chains } = openTopic(state, topic);
   let chain = chains.get(author);
   if (!chain) {
     chains.set(author, (chain = createChain(state.chainsCount, topic, author)));
@@ -79,50 +79,50 @@ export const openChain = (state: State, topic: Topic, author: Did): Chain => {
   return chain;
 };
 
-/** Counts what something moves once more (1) or once less (-1). */
-const count = (counts: readonly Net[], times: 1 | -1, changes: Changes): void => {
-  for (const { account, amount } of counts) {
+/** Adds nets to the balances (1), or subtracts them (-1). */
+const post = (nets: readonly Net[], sign: 1 | -1, changes: Changes): void => {
+  for (const { account, amount } of nets) {
     if (!changes.before.has(account)) changes.before.set(account, account.balance);
-    account.balance += times === 1 ? amount : -amount;
-    account.mentions += times;
+    account.balance += sign === 1 ? amount : -amount;
+    account.mentions += sign;
   }
 };
 
-/** Who moves and moves back within one call was not displaced. */
-const turn = (displaced: Set<Place>, place: Place): void => {
-  if (!displaced.delete(place)) displaced.add(place);
+/** A row whose standing changes twice within one call is not displaced. */
+const toggle = (displaced: Set<LinkedRow>, row: LinkedRow): void => {
+  if (!displaced.delete(row)) displaced.add(row);
 };
 
-/** A place does not stand any more: takes back what it moved. */
-export const moveOut = (rows: Rows, place: Place, changes: Changes): void => {
-  count(countsAt(rows, place), -1, changes);
-  turn(changes.displaced, place);
+/** Takes a row that no longer stands out of the balances. */
+export const revertRow = (rows: Rows, row: LinkedRow, changes: Changes): void => {
+  post(acceptedNetsAt(rows, row), -1, changes);
+  toggle(changes.displaced, row);
 };
 
-/** A place stands from now on: enters what it moves. */
-export const moveIn = (rows: Rows, place: Place, changes: Changes): void => {
-  count(countsAt(rows, place), 1, changes);
-  turn(changes.displaced, place);
+/** Adds a row that now stands to the balances. */
+export const applyRow = (rows: Rows, row: LinkedRow, changes: Changes): void => {
+  post(acceptedNetsAt(rows, row), 1, changes);
+  toggle(changes.displaced, row);
 };
 
-/** Moves the end of what stands of a chain to where `sighting` says. */
-export const restand = (rows: Rows, chain: Chain, sighting: number, changes: Changes): void => {
-  const from = standingPlace(chain.sighting);
-  const to = standingPlace(sighting);
-  const meeting = meet(rows, from, to);
-  chain.sighting = sighting;
-  for (const place of pathTo(rows, from, meeting)) moveOut(rows, place, changes);
-  for (const place of pathTo(rows, to, meeting)) moveIn(rows, place, changes);
+/** Sets the frontier of a chain, and updates the balances to match it. */
+export const rebook = (rows: Rows, chain: Chain, frontier: Frontier, changes: Changes): void => {
+  const from = lastStanding(chain.frontier);
+  const to = lastStanding(frontier);
+  const common = commonAncestor(rows, from, to);
+  chain.frontier = frontier;
+  for (const row of pathTo(rows, from, common)) revertRow(rows, row, changes);
+  for (const row of pathTo(rows, to, common)) applyRow(rows, row, changes);
 };
 
-/** Enters the lines of a ruling: they count whatever stands. */
-export const rule = (nets: readonly Net[], changes: Changes): void => {
+/** Adds the nets of a ruling to the balances. No fork affects them. */
+export const applyRuling = (nets: readonly Net[], changes: Changes): void => {
   for (const { account, amount } of nets) account.ruled += amount;
   for (const { account } of nets) account.rulings += 1;
-  count(nets, 1, changes);
+  post(nets, 1, changes);
 };
 
-/** What the call answers. Records that it decided itself were not there before: they moved nowhere. */
+/** The result of a call. The records that the call itself decided had no standing before, so they are not displaced. */
 export const summarise = (rows: Rows, { verdicts, displaced, before }: Changes): LedgerChange => {
   for (const { id } of verdicts) displaced.delete(rows.ids.rowOf(id) ?? ROOT);
   const balances = [...before].filter(([{ balance }, earlier]) => balance !== earlier);
@@ -135,29 +135,29 @@ export const summarise = (rows: Rows, { verdicts, displaced, before }: Changes):
 
 const byName = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
 
-/** Accounts named by a record that counts, sorted. */
-export const balancesIn = (book: Book): ReadonlyMap<Did, bigint> =>
+/** The balances of the accounts that a counting record or a ruling names, sorted by DID. */
+export const balancesIn = (topicState: TopicState): ReadonlyMap<Did, bigint> =>
   new Map(
-    [...book.accounts.values()]
+    [...topicState.accounts.values()]
       .filter(({ mentions }) => mentions > 0)
       .sort((left, right) => byName(left.did, right.did))
       .map(({ did, balance }) => [did, balance]),
   );
 
-/** Every chain up to a given end, or to where it is settled, and what all of them come to. */
-export const cutOf = ({ rows, books }: State, ends: ReadonlyMap<Chain, Place>): Cut => {
+/** The records of every chain up to its given end, or else up to its settled row, and their balances. */
+export const cutOf = ({ rows, topics }: State, ends: ReadonlyMap<Chain, LinkedRow>): Cut => {
   const ids: RecordId[] = [];
   const balances: Cut['balances'][number][] = [];
-  for (const topic of [...books.keys()].sort()) {
-    const { accounts, chains } = books.get(topic)!;
+  for (const topic of [...topics.keys()].sort()) {
+    const { accounts, chains } = topics.get(topic)!;
     const totals = new Map<Account, bigint>();
     const add = (account: Account, amount: bigint): void =>
       void totals.set(account, (totals.get(account) ?? 0n) + amount);
     for (const account of accounts.values()) if (account.rulings > 0) add(account, account.ruled);
     for (const chain of chains.values()) {
-      for (const place of pathTo(rows, ends.get(chain) ?? chain.settled)) {
-        ids.push(rows.ids.at(place));
-        for (const { account, amount } of countsAt(rows, place)) add(account, amount);
+      for (const row of pathTo(rows, ends.get(chain) ?? chain.settled)) {
+        ids.push(rows.ids.at(row));
+        for (const { account, amount } of acceptedNetsAt(rows, row)) add(account, amount);
       }
     }
     const sorted = [...totals].sort(([left], [right]) => byName(left.did, right.did));
@@ -167,30 +167,30 @@ export const cutOf = ({ rows, books }: State, ends: ReadonlyMap<Chain, Place>): 
 };
 
 /** Chains that have records, all or those of some authors, sorted by author. */
-const chainsIn = (book: Book, authors?: Iterable<Did>): Chain[] =>
-  [...(authors ?? book.chains.keys())]
-    .flatMap((author) => book.chains.get(author) ?? [])
+const chainsIn = (topicState: TopicState, authors?: Iterable<Did>): Chain[] =>
+  [...(authors ?? topicState.chains.keys())]
+    .flatMap((author) => topicState.chains.get(author) ?? [])
     .filter((chain) => tipsOf(chain).length > 0)
     .sort((left, right) => byName(left.author, right.author));
 
-const idsOf = ({ ids }: Rows, places: Iterable<Place>): RecordId[] =>
-  Array.from(places, (place) => ids.at(place)).sort();
+const idsOf = ({ ids }: Rows, some: Iterable<LinkedRow>): RecordId[] =>
+  Array.from(some, (row) => ids.at(row)).sort();
 
-/** The ends of every chain, or of those of some authors, by author. */
+/** The tips of every chain, or of the chains of some authors. */
 export const tipsIn = (
   rows: Rows,
-  book: Book,
+  topicState: TopicState,
   authors?: ReadonlySet<Did>,
 ): ReadonlyMap<Did, readonly RecordId[]> =>
-  new Map(chainsIn(book, authors).map((chain) => [chain.author, idsOf(rows, tipsOf(chain))]));
+  new Map(chainsIn(topicState, authors).map((chain) => [chain.author, idsOf(rows, tipsOf(chain))]));
 
-/** Every fork, or those of some authors, by author, then by the place it left, the root first. */
+/** All forks, or those of some authors, sorted by author and then by `previous`. */
 export const conflictsIn = (
   rows: Rows,
-  book: Book,
+  topicState: TopicState,
   authors?: ReadonlySet<Did>,
 ): readonly Conflict[] =>
-  chainsIn(book, authors).flatMap((chain) =>
+  chainsIn(topicState, authors).flatMap((chain) =>
     [...chain.forks]
       .map((fork) => ({
         topic: chain.topic,

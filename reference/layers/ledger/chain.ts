@@ -1,29 +1,27 @@
 /**
- * The shape of one author's chain.
+ * The chain of one author, stored as a tree of branches.
  *
- * Picture a stem. An honest author's chain is nothing else: one branch, and the record of sequence n
- * is found by counting. Where an author signed two children of one record, a side branch leaves the
- * stem and remembers where. So two questions, on which all else rests, cost one step for each branch
- * crossed, and none at all for the honest: which record of this path has sequence n (`placeAt`), and
- * where did two paths part (`meet`)?
+ * The chain of an honest author is one branch, the trunk: an array in which the sequence is the index. If an author
+ * signs a second child of a record, a side branch begins there. The two basic queries, `ancestorAt` and
+ * `commonAncestor`, take one step for each branch that they cross, so they take constant time for an honest author.
  *
- * Rejected: walking `previous` step by step, which makes the thousandth record a thousand times as
- * dear as the first; skip pointers in every record, which make the honest pay for the forgers.
+ * Following `previous` step by step would take time in proportion to the length of the chain. Skip pointers would cost
+ * memory in every record, also in chains without a fork.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import type { Held } from './stored-entry.ts';
-import { ROOT, type Branch, type Chain, type Place, type Rows } from './state.ts';
+import type { StoredEntry } from './stored-entry.ts';
+import { ROOT, type Branch, type Chain, type LinkedRow, type Rows } from './state.ts';
 
-/** A chain without records. `index` is its column in every sight. */
+/** Makes a chain without records. `index` is its index in every frontier vector. */
 export const createChain = (index: number, topic: Topic, author: Did): Chain => {
-  // The trunk and its chain name each other, so one of them gets the other afterwards.
+  // The trunk and its chain refer to each other, so one reference is set afterwards.
   const trunk = {
     chain: undefined as unknown as Chain,
     from: 0,
     fork: ROOT,
     parent: null,
-    places: [ROOT],
+    rows: [ROOT],
   };
   trunk.chain = {
     index,
@@ -32,15 +30,15 @@ export const createChain = (index: number, topic: Topic, author: Did): Chain => 
     trunk,
     sides: new Map(),
     forks: new Set(),
-    sighting: 0,
-    chosen: undefined,
+    frontier: 0,
+    standingRows: undefined,
     settled: ROOT,
   };
   return trunk.chain;
 };
 
 /** Whether a record follows this one in its author's chain, or begins the chain where there is none. */
-export const isLinked = (record: SignedRecord, previous: Held | undefined): boolean => {
+export const isLinked = (record: SignedRecord, previous: StoredEntry | undefined): boolean => {
   if (record.previous === null) return record.sequence === 1;
   return (
     previous?.chain?.author === record.author &&
@@ -49,21 +47,21 @@ export const isLinked = (record: SignedRecord, previous: Held | undefined): bool
   );
 };
 
-/** The place of this sequence on the path that ends in `place`; the sequence is not beyond it. */
-export const placeAt = (rows: Rows, place: Place, sequence: number): Place => {
+/** The row with this sequence on the path that ends in `row`. The sequence must not be greater than that of `row`. */
+export const ancestorAt = (rows: Rows, row: LinkedRow, sequence: number): LinkedRow => {
   if (sequence === 0) return ROOT;
-  let branch = rows.branches[place]!;
+  let branch = rows.branches[row]!;
   // The trunk starts at 0, so a branch that starts later has a parent.
   while (sequence < branch.from) branch = branch.parent!;
-  return branch.places[sequence - branch.from]!;
+  return branch.rows[sequence - branch.from]!;
 };
 
-/** The last place that both paths share; the root at the least. Both are of one chain. */
-export const meet = (rows: Rows, one: Place, other: Place): Place => {
+/** The lowest common ancestor of two rows of one chain: the last row that both paths share, or ROOT. */
+export const commonAncestor = (rows: Rows, one: LinkedRow, other: LinkedRow): LinkedRow => {
   let left = one;
   let right = other;
   while (left !== ROOT && right !== ROOT && rows.branches[left] !== rows.branches[right]) {
-    // The branch that starts later cannot hold what they share: step down to where it left.
+    // The branch that starts later cannot contain the common ancestor, so go to the row that it forks from.
     const [ofLeft, ofRight] = [rows.branches[left]!, rows.branches[right]!];
     if (ofLeft.from >= ofRight.from) left = ofLeft.fork;
     else right = ofRight.fork;
@@ -71,16 +69,16 @@ export const meet = (rows: Rows, one: Place, other: Place): Place => {
   return rows.sequences.at(left) <= rows.sequences.at(right) ? left : right;
 };
 
-/** Whether `place` is on the path that ends in `end`. */
-export const leadsTo = (rows: Rows, place: Place, end: Place): boolean => {
-  const sequence = rows.sequences.at(place);
-  return sequence <= rows.sequences.at(end) && placeAt(rows, end, sequence) === place;
+/** Whether `row` is on the path that ends in `end`. That includes `end` itself. */
+export const leadsTo = (rows: Rows, row: LinkedRow, end: LinkedRow): boolean => {
+  const sequence = rows.sequences.at(row);
+  return sequence <= rows.sequences.at(end) && ancestorAt(rows, end, sequence) === row;
 };
 
-/** The places from this one back to `before`, which is on its path and is not among them. */
-export const pathTo = (rows: Rows, end: Place, before: Place = ROOT): Place[] => {
-  const path: Place[] = [];
-  for (let place = end; place !== before; place = rows.previous.at(place)) path.push(place);
+/** The rows from `end` back to its ancestor `before`, without `before`. */
+export const pathTo = (rows: Rows, end: LinkedRow, before: LinkedRow = ROOT): LinkedRow[] => {
+  const path: LinkedRow[] = [];
+  for (let row = end; row !== before; row = rows.previous.at(row)) path.push(row);
   return path;
 };
 
@@ -90,25 +88,25 @@ export const branchesOf = ({ trunk, sides }: Chain): Branch[] => [
   ...[...sides.values()].flat(),
 ];
 
-/** The ends of a chain: the places that nothing follows, the root aside. */
-export const tipsOf = (chain: Chain): Place[] =>
+/** The tips of a chain: the rows without a child. ROOT is never a tip. */
+export const tipsOf = (chain: Chain): LinkedRow[] =>
   branchesOf(chain)
-    .map(({ places }) => places.at(-1)!)
-    .filter((place) => place !== ROOT && !chain.sides.has(place));
+    .map((branch) => branch.rows.at(-1)!)
+    .filter((row) => row !== ROOT && !chain.sides.has(row));
 
-/** The places that follow this one. */
-export const childrenOf = (rows: Rows, chain: Chain, place: Place): Place[] => {
-  const { from, places } = rows.branches[place] ?? chain.trunk;
-  const next = rows.sequences.at(place) + 1 - from;
-  const sides = chain.sides.get(place) ?? [];
-  return [...places.slice(next, next + 1), ...sides.map((side) => side.places[0]!)];
+/** The rows whose `previous` is this row. */
+export const childrenOf = (rows: Rows, chain: Chain, row: LinkedRow): LinkedRow[] => {
+  const branch = rows.branches[row] ?? chain.trunk;
+  const next = rows.sequences.at(row) + 1 - branch.from;
+  const sides = chain.sides.get(row) ?? [];
+  return [...branch.rows.slice(next, next + 1), ...sides.map((side) => side.rows[0]!)];
 };
 
-/** Puts a row after `previous`: on its branch if nothing follows it yet, else on a new one. Gives the branch. */
-export const grow = (rows: Rows, chain: Chain, previous: Place, place: Place): Branch => {
+/** Adds a child to `previous` and returns its branch. A first child extends the branch; others begin a new one. */
+export const append = (rows: Rows, chain: Chain, previous: LinkedRow, row: LinkedRow): Branch => {
   const parent = rows.branches[previous] ?? chain.trunk;
-  if (parent.places.at(-1) === previous && !chain.sides.has(previous)) {
-    parent.places.push(place);
+  if (parent.rows.at(-1) === previous && !chain.sides.has(previous)) {
+    parent.rows.push(row);
     return parent;
   }
   const branch = {
@@ -116,29 +114,29 @@ export const grow = (rows: Rows, chain: Chain, previous: Place, place: Place): B
     from: rows.sequences.at(previous) + 1,
     fork: previous,
     parent,
-    places: [place],
+    rows: [row],
   };
   chain.sides.set(previous, [...(chain.sides.get(previous) ?? []), branch]);
   chain.forks.add(previous);
   return branch;
 };
 
-/** Takes away a place without children. */
-export const prune = (rows: Rows, chain: Chain, place: Place): void => {
-  if (childrenOf(rows, chain, place).length > 0) {
-    throw new Error(`ledger: ${rows.ids.at(place)} carries others`);
+/** Removes a row. Throws if the row has children. */
+export const removeLeaf = (rows: Rows, chain: Chain, row: LinkedRow): void => {
+  if (childrenOf(rows, chain, row).length > 0) {
+    throw new Error(`ledger: ${rows.ids.at(row)} carries others`);
   }
-  const previous = rows.previous.at(place);
-  rows.branches[place]!.places.pop();
-  const sides = chain.sides.get(previous)?.filter(({ places }) => places.length > 0) ?? [];
+  const previous = rows.previous.at(row);
+  rows.branches[row]!.rows.pop();
+  const sides = chain.sides.get(previous)?.filter((side) => side.rows.length > 0) ?? [];
   if (sides.length > 0) chain.sides.set(previous, sides);
   else chain.sides.delete(previous);
   if (childrenOf(rows, chain, previous).length < 2) chain.forks.delete(previous);
 };
 
-/** A place and all that rests on it, each after the one it rests on. */
-export const withDescendants = (rows: Rows, chain: Chain, place: Place): Place[] => {
-  const places = [place];
-  for (const each of places) places.push(...childrenOf(rows, chain, each));
-  return places;
+/** A row and all its descendants, each after its parent. */
+export const withDescendants = (rows: Rows, chain: Chain, row: LinkedRow): LinkedRow[] => {
+  const subtree = [row];
+  for (const each of subtree) subtree.push(...childrenOf(rows, chain, each));
+  return subtree;
 };

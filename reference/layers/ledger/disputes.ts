@@ -1,35 +1,35 @@
 /**
- * Disputes: somebody says that an entry was wrong, and the others give back what it took, or do not.
+ * Disputes and refunds: a party objects to an entry, and the other parties may pay the amount back.
  *
- * A dispute moves nothing, so it is kept beside the books. Whether its author may file it is decided in
- * its own past, as every verdict is. Whether it is settled is a question about all that is held, and is
- * answered when it is asked: disputes are few, and a running answer would have to follow every fork.
+ * A dispute changes no balance. Whether its author may file it depends on its past, like every verdict. Whether it is
+ * settled depends on all stored records, and is computed on demand: disputes are few, and a running answer would have
+ * to follow every fork.
  */
 import type { Dispute } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { meaningOf } from '#contracts/objections.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
-import { heldOf, type Held } from './stored-entry.ts';
+import { findEntry, type StoredEntry } from './stored-entry.ts';
 import type { Rows } from './state.ts';
 
 /** The entry that a dispute is about; undefined for every other record. */
 export const disputedBy = ({ kind, body }: SignedRecord): RecordId | undefined =>
   kind === 'icn/dispute/1' ? (body as DisputeBody).entry : undefined;
 
-/** What a dispute says, or which entry a refund gives back. */
-export type Remark = Filing | { readonly refunds: RecordId };
+/** The data of a dispute, or the entry that a refund pays back. packing.ts stores it with these field names. */
+export type DisputeOrRefund = Filing | { readonly refunds: RecordId };
 
 type Filing = {
   readonly filer: Did;
   readonly topic: Topic;
   /** The entry that its body names. */
   readonly about: RecordId;
-  /** The entry that it means: mostly the same. */
+  /** The entry that it means (see `meaningOf`). Usually this is the same entry. */
   readonly meant: RecordId;
 };
 
 /** Undefined for a record of neither kind. */
-export const remarkOf = (record: SignedRecord): Remark | undefined => {
+export const disputeOrRefundOf = (record: SignedRecord): DisputeOrRefund | undefined => {
   const { author: filer, topic, body } = record;
   const about = disputedBy(record);
   if (about !== undefined)
@@ -37,45 +37,45 @@ export const remarkOf = (record: SignedRecord): Remark | undefined => {
   return 'refunds' in body && body.refunds !== undefined ? { refunds: body.refunds } : undefined;
 };
 
-const netIn = ({ nets }: Held, did: Did): bigint | undefined =>
+const netIn = ({ nets }: StoredEntry, did: Did): bigint | undefined =>
   nets.find(({ account }) => account.did === did)?.amount;
 
 /** The author of an entry and every account that it names. */
-const isParty = (entry: Held, did: Did): boolean =>
+const isParty = (entry: StoredEntry, did: Did): boolean =>
   entry.chain?.author === did || netIn(entry, did) !== undefined;
 
-const isAccepted = ({ verdict }: Held): boolean => verdict.status === 'accepted';
+const isAccepted = ({ verdict }: StoredEntry): boolean => verdict.status === 'accepted';
 
-/** Why this author may not file a dispute, if so; `stoodThen` says whether an entry stands in its past. */
-export const faultOfDispute = (
+/** The reason why this author may not dispute an entry, or undefined if it may. */
+export const objectionToDispute = (
   author: Did,
   about: RecordId,
-  entry: Held | undefined,
-  stoodThen: (entry: Held) => boolean,
+  entry: StoredEntry | undefined,
+  standsInPast: (entry: StoredEntry) => boolean,
 ): string | undefined => {
-  // An accepted entry names accounts; a dispute names none, and is not to be disputed in turn.
-  if (!entry || entry.nets.length === 0 || !isAccepted(entry) || !stoodThen(entry)) {
+  // A record without nets is a dispute, and a dispute cannot be disputed.
+  if (!entry || entry.nets.length === 0 || !isAccepted(entry) || !standsInPast(entry)) {
     return `no accepted entry ${about} stands in the dispute's past`;
   }
   return isParty(entry, author) ? undefined : `${author} is no party of entry ${about}`;
 };
 
 interface Filed extends Filing {
-  readonly held: Held;
+  readonly record: StoredEntry;
 }
 
 const byTime = (left: Filed, right: Filed): number =>
-  left.held.timestamp - right.held.timestamp || (left.held.id < right.held.id ? -1 : 1);
+  left.record.timestamp - right.record.timestamp || (left.record.id < right.record.id ? -1 : 1);
 
-/** Disputes and refunds by what they are about. */
-export const createDisputes = (rows: Rows, stands: (entry: Held) => boolean) => {
-  const remarks = new Map<RecordId, Remark>();
+/** Makes an index of disputes and refunds. `stands` gives the current standing of a record. */
+export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boolean) => {
+  const byId = new Map<RecordId, DisputeOrRefund>();
   const filed = new Map<RecordId, Filed>();
   const refunds = new Map<RecordId, Set<RecordId>>();
   const ruled = new Set<RecordId>();
 
-  /** Whether an entry gives the filer something back for another, and counts. */
-  const gives = (refund: Held, entry: Held, { filer, topic }: Filed): boolean => {
+  /** Whether a record counts, comes from another party of the disputed entry, and pays something to the filer. */
+  const isRefund = (refund: StoredEntry, entry: StoredEntry, { filer, topic }: Filed): boolean => {
     const chain = refund.chain;
     if (chain?.topic !== topic || chain.author === filer || !isParty(entry, chain.author)) {
       return false;
@@ -85,23 +85,25 @@ export const createDisputes = (rows: Rows, stands: (entry: Held) => boolean) => 
 
   /** The entry that is meant, if its filer could dispute it; else the one that the body names. */
   const subjectOf = ({ meant, about, topic, filer }: Filed): RecordId => {
-    const entry = heldOf(rows, meant);
-    const isFit =
+    const entry = findEntry(rows, meant);
+    const mayDispute =
       entry?.chain?.topic === topic &&
       entry.nets.length > 0 &&
       isAccepted(entry) &&
       isParty(entry, filer);
-    return isFit ? meant : about;
+    return mayDispute ? meant : about;
   };
 
-  const viewOf = (dispute: Filed): Dispute => {
+  const describe = (dispute: Filed): Dispute => {
     const { filer, topic } = dispute;
-    const { id } = dispute.held;
+    const { id } = dispute.record;
     const about = subjectOf(dispute);
-    const entry = heldOf(rows, about);
+    const entry = findEntry(rows, about);
     const taken = -((entry && netIn(entry, filer)) ?? 0n);
-    const naming = entry ? [...(refunds.get(about) ?? [])].map((each) => heldOf(rows, each)!) : [];
-    const counting = naming.filter((refund) => entry && gives(refund, entry, dispute));
+    const candidates = entry
+      ? [...(refunds.get(about) ?? [])].map((each) => findEntry(rows, each)!)
+      : [];
+    const counting = candidates.filter((refund) => entry && isRefund(refund, entry, dispute));
     const due = taken > 0n ? taken : 1n;
     const returned = counting.reduce((sum, refund) => sum + (netIn(refund, filer) ?? 0n), 0n);
     const settled = returned >= due ? 'settled' : 'open';
@@ -112,30 +114,34 @@ export const createDisputes = (rows: Rows, stands: (entry: Held) => boolean) => 
   };
 
   return {
-    /** What each dispute and each refund says. */
-    remarks: remarks as ReadonlyMap<RecordId, Remark>,
-    /** Notes a record that has its verdict. */
-    note(id: RecordId, remark: Remark): void {
-      remarks.set(id, remark);
-      if ('filer' in remark) filed.set(id, { ...remark, held: heldOf(rows, id)! });
-      else refunds.set(remark.refunds, (refunds.get(remark.refunds) ?? new Set()).add(id));
+    /** All disputes and refunds, for packing.ts. */
+    byId: byId as ReadonlyMap<RecordId, DisputeOrRefund>,
+    /** Adds a dispute or a refund that already has its row. */
+    add(id: RecordId, disputeOrRefund: DisputeOrRefund): void {
+      byId.set(id, disputeOrRefund);
+      if ('filer' in disputeOrRefund) {
+        filed.set(id, { ...disputeOrRefund, record: findEntry(rows, id)! });
+      } else {
+        const entry = disputeOrRefund.refunds;
+        refunds.set(entry, (refunds.get(entry) ?? new Set()).add(id));
+      }
     },
-    /** Takes a record back. */
+    /** Removes a record from the index, if it is there. */
     forget(id: RecordId): void {
-      remarks.delete(id);
+      byId.delete(id);
       filed.delete(id);
       for (const [about, group] of refunds) {
         if (group.delete(id) && group.size === 0) refunds.delete(about);
       }
     },
-    /** The council has decided it; it may come later. */
-    rule: (id: RecordId): void => void ruled.add(id),
-    /** Those that were accepted and stand. */
-    in: (topic: Topic): readonly Dispute[] =>
+    /** Notes that the council has decided this dispute. The dispute may arrive later. */
+    markRuled: (id: RecordId): void => void ruled.add(id),
+    /** The disputes that are accepted and stand. */
+    inTopic: (topic: Topic): readonly Dispute[] =>
       [...filed.values()]
-        .filter((each) => each.topic === topic && isAccepted(each.held) && stands(each.held))
+        .filter((each) => each.topic === topic && isAccepted(each.record) && stands(each.record))
         .sort(byTime)
-        .map(viewOf),
+        .map(describe),
   };
 };
 export type Disputes = ReturnType<typeof createDisputes>;

@@ -1,37 +1,40 @@
 /**
- * Choosing: what stands of a forked chain, by a rule that was given. Lab 09 puts the code of a learner here.
+ * Fork choice by a rule from the options of the ledger. Lab 09 puts the `standing` of a learner here.
  *
- * Without such a rule, what stands is a path, and `balances.ts` moves its end. With one, it can be any set of places. So the
- * rule is asked again after each change of a forked chain. A chain without a fork costs nothing more.
+ * The default rule is not in this file: see plain/fork-rule.ts, and frontier.ts for its incremental form. Under that
+ * rule the rows that stand form a path. Under another rule they can be any set, so the rule is called again after each
+ * change of a forked chain. A chain without a fork costs nothing more.
  *
- * Settled entries are decided before the rule is asked.
+ * Settled rows always stand, and the rule does not get their rivals.
  */
 import type { StandingRule } from '#contracts/ledger.ts';
-import { moveOut, moveIn, restand, type Changes } from './balances.ts';
+import { revertRow, applyRow, rebook, type Changes } from './balances.ts';
 import { branchesOf, leadsTo, pathTo } from './chain.ts';
-import { standingPlace } from './frontier.ts';
-import { ROOT, type Chain, type Place, type Rows } from './state.ts';
+import { lastStanding } from './frontier.ts';
+import { ROOT, type Chain, type LinkedRow, type Rows } from './state.ts';
 
-const chosenOf = (rule: StandingRule, rows: Rows, chain: Chain): Set<Place> => {
-  const isSettled = (place: Place): boolean => leadsTo(rows, place, chain.settled);
-  const open = branchesOf(chain)
-    .flatMap(({ places }) => places)
-    .filter((place) => place !== ROOT)
-    .filter((place) => isSettled(place) || leadsTo(rows, chain.settled, place))
+const standingRowsOf = (rule: StandingRule, rows: Rows, chain: Chain): Set<LinkedRow> => {
+  const isSettled = (row: LinkedRow): boolean => leadsTo(rows, row, chain.settled);
+  const candidates = branchesOf(chain)
+    .flatMap((branch) => branch.rows)
+    .filter((row) => row !== ROOT)
+    .filter((row) => isSettled(row) || leadsTo(rows, chain.settled, row))
     .sort((left, right) => left - right);
-  const ids = rule(open.map((place) => rows.ids.at(place)));
-  return new Set(open.filter((place) => isSettled(place) || ids.has(rows.ids.at(place))));
+  const ids = rule(candidates.map((row) => rows.ids.at(row)));
+  return new Set(candidates.filter((row) => isSettled(row) || ids.has(rows.ids.at(row))));
 };
 
-/** Does what `restand` does, by this rule. */
-export const restandBy =
-  (rule: StandingRule): typeof restand =>
-  (rows, chain, sighting, changes: Changes) => {
-    if (!chain.chosen && chain.forks.size === 0) return restand(rows, chain, sighting, changes);
-    const before = chain.chosen ?? new Set(pathTo(rows, standingPlace(chain.sighting)));
-    chain.sighting = sighting;
-    chain.chosen = chain.forks.size > 0 ? chosenOf(rule, rows, chain) : undefined;
-    const after = chain.chosen ?? new Set(pathTo(rows, standingPlace(sighting)));
-    for (const place of before) if (!after.has(place)) moveOut(rows, place, changes);
-    for (const place of after) if (!before.has(place)) moveIn(rows, place, changes);
+/** Does what `rebook` does, but by this rule. */
+export const rebookBy =
+  (rule: StandingRule): typeof rebook =>
+  (rows, chain, frontier, changes: Changes) => {
+    if (!chain.standingRows && chain.forks.size === 0) {
+      return rebook(rows, chain, frontier, changes);
+    }
+    const before = chain.standingRows ?? new Set(pathTo(rows, lastStanding(chain.frontier)));
+    chain.frontier = frontier;
+    chain.standingRows = chain.forks.size > 0 ? standingRowsOf(rule, rows, chain) : undefined;
+    const after = chain.standingRows ?? new Set(pathTo(rows, lastStanding(frontier)));
+    for (const row of before) if (!after.has(row)) revertRow(rows, row, changes);
+    for (const row of after) if (!before.has(row)) applyRow(rows, row, changes);
   };

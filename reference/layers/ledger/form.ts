@@ -1,13 +1,13 @@
 /**
- * Form: what a journal entry says by itself, before anybody's past is looked at.
+ * The form of a record: the amounts in its lines, which can be checked without its past.
  *
- * An entry moves amounts between accounts. Nets are taken per account: an account debited 5 and credited 5
- * was named, not moved. A dispute has no lines and moves nothing.
+ * A _net_ is the debits minus the credits of one account. An account with a debit of 5 and a credit of 5 has a net of
+ * 0. A dispute has no lines.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { amountOf, netsOf, type SignedRecord } from '#contracts/records.ts';
 
-/** What a record says of itself, in minor units. */
+/** The amounts of a record, in minor units. */
 export interface Form {
   /** The amount of each line. */
   readonly amounts: readonly bigint[];
@@ -15,7 +15,7 @@ export interface Form {
   readonly nets: ReadonlyMap<Did, bigint>;
 }
 
-/** Reads a record. What is no entry has no lines. */
+/** Reads the lines of a record. A record that is not an entry has none. */
 export const formOf = ({ body }: SignedRecord): Form => {
   const lines = 'accounts' in body ? body.accounts : [];
   const amounts = lines.map(amountOf);

@@ -1,61 +1,61 @@
 /**
- * Sight: how far a set of records shows each chain, in one number a chain.
+ * Frontiers: the rule for forks in its incremental form.
  *
- * Standing walks a chain from its first record and stops at the first fork, after the smallest child.
- * So what stands is always a path, and of a whole set, however forked, one chain
- * needs no more than the end of that path and whether a fork ended it:
+ * The rule is `standing` in plain/fork-rule.ts: a chain stands up to its first fork, and there the child with the
+ * smallest id stands. So the records that stand always form a path. For any set of records, one number describes a
+ * chain: the end of that path, and whether a fork ended it. This number is the _frontier_ of the chain:
  *
- *      0   nothing seen
- *     +i   a path without a fork, up to place i
- *     -i   a fork right before place i, which is the smallest child seen: frozen
+ *      0   the set has no record of the chain
+ *     +i   a path without a fork, up to row i
+ *     -i   a fork just before row i, which is its smallest child: the path cannot grow any more
  *
  *        1 ── 2 ── 3            {1,2,3}      +3
  *              └── 4 ── 5       {1,2,3,4,5}  -3 if the id of 3 is smaller than that of 4, else -4
  *
- * What lies beyond the first fork never matters again: a larger set can move the fork only towards
- * the root, or show a smaller child at it. Hence two sights join without looking at the sets behind
- * them, in any order and any number of times, and that is the whole law "any order, split and
- * duplication of delivery": `join` is associative, commutative and idempotent. The past of a record is
- * the join of what it cites; the state of a node is the join of all it holds; one function serves both.
+ * A larger set can only move the first fork towards the root, or add a smaller child to it. So `join` computes the
+ * frontier of a union from two frontiers, without the sets. It is associative, commutative and idempotent, which is why
+ * the order and the repetition of deliveries do not matter. test/reference/ledger-plain.test.ts checks that it agrees
+ * with `standing`.
  *
- * Cost: 4 bytes a chain in each record. Rejected: the set of all tips per chain (no bound where
- * an author forks often); folding each past anew (as reference/layers/ledger/plain does: the cost grows with the history).
+ * A _frontier vector_ has one frontier for each chain, like a vector clock. Each record stores the vector of its past,
+ * at 4 bytes for each chain. The set of all tips of a chain would have no bound if an author forks often.
  */
-import { leadsTo, meet, placeAt } from './chain.ts';
-import type { Place, Rows } from './state.ts';
+import { leadsTo, commonAncestor, ancestorAt } from './chain.ts';
+import type { Frontier, LinkedRow, Rows } from './state.ts';
 
-/** The place that ends the path; the root where nothing was seen. */
-export const standingPlace = (sighting: number): Place => Math.abs(sighting);
+/** The last row that stands, or ROOT if there is none. */
+export const lastStanding = (frontier: Frontier): LinkedRow => Math.abs(frontier);
 
-/** Whether a place stands by this sighting of its chain. */
-export const showsStanding = (rows: Rows, sighting: number, place: Place): boolean =>
-  leadsTo(rows, place, standingPlace(sighting));
+/** Whether a row stands, given this frontier of its chain. */
+export const standsWithin = (rows: Rows, frontier: Frontier, row: LinkedRow): boolean =>
+  leadsTo(rows, row, lastStanding(frontier));
 
-/** What two sets show of one chain together. */
-export const join = (rows: Rows, one: number, other: number): number => {
+/** The frontier of one chain in the union of two sets. This is where the incremental ledger decides a fork. */
+export const join = (rows: Rows, one: Frontier, other: Frontier): Frontier => {
   if (one === other || other === 0) return one;
   if (one === 0) return other;
-  const left = standingPlace(one);
-  const right = standingPlace(other);
-  const meeting = meet(rows, left, right);
-  // One path continues the other, unless a fork had ended the shorter one.
-  if (meeting === left) return one < 0 ? one : other;
-  if (meeting === right) return other < 0 ? other : one;
-  const leftChild = placeAt(rows, left, rows.sequences.at(meeting) + 1);
-  const rightChild = placeAt(rows, right, rows.sequences.at(meeting) + 1);
+  const left = lastStanding(one);
+  const right = lastStanding(other);
+  const common = commonAncestor(rows, left, right);
+  // One path continues the other. The longer one stands, unless a fork has ended the shorter one.
+  if (common === left) return one < 0 ? one : other;
+  if (common === right) return other < 0 ? other : one;
+  // The paths diverge, so their first rows after `common` are rivals. The smaller id wins, and the chain ends there.
+  const leftChild = ancestorAt(rows, left, rows.sequences.at(common) + 1);
+  const rightChild = ancestorAt(rows, right, rows.sequences.at(common) + 1);
   return -(rows.ids.at(leftChild) < rows.ids.at(rightChild) ? leftChild : rightChild);
 };
 
-/** What several sets show together, in `width` columns; none of them is wider. */
-export const joinSights = (
+/** Joins frontier vectors chain by chain. None of them may be longer than `width`. */
+export const joinVectors = (
   rows: Rows,
-  sights: readonly Int32Array[],
+  vectors: readonly Int32Array[],
   width: number,
 ): Int32Array => {
   const joined = new Int32Array(width);
-  for (const sight of sights) {
-    for (let index = 0; index < sight.length; index += 1) {
-      joined[index] = join(rows, joined[index]!, sight[index]!);
+  for (const vector of vectors) {
+    for (let index = 0; index < vector.length; index += 1) {
+      joined[index] = join(rows, joined[index]!, vector[index]!);
     }
   }
   return joined;

@@ -1,29 +1,27 @@
 /**
- * The ledger: the fold that the contract defines, one record at a time.
+ * The incremental ledger, which a node runs. Read plain/ledger.ts first: it has the same rules in their simplest form.
  *
- * The oracle (reference/layers/ledger/plain) folds the whole past of a record to judge it, and all records to compute balances.
- * This one gives the same answers at a cost that does not grow with the history, because of two facts:
+ * The plain ledger folds the whole past of a record to judge it, and all records to compute balances. This one gives
+ * the same answers at a cost that depends on the numbers of authors and parents, not on the length of the history:
  *
- *   1. What stands of a chain is a path, so a past is one number a chain (frontier.ts), and two pasts join
- *      without being looked at. The past of a record is the join of what it cites.
- *   2. What a path gave to somebody is a running total (receipts.ts), so credit is read, not summed.
+ *   1. The records that stand in a chain form a path, so one number for each chain describes a past (frontier.ts).
+ *      The past of a record is the join of the pasts of its links.
+ *   2. What a path has paid to an account is a running total (receipts.ts), so a balance is looked up, not summed.
  *
- * The way of a record is `decide`:
+ * `decide` takes a record through these files:
  *
- *     validation-context.ts  what does it say (form.ts), and what had its author seen and been granted (limits.ts)?
+ *     validation-context.ts  its lines (form.ts), its past, and its author's limit (limits.ts)
  *     validation.ts          the first status that applies
- *     waiting.ts             an ancestor is missing, or the certificate that it names: wait
- *     insert.ts              put it in its place of its author's chain (chain.ts)
- *     balances.ts            move what stands, and the balances with it
- *     fork-choice.ts         what stands of a forked chain, if another rule than the one of this ledger was given
- *     settlement.ts          what stands in every later state, because the council has certified it
- *     disputes.ts            what somebody objects to, and what was given back
+ *     waiting.ts             it waits if an ancestor or its certificate is missing
+ *     insert.ts              it becomes a row (state.ts, stored-entry.ts) in its author's chain (chain.ts)
+ *     settlement.ts          the frontier of that chain moves, but never behind a checkpoint of the council
+ *     balances.ts            the balances follow the frontier, or a rule from the options (fork-choice.ts)
+ *     disputes.ts            disputes and refunds are indexed
  *
- * A record is a row of columns (state.ts, stored-entry.ts). Rows can be stored, and read back without a second judgement
- * (packing.ts). The cost of an `add` follows the numbers of authors and parents only.
+ * packing.ts stores the rows, so that a restart does not validate them again.
  *
- * A verdict is given once and never revised: it depends on the past alone. Standing and balances follow
- * the set of what is held. Nobody else's verdict changes when a fork comes to light (no cascade).
+ * A verdict depends only on the past of its record, so it never changes, not even when a fork is found. Standings and
+ * balances depend on the set of all stored records.
  */
 import type { CreateLedger } from '#contracts/ledger.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
@@ -35,61 +33,66 @@ import {
   conflictsIn,
   createChanges,
   cutOf,
-  EMPTY_BOOK,
+  EMPTY_TOPIC,
   openNets,
-  restand as restandByPath,
-  rule,
+  rebook as rebookPath,
+  applyRuling,
   summarise,
   tipsIn,
   type Changes,
 } from './balances.ts';
-import { restandBy } from './fork-choice.ts';
-import { createDisputes, remarkOf } from './disputes.ts';
-import { creditAfter, evidenceOf, missingOf } from './validation-context.ts';
-import { heldOf, verdictAt, type Held } from './stored-entry.ts';
-import { referenceJudge, type Judge } from './validation.ts';
+import { rebookBy } from './fork-choice.ts';
+import { createDisputes, disputeOrRefundOf } from './disputes.ts';
+import { creditAfter, contextOf, missingOf } from './validation-context.ts';
+import { findEntry, verdictAt, type StoredEntry } from './stored-entry.ts';
+import { referenceValidator, type Validator } from './validation.ts';
 import { createLimits } from './limits.ts';
 import { packRows, unpackRows } from './packing.ts';
-import { takeIn, takeOut } from './insert.ts';
+import { insert, remove } from './insert.ts';
 import { createSettlement } from './settlement.ts';
-import { showsStanding, standingPlace } from './frontier.ts';
-import { createState, ROOT, type Book, type Row } from './state.ts';
+import { standsWithin, lastStanding } from './frontier.ts';
+import { createState, ROOT, type TopicState, type Row } from './state.ts';
 import { createWaiting } from './waiting.ts';
 
-/** Makes ledgers that decide as this judge does. Lab 05 puts the code of a learner here. */
+/** Makes ledgers that get their verdicts from this validator. Lab 05 puts the code of a learner here. */
 export const ledgerWith =
-  ({ judge, add }: Judge): CreateLedger =>
+  ({ judge, add }: Validator): CreateLedger =>
   ({ genesis, standing }) => {
     const limits = createLimits(genesis);
     const state = createState(limits);
-    const { rows, books } = state;
+    const { rows, topics } = state;
     const { ids, timestamps } = rows;
     const waiting = createWaiting((record) => missingOf(state, record));
     const settlement = createSettlement(rows);
-    const restand = standing ? restandBy(standing) : restandByPath;
-    const standsNow = ({ chain, row }: Held): boolean =>
-      chain !== undefined && (chain.chosen?.has(row) ?? showsStanding(rows, chain.sighting, row));
+    const rebook = standing ? rebookBy(standing) : rebookPath;
+    const standsNow = ({ chain, row }: StoredEntry): boolean =>
+      chain !== undefined &&
+      (chain.standingRows?.has(row) ?? standsWithin(rows, chain.frontier, row));
     const disputes = createDisputes(rows, standsNow);
 
-    // --- A record comes, and may go ---------------------------------------------------------------
+    // --- Adding and removing records --------------------------------------------------------------
 
-    /** Judges a record and takes it in, or lets it wait. Gives those that had waited for it. */
+    /** Validates and inserts a record, or lets it wait. Returns the waiting records that are ready now. */
     const decide = (record: SignedRecord, changes: Changes): readonly SignedRecord[] => {
       const { id } = record;
-      const evidence = evidenceOf(state, record, isKnown(id));
-      const isReady = !evidence.isKnown && evidence.missing === undefined;
-      const verdict = isReady ? add(evidence) : judge(evidence);
+      const context = contextOf(state, record, isKnown(id));
+      const isReady = !context.isKnown && context.missing === undefined;
+      const verdict = isReady ? add(context) : judge(context);
       changes.verdicts.push({ id, verdict });
-      if (evidence.isKnown) return [];
-      if (evidence.missing !== undefined) {
-        waiting.add(record, evidence.missing);
+      if (context.isKnown) return [];
+      if (context.missing !== undefined) {
+        waiting.add(record, context.missing);
         return [];
       }
-      const row = takeIn(state, evidence, verdict);
+      const row = insert(state, context, verdict);
       const chain = rows.branches[row]?.chain;
-      if (chain) restand(rows, chain, settlement.seen(chain, row, id), changes);
-      const remark = remarkOf(record);
-      if (remark) disputes.note(id, remark);
+      if (chain) {
+        // The frontier is the last record of this author that stands. A fork can move it back.
+        const frontier = settlement.advance(chain, row, id);
+        rebook(rows, chain, frontier, changes);
+      }
+      const disputeOrRefund = disputeOrRefundOf(record);
+      if (disputeOrRefund) disputes.add(id, disputeOrRefund);
       return waiting.release(id);
     };
 
@@ -102,33 +105,33 @@ export const ledgerWith =
     const isKnown = (id: RecordId): boolean => ids.has(id) || waiting.get(id) !== undefined;
 
     const forget = (id: RecordId): void => {
-      const entry = heldOf(rows, id);
+      const entry = findEntry(rows, id);
       if (waiting.remove(id) || !entry) return;
       const { chain, row } = entry;
-      for (const gone of takeOut(rows, row)) disputes.forget(gone);
+      for (const removed of remove(rows, row)) disputes.forget(removed);
       if (!chain) return;
-      settlement.unsettle(chain);
-      // By the rule of this ledger a surplus child never stood, so nothing moves. If one did, the books stay right.
-      restand(rows, chain, settlement.sightOf(chain), createChanges());
+      settlement.onRowsRemoved(chain);
+      // Under the default rule a surplus child never stands, so no balance changes. Under another rule it may.
+      rebook(rows, chain, settlement.frontierOf(chain), createChanges());
     };
 
-    /** Only the verdicts of the reference are stored. Another judge has to see every record. */
+    /** Only the verdicts of the reference are stored. Another validator must see every record after a restart. */
     const packing: Packing = {
       pack: (packed) => packRows(rows, disputes, packed),
       unpack(packed) {
         for (const chain of unpackRows(state, disputes, packed)) {
-          restand(rows, chain, settlement.sightOf(chain), createChanges());
+          rebook(rows, chain, settlement.frontierOf(chain), createChanges());
         }
       },
     };
 
     // --- The council decides ----------------------------------------------------------------------
 
-    /** A checkpoint names this record, held or not. */
+    /** A checkpoint names this record. The record may arrive later. */
     const settle = (id: RecordId, changes: Changes): void => {
-      const entry = heldOf(rows, id);
-      const sighting = settlement.name(id, entry);
-      if (entry?.chain) restand(rows, entry.chain, sighting, changes);
+      const entry = findEntry(rows, id);
+      const frontier = settlement.markCheckpointed(id, entry);
+      if (entry?.chain) rebook(rows, entry.chain, frontier, changes);
     };
 
     // --- The interface of the layer ---------------------------------------------------------------
@@ -136,7 +139,7 @@ export const ledgerWith =
     const byTime = (left: Row, right: Row): number =>
       timestamps.at(left) - timestamps.at(right) || (ids.at(left) < ids.at(right) ? -1 : 1);
 
-    const bookOf = (topic: Topic): Book => books.get(topic) ?? EMPTY_BOOK;
+    const stateOf = (topic: Topic): TopicState => topics.get(topic) ?? EMPTY_TOPIC;
 
     return {
       add(record) {
@@ -144,9 +147,9 @@ export const ledgerWith =
         decideAll([record], changes);
         return summarise(rows, changes);
       },
-      judge: (record) => judge(evidenceOf(state, record, isKnown(record.id))),
+      judge: (record) => judge(contextOf(state, record, isKnown(record.id))),
       forget,
-      ...(add === referenceJudge.add && { packing }),
+      ...(add === referenceValidator.add && { packing }),
 
       learn(certificate) {
         const changes = createChanges();
@@ -156,22 +159,22 @@ export const ledgerWith =
       },
       certificateFor(topic, author, links) {
         const newest = limits.newestFor(topic, author);
-        const isSeen = links.some(
-          (id) => rows.seen.at(ids.rowOf(id) ?? ROOT) >= (newest?.number ?? 0),
+        const isInPast = links.some(
+          (id) => rows.certificateNumbers.at(ids.rowOf(id) ?? ROOT) >= (newest?.number ?? 0),
         );
-        return isSeen ? undefined : newest?.id;
+        return isInPast ? undefined : newest?.id;
       },
       certify({ decision }) {
         const changes = createChanges();
         if (decision.kind === 'checkpoint') {
           for (const id of decision.heads) settle(id, changes);
         } else if (decision.kind === 'ruling') {
-          rule(openNets(state, decision.topic, netsOf(decision.accounts)), changes);
-          disputes.rule(decision.dispute);
+          applyRuling(openNets(state, decision.topic, netsOf(decision.accounts)), changes);
+          disputes.markRuled(decision.dispute);
         }
         return summarise(rows, changes);
       },
-      isSettled: (id) => settlement.isSettled(heldOf(rows, id)),
+      isSettled: (id) => settlement.isSettled(findEntry(rows, id)),
       cut(heads) {
         const ends = settlement.endsAt(heads);
         return ends.ok ? accepted(cutOf(state, ends.value)) : ends;
@@ -179,31 +182,31 @@ export const ledgerWith =
 
       verdict(id) {
         const waiter = waiting.get(id);
-        if (waiter) return judge(evidenceOf(state, waiter));
+        if (waiter) return judge(contextOf(state, waiter));
         const row = ids.rowOf(id);
         return row === undefined ? undefined : verdictAt(rows, row);
       },
       standing(id) {
-        const entry = heldOf(rows, id);
+        const entry = findEntry(rows, id);
         if (!entry?.chain) return entry && 'unlinked';
         return standsNow(entry) ? 'stands' : 'fork';
       },
-      balance: (topic, account) => bookOf(topic).accounts.get(account)?.balance ?? 0n,
-      balances: (topic) => balancesIn(bookOf(topic)),
+      balance: (topic, account) => stateOf(topic).accounts.get(account)?.balance ?? 0n,
+      balances: (topic) => balancesIn(stateOf(topic)),
       credit(topic, account) {
-        const chain = bookOf(topic).chains.get(account);
-        const end = standingPlace(chain?.sighting ?? 0);
-        const sightingOf = settlement.unsettledSightOf;
-        const question = { topic, account, end, seen: limits.newest, sightingOf };
-        const { balance, limit } = creditAfter(state, question);
+        const chain = stateOf(topic).chains.get(account);
+        const end = lastStanding(chain?.frontier ?? 0);
+        const frontierOf = settlement.frontierWithoutCheckpoints;
+        const query = { topic, account, end, certificateNumber: limits.newest, frontierOf };
+        const { balance, limit } = creditAfter(state, query);
         return { balance, limit };
       },
-      tips: (topic, authors) => tipsIn(rows, bookOf(topic), authors),
-      conflicts: (topic, authors) => conflictsIn(rows, bookOf(topic), authors),
-      disputes: disputes.in,
+      tips: (topic, authors) => tipsIn(rows, stateOf(topic), authors),
+      conflicts: (topic, authors) => conflictsIn(rows, stateOf(topic), authors),
+      disputes: disputes.inTopic,
       history(topic, account, since = -Infinity) {
-        const named = bookOf(topic).accounts.get(account)?.named ?? [];
-        return named
+        const history = stateOf(topic).accounts.get(account)?.history ?? [];
+        return history
           .filter((row) => timestamps.at(row) >= since)
           .sort(byTime)
           .map((row) => ids.at(row));
@@ -212,4 +215,4 @@ export const ledgerWith =
   };
 
 /** The reference implementation of layer 5. */
-export const create: CreateLedger = ledgerWith(referenceJudge);
+export const create: CreateLedger = ledgerWith(referenceValidator);

@@ -1,24 +1,26 @@
 /**
- * Limits: how much an account may owe.
+ * Credit limits: how much an account may owe.
  *
- * A grant is a lease: a baseline to begin with, one more unit for every twenty provided, a cap, and the
- * last sequence of the account's own chain in which it counts. Genesis has the first ones, certificates
- * add others; one of a certificate counts for a record that has seen it. Where several leases run, the
- * best one counts, so who hides a certificate wins nothing; where none does, the account may owe nothing.
+ * A grant is a lease. It has a baseline, one more unit for every twenty that the account has provided, a cap, and the
+ * last sequence of the account's chain for which it is valid. The genesis has the first grants, and certificates add
+ * more. The grant of a certificate applies to a record that has the certificate in its past.
+ *
+ * If several grants apply, the highest limit counts, so an author gains nothing by hiding a certificate. If none
+ * applies, the account may owe nothing.
  */
 import type { Certified } from '#contracts/certificates.ts';
 import { PROVIDED_PER_LIMIT_UNIT, type Genesis, type Grant } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 
 /** What a limit depends on. */
-export interface LimitQuestion {
+export interface LimitQuery {
   readonly topic: Topic;
   readonly account: Did;
-  /** Of the account's own record that asks. */
+  /** The sequence of the account's record that is validated. */
   readonly sequence: number;
-  /** Number of the newest certificate in its past; 0 without one. */
-  readonly seen: number;
-  /** Minor units that it had provided by then, by what it had seen. */
+  /** The number of the newest certificate in the past of that record, or 0. */
+  readonly certificateNumber: number;
+  /** What the account has provided to others in that past, in minor units. */
   readonly provided: bigint;
 }
 
@@ -30,10 +32,10 @@ const limitUnder = ({ baseline, cap }: Grant, provided: bigint): bigint => {
 /** What was granted by genesis, and by certificates since. */
 export interface Limits {
   /** In minor units, never negative. */
-  limitOf(question: LimitQuestion): bigint;
-  /** Notes a certificate; in the order of the numbers, each once. */
+  limitOf(query: LimitQuery): bigint;
+  /** Adds a certificate. Throws unless it has the next number. */
   learn(certificate: Certified): void;
-  /** Its number; undefined while it is not learned. */
+  /** The number of a certificate, or undefined if it has not been learned. */
   numberOf(certificate: RecordId): number | undefined;
   /** The newest certificate that grants something to an account. */
   newestFor(topic: Topic, account: Did): Certified | undefined;
@@ -43,7 +45,7 @@ export interface Limits {
 
 interface Lease {
   readonly grant: Grant;
-  /** Of the certificate that grants it; 0: genesis. */
+  /** The number of the certificate that has the grant, or 0 for the genesis. */
   readonly number: number;
 }
 
@@ -53,22 +55,22 @@ export const createLimits = (genesis: Genesis): Limits => {
   const newestFor = new Map<string, Certified>();
   let newest = 0;
 
-  const nameOf = (topic: Topic, account: Did): string => `${topic} ${account}`;
+  const keyOf = (topic: Topic, account: Did): string => `${topic} ${account}`;
 
-  const note = (grant: Grant, number: number): string => {
-    const name = nameOf(ledgerTopic(grant.currency), grant.account);
-    const noted = leases.get(name) ?? [];
-    leases.set(name, noted);
-    noted.push({ grant, number });
-    return name;
+  const addLease = (grant: Grant, number: number): string => {
+    const key = keyOf(ledgerTopic(grant.currency), grant.account);
+    const ofAccount = leases.get(key) ?? [];
+    leases.set(key, ofAccount);
+    ofAccount.push({ grant, number });
+    return key;
   };
-  for (const grant of genesis.grants) note(grant, 0);
+  for (const grant of genesis.grants) addLease(grant, 0);
 
   return {
-    limitOf({ topic, account, sequence, seen, provided }) {
+    limitOf({ topic, account, sequence, certificateNumber, provided }) {
       let limit = 0n;
-      for (const { grant, number } of leases.get(nameOf(topic, account)) ?? []) {
-        if (number > seen || sequence > grant.untilSequence) continue;
+      for (const { grant, number } of leases.get(keyOf(topic, account)) ?? []) {
+        if (number > certificateNumber || sequence > grant.untilSequence) continue;
         const granted = limitUnder(grant, provided);
         if (granted > limit) limit = granted;
       }
@@ -80,10 +82,10 @@ export const createLimits = (genesis: Genesis): Limits => {
       newest = number;
       numbers.set(id, number);
       if (decision.kind !== 'grant') return;
-      for (const grant of decision.grants) newestFor.set(note(grant, number), certificate);
+      for (const grant of decision.grants) newestFor.set(addLease(grant, number), certificate);
     },
     numberOf: (id) => numbers.get(id),
-    newestFor: (topic, account) => newestFor.get(nameOf(topic, account)),
+    newestFor: (topic, account) => newestFor.get(keyOf(topic, account)),
     get newest() {
       return newest;
     },

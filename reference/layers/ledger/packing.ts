@@ -1,40 +1,45 @@
 /**
- * Packing: rows of the ledger as JSON, and back.
+ * Packing: the rows of the ledger as JSON, and back, so that a restart does not validate every record again.
  *
- * A row never changes, because a verdict depends on the past alone. So it is stored once. Only what the judgement found
- * is stored. Chains, receipts and balances are computed from the rows again, by the code that placed the records.
+ * A row never changes, because a verdict depends only on the past. So each row is stored once, and only with the
+ * results of validation. Chains, receipts and balances are computed from the rows again, by the code that inserts
+ * records.
  */
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { LedgerStatus } from '#contracts/ledger.ts';
 import type { PackedLists } from '#reference/layers/shared/columns/columns.ts';
 import type { PackedIds } from '#reference/layers/shared/columns/ids.ts';
 import { openAccount, openChain } from './balances.ts';
-import type { Disputes, Remark } from './disputes.ts';
-import { place } from './insert.ts';
+import type { Disputes, DisputeOrRefund } from './disputes.ts';
+import { indexRow } from './insert.ts';
 import { ROOT, type Chain, type Row, type Rows, type State } from './state.ts';
 
+/** A stored format: the names of its fields must not change. */
 type Packed = {
   readonly ids: PackedIds;
   readonly timestamps: string;
   readonly previous: string;
+  /** `Rows.vectors`. */
   readonly sights: PackedLists;
+  /** `Rows.certificateNumbers`. */
   readonly seen: string;
   readonly accounts: readonly (readonly [Topic, Did])[];
   /** Each is an index into `accounts`. */
   readonly netAccounts: readonly number[];
-  /** A bigint is text. */
+  /** A bigint is stored as text. */
   readonly netAmounts: readonly (number | string)[];
   readonly netEnds: string;
   /** The chain of each row that follows the root. */
   readonly chains: { readonly [row: Row]: readonly [Topic, Did] };
   readonly verdicts: readonly (readonly [Row, LedgerStatus, string])[];
-  readonly remarks: readonly (readonly [RecordId, Remark])[];
+  /** The disputes and refunds. */
+  readonly remarks: readonly (readonly [RecordId, DisputeOrRefund])[];
 };
 
 /** See Packing. */
 export const packRows = (
   rows: Rows,
-  { remarks }: Disputes,
+  { byId }: Disputes,
   ids: readonly RecordId[],
 ): Packed | undefined => {
   const packedIds = rows.ids.pack(ids);
@@ -50,8 +55,8 @@ export const packRows = (
     ids: packedIds,
     timestamps: rows.timestamps.pack(from, to),
     previous: rows.previous.pack(from, to),
-    sights: rows.sights.pack(from, to),
-    seen: rows.seen.pack(from, to),
+    sights: rows.vectors.pack(from, to),
+    seen: rows.certificateNumbers.pack(from, to),
     accounts: [...accounts.keys()].map(({ topic, did }) => [topic, did]),
     netAccounts: netAccounts.map((account) => accounts.get(account)!),
     netAmounts: rows.netAmounts
@@ -68,19 +73,19 @@ export const packRows = (
       const verdict = rows.verdicts.get(row);
       return verdict ? [[row, verdict.status, verdict.reason] as const] : [];
     }),
-    remarks: ids.filter((id) => remarks.has(id)).map((id) => [id, remarks.get(id)!]),
+    remarks: ids.filter((id) => byId.has(id)).map((id) => [id, byId.get(id)!]),
   };
 };
 
-/** See Packing. Gives the chains that have grown. */
+/** See Packing. Returns the chains that have grown. */
 export const unpackRows = (state: State, disputes: Disputes, json: Json): ReadonlySet<Chain> => {
   const { rows } = state;
   const packed = json as Packed;
   rows.ids.unpack(packed.ids);
   rows.timestamps.unpack(packed.timestamps);
   rows.previous.unpack(packed.previous);
-  rows.sights.unpack(packed.sights);
-  rows.seen.unpack(packed.seen);
+  rows.vectors.unpack(packed.sights);
+  rows.certificateNumbers.unpack(packed.seen);
   rows.netStarts.unpack(packed.netEnds);
   const accounts = packed.accounts.map((name) => openAccount(state, ...name));
   for (const index of packed.netAccounts) rows.netAccounts.push(accounts[index]!);
@@ -94,9 +99,9 @@ export const unpackRows = (state: State, disputes: Disputes, json: Json): Readon
     const previous = rows.previous.at(row);
     const chain =
       previous === ROOT ? openChain(state, ...packed.chains[row]!) : rows.branches[previous]?.chain;
-    place(rows, row, chain);
+    indexRow(rows, row, chain);
     if (chain) grown.add(chain);
   }
-  for (const [id, remark] of packed.remarks) disputes.note(id, remark);
+  for (const [id, disputeOrRefund] of packed.remarks) disputes.add(id, disputeOrRefund);
   return grown;
 };

@@ -1,22 +1,21 @@
 /**
- * Receipts: what an account was given by others, as of any past.
+ * Receipts: how much others have paid to an account, in any past.
  *
- * What stands of a payer's chain is a path, so what it gave is a running total read at the end of that
- * path. Picture a bank book per payer with the sequence of the payer's record beside each line: the
- * last line at or below the sequence we look for says how much by then. A side branch continues the
- * total of the place it left.
+ * The records that stand in a payer's chain form a path, so the sum of its payments is a running total (a prefix sum)
+ * at the end of that path. For each account and branch, one list has the sequence of each payment and the total up to
+ * it. A side branch continues the total of the row that it forks from.
  *
- * The credit check reads one line a payer by binary search: the cost follows who ever paid this account,
- * never how long the history is. Rejected: totals per record and account (memory grows with both);
- * remembering each author's gains from record to record (as fast, and one more thing to keep true).
+ * The credit check does one binary search for each payer. So its cost depends on how many authors have ever paid this
+ * account, and hardly on the length of the history. A total for each record and account would need far more memory.
  */
-import { standingPlace } from './frontier.ts';
+import { lastStanding } from './frontier.ts';
 import {
   plus,
   type Amount,
   type Account,
   type Chain,
-  type Place,
+  type Frontier,
+  type LinkedRow,
   type Receipts,
   type Rows,
 } from './state.ts';
@@ -24,7 +23,7 @@ import {
 /** How many of the ascending sequences are at or below `sequence`. */
 const countUpTo = ({ sequences }: Receipts, sequence: number): number => {
   let [low, high] = [0, sequences.length];
-  // Mostly the end of the chain is asked for: then no search is needed.
+  // Most queries are about the end of the chain, and need no search.
   if (high === 0 || sequences[high - 1]! <= sequence) return high;
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -34,10 +33,10 @@ const countUpTo = ({ sequences }: Receipts, sequence: number): number => {
   return low;
 };
 
-/** What the path that ends in `place` gave the account, in minor units. */
-const receivedUpTo = (rows: Rows, account: Account, place: Place): Amount => {
-  let sequence = rows.sequences.at(place);
-  for (let branch = rows.branches[place] ?? null; branch; branch = branch.parent) {
+/** What the path that ends in `row` has paid to the account, in minor units. */
+const receivedUpTo = (rows: Rows, account: Account, row: LinkedRow): Amount => {
+  let sequence = rows.sequences.at(row);
+  for (let branch = rows.branches[row] ?? null; branch; branch = branch.parent) {
     const receipts = account.receipts.get(branch);
     const count = receipts ? countUpTo(receipts, sequence) : 0;
     if (receipts && count > 0) return receipts.totals[count - 1]!;
@@ -46,38 +45,38 @@ const receivedUpTo = (rows: Rows, account: Account, place: Place): Amount => {
   return 0;
 };
 
-/** Writes down what the last place of a branch gives the account. */
-export const noteReceipt = (rows: Rows, account: Account, place: Place, amount: Amount): void => {
-  const branch = rows.branches[place]!;
-  const total = plus(receivedUpTo(rows, account, place), amount);
+/** Adds the payment of the last row of a branch to the account. */
+export const addReceipt = (rows: Rows, account: Account, row: LinkedRow, amount: Amount): void => {
+  const branch = rows.branches[row]!;
+  const total = plus(receivedUpTo(rows, account, row), amount);
   let receipts = account.receipts.get(branch);
   if (!receipts) {
     account.receipts.set(branch, (receipts = { sequences: [], totals: [] }));
     account.payers.add(branch.chain);
   }
-  receipts.sequences.push(rows.sequences.at(place));
+  receipts.sequences.push(rows.sequences.at(row));
   receipts.totals.push(total);
 };
 
-/** Takes back what `noteReceipt` wrote last for this branch. */
-export const dropReceipt = (rows: Rows, account: Account, place: Place): void => {
-  const branch = rows.branches[place]!;
+/** Undoes the last `addReceipt` for the branch of this row. */
+export const removeReceipt = (rows: Rows, account: Account, row: LinkedRow): void => {
+  const branch = rows.branches[row]!;
   const receipts = account.receipts.get(branch);
   receipts?.sequences.pop();
   receipts?.totals.pop();
   if (receipts?.sequences.length === 0) account.receipts.delete(branch);
 };
 
-/** What others gave the account, as far as `sightingOf` shows their chains. */
-export const gainsOf = (
+/** What others have paid to the account, up to these frontiers of their chains. */
+export const totalReceived = (
   rows: Rows,
   account: Account | undefined,
-  sightingOf: (chain: Chain) => number,
+  frontierOf: (chain: Chain) => Frontier,
 ): bigint => {
   if (!account) return 0n;
-  let gains: Amount = 0;
+  let total: Amount = 0;
   for (const chain of account.payers) {
-    gains = plus(gains, receivedUpTo(rows, account, standingPlace(sightingOf(chain))));
+    total = plus(total, receivedUpTo(rows, account, lastStanding(frontierOf(chain))));
   }
-  return BigInt(gains);
+  return BigInt(total);
 };

@@ -1,76 +1,77 @@
 /**
- * Settlement: what stands in every later state, because a certified checkpoint covers it.
+ * Settlement: computes the frontier of a chain, taking the checkpoints of the council into account.
  *
- * A checkpoint names tips. What is on the way to one is settled: there a fork is decided, whatever its
- * ids are, and the walk goes on. Beyond the tip everything is as before. So a chain is seen from its
- * settled place on, and what does not pass that place is evidence and moves nothing:
+ * A checkpoint names the heads of some chains. A head and the records before it are _settled_: they stand in every
+ * later state, whatever the ids of their rivals are. So the frontier is the join of only those rows that extend the
+ * settled part. The other rows prove a fork, and change no balance:
  *
- *        1 ── 2 ── 3 ── 5        settled 3: stands up to 5, though 4 has the smaller id
+ *        1 ── 2 ── 3 ── 5        3 is settled: the chain stands up to 5, although 4 has the smaller id
  *              └── 4
  *
- * Checkpoints follow each other along a chain, so of several named tips the furthest counts: a function
- * of the set of them, in any order, whether the records come before or after.
+ * Of several heads in one chain, the furthest counts. The result does not depend on the order of the checkpoints, or on
+ * whether the records arrive before or after them.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { CutStatus } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { leadsTo, tipsOf } from './chain.ts';
-import { heldOf, type Held } from './stored-entry.ts';
+import { findEntry, type StoredEntry } from './stored-entry.ts';
 import { join } from './frontier.ts';
-import { ROOT, type Chain, type Place, type Rows } from './state.ts';
+import { ROOT, type Chain, type Frontier, type LinkedRow, type Rows } from './state.ts';
 
 export const createSettlement = (rows: Rows) => {
   const { ids, sequences } = rows;
-  const named = new Set<RecordId>();
+  const checkpointed = new Set<RecordId>();
 
-  const passes = ({ settled }: Chain, place: Place): boolean => leadsTo(rows, settled, place);
+  const extendsSettled = ({ settled }: Chain, row: LinkedRow): boolean =>
+    leadsTo(rows, settled, row);
 
-  /** How far a chain stands, by all that is held of it. */
-  const sightOf = (chain: Chain): number => {
-    let sighting = chain.settled;
+  /** Computes the frontier of a chain from all its tips. */
+  const frontierOf = (chain: Chain): Frontier => {
+    let frontier = chain.settled;
     for (const tip of tipsOf(chain)) {
-      if (passes(chain, tip)) sighting = join(rows, sighting, tip);
+      if (extendsSettled(chain, tip)) frontier = join(rows, frontier, tip);
     }
-    return sighting;
+    return frontier;
   };
 
-  /** Whether a named place is further than what is settled; of two as far the smaller id. */
-  const isFurther = (place: Place, settled: Place): boolean =>
-    sequences.at(place) > sequences.at(settled) ||
-    (sequences.at(place) === sequences.at(settled) && ids.at(place) < ids.at(settled));
+  /** Whether a head is further than the settled row. At the same sequence, the smaller id wins. */
+  const isFurther = (row: LinkedRow, settled: LinkedRow): boolean =>
+    sequences.at(row) > sequences.at(settled) ||
+    (sequences.at(row) === sequences.at(settled) && ids.at(row) < ids.at(settled));
 
-  const settleAt = (chain: Chain, place: Place): number => {
-    if (isFurther(place, chain.settled)) chain.settled = place;
-    return sightOf(chain);
+  const settleAt = (chain: Chain, row: LinkedRow): Frontier => {
+    if (isFurther(row, chain.settled)) chain.settled = row;
+    return frontierOf(chain);
   };
 
   return {
-    sightOf,
-    /** The same as a record would see it that knows of no certificate: no verdict depends on one. */
-    unsettledSightOf: (chain: Chain): number =>
+    frontierOf,
+    /** The frontier as if no checkpoint existed. Credit uses this one, because no verdict depends on a checkpoint. */
+    frontierWithoutCheckpoints: (chain: Chain): Frontier =>
       chain.settled === ROOT || chain.forks.size === 0
-        ? chain.sighting
-        : tipsOf(chain).reduce((sighting, tip) => join(rows, sighting, tip), 0),
-    /** How far a chain stands, now that this place is the last that came. */
-    seen(chain: Chain, place: Place, id: RecordId): number {
-      if (named.has(id)) return settleAt(chain, place);
-      return passes(chain, place) ? join(rows, chain.sighting, place) : chain.sighting;
+        ? chain.frontier
+        : tipsOf(chain).reduce((frontier, tip) => join(rows, frontier, tip), 0),
+    /** The frontier of a chain after this row was inserted into it. */
+    advance(chain: Chain, row: LinkedRow, id: RecordId): Frontier {
+      if (checkpointed.has(id)) return settleAt(chain, row);
+      return extendsSettled(chain, row) ? join(rows, chain.frontier, row) : chain.frontier;
     },
-    /** A checkpoint names this record, which may come later; gives how far its chain stands then. */
-    name(id: RecordId, held: Held | undefined): number {
-      named.add(id);
-      return held?.chain ? settleAt(held.chain, held.row) : 0;
+    /** Notes that a checkpoint names this record, which may arrive later. Returns the new frontier of its chain. */
+    markCheckpointed(id: RecordId, entry: StoredEntry | undefined): Frontier {
+      checkpointed.add(id);
+      return entry?.chain ? settleAt(entry.chain, entry.row) : 0;
     },
-    isSettled: (held: Held | undefined): boolean =>
-      held?.chain !== undefined && leadsTo(rows, held.row, held.chain.settled),
-    /** Where each chain would end, were these heads settled. */
-    endsAt(heads: readonly RecordId[]): Outcome<ReadonlyMap<Chain, Place>, CutStatus> {
-      const ends = new Map<Chain, Place>();
+    isSettled: (entry: StoredEntry | undefined): boolean =>
+      entry?.chain !== undefined && leadsTo(rows, entry.row, entry.chain.settled),
+    /** Where each chain would end if these heads were settled. */
+    endsAt(heads: readonly RecordId[]): Outcome<ReadonlyMap<Chain, LinkedRow>, CutStatus> {
+      const ends = new Map<Chain, LinkedRow>();
       for (const id of heads) {
-        const held = heldOf(rows, id);
-        if (!held) return refused('head_unknown', `${id} is not held`);
-        const { chain, row } = held;
-        if (!chain || row === chain.settled || !passes(chain, row)) {
+        const entry = findEntry(rows, id);
+        if (!entry) return refused('head_unknown', `${id} is not held`);
+        const { chain, row } = entry;
+        if (!chain || row === chain.settled || !extendsSettled(chain, row)) {
           return refused('head_not_ahead', `${id} does not go beyond what is settled of its chain`);
         }
         if (ends.has(chain)) {
@@ -80,10 +81,10 @@ export const createSettlement = (rows: Rows) => {
       }
       return accepted(ends);
     },
-    /** Places of a chain were taken out: settled is what was named and is left. */
-    unsettle(chain: Chain): void {
-      const isLeft = (place: Place): boolean => ids.isHeld(place) && named.has(ids.at(place));
-      while (chain.settled !== ROOT && !isLeft(chain.settled)) {
+    /** Moves the settled row of a chain back to the last head that is still stored. */
+    onRowsRemoved(chain: Chain): void {
+      const remains = (row: LinkedRow): boolean => ids.isHeld(row) && checkpointed.has(ids.at(row));
+      while (chain.settled !== ROOT && !remains(chain.settled)) {
         chain.settled = rows.previous.at(chain.settled);
       }
     },

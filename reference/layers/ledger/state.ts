@@ -1,9 +1,9 @@
 /**
- * What a ledger keeps in memory: the data that the functions of the other files work on.
+ * The data of the incremental ledger. The functions of the other files work on it.
  *
- * Bodies stay in the record store. Of a record the ledger keeps what a descendant may ask of it: where
- * it is in its author's chain, what it moves, and how far its author could see. That is one row of some
- * columns (shared/columns/columns.ts), so a record is known here by a number.
+ * The bodies of records stay in the record store. The ledger keeps only what it needs to validate later records: the
+ * position of a record in its author's chain, its amounts, and its past. Each record is one row in a table of columns
+ * (shared/columns/columns.ts), and the number of that row identifies it here.
  */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -11,25 +11,28 @@ import { Column, Lists } from '#reference/layers/shared/columns/columns.ts';
 import { Ids } from '#reference/layers/shared/columns/ids.ts';
 import type { Limits } from './limits.ts';
 
-/** The records of one ledger, what they come to, and what limits them. */
+/** The records of one ledger, their balances, and the credit limits. */
 export interface State {
   readonly rows: Rows;
-  readonly books: Map<Topic, Book>;
-  /** Chains of all topics: how many columns a sight may have. */
+  readonly topics: Map<Topic, TopicState>;
+  /** The number of chains in all topics, and so the length of a frontier vector. */
   chainsCount: number;
   readonly limits: Limits;
 }
 
-/** The number of a held record: its ancestors are all held, and it has its verdict. From 1, in order of arrival. */
+/** The number of a record that has its final verdict. Rows count from 1, in the order of insertion. */
 export type Row = number;
-/** The row of a linked record, as a place in its author's chain; or ROOT. */
-export type Place = Row;
-/** The place before the first record of every chain: sequence 0. In a sight it means nothing seen. */
-export const ROOT: Place = 0;
-/** In `Rows.previous`: the record has no place in a chain. */
+/** The row of a record that is part of its author's chain, or ROOT. */
+export type LinkedRow = Row;
+/** The row before the first record of every chain. Its sequence is 0. */
+export const ROOT: LinkedRow = 0;
+/** In `Rows.previous`: the record is not part of a chain. */
 export const UNLINKED = -1;
 
-/** Minor units. A number where that is exact, because a bigint takes four times the memory. */
+/** The last row of a chain that stands. It is negative if a fork has ended the chain there (frontier.ts). */
+export type Frontier = number;
+
+/** Minor units. It is a number where that is exact, because a bigint takes four times the memory. */
 export type Amount = number | bigint;
 
 export const compact = (amount: bigint): Amount => {
@@ -43,40 +46,40 @@ export const plus = (one: Amount, other: Amount): Amount =>
     ? one + other
     : compact(BigInt(one) + BigInt(other));
 
-/** The held records. */
+/** The table of all records that have their final verdict. */
 export interface Rows {
   readonly ids: Ids<RecordId>;
   readonly timestamps: Column<Float64Array>;
-  /** Those that are not ACCEPTED. */
+  /** Only the verdicts other than ACCEPTED. */
   readonly verdicts: Map<Row, Verdict>;
-  /** The place that it follows, or UNLINKED. */
+  /** The row of `previous`, ROOT for a first record, or UNLINKED. */
   readonly previous: Column<Int32Array>;
-  /** Its past and itself, chain by chain (see frontier.ts). */
-  readonly sights: Lists;
-  /** Number of the newest certificate that it or a record in its past names; 0 without one. */
-  readonly seen: Column<Int32Array>;
-  /** What it says of each account it names, counted or not. Both lists begin at `netStarts` of its row. */
+  /** The frontier vector of each record: its past and the record itself, as one frontier for each chain. */
+  readonly vectors: Lists;
+  /** The number of the newest certificate that the record or one in its past names, or 0. */
+  readonly certificateNumbers: Column<Int32Array>;
+  /** The nets of all records, whether they count or not. Those of a row begin at its index in `netStarts`. */
   readonly netAccounts: Account[];
   readonly netAmounts: Amount[];
   readonly netStarts: Column<Int32Array>;
 
-  // What follows from the columns above (insert.ts).
-  /** Undefined: unlinked. */
+  // The remaining columns are derived from those above (`indexRow` in insert.ts).
+  /** Undefined for an unlinked record. */
   readonly branches: (Branch | undefined)[];
   readonly sequences: Column<Int32Array>;
   /** The author's own net over the accepted records up to and including this one; never positive. */
   readonly spent: Amount[];
 }
 
-/** Nothing is held yet. Row 0 is that of ROOT. */
+/** Makes a state without records. Row 0 is ROOT. */
 export const createState = (limits: Limits): State => {
   const rows: Rows = {
     ids: new Ids(),
     timestamps: new Column(Float64Array, [0]),
     verdicts: new Map(),
     previous: new Column(Int32Array, [UNLINKED]),
-    sights: new Lists(),
-    seen: new Column(Int32Array, [0]),
+    vectors: new Lists(),
+    certificateNumbers: new Column(Int32Array, [0]),
     netAccounts: [],
     netAmounts: [],
     netStarts: new Column(Int32Array, [0, 0]),
@@ -84,12 +87,12 @@ export const createState = (limits: Limits): State => {
     sequences: new Column(Int32Array, [0]),
     spent: [0],
   };
-  rows.sights.push([]);
-  return { rows, books: new Map(), chainsCount: 0, limits };
+  rows.vectors.push([]);
+  return { rows, topics: new Map(), chainsCount: 0, limits };
 };
 
 /** Accounts and chains of one topic. */
-export interface Book {
+export interface TopicState {
   readonly accounts: Map<Did, Account>;
   readonly chains: Map<Did, Chain>;
 }
@@ -105,19 +108,19 @@ export interface Account {
   readonly topic: Topic;
   readonly did: Did;
   balance: bigint;
-  /** Records that count and rulings, as far as they name it. */
+  /** How many counting records and rulings name this account. */
   mentions: number;
-  /** What rulings moved, and how many of them. */
+  /** The sum of its nets in rulings, and the number of these rulings. */
   ruled: bigint;
   rulings: number;
-  /** Records that name it, counted or not, in order of arrival. */
-  named: Row[];
-  /** What it was given by others (see receipts.ts). */
+  /** The records that name this account, whether they count or not, in the order of insertion. */
+  history: Row[];
+  /** The chains that have paid to this account, and their running totals (receipts.ts). */
   readonly payers: Set<Chain>;
   readonly receipts: Map<Branch, Receipts>;
 }
 
-/** What an account was given along one branch: at which sequences, and how much in all by then. */
+/** The payments of one branch to one account: the sequence of each payment, and the total up to it. */
 export interface Receipts {
   readonly sequences: number[];
   readonly totals: Amount[];
@@ -125,31 +128,31 @@ export interface Receipts {
 
 /** The records of one author in one topic: a path if the author is honest, a tree if not. */
 export interface Chain {
-  /** Its column in every sight. */
+  /** Its index in every frontier vector. */
   readonly index: number;
   readonly topic: Topic;
   readonly author: Did;
   /** The branch that begins with ROOT. */
   readonly trunk: Branch;
-  /** The other branches, by the place that they left, in order of arrival. */
-  readonly sides: Map<Place, readonly Branch[]>;
-  /** Places with two children or more. */
-  readonly forks: Set<Place>;
-  /** How far it stands, all that is held considered (see frontier.ts). */
-  sighting: number;
-  /** What stands of it once it is forked, by a rule that was given (see fork-choice.ts); undefined without one. */
-  chosen: ReadonlySet<Place> | undefined;
-  /** How far it stands for ever (see settlement.ts); ROOT where nothing is settled. */
-  settled: Place;
+  /** The other branches, by the row that they fork from, in the order of insertion. */
+  readonly sides: Map<LinkedRow, readonly Branch[]>;
+  /** The rows with two or more children. */
+  readonly forks: Set<LinkedRow>;
+  /** How far the chain stands, given all stored records. */
+  frontier: Frontier;
+  /** The rows that stand by a rule from the options (fork-choice.ts). Undefined without such a rule or a fork. */
+  standingRows: ReadonlySet<LinkedRow> | undefined;
+  /** The last row that a checkpoint covers (settlement.ts), or ROOT. */
+  settled: LinkedRow;
 }
 
-/** A run of places, each the first-arrived child of the one before. */
+/** A path in a chain. Each row is the child of the one before it that was inserted first. */
 export interface Branch {
   readonly chain: Chain;
-  /** The sequence of its first place. */
+  /** The sequence of its first row. */
   readonly from: number;
-  /** The place that it left, and the branch of that place; ROOT and null for the trunk. */
-  readonly fork: Place;
+  /** The row that it forks from, and the branch of that row. The trunk has ROOT and null. */
+  readonly fork: LinkedRow;
   readonly parent: Branch | null;
-  readonly places: Place[];
+  readonly rows: LinkedRow[];
 }

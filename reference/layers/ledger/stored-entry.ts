@@ -1,20 +1,20 @@
-/** Held: reads the row of a record (state.ts). */
+/** Reads a record from its row in the columns of state.ts. */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Chain, Net, Row, Rows } from './state.ts';
 
-/** One verdict for all that is well: there are no numbers to tell, and a string each would add up. */
+/** All accepted records share this verdict, because a reason for each would cost memory. */
 export const ACCEPTED: Verdict = { status: 'accepted', reason: 'within every rule' };
 
-/** A row as an object, made when it is asked for. */
-export interface Held {
+/** A row as an object. It is made on demand, and not kept up to date. */
+export interface StoredEntry {
   readonly row: Row;
   readonly id: RecordId;
   readonly timestamp: number;
   readonly verdict: Verdict;
-  /** What it says of each account it names, counted or not. */
+  /** Its net for each account that it names, whether the record counts or not. */
   readonly nets: readonly Net[];
-  /** Undefined: unlinked. */
+  /** Undefined for an unlinked record. */
   readonly chain: Chain | undefined;
   readonly sequence: number;
 }
@@ -29,11 +29,11 @@ export const netsAt = ({ netAccounts, netAmounts, netStarts }: Rows, row: Row): 
   return nets;
 };
 
-/** What a record moves if it stands: nothing unless it was accepted. */
-export const countsAt = (rows: Rows, row: Row): readonly Net[] =>
+/** The nets that count if the record stands. A refused record has none. */
+export const acceptedNetsAt = (rows: Rows, row: Row): readonly Net[] =>
   verdictAt(rows, row).status === 'accepted' ? netsAt(rows, row) : [];
 
-export const heldAt = (rows: Rows, row: Row): Held => ({
+export const entryAt = (rows: Rows, row: Row): StoredEntry => ({
   row,
   id: rows.ids.at(row),
   timestamp: rows.timestamps.at(row),
@@ -43,8 +43,8 @@ export const heldAt = (rows: Rows, row: Row): Held => ({
   sequence: rows.sequences.at(row),
 });
 
-/** Undefined if the record is not held. */
-export const heldOf = (rows: Rows, id: RecordId): Held | undefined => {
+/** Undefined if the record has no row, which includes a record that waits. */
+export const findEntry = (rows: Rows, id: RecordId): StoredEntry | undefined => {
   const row = rows.ids.rowOf(id);
-  return row === undefined ? undefined : heldAt(rows, row);
+  return row === undefined ? undefined : entryAt(rows, row);
 };

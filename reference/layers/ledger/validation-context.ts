@@ -1,62 +1,66 @@
 /**
- * Evidence: all that the verdict of a record may depend on.
+ * The validation context: everything that the verdict of a record may depend on.
  *
- * Most of it is the past of the record: everything that its author had seen when signing. That is all that
- * can be reached over `previous` and `parents`, and it is read without walking there. Each held record keeps
- * how far its author could see, and a past is what the linked records show together (frontier.ts).
+ * Most of it comes from the past of the record: all records that it reaches through `previous` and `parents`. The links
+ * are not followed. Each stored record has the frontier vector of its own past, and the vectors of the links are joined
+ * (frontier.ts).
  */
 import type { Credit } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import { disputedBy, faultOfDispute } from './disputes.ts';
+import { disputedBy, objectionToDispute } from './disputes.ts';
 import { formOf, type Form } from './form.ts';
-import { heldOf, type Held } from './stored-entry.ts';
-import { gainsOf } from './receipts.ts';
-import { joinSights, showsStanding } from './frontier.ts';
-import { ROOT, type Chain, type Place, type State } from './state.ts';
+import { findEntry, type StoredEntry } from './stored-entry.ts';
+import { totalReceived } from './receipts.ts';
+import { joinVectors, standsWithin } from './frontier.ts';
+import { ROOT, type Chain, type Frontier, type LinkedRow, type State } from './state.ts';
 
-/** What the judge is told of one record. */
-export interface Evidence {
+/** The input of validation.ts for one record. */
+export interface ValidationContext {
   readonly record: SignedRecord;
   readonly form: Form;
-  /** It was added before. */
+  /** Whether the record was added before. */
   readonly isKnown: boolean;
-  /** What it lacks to be judged: an ancestor, or the certificate that it names. */
+  /** An ancestor or a certificate that the record names, and that has not arrived. */
   readonly missing: RecordId | undefined;
   /** The record that `previous` names. */
-  readonly previous: Held | undefined;
+  readonly previous: StoredEntry | undefined;
   readonly past: Past;
-  /** Of a dispute: why its author may not file it. */
+  /** If the record is a dispute that its author may not file, the reason. */
   readonly objection: () => string | undefined;
-  /** What the author had and might owe, before this record. */
-  readonly credit: () => Found;
+  /** The balance and the limit of the author before this record. */
+  readonly credit: () => CreditDetails;
 }
 
-/** How far an author could see. */
+/** What an author could know. */
 export interface Past {
-  /** Chain by chain (see frontier.ts), with one column to spare for an author's first. */
-  readonly sight: Int32Array;
-  /** Number of the newest certificate; 0 without one. */
-  readonly seen: number;
+  /** One frontier for each chain, and a spare one in case the record begins a new chain. */
+  readonly vector: Int32Array;
+  /** The number of the newest certificate, or 0. */
+  readonly certificateNumber: number;
 }
 
 /** An account's credit, and how much the account had provided to others. */
-interface Found extends Credit {
+interface CreditDetails extends Credit {
   readonly provided: bigint;
 }
 
-/** Of a record that waits: it is not judged by its past. */
-const UNSEEN: Past = { sight: new Int32Array(0), seen: 0 };
+/** Used for a record that waits, because its past is not complete. */
+const EMPTY_PAST: Past = { vector: new Int32Array(0), certificateNumber: 0 };
 
-/** Gathers the evidence about a record. */
-export const evidenceOf = (state: State, record: SignedRecord, isKnown = false): Evidence => {
+/** Collects the context of a record. Changes nothing. */
+export const contextOf = (
+  state: State,
+  record: SignedRecord,
+  isKnown = false,
+): ValidationContext => {
   const { rows } = state;
   const { topic, author } = record;
   const missing = missingOf(state, record);
-  const previous = record.previous === null ? undefined : heldOf(rows, record.previous);
-  const past = missing === undefined ? pastOf(state, record) : UNSEEN;
-  const { sight, seen } = past;
-  const sightingOf = ({ index }: Chain): number => sight[index] ?? 0;
+  const previous = record.previous === null ? undefined : findEntry(rows, record.previous);
+  const past = missing === undefined ? pastOf(state, record) : EMPTY_PAST;
+  const { vector, certificateNumber } = past;
+  const frontierOf = ({ index }: Chain): Frontier => vector[index] ?? 0;
   const end = previous?.chain ? previous.row : ROOT;
   return {
     record,
@@ -68,15 +72,16 @@ export const evidenceOf = (state: State, record: SignedRecord, isKnown = false):
     objection() {
       const about = disputedBy(record);
       if (about === undefined || missing !== undefined) return undefined;
-      const stoodThen = ({ chain, row }: Held): boolean =>
-        chain?.topic === topic && showsStanding(rows, sightingOf(chain), row);
-      return faultOfDispute(author, about, heldOf(rows, about), stoodThen);
+      const standsInPast = ({ chain, row }: StoredEntry): boolean =>
+        chain?.topic === topic && standsWithin(rows, frontierOf(chain), row);
+      return objectionToDispute(author, about, findEntry(rows, about), standsInPast);
     },
-    credit: () => creditAfter(state, { topic, account: author, end, seen, sightingOf }),
+    credit: () =>
+      creditAfter(state, { topic, account: author, end, certificateNumber, frontierOf }),
   };
 };
 
-/** What a record lacks to be judged: an ancestor, or the certificate that it names. */
+/** An ancestor or a certificate that the record names, and that has not arrived. */
 export const missingOf = ({ rows, limits }: State, record: SignedRecord): RecordId | undefined => {
   const link = linksOf(record).find((id) => !rows.ids.has(id));
   const { certificate } = record;
@@ -84,38 +89,39 @@ export const missingOf = ({ rows, limits }: State, record: SignedRecord): Record
   return limits.numberOf(certificate) === undefined ? certificate : undefined;
 };
 
-/** What the links and the certificate of a record show together. */
+/** Joins the pasts of the links of a record, and adds the certificate that it names. */
 const pastOf = ({ rows, chainsCount, limits }: State, record: SignedRecord): Past => {
   const links = linksOf(record).map((id) => rows.ids.rowOf(id)!);
-  const sights = links.map((link) => rows.sights.at(link));
+  const vectors = links.map((link) => rows.vectors.at(link));
   const { certificate } = record;
-  let seen = (certificate !== undefined && limits.numberOf(certificate)) || 0;
-  for (const link of links) seen = Math.max(seen, rows.seen.at(link));
-  return { sight: joinSights(rows, sights, chainsCount + 1), seen };
+  let certificateNumber = (certificate !== undefined && limits.numberOf(certificate)) || 0;
+  for (const link of links)
+    certificateNumber = Math.max(certificateNumber, rows.certificateNumbers.at(link));
+  return { vector: joinVectors(rows, vectors, chainsCount + 1), certificateNumber };
 };
 
-/** Whose credit is asked for, and from where it is seen. */
-interface CreditQuestion {
+/** An account, and the past in which its credit is computed. */
+interface CreditQuery {
   readonly topic: Topic;
   readonly account: Did;
-  /** The last record of its own chain; the root before the first. */
-  readonly end: Place;
-  /** Number of the newest certificate seen. */
-  readonly seen: number;
-  /** How far the chains of the others are seen. */
-  readonly sightingOf: (chain: Chain) => number;
+  /** The last record of the account's own chain, or ROOT. */
+  readonly end: LinkedRow;
+  /** The number of the newest certificate in that past. */
+  readonly certificateNumber: number;
+  /** The frontiers of the other chains in that past. */
+  readonly frontierOf: (chain: Chain) => Frontier;
 }
 
-/** What an account finds for its next record: what others gave it, less what it spent, and how much it may owe. */
+/** The credit for the next record of an account. Its balance is what others have paid to it, less what it has spent. */
 export const creditAfter = (
-  { books, rows, limits }: State,
-  { topic, account, end, seen, sightingOf }: CreditQuestion,
-): Found => {
-  const provided = gainsOf(rows, books.get(topic)?.accounts.get(account), sightingOf);
+  { topics, rows, limits }: State,
+  { topic, account, end, certificateNumber, frontierOf }: CreditQuery,
+): CreditDetails => {
+  const provided = totalReceived(rows, topics.get(topic)?.accounts.get(account), frontierOf);
   const sequence = rows.sequences.at(end) + 1;
   return {
     balance: BigInt(rows.spent[end]!) + provided,
-    limit: limits.limitOf({ topic, account, sequence, seen, provided }),
+    limit: limits.limitOf({ topic, account, sequence, certificateNumber, provided }),
     provided,
   };
 };

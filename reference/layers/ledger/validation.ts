@@ -1,35 +1,35 @@
 /**
- * Judgement: the verdict of a record, from what it says and from what its author had seen.
+ * Validation: the verdict of a record, from its own lines and from its past. `verdictOf` in plain/ledger.ts has the
+ * same rules without the reasons.
  *
- * A record that lacks nothing gets the same verdict on every node, because the verdict does not depend on
- * what else is held, what time it is, or who delivered the record. Picture a judge in a village who asks only
- * what the payer could have known when signing: what it had spent on its own chain, and what others had given it.
+ * A record whose ancestors have all arrived gets the same verdict on every node. The verdict depends only on what the
+ * author could know when it signed, and not on other records, on the time, or on who delivered the record.
  */
 import { AMOUNT_MAX, type LedgerStatus, type Verdict } from '#contracts/ledger.ts';
 import { isLinked } from './chain.ts';
 import { disputedBy } from './disputes.ts';
-import type { Evidence } from './validation-context.ts';
+import type { ValidationContext } from './validation-context.ts';
 import { ACCEPTED } from './stored-entry.ts';
 
 /** The verdict of a record: the first status that applies, in the order of LEDGER_STATUSES. */
-export const judge = (evidence: Evidence): Verdict =>
-  refusal('duplicate', addedBefore(evidence)) ??
-  refusal('empty', tooFewLines(evidence)) ??
-  refusal('amount_not_positive', amountTooLow(evidence)) ??
-  refusal('overflow', amountTooHigh(evidence)) ??
-  refusal('unbalanced', unequalSides(evidence)) ??
-  refusal('unauthorised', chargesAnother(evidence) ?? evidence.objection()) ??
-  refusal('pending', lacksSomething(evidence)) ??
-  refusal('sequence_conflict', breaksChain(evidence)) ??
-  refusal('timestamp_conflict', datedTooEarly(evidence)) ??
-  refusal('over_limit', owesTooMuch(evidence)) ??
+export const validate = (context: ValidationContext): Verdict =>
+  refusal('duplicate', addedBefore(context)) ??
+  refusal('empty', tooFewLines(context)) ??
+  refusal('amount_not_positive', amountTooLow(context)) ??
+  refusal('overflow', amountTooHigh(context)) ??
+  refusal('unbalanced', unequalSides(context)) ??
+  refusal('unauthorised', chargesAnother(context) ?? context.objection()) ??
+  refusal('pending', lacksSomething(context)) ??
+  refusal('sequence_conflict', breaksChain(context)) ??
+  refusal('timestamp_conflict', datedTooEarly(context)) ??
+  refusal('over_limit', owesTooMuch(context)) ??
   ACCEPTED;
 
 const refusal = (status: LedgerStatus, reason: string | undefined): Verdict | undefined =>
   reason === undefined ? undefined : { status, reason };
 
-/** Looks for one fault. Gives the numbers behind it, for people; undefined if the record is free of it. */
-type Rule = (evidence: Evidence) => string | undefined;
+/** Checks one rule. Returns the reason for people if the record breaks it, and otherwise undefined. */
+type Rule = (context: ValidationContext) => string | undefined;
 
 const addedBefore: Rule = ({ isKnown, record }) =>
   isKnown ? `${record.id} was added before` : undefined;
@@ -81,20 +81,20 @@ const datedTooEarly: Rule = ({ record, previous }) =>
 
 const owesTooMuch: Rule = ({ record, form, credit }) => {
   const net = form.nets.get(record.author) ?? 0n;
-  // Who owes nothing more by this record is not asked, however deep a loser's fork has put it.
+  // A record that costs its author nothing is within the limit, even if the author already owes more.
   if (net >= 0n) return undefined;
   const { balance, limit, provided } = credit();
   if (balance + net >= -limit) return undefined;
   return `balance would be ${balance + net}, limit ${limit} after ${provided} provided`;
 };
 
-/** Gives all verdicts of one ledger. */
-export interface Judge {
+/** The source of all verdicts of one ledger. */
+export interface Validator {
   /** The verdict that a record would get now. Changes nothing. */
-  judge(evidence: Evidence): Verdict;
+  judge(context: ValidationContext): Verdict;
   /** The verdict of a record that is added now. Called once for each record, after all that it links to. */
-  add(evidence: Evidence): Verdict;
+  add(context: ValidationContext): Verdict;
 }
 
-/** The judge of the reference. It remembers nothing, because the evidence holds all that it needs. */
-export const referenceJudge: Judge = { judge, add: judge };
+/** The validator of the reference. It needs no state, because the context has everything. */
+export const referenceValidator: Validator = { judge: validate, add: validate };

@@ -1,22 +1,22 @@
 /**
- * The waiting room: records whose ancestors have not all come, or whose certificate has not.
+ * The records that wait for an ancestor or for a certificate.
  *
- * Each waits for one missing ancestor at a time, and is looked at again only when that one comes: then
- * it is ready, or it waits for the next. So an arrival costs nothing to those it does not concern.
- * The room is bounded: when it is full the oldest is given up, and may be added again.
+ * Each record waits for one missing id at a time, and is checked again only when that id arrives. Then it is ready, or
+ * it waits for the next one. So an arrival costs nothing for the records that do not wait for it. If more than
+ * PENDING_MAX records wait, the oldest is dropped. It may be added again.
  */
 import { PENDING_MAX } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 
-/** The waiting room of one ledger. */
+/** The waiting records of one ledger. */
 export interface Waiting<Item> {
   get(id: RecordId): Item | undefined;
   /** Lets a record wait for an ancestor that is missing. */
   add(record: Item, missing: RecordId): void;
-  /** Takes a record out; false where it did not wait. */
+  /** Removes a record. Returns false if it was not waiting. */
   remove(id: RecordId): boolean;
-  /** An ancestor has come: takes out and gives those that wait for nothing any more. */
+  /** Call it when an id has arrived. Removes and returns the records that are ready now. */
   release(arrived: RecordId): readonly Item[];
 }
 
@@ -25,7 +25,7 @@ interface Waiter<Item> {
   missing: RecordId;
 }
 
-/** `missingOf` says which ancestor a record still lacks. */
+/** `missingOf` returns an id that a record still lacks, or undefined if the record is ready. */
 export const createWaiting = <Item extends { readonly id: RecordId } = SignedRecord>(
   missingOf: (record: Item) => RecordId | undefined,
 ): Waiting<Item> => {

@@ -1,11 +1,11 @@
 /**
- * The items in quarantine. If there are too many, the oldest leaves first.
+ * The items in quarantine: the inbox of lab 09. If there are too many, the oldest is evicted first.
  *
  * There are three limits: for what one author signed, for what one peer sent, and for everything. An author or a peer
- * fills at most a quarter, and then pushes out its own items. A forged claim counts for the peer that sent it, and not
- * for the author that it names. Else anybody could push out the items of an author by forging more of them.
+ * fills at most a quarter, and then evicts its own items. A forged claim counts for the peer that sent it, and not for
+ * the author that it names. Otherwise anybody could evict the items of an author by forging more of them.
  *
- * The order is the one in which the items came, and needs no clock. The clock only says which items have expired.
+ * Items are ordered by their arrival, which needs no clock. The clock only decides which items have expired.
  */
 import type { Write } from '#contracts/host.ts';
 import {
@@ -16,9 +16,10 @@ import {
 import { itemKey } from './stored.ts';
 
 interface Slot {
+  /** Counts up with each item. It is part of the key in the store, so the order survives a restart. */
   readonly number: number;
   readonly record: QuarantineRecord;
-  /** As it is stored. */
+  /** The size of the record as JSON. */
   readonly bytes: number;
 }
 
@@ -29,10 +30,11 @@ interface Share {
   readonly bytesMax: number;
 }
 
+/** Each method that changes the items returns the writes that make the same change in the store. */
 export interface Items {
-  /** Takes an item, unless one with the same key is here. */
+  /** Adds an item, unless one with the same key is here. */
   add(now: number, record: QuarantineRecord): readonly Write[];
-  /** Puts back what was stored under a number, numbers ascending. */
+  /** Puts back a stored item after a restart. Call it in the order of the numbers. */
   restore(number: number, record: QuarantineRecord): readonly Write[];
   list(now: number): readonly QuarantineRecord[];
   get(now: number, key: string): QuarantineRecord | undefined;
@@ -44,7 +46,7 @@ export interface Items {
 const isExpired = (now: number, { record }: Slot): boolean => now >= record.expiresAt;
 
 export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => {
-  /** By key; a Map keeps the order of insertion. */
+  /** The slots by the key of their item. A Map keeps the order of insertion, so the oldest comes first. */
   const slots = new Map<string, Slot>();
   let nextNumber = 0;
   let evicted = 0;
@@ -69,7 +71,7 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
   };
 
   /** Removes the oldest items of a share until it is within its limit. */
-  const thin = (share: Share): Write[] => {
+  const evictOldest = (share: Share): Write[] => {
     const members = [...slots.values()].filter(share.has);
     let bytes = members.reduce((sum, slot) => sum + slot.bytes, 0);
     let count = members.length;
@@ -103,15 +105,15 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
     add(now, record) {
       if (live(now, record.key)) return [];
       // Expired items leave first, so that no valid one has to leave for them.
-      const gone = purgeExpired(now);
+      const expired = purgeExpired(now);
       const { number } = put(nextNumber, record);
       const added = { key: itemKey(number), value: JSON.stringify(record) };
-      return [...gone, added, ...sharesOf(record).flatMap(thin)];
+      return [...expired, added, ...sharesOf(record).flatMap(evictOldest)];
     },
     restore(number, record) {
       if (slots.has(record.key)) return [{ key: itemKey(number), value: undefined }];
       put(number, record);
-      return sharesOf(record).flatMap(thin);
+      return sharesOf(record).flatMap(evictOldest);
     },
     list: (now) =>
       [...slots.values()]

@@ -2,7 +2,7 @@
  * The merge report: what became of each entry of a batch.
  *
  * The ledger takes the entries one by one, and a later entry may displace an earlier one of the same batch. So the
- * report asks the ledger at the end of the batch, and the order of the entries does not matter.
+ * report reads the standings from the ledger at the end of the batch, and the order of the entries does not matter.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -17,16 +17,22 @@ import {
   type QuarantineStatus,
 } from '#contracts/quarantine.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
-import { FATES, idIn } from './undelivered.ts';
+import { DISPOSITIONS, idIn } from './dispositions.ts';
 
-/** Characters of a reason that are kept. */
+/** How many characters of a reason are kept. */
 const DETAIL_MAX = 512;
 
-/** What a batch found, before it is kept. */
-export interface Findings {
+/** An item for quarantine, with its claim: the record as it was received, which may be forged. */
+interface Candidate {
+  readonly item: QuarantineItem;
+  readonly claim: Json;
+}
+
+/** The report on a batch, and its items for quarantine. */
+export interface BatchResult {
   readonly facts: MergeFacts;
-  /** For quarantine, in this order: what the batch brought, then earlier entries that a fork displaced. */
-  readonly items: readonly { readonly item: QuarantineItem; readonly claim: Json }[];
+  /** The entries of the batch come first, then the earlier entries that a fork has displaced. */
+  readonly items: readonly Candidate[];
 }
 
 /** The key of a claim in quarantine. It is a hash of the content, because a claim can name a false id. */
@@ -37,7 +43,7 @@ export const keyOf = (content: Content, claim: Json, reason: QuarantineReason): 
 };
 
 /** Why a record does not count in the ledger now; undefined if it counts, waits or is not there. */
-export const objectionTo = (
+export const refusalOf = (
   { ledger }: Pick<QuarantineOptions, 'ledger'>,
   { id, topic, author }: SignedRecord,
 ): { readonly status: QuarantineStatus; readonly detail: string } | undefined => {
@@ -48,20 +54,24 @@ export const objectionTo = (
     if (standing === 'stands') return undefined;
     const [fork] = ledger.conflicts(topic, new Set([author]));
     const { previous, children = [] } = fork ?? {};
-    const detail = `its author signed ${children.length} records after ${previous ?? 'the start'}: ${children.join(', ')}`;
+    const after = previous ?? 'the start';
+    const detail = `its author signed ${children.length} records after ${after}: ${children.join(', ')}`;
     return { status: 'fork', detail };
   }
   if (REASON_OF[verdict.status] === null) return undefined;
   return { status: verdict.status as QuarantineStatus, detail: verdict.reason };
 };
 
-interface Given {
+/** A record that went to the ledger, and the peer that sent it, if that is known. */
+interface Received {
   readonly record: SignedRecord;
   readonly peer: Did | undefined;
 }
 
 /** The authors of entries, by topic. */
-const authorsIn = (decided: ReadonlyMap<RecordId, Given>): ReadonlyMap<Topic, ReadonlySet<Did>> => {
+const authorsIn = (
+  decided: ReadonlyMap<RecordId, Received>,
+): ReadonlyMap<Topic, ReadonlySet<Did>> => {
   const authors = new Map<Topic, Set<Did>>();
   for (const { record } of decided.values()) {
     const { topic, author } = record;
@@ -70,7 +80,7 @@ const authorsIn = (decided: ReadonlyMap<RecordId, Given>): ReadonlyMap<Topic, Re
   return authors;
 };
 
-/** The pairs of children that prove a fork. The winner is the settled child, or else one that stands, or the smallest. */
+/** The pairs of rivals that prove a fork. The winner is the settled one, or else one that stands, or the smallest. */
 const pairsOf = (
   { topic, author, previous, children }: Conflict,
   { standing, isSettled }: Pick<Ledger, 'standing' | 'isSettled'>,
@@ -84,18 +94,18 @@ const pairsOf = (
     .map((loser) => ({ topic, author, previous, winner, loser, resolution }));
 };
 
-/** Begins a batch. At its end, `finish` gets what was found. */
+/** Begins a batch. `close` passes the result to `finish`, and returns what that returns. */
 export const createBatch = <Result>(
   options: QuarantineOptions,
-  finish: (now: number, findings: Findings) => Result,
+  finish: (now: number, result: BatchResult) => Result,
 ): Omit<MergeBatch, 'close'> & { close(now: number): Result } => {
   const { ledger, content, read } = options;
-  /** Entries of this batch, and earlier ones that waited for them. */
-  const given = new Map<RecordId, Given>();
+  /** The entries of this batch, and earlier ones that waited for them. */
+  const received = new Map<RecordId, Received>();
   const displaced = new Set<RecordId>();
   const discarded: Discard[] = [];
   const pending: RecordId[] = [];
-  const undelivered: ((now: number) => Findings['items'][number])[] = [];
+  const refusedByGossip: ((now: number) => Candidate)[] = [];
 
   const itemOf = (
     now: number,
@@ -103,7 +113,7 @@ export const createBatch = <Result>(
     fields: Pick<QuarantineItem, 'id' | 'proven' | 'status'>,
     peer: Did | undefined,
     detail: string,
-  ): Findings['items'][number] => {
+  ): Candidate => {
     const reason = REASON_OF[fields.status];
     const { topic, author } = claim as { readonly topic: Topic; readonly author: Did };
     const key = keyOf(content, claim, reason);
@@ -112,18 +122,15 @@ export const createBatch = <Result>(
     return { item, claim };
   };
 
-  const objectionItem = (
-    now: number,
-    { record, peer }: Given,
-  ): Findings['items'][number] | undefined => {
-    const objection = objectionTo(options, record);
-    if (!objection) return undefined;
-    const fields = { id: record.id, proven: true, status: objection.status };
-    return itemOf(now, asJson(record), fields, peer, objection.detail);
+  const itemIfRefused = (now: number, { record, peer }: Received): Candidate | undefined => {
+    const refusal = refusalOf(options, record);
+    if (!refusal) return undefined;
+    const fields = { id: record.id, proven: true, status: refusal.status };
+    return itemOf(now, asJson(record), fields, peer, refusal.detail);
   };
 
-  /** Forks that have a child among the decided entries. The ledger is asked only if there is a sign of a fork. */
-  const conflictsIn = (decided: ReadonlyMap<RecordId, Given>): ConflictPair[] => {
+  /** The forks with a rival among the decided entries. Most batches have none, and skip the search. */
+  const conflictsIn = (decided: ReadonlyMap<RecordId, Received>): ConflictPair[] => {
     const forked = [...decided.keys()].some((id) => ledger.standing(id) === 'fork');
     if (!forked && displaced.size === 0) return [];
     return [...authorsIn(decided)]
@@ -132,7 +139,7 @@ export const createBatch = <Result>(
       .filter(({ winner, loser }) => decided.has(winner) || decided.has(loser));
   };
 
-  const tipsOf = (decided: ReadonlyMap<RecordId, Given>): AuthorTips[] =>
+  const tipsOf = (decided: ReadonlyMap<RecordId, Received>): AuthorTips[] =>
     [...authorsIn(decided)].flatMap(([topic, authors]) =>
       [...ledger.tips(topic, authors)].map(([author, ids]) => ({ topic, author, ids })),
     );
@@ -143,49 +150,51 @@ export const createBatch = <Result>(
         discarded.push({ id: record.id, status: 'duplicate' });
         return;
       }
-      given.set(record.id, { record, peer });
+      received.set(record.id, { record, peer });
       for (const { id } of change.verdicts) {
-        const waited = given.has(id) ? undefined : read(id);
-        if (waited) given.set(id, { record: waited, peer: undefined });
+        const released = received.has(id) ? undefined : read(id);
+        if (released) received.set(id, { record: released, peer: undefined });
       }
       for (const id of change.displaced) displaced.add(id);
     },
 
+    // A certificate of the council has changed the standing of these entries.
     moved(ids) {
       for (const id of ids) displaced.add(id);
     },
 
+    // Gossip did not deliver this claim to the ledger. DISPOSITIONS has the list for each such event.
     note(event, claim, peer, detail) {
-      const fate = FATES[event];
+      const disposition = DISPOSITIONS[event];
       const id = idIn(claim);
-      if (fate.fate === 'discarded') discarded.push({ id, status: fate.status });
+      if (disposition.kind === 'discarded') discarded.push({ id, status: disposition.status });
       if (id === null) return;
-      if (fate.fate === 'pending') pending.push(id);
-      if (fate.fate !== 'quarantined') return;
-      const { status, proven } = fate;
-      undelivered.push((now) => itemOf(now, claim, { id, status, proven }, peer, detail));
+      if (disposition.kind === 'pending') pending.push(id);
+      if (disposition.kind !== 'quarantined') return;
+      const { status, proven } = disposition;
+      refusedByGossip.push((now) => itemOf(now, claim, { id, status, proven }, peer, detail));
     },
 
+    // The counterpart of `merge` in lab 09: each entry of the batch goes into exactly one list.
     close(now) {
       const accepted: RecordId[] = [];
-      const items = undelivered.map((make) => make(now));
-      for (const [id, each] of given) {
-        const item = objectionItem(now, each);
+      const items = refusedByGossip.map((make) => make(now));
+      for (const [id, each] of received) {
+        const item = itemIfRefused(now, each);
         if (item) items.push(item);
         else if (ledger.standing(id) === 'stands') accepted.push(id);
         else if (ledger.verdict(id)) pending.push(id);
         else discarded.push({ id, status: 'given_up' });
       }
       const quarantined = items.map(({ item }) => item);
-      const earlier = [...displaced].filter((id) => !given.has(id)).sort();
+      // Entries from before this batch whose standing has changed. Those that a fork now excludes go to quarantine.
+      const earlier = [...displaced].filter((id) => !received.has(id)).sort();
       for (const id of earlier) {
         const record = ledger.verdict(id)?.status === 'accepted' ? read(id) : undefined;
-        const item = record && objectionItem(now, { record, peer: undefined });
+        const item = record && itemIfRefused(now, { record, peer: undefined });
         if (item) items.push(item);
       }
-      const decided = new Map(
-        [...given].filter(([id]) => ledger.standing(id) !== undefined),
-      ) as ReadonlyMap<RecordId, Given>;
+      const decided = new Map([...received].filter(([id]) => ledger.standing(id) !== undefined));
       const facts: MergeFacts = {
         accepted,
         discarded,

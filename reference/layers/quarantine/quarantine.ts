@@ -1,13 +1,18 @@
 /**
- * Quarantine: what was refused or displaced is kept for the operator.
+ * Quarantine: reports what became of each batch, and keeps refused and displaced records for the operator.
  *
- *     merge.ts         the report on a batch of entries
- *     undelivered.ts   which claims are kept that never came to the ledger
- *     items.ts         the kept claims: limited in number and size, for each author and each peer, for seven days
- *     stored.ts        report and items in the store
- *     proof.ts         two signed records that prove a fork to anybody
+ * The rule for forks is not here. It is in the ledger: `standing` in ledger/plain/fork-rule.ts, and its incremental
+ * form in ledger/frontier.ts. The rule decides balances and verdicts, so all nodes must get the same answer from the
+ * same records. Quarantine differs from node to node: it depends on the batches, on its limits and on the clock.
+ * Because it only reports what the ledger has decided, it may drop any item, and a wrong clock changes no balance.
  *
- * The ledger decides, and quarantine only reports. So it may drop items at any time, and a wrong clock does no harm.
+ * A _claim_ is a record as it was received, whose id and signature may be false.
+ *
+ *     merge.ts          the report on a batch of entries
+ *     dispositions.ts   which claims are kept although they never reached the ledger
+ *     items.ts          the kept claims: limited in number and size, for each author and each peer, for seven days
+ *     stored.ts         the report and the items in the store
+ *     proof.ts          two signed records that prove a fork to anybody
  */
 import type { Write } from '#contracts/host.ts';
 import type { MergeDecision, MergeFacts } from '#contracts/merge.ts';
@@ -24,7 +29,7 @@ import {
 } from '#contracts/quarantine.ts';
 import { RECORD_BYTES_MAX, type RecordStatus } from '#contracts/records.ts';
 import { createItems, type Items } from './items.ts';
-import { createBatch, objectionTo, type Findings } from './merge.ts';
+import { createBatch, refusalOf, type BatchResult } from './merge.ts';
 import { DECISION_KEY, decisionWrite, numberIn, readDecision, readItem } from './stored.ts';
 
 const LIMITS: QuarantineLimits = {
@@ -46,7 +51,7 @@ const decisionOf = (facts: MergeFacts): MergeDecision => ({
 });
 
 /** Whether a batch brought something new that does not have to wait. */
-const isNews = ({ accepted, quarantined, displaced }: MergeFacts): boolean =>
+const hasChanges = ({ accepted, quarantined, displaced }: MergeFacts): boolean =>
   accepted.length + quarantined.length + displaced.length > 0;
 
 /** The status of a claim that cannot be opened again. Its shape may have been valid in an earlier program. */
@@ -57,7 +62,7 @@ const REFUSED_AS: { readonly [Status in RecordStatus]: 'id_mismatch' | 'signatur
   signature_invalid: 'signature_invalid',
 };
 
-/** Quarantine that keeps its items in a way of its own. Lab 09 puts the inbox of a learner here. */
+/** Makes a quarantine with another container for its items. Lab 09 puts the inbox of a learner here. */
 export const createWith = (
   makeItems: (limits: QuarantineLimits) => Items,
   options: QuarantineOptions,
@@ -66,9 +71,9 @@ export const createWith = (
   const items = makeItems(limits);
   let last: MergeDecision | undefined;
 
-  const keep = (now: number, { facts, items: found }: Findings): Merged => {
+  const save = (now: number, { facts, items: found }: BatchResult): Merged => {
     const decision = decisionOf(facts);
-    if (!isNews(facts)) return { decision, writes: [] };
+    if (!hasChanges(facts)) return { decision, writes: [] };
     last = decision;
     const writes: Write[] = [decisionWrite(facts)];
     const expiresAt = now + limits.ttlMs;
@@ -79,7 +84,7 @@ export const createWith = (
     return { decision, writes };
   };
   return {
-    begin: () => createBatch(options, keep),
+    begin: () => createBatch(options, save),
     lastDecision: () => last,
 
     list: items.list,
@@ -103,13 +108,13 @@ export const createWith = (
         return { worth: 'refused', reason, detail: opened.reason };
       }
       const record = opened.value;
-      const objection = objectionTo(options, record);
-      if (objection) {
-        const { status, detail } = objection;
+      const refusal = refusalOf(options, record);
+      if (refusal) {
+        const { status, detail } = refusal;
         return { worth: 'refused', reason: REASON_OF[status], detail };
       }
-      const isHeld = ledger.verdict(record.id)?.status === 'accepted';
-      return { worth: isHeld ? 'stands' : 'admissible', record };
+      const isAccepted = ledger.verdict(record.id)?.status === 'accepted';
+      return { worth: isAccepted ? 'stands' : 'admissible', record };
     },
 
     restore(entries) {

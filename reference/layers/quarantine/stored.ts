@@ -18,11 +18,11 @@ export const ITEM_PREFIX = 'quarantine/';
 export const DECISION_KEY = 'merge/last';
 const NUMBER_DIGITS = 12;
 
-/** Where the item of a number is. */
+/** The key in the store of the item with this number. */
 export const itemKey = (number: number): string =>
   `${ITEM_PREFIX}${String(number).padStart(NUMBER_DIGITS, '0')}`;
 
-/** Its number; undefined for a key that no item has. */
+/** The number in such a key, or undefined for any other key. */
 export const numberIn = (key: string): number | undefined => {
   const digits = key.slice(ITEM_PREFIX.length);
   return key.startsWith(ITEM_PREFIX) && /^\d{12}$/.test(digits) ? Number(digits) : undefined;

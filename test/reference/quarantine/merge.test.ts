@@ -14,7 +14,7 @@ import { QUARANTINE_REASONS, REASON_OF, statusesOf } from '#contracts/quarantine
 import { RECORD_STATUSES, type SignedRecord } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
-import { FATES } from '#reference/layers/quarantine/undelivered.ts';
+import { DISPOSITIONS } from '#reference/layers/quarantine/dispositions.ts';
 import { create as createQuarantine } from '#reference/layers/quarantine/quarantine.ts';
 import {
   alice,
@@ -261,11 +261,11 @@ describe('the table of reasons', () => {
     expect(back.toSorted()).toEqual(kept.map(([status]) => status).sort());
   });
 
-  it('has a fate for every refusal of gossip', () => {
+  it('has a disposition for every refusal of gossip', () => {
     for (const event of GOSSIP_EVENTS.filter((each) =>
       /_(mismatch|invalid|malformed)$/.test(each),
     )) {
-      expect(FATES[event].fate).not.toBe('none');
+      expect(DISPOSITIONS[event].kind).not.toBe('none');
     }
   });
 });

@@ -1,4 +1,4 @@
-/** The other questions that a node asks the plain ledger. Each answer is computed from the state, and changes nothing. */
+/** The other queries of the contract. Each answer is computed from the state, and changes nothing. */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type {
   Conflict,

@@ -1,8 +1,8 @@
 /**
- * Undelivered claims: what quarantine makes of each claim that gossip did not deliver to the ledger.
+ * What quarantine does with a claim that gossip did not deliver to the ledger, for each event of gossip.
  *
- * Genuine records and forged ones are kept for the operator. A claim without the shape of a record is not, because it
- * could be anything, of any size.
+ * Genuine records and forged ones are kept for the operator. A claim without the shape of a record is discarded,
+ * because it could be anything, of any size.
  */
 import type { GossipEvent } from '#contracts/effects.ts';
 import { HASH_PATTERN, type Json, type RecordId } from '#contracts/identifiers.ts';
@@ -10,24 +10,28 @@ import type { DiscardStatus } from '#contracts/merge.ts';
 import type { QuarantineStatus } from '#contracts/quarantine.ts';
 
 /** What an event means for the claim that came with it. */
-export type Fate =
-  | { readonly fate: 'discarded'; readonly status: DiscardStatus }
-  | { readonly fate: 'quarantined'; readonly status: QuarantineStatus; readonly proven: boolean }
-  | { readonly fate: 'pending' }
-  /** The event is about no claim. */
-  | { readonly fate: 'none' };
+export type Disposition =
+  | { readonly kind: 'discarded'; readonly status: DiscardStatus }
+  | { readonly kind: 'quarantined'; readonly status: QuarantineStatus; readonly proven: boolean }
+  | { readonly kind: 'pending' }
+  /** The event is not about a claim. */
+  | { readonly kind: 'none' };
 
-const NONE: Fate = { fate: 'none' };
-const discarded = (status: DiscardStatus): Fate => ({ fate: 'discarded', status });
-const forged = (status: QuarantineStatus): Fate => ({
-  fate: 'quarantined',
+const NONE: Disposition = { kind: 'none' };
+const discarded = (status: DiscardStatus): Disposition => ({ kind: 'discarded', status });
+const forged = (status: QuarantineStatus): Disposition => ({
+  kind: 'quarantined',
   status,
   proven: false,
 });
-const genuine = (status: QuarantineStatus): Fate => ({ fate: 'quarantined', status, proven: true });
+const genuine = (status: QuarantineStatus): Disposition => ({
+  kind: 'quarantined',
+  status,
+  proven: true,
+});
 
-/** Every event of gossip. The type checker finds a missing one. */
-export const FATES: { readonly [Event in GossipEvent]: Fate } = {
+/** The table has every event of gossip, so the type checker reports a new event that is missing here. */
+export const DISPOSITIONS: { readonly [Event in GossipEvent]: Disposition } = {
   record_malformed: discarded('malformed'),
   record_topic_unknown: discarded('topic_unknown'),
   record_duplicate: discarded('duplicate'),
@@ -39,11 +43,11 @@ export const FATES: { readonly [Event in GossipEvent]: Fate } = {
   // Two smaller children prove the fork already, but somebody may have been shown this one as a payment.
   record_surplus_child: genuine('fork'),
   record_given_up: NONE,
-  // These events come only from topics that forget, and those are no ledgers.
+  // These events come only from topics that delete old records, and a ledger never does.
   record_behind: NONE,
   record_dated_ahead: NONE,
   gap_passed: NONE,
-  ancestors_missing: { fate: 'pending' },
+  ancestors_missing: { kind: 'pending' },
   fork_detected: NONE,
   response_unsolicited: NONE,
   digest_too_often: NONE,
