@@ -1,28 +1,47 @@
-/** The life of a node: start, what it does from time to time, and stop. */
-import type { Cancel } from '#contracts/host.ts';
+/** The lifecycle of a node: start, what it does from time to time, and stop. */
+import type { HomeNotes } from '#contracts/acknowledged.ts';
+import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Listener } from '#contracts/transport.ts';
-import type { NodeOptions } from './options.ts';
-import type { Own } from './authoring/authoring.ts';
+import type { OwnChain } from './authoring/own-chain.ts';
+import type { SigningGuard } from './authoring/signing-guard.ts';
+import type { EffectRunner } from './durable/effect-runner.ts';
+import type { ResumePointWriter } from './durable/resume-point-writer.ts';
+import type { Snapshotter } from './durable/snapshotter.ts';
+import type { Events } from './operator/events.ts';
+import type { Clocks } from './peers/clocks.ts';
 import type { Peering } from './peers/peering.ts';
-import type { Topics } from './topics/topics.ts';
-import type { Output } from './output.ts';
+import type { Steward } from './steward/steward.ts';
+import type { PrivateTopics } from './topics/private/private-topics.ts';
+import type { TopicPeers } from './topics/topic-peers.ts';
 
-/** How often the node checks who may read each topic. Trust may have expired since, and no event says so. */
+/** How often the node checks who may read each topic. Trust may have expired since, and no event reports that. */
 const REVIEW_MS = 5_000;
 
-export interface Life extends Pick<Node, 'start' | 'stop'> {
+export interface LifecycleOptions {
+  readonly host: Pick<Host, 'after' | 'transport' | 'store'>;
+  readonly notes: HomeNotes | undefined;
+  readonly events: Pick<Events, 'watch'>;
+  readonly effectRunner: Pick<EffectRunner, 'stop'>;
+  readonly resumePointWriter: Pick<ResumePointWriter, 'start' | 'stop'>;
+  readonly clocks: Pick<Clocks, 'review'>;
+  readonly guard: Pick<SigningGuard, 'start'>;
+  readonly ownChain: Pick<OwnChain, 'stop'>;
+  readonly steward: Pick<Steward, 'start' | 'stop'>;
+  readonly topicPeers: Pick<TopicPeers, 'start' | 'review'>;
+  readonly privateTopics: Pick<PrivateTopics, 'review'>;
+  readonly snapshotter: Pick<Snapshotter, 'start' | 'stop'>;
+  readonly peering: Pick<Peering, 'accept' | 'add' | 'stop'>;
+}
+
+export interface Lifecycle extends Pick<Node, 'start' | 'stop'> {
   /** The address on which the node listens; undefined before `start`. */
   readonly address: () => string | undefined;
 }
 
-export const createLife = (
-  { host, notes }: NodeOptions,
-  { performer, telling, pointKeeper }: Output,
-  { clocks, ownChain, steward }: Own,
-  { topicPeers, privateTopics, keeper }: Topics,
-  peering: Peering,
-): Life => {
+export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
+  const { host, notes, events, effectRunner, resumePointWriter, clocks, guard } = options;
+  const { ownChain, steward, topicPeers, privateTopics, snapshotter, peering } = options;
   let listener: Listener | undefined;
   let reviewing: Cancel | undefined;
 
@@ -38,31 +57,33 @@ export const createLife = (
   /** Ends everything that runs by itself. Called if the store fails, and when the node stops. */
   const end = (): void => {
     reviewing?.();
-    pointKeeper.stop();
+    resumePointWriter.stop();
     ownChain.stop();
     steward.stop();
-    performer.stop();
+    effectRunner.stop();
     peering.stop();
   };
 
-  telling.watch(({ event }) => {
+  events.watch(({ event }) => {
     if (event === 'failed') end();
   });
 
   return {
     address: () => listener?.address,
     async start(listen, known) {
+      guard.start();
+      resumePointWriter.start();
       listener = await host.transport.listen(listen, (link) => peering.accept(link));
       topicPeers.start();
       review();
-      keeper.begin();
+      snapshotter.start();
       steward.start();
       for (const candidate of known) peering.add(candidate);
       return listener.address;
     },
     async stop() {
       end();
-      await keeper.stop();
+      await snapshotter.stop();
       await listener?.close();
       await host.transport.close();
       await host.store.close();

@@ -1,13 +1,14 @@
 /**
- * The node: layers that decide, and around them a store, links to peers, and an operator who asks.
+ * The node: layers that decide, and around them a store, links to peers, and an operator.
  *
- * `createNode` makes a node in stages. Each stage gets the ones above it. The host and the layers are arguments:
- * the simulator passes another host, and a learner passes a layer of a lab.
+ * `createNode` makes the parts of a node in six stages, and each call lists all that its part gets. The host and the
+ * layers are arguments: the simulator passes another host, and a learner passes a layer of a lab.
  *
  * One payment, from `npm run node pay` on Bob's node to a balance on Alice's:
  *
- *   operations/payments/pay-command.ts  reads the words, and sends them to Bob's running node
+ *   operations/payments/pay-command.ts  parses the command, and sends it to Bob's running node
  *   operations/payments/pay.ts          turns names and amounts into DIDs and minor units, and calls `pay`
+ *   api.ts                              shows which part serves `pay`, and each other member of a node
  *   authoring/statements.ts             chooses what to sign, and the topic
  *   authoring/publisher.ts              waits until the node knows all records that Bob's key has signed. If two
  *                                       records had one number, Bob's account would stop
@@ -26,170 +27,247 @@
  *   layers/gossip/gossip.ts             `receive` checks each record and turns it into effects again. They are
  *                                       performed as above, and Alice's ledger has the new balances
  */
-import type { Host } from '#contracts/host.ts';
+import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import type { Search } from '#contracts/surroundings.ts';
 import { asJson } from '#contracts/records.ts';
+import { createApi } from './api.ts';
+import { createAuthoring } from './authoring/authoring.ts';
 import { createDecisions } from './currencies/decisions.ts';
 import { createFollowing } from './currencies/following.ts';
-import { createLife } from './lifecycle.ts';
-import { remember } from './startup.ts';
+import { createLifecycle } from './lifecycle.ts';
+import { withMetrics } from './operator/counters.ts';
+import { registerGauges } from './operator/gauges.ts';
 import { createImporting } from './operator/importing.ts';
-import { createMetering } from './operator/counters.ts';
-import { observeNode } from './operator/gauges.ts';
 import { createNodeQuarantine } from './operator/quarantine.ts';
-import { createQuestions } from './operator/queries.ts';
+import { createQueries } from './operator/queries.ts';
 import type { NodeOptions } from './options.ts';
-import { createOwn } from './authoring/authoring.ts';
-import { createPeers } from './peers/peers.ts';
-import { createTopics } from './topics/topics.ts';
 import { createOutput } from './output.ts';
+import { createClocks } from './peers/clocks.ts';
+import { createPeers } from './peers/peers.ts';
+import { restoreStack } from './startup.ts';
+import { createTopics } from './topics/topics.ts';
 
-/** Opens the store, reads back what it holds and checks it. Rejects with Faults of the store. */
-export const createNode = async (given: NodeOptions): Promise<Node> => {
-  const metering = createMetering(given.signer.did, given.host);
-  // A spread would lose what a wrapped host inherits.
-  const metered = { store: metering.store(given.host.store) };
-  const options = { ...given, host: Object.assign(Object.create(given.host) as Host, metered) };
+/** Reads back what the store holds, checks it, and makes a node of it. Rejects with Faults of the store. */
+export const createNode = async (options: NodeOptions): Promise<Node> => {
+  const { network, signer, layers, settings, commandLines, notes, snapshots } = options;
+  const self = signer.did;
+  const { host, counters } = withMetrics(options.host, self);
 
-  // The layers, each with the layers that it needs, and what they knew when this node stopped.
-  const { stack, memory } = await remember(options);
-  // Performs what the layers decide: first the store, then the network.
-  const output = createOutput(options, stack, memory, metering);
-  // Signs records with the key of this node.
-  const own = createOwn(options, stack, memory, output);
-  // Answers the operator, and opens topics.
-  const questions = createQuestions({
-    ...stack,
-    gossips: memory.gossips,
-    latestNow: () => own.clocks.possible().latest,
+  // 1. The layers, with what they knew when this node stopped.
+  const { stack, restored } = await restoreStack({
+    host,
+    network,
+    signer,
+    layers,
+    settings,
+    commandLines,
+    notes,
+    verify: options.verify,
+    coordination: options.coordination,
   });
-  const topics = createTopics(options, stack, memory, output, own, questions);
-  // Opens the ledgers of currencies that the stewards add.
+  const { content, frames, records, store, policies, reconciliation } = stack;
+  const { ledger, council, trust, quarantine } = stack;
+  const { gossips, attestations } = restored;
+
+  // 2. Output: what the layers decide goes first to the store, and then to the network.
+  const output = createOutput({
+    self,
+    host,
+    counters,
+    notes,
+    pageRecords: options.pageRecords,
+    content,
+    frames,
+    store,
+    ledger,
+    council,
+    trust,
+    quarantine,
+    gossips,
+    attestations,
+    repairs: restored.repairs,
+    point: restored.point,
+  });
+  const { effectRunner, resumePointWriter, events, sending, byteQuotas, home, peers } = output;
+
+  // 3. Authoring: signs records with the key of this node. Their dates depend on the clocks of peers too.
+  const isStranger = (peer: Did): boolean => trust.classOf(peer) === 'Isolated';
+  const clocks = createClocks({ host, isStranger, emit: events.emit });
+  const { guard, ownChain, author, publish, statements, freeze, steward } = createAuthoring({
+    host,
+    network,
+    signer,
+    settings,
+    commandLines,
+    records,
+    unsigned: stack.unsigned,
+    store,
+    ledger,
+    council,
+    trust,
+    reconciliation,
+    gossips,
+    attestations,
+    clocks,
+    home,
+    effectRunner,
+    whenOwnChecked: resumePointWriter.whenOwnChecked,
+    peers,
+    send: sending.send,
+    emit: events.emit,
+  });
+
+  // 4. Topics: what they hold, which ones are open, and who takes part. Each added currency is a topic too.
+  const queries = createQueries({
+    content,
+    records,
+    store,
+    policies,
+    reconciliation,
+    ledger,
+    council,
+    gossips,
+    history: stack.history,
+    openBooks: stack.openBooks,
+    latestNow: () => clocks.possible().latest,
+  });
+  const topics = createTopics({
+    self,
+    host,
+    lastSnapshot: options.coordination,
+    snapshots,
+    records,
+    store,
+    trust,
+    policies,
+    gossipFor: stack.gossipFor,
+    gossips,
+    privateStorage: restored.privateStorage,
+    effectRunner,
+    peers,
+    sending,
+    events,
+    guard,
+    author,
+    publish,
+    publishNote: statements.publish,
+    queries,
+  });
+  const { topicPeers, privateTopics, snapshotter } = topics;
   const following = createFollowing({
-    ...stack,
-    ...memory,
-    ...output,
-    host: options.host,
-    founding: options.network.genesis,
-    topicPeers: topics.topicPeers,
-    watch: output.telling.watch,
-    changed: topics.keeper.changed,
+    host,
+    founding: network.genesis,
+    council,
+    ledger,
+    gossips,
+    unfollowed: restored.unfollowed,
+    addedLedgers: restored.addedLedgers,
+    effectRunner,
+    topicPeers,
+    watch: events.watch,
+    onChange: snapshotter.markDirty,
   });
-  // Links to peers. Their messages need everything above.
-  const { peering, foreigners } = createPeers(options, stack, memory, output, own, topics);
 
-  const life = createLife(options, output, own, topics, peering);
-  const { performer, telling } = output;
-  const { host, network, signer, snapshots } = options;
-  const { gossips, attestations } = memory;
-  const { ledger, council, trust } = stack;
-  observeNode({
+  // 5. Peers: links, and the messages that arrive on them.
+  const { peering, foreigners } = createPeers({
+    host,
+    network: network.id,
+    signer,
+    settings,
+    counters,
+    content,
+    frames,
+    records,
+    trust,
+    isStranger,
+    gossips,
+    sessions: output.sessions,
+    home,
+    conductReports: output.conductReports,
+    byteQuotas,
+    send: sending.send,
+    effectRunner,
+    events,
+    clocks,
+    guard,
+    ownChain,
+    topicPeers,
+    privateTopics,
+    performRemote: topics.performRemote,
+  });
+
+  // 6. The operator: starts and stops the node, watches it, and gives it orders.
+  const lifecycle = createLifecycle({
+    host,
+    notes,
+    events,
+    effectRunner,
+    resumePointWriter,
+    clocks,
+    guard,
+    ownChain,
+    steward,
+    topicPeers,
+    privateTopics,
+    snapshotter,
+    peering,
+  });
+  registerGauges({
     telemetry: host.telemetry,
     gossips,
     ledger,
     council,
-    peers: output.peers,
-    quarantined: () => stack.quarantine.count(host.now()),
-    draws: (peer) => output.allowances.left(host.monotonic(), peer),
+    peers,
+    quarantined: () => quarantine.count(host.now()),
+    quotaLeft: (peer) => byteQuotas.left(host.monotonic(), peer),
+  });
+  const decisions = createDecisions({ founding: network.genesis, ledger, council, gossips });
+  const { write, performAndWait } = effectRunner;
+  const merges = createNodeQuarantine({ quarantine, host, gossips, write, performAndWait });
+  const importRecords = createImporting({
+    host,
+    gossips,
+    currencies: following.currencies,
+    performAndWait(topic, effects) {
+      guard.beforeRemoteEffects(effects);
+      return performAndWait(topic, effects);
+    },
   });
 
-  // Records whose ancestors were lost try to enter again. They may have to wait for them.
+  // Stored records whose ancestors were lost try to enter again. They may have to wait for them.
   for (const [topic, gossip] of gossips) {
-    const records = memory.aside.filter((record) => record.topic === topic).map(asJson);
-    if (records.length > 0) performer.perform(topic, gossip.import(host.monotonic(), records));
+    const aside = restored.aside.filter((record) => record.topic === topic).map(asJson);
+    if (aside.length > 0) effectRunner.perform(topic, gossip.import(host.monotonic(), aside));
   }
 
-  let search: Search | undefined;
-
-  return {
-    did: signer.did,
-    isDid: stack.isDid,
-    get network() {
-      return { ...network, genesis: following.genesis() };
-    },
-    currencies: following.currencies,
-    follow: following.follow,
-    decisions: createDecisions({
-      ...stack,
-      founding: network.genesis,
-      gossips,
-    }),
-    get address() {
-      return life.address();
-    },
-    start(listen, known) {
-      own.guard.begin();
-      output.pointKeeper.begin();
-      return life.start(listen, known);
-    },
-    stop: life.stop,
-
-    ...own.statements,
-    council: own.steward,
-    freeze: own.freeze,
-    home: own.guard.view,
-    isChecking: output.pointKeeper.isChecking,
-    check: output.pointKeeper.check,
-    claim: own.guard.claim,
-    trust: (peer) => attestations.view(peer),
-    trusted: () => trust.trusted().map((peer) => attestations.view(peer)),
-
-    ...questions,
-    ...topics.named,
-    ...createNodeQuarantine({ ...stack, ...performer, host, gossips }),
-    balances: (topic) => ledger.balances(topic),
-    credit: (topic, account) => ledger.credit(topic, account),
-    verdict: (id) => ledger.verdict(id),
-    imported: createImporting({
-      host,
-      gossips,
-      currencies: following.currencies,
-      performed(topic, effects) {
-        own.guard.bringing(effects);
-        return performer.performed(topic, effects);
-      },
-    }),
-
-    snapshots,
-    coordination: topics.coordination,
-    async keep() {
-      await topics.privateTopics.saved();
-      await topics.keeper.keep();
-    },
-
+  return createApi({
+    self,
+    network,
     telemetry: host.telemetry,
-    watch: telling.watch,
-    counters: telling.counters,
-
-    peers: peering.peers,
-    meet: peering.add,
-    lose: peering.drop,
-    unlike(did, address) {
-      // Somebody else may claim to be a peer that this node is linked with.
-      if (peering.peers().some((peer) => peer.did === did)) return;
-      foreigners.meet({ did, address, proven: false, side: 'dialler', network: undefined });
-    },
-    searching(now) {
-      if (JSON.stringify(now) === JSON.stringify(search)) return;
-      search = now;
-      telling.tell({ event: 'searching', search: now });
-    },
-    get search() {
-      return search;
-    },
-    foreigners: foreigners.list,
-    dials: peering.dials,
-    clock: own.clocks.view,
-    now: () => own.clocks.possible().earliest,
-    dated(entry) {
-      const { timestamp } = stack.store.read(entry)!;
-      return { timestamp, cause: own.clocks.dateCause(timestamp) };
-    },
-    cut: peering.cut,
-    heal: peering.heal,
-    get cutPeers() {
-      return peering.cutPeers;
-    },
-  };
+    snapshots,
+    isDid: stack.isDid,
+    store,
+    ledger,
+    trust,
+    attestations,
+    events,
+    resumePointWriter,
+    clocks,
+    guard,
+    statements,
+    freeze,
+    steward,
+    queries,
+    named: topics.named,
+    coordination: topics.coordination,
+    privateTopics,
+    snapshotter,
+    following,
+    decisions,
+    peering,
+    foreigners,
+    lifecycle,
+    merges,
+    importRecords,
+  });
 };

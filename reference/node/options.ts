@@ -6,6 +6,7 @@ import type { Network } from '#contracts/node.ts';
 import type { Records, Signer } from '#contracts/records.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
+import type { CommandLines } from './command-lines.ts';
 
 export interface NodeOptions {
   readonly host: Host;
@@ -13,14 +14,16 @@ export interface NodeOptions {
   readonly signer: Signer;
   readonly layers: NodeLayers;
   readonly settings: NodeSettings;
+  /** The commands that refusals and warnings recommend to the operator. */
+  readonly commandLines: CommandLines;
   /** See RecordsOptions. The simulator remembers checked signatures. */
-  readonly verify?: Records['verify'];
+  readonly verify?: Records['verify'] | undefined;
   /** From the last snapshot: topics, subscriptions, and the ends of the own chain. */
-  readonly coordination?: CoordinationState;
+  readonly coordination?: CoordinationState | undefined;
   /** Stores the next snapshots. By default none are made. */
   readonly snapshots?: SnapshotStore;
   /** Notes next to the store. Without them, a node does not notice lost records or a copied directory. */
-  readonly notes?: HomeNotes;
+  readonly notes?: HomeNotes | undefined;
   /** Records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

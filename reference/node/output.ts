@@ -8,21 +8,50 @@
  *   peers/conduct-reports.ts        what a peer did wrong is reported to the trust layer
  *   operator/events.ts              events go to watchers, counters and the log
  */
-import type { Did, RecordId } from '#contracts/identifiers.ts';
-import type { Verdict } from '#contracts/ledger.ts';
+import type { HomeNotes } from '#contracts/acknowledged.ts';
+import type { Content } from '#contracts/content.ts';
+import type { CouncilLayer } from '#contracts/council.ts';
+import type { Frames } from '#contracts/frames.ts';
+import type { Host, Write } from '#contracts/host.ts';
+import type { Did } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import type { Quarantine } from '#contracts/quarantine.ts';
+import type { TrustLayer } from '#contracts/trust.ts';
+import type { Attestations } from './authoring/attestations.ts';
 import { createAcknowledging, type Acknowledging } from './durable/acknowledging.ts';
-import { createPerformer, type Performer } from './durable/effect-runner.ts';
-import { PAGE_RECORDS } from './durable/resume-point.ts';
-import { createPointKeeper, type PointKeeper } from './durable/resume-point-writer.ts';
-import type { Memory } from './startup.ts';
-import type { Metering } from './operator/counters.ts';
-import { createTelling, type Telling } from './operator/events.ts';
-import type { NodeOptions } from './options.ts';
-import { createAllowances, type Allowances } from './peers/byte-quotas.ts';
+import { createEffectRunner, type EffectRunner } from './durable/effect-runner.ts';
+import type { RecordStore } from './durable/record-store.ts';
+import { PAGE_RECORDS, type ResumePoint } from './durable/resume-point.ts';
+import { createResumePointWriter, type ResumePointWriter } from './durable/resume-point-writer.ts';
+import type { Counters } from './operator/counters.ts';
+import { createEvents, type Events } from './operator/events.ts';
+import { createByteQuotas, type ByteQuotas } from './peers/byte-quotas.ts';
+import { createConductReports, type ConductReports } from './peers/conduct-reports.ts';
 import { createSending, type Sending } from './peers/sending.ts';
 import type { Session } from './peers/session.ts';
-import { createDeeds, type Deeds } from './peers/conduct-reports.ts';
-import type { Stack } from './stack.ts';
+import type { Gossips } from './topics/gossips.ts';
+
+export interface OutputOptions {
+  readonly self: Did;
+  readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'log' | 'store'>;
+  readonly counters: Counters;
+  readonly notes: HomeNotes | undefined;
+  /** Records in a page of the resume point; undefined for the usual number. */
+  readonly pageRecords: number | undefined;
+  readonly content: Pick<Content, 'hash'>;
+  readonly frames: Pick<Frames, 'encode'>;
+  readonly store: RecordStore;
+  readonly ledger: Ledger;
+  readonly council: Pick<CouncilLayer, 'add' | 'entryAdded'>;
+  readonly trust: Pick<TrustLayer, 'budget' | 'mayRead' | 'noted'>;
+  readonly quarantine: Quarantine;
+  readonly gossips: Gossips;
+  readonly attestations: Pick<Attestations, 'onDelivered'>;
+  /** Writes for the first commit, which repair the store. */
+  readonly repairs: readonly Write[];
+  /** The point from which the layers resumed. Undefined if all records were read. */
+  readonly point: ResumePoint | undefined;
+}
 
 export interface Output {
   /** The session of each linked peer. `peers/peering.ts` changes this map, and messages are sent by it. */
@@ -31,73 +60,80 @@ export interface Output {
   readonly peers: () => readonly Did[];
   /** What is noted about the home, the data directory of this node. */
   readonly home: Acknowledging;
-  readonly metering: Metering;
-  readonly deeds: Deeds;
-  readonly telling: Telling;
-  readonly allowances: Allowances;
+  readonly conductReports: ConductReports;
+  readonly events: Events;
+  readonly byteQuotas: ByteQuotas;
   readonly sending: Sending;
-  readonly performer: Performer;
-  readonly pointKeeper: PointKeeper;
+  readonly effectRunner: EffectRunner;
+  readonly resumePointWriter: ResumePointWriter;
 }
 
-export const createOutput = (
-  { host, signer, notes, pageRecords = PAGE_RECORDS }: NodeOptions,
-  stack: Stack,
-  { gossips, attestations, repairs, point }: Memory,
-  metering: Metering,
-): Output => {
-  const { store, ledger, trust } = stack;
+export const createOutput = (options: OutputOptions): Output => {
+  const { self, host, counters, notes, pageRecords = PAGE_RECORDS } = options;
+  const { content, frames, store, ledger, council, trust, quarantine } = options;
+  const { gossips, attestations, repairs, point } = options;
   const { monotonic } = host;
+
+  // To the operator, and to the trust layer.
+  const conductReports = createConductReports({
+    self,
+    trust,
+    monotonic,
+    verdict: (id) => ledger.verdict(id),
+  });
+  const events = createEvents({ host, counters, conductReports });
+
+  // To peers.
+  const sessions = new Map<Did, Session>();
+  const peers = (): readonly Did[] => [...sessions.keys()].sort();
+  const session = (peer: Did): Session | undefined => sessions.get(peer);
+  const byteQuotas = createByteQuotas(trust);
+  const sending = createSending({ frames, counters, trust, byteQuotas, monotonic, session });
+
+  // To the store, and then to both of the above.
   const home = createAcknowledging(host.store, notes, store.tallies);
   home.repair(repairs);
-
-  const verdict = (id: RecordId): Verdict | undefined => ledger.verdict(id);
-  const deeds = createDeeds({ self: signer.did, trust, monotonic, verdict });
-  const telling = createTelling({ host, metering, deeds });
-  const { tell, count } = telling;
-
-  const sessions = new Map<Did, Session>();
-  const allowances = createAllowances(trust);
-  const session = (peer: Did): Session | undefined => sessions.get(peer);
-  const sending = createSending({ ...stack, metering, allowances, monotonic, session });
-
-  const performer = createPerformer({
-    ...stack,
+  const effectRunner = createEffectRunner({
     host,
     gossips,
-    tell,
-    count,
-    merged: metering.merged,
+    ledger,
+    council,
+    quarantine,
+    store,
     commit: home.commit,
-    send: sending.sendInParts,
-    attested: attestations.delivered,
-    failed(error) {
+    send: sending.sendFragmented,
+    emit: events.emit,
+    count: events.count,
+    onDelivered: attestations.onDelivered,
+    onMerged: counters.onMerged,
+    onFailure(error) {
       // It ends the node, and the command that runs it ends with this reason.
       host.log('debug', 'store_failed', { reason: error.message });
-      tell({ event: 'failed', reason: error.message });
+      events.emit({ event: 'failed', reason: error.message });
     },
   });
-  const pointKeeper = createPointKeeper({
-    ...stack,
-    self: signer.did,
+  const resumePointWriter = createResumePointWriter({
+    self,
     host,
+    content,
+    store,
+    ledger,
     gossips,
     point,
     pageRecords,
-    write: performer.write,
-    telling,
+    write: effectRunner.write,
+    events,
   });
-  const peers = (): readonly Did[] => [...sessions.keys()].sort();
+
   return {
     sessions,
     peers,
     home,
-    metering,
-    deeds,
-    telling,
-    allowances,
+    conductReports,
+    events,
+    byteQuotas,
     sending,
-    performer,
-    pointKeeper,
+    effectRunner,
+    resumePointWriter,
   };
 };

@@ -54,8 +54,13 @@ export interface Stack extends Books {
   readonly isDid: (text: string) => boolean;
 }
 
+export type StackOptions = Pick<
+  NodeOptions,
+  'host' | 'network' | 'signer' | 'layers' | 'settings' | 'verify' | 'coordination' | 'notes'
+>;
+
 /** Makes the layers of a node, without any records. */
-export const createStack = (options: NodeOptions): Stack => {
+export const createStack = (options: StackOptions): Stack => {
   const { host, network, signer, layers, settings, verify, coordination } = options;
   const { genesis } = network;
   const self = signer.did;
@@ -80,8 +85,8 @@ export const createStack = (options: NodeOptions): Stack => {
     isAdded: (topic) => isLedger(topic) && !founding.includes(topic),
     open: records.open,
     openUnsigned: unsigned.open,
-    ...(noted && { noted }),
-    ...(coordination && { ownTips: coordination.ownTips }),
+    noted,
+    ownTips: coordination?.ownTips,
   });
   const { read } = store;
 
@@ -102,8 +107,7 @@ export const createStack = (options: NodeOptions): Stack => {
     });
     return { ledger, council, history };
   };
-  const books = openBooks();
-  const { ledger, council } = books;
+  const { ledger, council, history } = openBooks();
 
   const policies = createPolicies(self, [
     ...founding.map(ledgerPolicy),
@@ -148,7 +152,9 @@ export const createStack = (options: NodeOptions): Stack => {
   const quarantine = layers.quarantine({ ledger, records, content, read });
 
   return {
-    ...books,
+    ledger,
+    council,
+    history,
     content,
     frames,
     records,

@@ -1,9 +1,9 @@
 /**
- * Memory: what a node knew when it stopped, read back from its store.
+ * Startup: makes the layers, and restores from the store what they knew when the node stopped.
  *
- * Gossip, ledger and council resume from a stored point, or every record enters them again. Peers can bring back records
- * of topics that forget, so damage there is logged and repaired. Damage in the ledger keeps the node from starting
- * (`durable/restore.ts`).
+ * Gossip, ledger and council resume from a stored point, or every record enters them again. Peers can bring back
+ * records of topics that forget, so damage there is logged and repaired. Damage in the ledger keeps the node from
+ * starting (`durable/restore.ts`).
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -11,23 +11,27 @@ import type { Write } from '#contracts/host.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { SHARED_NAME_MAX } from '#contracts/topics.ts';
-import { claimStore } from './durable/store-identity.ts';
-import { DROP_POINT, hasPoint, resumeFromPoint, type Point } from './durable/resume-point.ts';
+import { checkStoreIdentity } from './durable/store-identity.ts';
+import { DROP_POINT, hasPoint, resumeFromPoint, type ResumePoint } from './durable/resume-point.ts';
 import { restore } from './durable/restore.ts';
 import { addedAmong, readUnfollowed } from './currencies/following.ts';
-import type { NodeOptions } from './options.ts';
+import type { CommandLines } from './command-lines.ts';
 import { restoreQuarantine } from './operator/quarantine.ts';
 import { createAttestations, type Attestations } from './authoring/attestations.ts';
-import { createStack, type Stack } from './stack.ts';
+import { createStack, type Stack, type StackOptions } from './stack.ts';
 import { createAddedLedgers, type AddedLedgers } from './currencies/added-ledgers.ts';
 import { openedBefore } from './topics/policies.ts';
-import { createShelf, type Shelf } from './topics/private/storage.ts';
+import { createPrivateStorage, type PrivateStorage } from './topics/private/storage.ts';
 
-export interface Memory {
+export interface StartupOptions extends StackOptions {
+  readonly commandLines: CommandLines;
+}
+
+/** What was read from the store, besides the state of the layers. */
+export interface Restored {
   /** The gossip of each open topic, with its records. */
   readonly gossips: Map<Topic, Gossip>;
-  /** Private topics. */
-  readonly shelf: Shelf;
+  readonly privateStorage: PrivateStorage;
   readonly attestations: Attestations;
   /** Records whose ancestors were lost. They try to enter their topic again. */
   readonly aside: readonly SignedRecord[];
@@ -37,53 +41,78 @@ export interface Memory {
   /** Writes for the first commit, which repair the store. */
   readonly repairs: readonly Write[];
   /** The point from which the layers resumed. Undefined if all records were read. */
-  readonly point: Point | undefined;
+  readonly point: ResumePoint | undefined;
+}
+
+export interface RestoredStack {
+  readonly stack: Stack;
+  readonly restored: Restored;
 }
 
 /**
  * Makes the layers, and fills them. Rejects with a Fault if the store cannot be read, is of another network, or
  * contradicts itself.
  */
-export const remember = async (
-  options: NodeOptions,
-): Promise<{ readonly stack: Stack; readonly memory: Memory }> => {
+export const restoreStack = async (options: StartupOptions): Promise<RestoredStack> => {
   const { host, network, signer } = options;
-  const claim = claimStore(host.store, network.id, signer.did);
-  const filled = async (isResuming: boolean, repairs: readonly Write[]) => {
-    const stack = createStack(options);
-    const memory = await fill(options, stack, isResuming);
-    return { stack, memory: { ...memory, repairs: [...repairs, ...memory.repairs] } };
-  };
-  if (!hasPoint(host.store)) return filled(false, claim);
+  const repairs = checkStoreIdentity(host.store, network.id, signer.did);
+  if (!hasPoint(host.store)) return fillNewStack(options, { isResuming: false, repairs });
   try {
-    return await filled(true, claim);
+    return await fillNewStack(options, { isResuming: true, repairs });
   } catch (error) {
-    // If the store is at fault and not the point, the second try says so.
+    // If the store is at fault and not the point, the second attempt fails too.
     host.log('info', 'point_unused', { reason: messageOf(error) });
-    return filled(false, [...claim, DROP_POINT]);
+    return fillNewStack(options, { isResuming: false, repairs: [...repairs, DROP_POINT] });
   }
 };
 
-const fill = async (
-  { host, network, signer, coordination }: NodeOptions,
-  stack: Stack,
-  isResuming: boolean,
-): Promise<Memory> => {
-  const self = signer.did;
-  const { content, records, store, policies, ledger, council, trust, quarantine } = stack;
+interface Attempt {
+  /** Whether the layers begin at the resume point. Otherwise all records are read. */
+  readonly isResuming: boolean;
+  /** Repairs that are known before the records are read. */
+  readonly repairs: readonly Write[];
+}
 
-  const shelf = createShelf({ self, host, content, network: network.id, records, trust });
-  await shelf.load();
+const fillNewStack = async (options: StartupOptions, attempt: Attempt): Promise<RestoredStack> => {
+  const { host, network, signer, layers, settings, verify, coordination, notes } = options;
+  const { commandLines } = options;
+  const self = signer.did;
+  const stack = createStack({
+    host,
+    network,
+    signer,
+    layers,
+    settings,
+    verify,
+    coordination,
+    notes,
+  });
+  const { content, records, store, policies, gossipFor, ledger, council, trust, quarantine } =
+    stack;
+
+  // Which topics are open.
+  const privateStorage = createPrivateStorage({
+    self,
+    host,
+    content,
+    network: network.id,
+    records,
+    trust,
+    commandLines,
+  });
+  await privateStorage.load();
   const opened = openedBefore(coordination?.topics ?? [], (topic) => {
     const reason = `peers refuse a name of more than ${SHARED_NAME_MAX} characters, so this topic stays on this node`;
     host.log('warn', 'topic_local', { topic, reason });
   });
-  for (const policy of [...shelf.adopt(opened), ...shelf.policies()]) policies.put(policy);
-  const gossips = new Map(policies.all().map((policy) => [policy.topic, stack.gossipFor(policy)]));
+  for (const policy of [...privateStorage.adopt(opened), ...privateStorage.policies()])
+    policies.put(policy);
+  const gossips = new Map(policies.all().map((policy) => [policy.topic, gossipFor(policy)]));
 
+  // The records of these topics, and of added currencies.
   const restoring = host.telemetry.span('node.restore');
   council.resume(store.acceptedCount());
-  const resumed = isResuming
+  const resumed = attempt.isResuming
     ? resumeFromPoint({ content, gossips, ledger }, host.store)
     : undefined;
   const { aside, repairs, ...damage } = await restore(store, gossips, ledger, council, resumed);
@@ -91,7 +120,7 @@ const fill = async (
     host.log('warn', 'remembered_damaged', damage);
   }
   const unfollowed = await readUnfollowed(host.store);
-  const addedLedgers = createAddedLedgers({ ...stack, gossips });
+  const addedLedgers = createAddedLedgers({ policies, gossips, gossipFor, store, ledger });
   const left = addedAmong(council.succession.genesis(), network.genesis)
     .filter((name) => !unfollowed.has(name))
     .flatMap((name) => addedLedgers.open(ledgerTopic(name)));
@@ -99,19 +128,22 @@ const fill = async (
     records: [...gossips.values()].reduce((sum, each) => sum + each.knowledge.count, 0),
   });
 
+  // What is stored apart from the topics.
   const { read } = store;
   const attestations = createAttestations({ self, host, content, records, trust, gossips, read });
   await attestations.load();
   const { damaged, writes: cleaning } = await restoreQuarantine(host.store, quarantine);
   if (damaged > 0) host.log('warn', 'quarantine_damaged', { damaged });
-  return {
+
+  const restored: Restored = {
     gossips,
-    shelf,
+    privateStorage,
     attestations,
     aside: [...aside, ...left],
     unfollowed,
     addedLedgers,
-    repairs: [...repairs, ...cleaning],
+    repairs: [...attempt.repairs, ...repairs, ...cleaning],
     point: resumed?.point,
   };
+  return { stack, restored };
 };

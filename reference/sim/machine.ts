@@ -12,6 +12,7 @@ import type { NodeSettings } from '#contracts/settings.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import type { Telemetry } from '#contracts/telemetry.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import type { Observed } from './checkers.ts';
 import { createDisk, type Disk } from './disk.ts';
 import { CURRENCY } from './founding.ts';
@@ -178,6 +179,7 @@ export const createMachine = (
         signer,
         layers: programs.layersOf(index),
         settings: programs.settings,
+        commandLines,
         verify,
         ...(coordination && { coordination }),
       });

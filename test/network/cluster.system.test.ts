@@ -16,6 +16,7 @@ import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, TOPIC, type Cluster } from '#reference/sim/cluster.ts';
@@ -62,6 +63,7 @@ const start = async (index: number): Promise<Real> => {
     signer,
     layers: referenceLayers,
     settings: readSettings({ helloTimeoutMs: 800, redialMsMin: 50, redialMsMax: 200 }),
+    commandLines,
   });
   closers.push(() => node.stop());
   const left: Did[] = [];

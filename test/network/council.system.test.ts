@@ -12,6 +12,7 @@ import { createHost } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
@@ -45,6 +46,7 @@ const start = async (index: number, known: readonly Candidate[]): Promise<Node> 
     signer: createSigner(seed),
     layers: referenceLayers,
     settings: readSettings({ redialMsMin: 50, redialMsMax: 200, councilTurnMs: 500 }),
+    commandLines,
   });
   closers.push(() => node.stop());
   await node.start('127.0.0.1:0', known);

@@ -38,9 +38,9 @@ const scene = () => {
     log: () => {},
   };
   const isStranger = (peer: Did): boolean => peer === eve;
-  const clocks = createClocks({ host, isStranger, tell: (event) => told.push(event) });
+  const clocks = createClocks({ host, isStranger, emit: (event) => told.push(event) });
   const hear = (peer: Did, aheadMs = 0): void =>
-    clocks.heard(peer, nonceAt(realMs + aheadMs, randomBytes(16)));
+    clocks.onNonce(peer, nonceAt(realMs + aheadMs, randomBytes(16)));
   const pass = (milliseconds: number): void => {
     realMs += milliseconds;
     awakeMs += milliseconds;
@@ -128,7 +128,7 @@ describe('the clocks of peers', () => {
   it('say nothing with random nonces, as nodes of earlier versions send them', () => {
     const { clocks, pass, told } = scene();
     for (let time = 0; time < 2_000; time += 1) {
-      clocks.heard(ben, randomBytes(16).toString('base64url'));
+      clocks.onNonce(ben, randomBytes(16).toString('base64url'));
       pass(2_000);
     }
     expect(told()).toEqual([]);

@@ -5,7 +5,7 @@ import type { Digest } from '#contracts/messages.ts';
 import {
   CATCHING_UP_MS_MAX,
   createOwnChain,
-  HEARING_MS_MAX,
+  DIGEST_WAIT_MS_MAX,
 } from '#reference/node/authoring/own-chain.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { HOURS, nonceOf, signerOf } from '#test/support/village.ts';
@@ -40,7 +40,7 @@ const chain = () => {
     peers: () => [ben, mallory],
     lengthOf: () => length,
     needsWitness: () => false,
-    isAsking: () => false,
+    isRecovering: () => false,
   });
   /** When it may sign, from now on. */
   const signs = () => {
@@ -58,15 +58,15 @@ const chain = () => {
 describe('an author after a start', () => {
   it('signs at once when everybody has said that they know no more', () => {
     const { own, signs } = chain();
-    own.heard(ben, digest(3));
-    own.heard(mallory, digest(0));
+    own.onDigest(ben, digest(3));
+    own.onDigest(mallory, digest(0));
     expect(signs()).toEqual([0]);
   });
 
   it('waits for what somebody knows more, until it came', () => {
     const { own, scheduler, signs, grow } = chain();
-    own.heard(ben, digest(5));
-    own.heard(mallory, digest(0));
+    own.onDigest(ben, digest(5));
+    own.onDigest(mallory, digest(0));
     const at = signs();
     scheduler.runUntil(3_000);
     expect(at).toEqual([]);
@@ -77,31 +77,31 @@ describe('an author after a start', () => {
 
   it('is held up by a peer that is silent for a while and no longer', () => {
     const { own, scheduler, signs } = chain();
-    own.heard(ben, digest(3));
+    own.onDigest(ben, digest(3));
     const at = signs();
-    scheduler.runUntil(HEARING_MS_MAX - 1);
+    scheduler.runUntil(DIGEST_WAIT_MS_MAX - 1);
     expect(at).toEqual([]);
-    scheduler.runUntil(HEARING_MS_MAX + 200);
+    scheduler.runUntil(DIGEST_WAIT_MS_MAX + 200);
     expect(at).toHaveLength(1);
   });
 
   it('is held up by a liar once and no longer, however much it claims and however often', () => {
     const { own, scheduler, logged, signs } = chain();
-    own.heard(mallory, digest(2 ** 53 - 1));
+    own.onDigest(mallory, digest(2 ** 53 - 1));
     const at = signs();
     scheduler.runUntil(CATCHING_UP_MS_MAX - 1);
-    own.heard(mallory, digest(2 ** 53 - 1));
+    own.onDigest(mallory, digest(2 ** 53 - 1));
     expect(at).toEqual([]);
     scheduler.runUntil(CATCHING_UP_MS_MAX + 200);
     expect([at.length, logged]).toEqual([1, ['own_chain_behind']]);
     // From then on nothing that anybody claims is waited for.
-    own.heard(mallory, digest(2 ** 53 - 1));
+    own.onDigest(mallory, digest(2 ** 53 - 1));
     expect(signs()).toEqual([scheduler.now()]);
   });
 
   it('that stops meanwhile is told, and leaves no timer', () => {
     const { own, scheduler, signs } = chain();
-    own.heard(mallory, digest(9));
+    own.onDigest(mallory, digest(9));
     const at = signs();
     own.stop();
     expect([at, scheduler.pending]).toEqual([[-1], 0]);

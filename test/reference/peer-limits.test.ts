@@ -1,4 +1,4 @@
-/** Rate limits and deeds: which messages of a peer are taken, and what is held against it. */
+/** Rate limits and conduct reports: which messages of a peer are taken, and what is held against it. */
 import { describe, expect, it } from 'vitest';
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import { GOSSIP_EVENTS } from '#contracts/effects.ts';
@@ -7,8 +7,8 @@ import type { LedgerStatus } from '#contracts/ledger.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS, type Deed } from '#contracts/trust.ts';
-import { createRateLimits, SUBSCRIPTION_WORDS_MAX } from '#reference/node/peers/rates.ts';
-import { createDeeds } from '#reference/node/peers/conduct-reports.ts';
+import { createRateLimits, SUBSCRIPTION_MESSAGES_MAX } from '#reference/node/peers/rates.ts';
+import { createConductReports } from '#reference/node/peers/conduct-reports.ts';
 import { trusting } from '#test/support/attesting.ts';
 import { HOURS, inventedId, nonceOf, signerOf, write } from '#test/support/village.ts';
 
@@ -76,10 +76,10 @@ describe('rate limits', () => {
     (type) => {
       const { limits, clock, heard } = limitsOf();
       expect(heard(ann.did, words.announce, BURST)).toBe(BURST);
-      expect(heard(ann.did, words[type], 1_000)).toBe(SUBSCRIPTION_WORDS_MAX);
+      expect(heard(ann.did, words[type], 1_000)).toBe(SUBSCRIPTION_MESSAGES_MAX);
       clock.now = 5_000;
       expect(heard(ann.did, words[type], 1_000)).toBe(10);
-      limits.disconnected(ann.did);
+      limits.onDisconnected(ann.did);
       expect(heard(ann.did, words[type], 1)).toBe(1);
     },
   );
@@ -98,7 +98,7 @@ describe('rate limits', () => {
 /** Reports of deeds, and what trust noted, by who did them. */
 const reportsOf = (status: LedgerStatus = 'accepted') => {
   const deeds: [Did, Deed][] = [];
-  const reports = createDeeds({
+  const reports = createConductReports({
     self: ann.did,
     trust: { noted: (_now, peer, deed) => void deeds.push([peer, deed]) },
     monotonic: () => 0,
@@ -107,7 +107,7 @@ const reportsOf = (status: LedgerStatus = 'accepted') => {
   return { reports, deeds };
 };
 
-describe('deeds', () => {
+describe('conduct reports', () => {
   it('holds against a peer what only it can have done, and nothing else that is counted', () => {
     const blamed: { readonly [Event in GossipEvent]?: Deed } = {
       record_malformed: 'malformed',
@@ -122,25 +122,25 @@ describe('deeds', () => {
     };
     for (const event of GOSSIP_EVENTS) {
       const { reports, deeds } = reportsOf();
-      reports.counted(event, ben.did);
+      reports.onCounted(event, ben.did);
       expect(deeds).toEqual(blamed[event] ? [[ben.did, blamed[event]]] : []);
     }
   });
 
   it('holds nothing against nobody, or against this node itself: it may import any file', () => {
     const { reports, deeds } = reportsOf();
-    for (const who of [undefined, ann.did]) reports.counted('record_signature_invalid', who);
+    for (const who of [undefined, ann.did]) reports.onCounted('record_signature_invalid', who);
     expect(deeds).toEqual([]);
   });
 
   it('forgives what comes too late of an answer that was given up, and no more than that', () => {
     const { reports, deeds } = reportsOf();
-    reports.counted('pull_timed_out', ben.did);
-    for (let frame = 0; frame < 40; frame++) reports.counted('response_unsolicited', ben.did);
+    reports.onCounted('pull_timed_out', ben.did);
+    for (let frame = 0; frame < 40; frame++) reports.onCounted('response_unsolicited', ben.did);
     expect(deeds).toHaveLength(40 - 32);
-    reports.counted('pull_timed_out', ben.did);
-    reports.disconnected(ben.did);
-    reports.counted('response_unsolicited', ben.did);
+    reports.onCounted('pull_timed_out', ben.did);
+    reports.onDisconnected(ben.did);
+    reports.onCounted('response_unsolicited', ben.did);
     expect(deeds).toHaveLength(9);
   });
 
@@ -156,11 +156,11 @@ describe('deeds', () => {
       { effect: 'deliver', record },
     ];
     const { reports, deeds } = reportsOf(status);
-    reports.brought(ben.did, effects);
+    reports.afterRemoteEffects(ben.did, effects);
     expect(deeds.map(([, deed]) => deed)).toEqual(expected);
     // Whoever passes it on has done a service.
     deeds.length = 0;
-    reports.brought(signerOf('cem').did, effects);
+    reports.afterRemoteEffects(signerOf('cem').did, effects);
     expect(deeds.map(([, deed]) => deed)).toEqual(['served']);
   });
 });

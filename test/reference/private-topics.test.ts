@@ -11,7 +11,7 @@ import {
 } from '#contracts/topics.ts';
 import { printTopics } from '#reference/operations/topics/commands.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { createBook } from '#reference/node/topics/private/registry.ts';
+import { createRegistry } from '#reference/node/topics/private/registry.ts';
 import { createRules, type Rule } from '#reference/node/topics/private/rule.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signerOf } from '#test/support/village.ts';
@@ -72,7 +72,7 @@ describe('a list of readers', () => {
   });
 });
 
-describe('the book', () => {
+describe('the registry', () => {
   it('holds the same readers whatever the order of the lists, and the newest topic alone', () => {
     const lists = [
       listBy('ann', [BEN, CEM]),
@@ -82,15 +82,15 @@ describe('the book', () => {
     ];
     for (let seed = 0; seed < 24; seed++) {
       const random = createRandom(`lists ${seed}`);
-      const book = createBook(BEN, () => false);
+      const registry = createRegistry(BEN, () => false);
       const left = [...lists];
       while (left.length > 0) {
         const [{ rule, record }] = left.splice(Math.floor(random.next() * left.length), 1) as [
           (typeof lists)[0],
         ];
-        book.hear(rule, record);
+        registry.addList(rule, record);
       }
-      const topic = book.of(ANN, BOARD);
+      const topic = registry.of(ANN, BOARD);
       expect(topic?.number).toBe(2);
       expect([...(topic?.readers ?? [])].sort()).toEqual(
         [ANN, BEN, didOf('dora'), didOf('emil')].sort(),
@@ -99,26 +99,26 @@ describe('the book', () => {
   });
 
   it('notes nothing that is not for this node', () => {
-    const book = createBook(BEN, () => false);
+    const registry = createRegistry(BEN, () => false);
     const { rule, record } = listBy('ann', [CEM]);
-    expect(book.hear(rule, record)).toBe(false);
-    expect(book.invitations()).toEqual([]);
+    expect(registry.addList(rule, record)).toBe(false);
+    expect(registry.invitations()).toEqual([]);
   });
 
   it('keeps so many invitations, and those of strangers make room', () => {
     const strangers = new Set(Array.from({ length: 9 }, (_, index) => didOf(`stranger ${index}`)));
-    const book = createBook(BEN, (did) => strangers.has(did));
+    const registry = createRegistry(BEN, (did) => strangers.has(did));
     const invite = (opener: string, index: number): boolean => {
       const { rule, record } = listBy(opener, [BEN], { name: `board:${index}` });
-      return book.hear(rule, record);
+      return registry.addList(rule, record);
     };
     for (let stranger = 0; stranger < 9; stranger++) {
       const taken = Array.from({ length: 10 }, (_, index) => invite(`stranger ${stranger}`, index));
       expect(taken.filter(Boolean)).toHaveLength(stranger < 8 ? INVITATIONS_BY_ONE_MAX : 0);
     }
     expect(invite('ann', 1)).toBe(true);
-    expect(book.invitations()).toHaveLength(INVITATIONS_MAX);
-    expect(book.of(ANN, 'board:1')).toBeDefined();
+    expect(registry.invitations()).toHaveLength(INVITATIONS_MAX);
+    expect(registry.of(ANN, 'board:1')).toBeDefined();
   });
 });
 

@@ -27,10 +27,10 @@ import { nonceAt } from '#reference/node/peers/nonces.ts';
 import { createPeering, type Peering } from '#reference/node/peers/peering.ts';
 import {
   createSession,
-  SESSION_WORDS_MAX,
-  SESSION_WORD_SPACING_MS,
-  SLIP_SPACING_MS,
-  SLIPS_MAX,
+  CONTROL_MESSAGES_MAX,
+  CONTROL_MESSAGE_SPACING_MS,
+  MALFORMED_MESSAGE_SPACING_MS,
+  MALFORMED_MESSAGES_MAX,
   type Session,
 } from '#reference/node/peers/session.ts';
 import { createSimulatedHost } from '#reference/sim/host.ts';
@@ -115,9 +115,9 @@ const open = (fake: FakeLink, expected?: Did, deltas?: Deltas) => {
     settings: settings.session,
     expected,
     deltas,
-    established: (_, peer) => established.push(peer),
-    received: (_, message) => received.push(message),
-    ended: (_, reason, peer) => ended.push([reason, peer]),
+    onEstablished: (_, peer) => established.push(peer),
+    onMessage: (_, message) => received.push(message),
+    onEnded: (_, reason, peer) => ended.push([reason, peer]),
     count: (event) => counted.push(event),
   });
   return { session, scheduler, counted, received, established, ended };
@@ -195,7 +195,7 @@ describe('deltas on a link', () => {
 
   it('are bad frames for a session that has not asked for them', () => {
     const { fake, counted, received } = meet();
-    for (let sent = 0; sent <= SLIPS_MAX; sent++) fake.says(stray);
+    for (let sent = 0; sent <= MALFORMED_MESSAGES_MAX; sent++) fake.says(stray);
     expect([new Set(counted), received, fake.closing]).toEqual([
       new Set(['frame_refused']),
       [],
@@ -326,14 +326,14 @@ describe('a session', () => {
     const pongs = () => fake.sent.filter(({ type }) => type === 'pong').length;
     for (let time = 0; time < 1_000; time++) fake.says(ping);
     // The Hello and the proof were two.
-    expect(pongs()).toBe(SESSION_WORDS_MAX - 2);
+    expect(pongs()).toBe(CONTROL_MESSAGES_MAX - 2);
     expect(new Set(counted)).toEqual(new Set(['session_too_often']));
     const sent = fake.sent.length;
     fake.says(helloOf(facts));
     expect(fake.sent).toHaveLength(sent);
-    scheduler.runUntil(5 * SESSION_WORD_SPACING_MS);
+    scheduler.runUntil(5 * CONTROL_MESSAGE_SPACING_MS);
     for (let time = 0; time < 1_000; time++) fake.says(ping);
-    expect(pongs()).toBe(SESSION_WORDS_MAX - 2 + 5);
+    expect(pongs()).toBe(CONTROL_MESSAGES_MAX - 2 + 5);
   });
 
   it('pings a silent peer, ends a dead one, and leaves no timer behind', () => {
@@ -411,13 +411,13 @@ describe('a session', () => {
     const nonsense = Buffer.from('\0\0\0\x02{}', 'latin1');
     const fast = meet();
     fast.fake.saysBytes(Buffer.concat([...Array<Buffer>(10_000).fill(nonsense)]));
-    expect([fast.counted.length, fast.fake.closing]).toEqual([SLIPS_MAX + 1, true]);
+    expect([fast.counted.length, fast.fake.closing]).toEqual([MALFORMED_MESSAGES_MAX + 1, true]);
     fast.fake.says(digest);
     expect(fast.received).toEqual([]);
     // As often as it is forgiven again: a peer of another release.
     const slow = meet();
     for (let time = 1; time <= 100; time++) {
-      slow.scheduler.runUntil(time * SLIP_SPACING_MS);
+      slow.scheduler.runUntil(time * MALFORMED_MESSAGE_SPACING_MS);
       slow.fake.saysBytes(nonsense);
     }
     expect([slow.counted.length, slow.fake.closing]).toEqual([100, false]);
@@ -475,14 +475,14 @@ const createSpots = (
     const disconnected: Did[] = [];
     const foreigners: Foreigner[] = [];
     const unanswered: string[] = [];
-    const twins = { nonces: new Set<string>(), met: () => {} };
+    const twins = { nonces: new Set<string>(), onDuplicateKey: () => {} };
     const peering: Peering = createPeering({
       self: signer.did,
       sessions: new Map(),
       host,
       settings: peeringSettings,
       isStranger,
-      begin: (link, expected): Session =>
+      openSession: (link, expected): Session =>
         createSession({
           link,
           frames,
@@ -494,17 +494,17 @@ const createSpots = (
           settings: settings.session,
           expected,
           twins,
-          established: (session, peer) => peering.established(session, peer),
-          received: () => {},
-          ended(session, reason, peer) {
+          onEstablished: (session, peer) => peering.onEstablished(session, peer),
+          onMessage: () => {},
+          onEnded(session, reason, peer) {
             if (session.foreigner) foreigners.push(session.foreigner);
-            peering.ended(session, reason, peer);
+            peering.onEnded(session, reason, peer);
           },
           count: () => {},
         }),
-      connected: (peer) => connected.push(peer),
-      disconnected: (peer) => disconnected.push(peer),
-      unanswered: (to, reason) => unanswered.push(`${to}: ${reason}`),
+      onConnected: (peer) => connected.push(peer),
+      onDisconnected: (peer) => disconnected.push(peer),
+      onUnanswered: (to, reason) => unanswered.push(`${to}: ${reason}`),
     });
     void transport.listen(address, (link) => peering.accept(link));
     const spot: Spot = {
@@ -550,7 +550,7 @@ describe('the key of this node', () => {
         signer: ann,
         network: NETWORK,
         expected: undefined,
-        twins: { nonces: new Set(), met: () => (met += 1) },
+        twins: { nonces: new Set(), onDuplicateKey: () => (met += 1) },
       },
       nonceOf('here'),
     );
@@ -576,7 +576,7 @@ describe('nodes of other networks', () => {
     const foreigners = createForeigners({
       self: ann.did,
       monotonic: () => now,
-      met: (foreigner) => met.push(foreigner),
+      onNewForeigner: (foreigner) => met.push(foreigner),
     });
     return { met, foreigners, wait: (milliseconds: number) => void (now += milliseconds) };
   };
@@ -686,13 +686,13 @@ describe('peering', () => {
       sessions: new Map(),
       host,
       settings: settings.peering,
-      begin(given) {
+      openSession(given) {
         const session = { link: given, openedAt: 0, ended: true } as Session;
-        peering.ended(session, 'lost', undefined);
+        peering.onEnded(session, 'lost', undefined);
         return session;
       },
-      connected: () => {},
-      disconnected: () => {},
+      onConnected: () => {},
+      onDisconnected: () => {},
     });
     peering.add({ address: '10.0.0.2:7000', did: ben.did });
     scheduler.runUntil(60_000);

@@ -10,6 +10,7 @@ import { createHost } from '#reference/host/host.ts';
 import { createSignatureThreads } from '#reference/host/signature-threads.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import { EXPECTED_MIN } from '#reference/layers/records/expected.ts';
 import { create } from '#reference/layers/records/records.ts';
 import { recordText } from '#reference/layers/records/signature.ts';
@@ -162,6 +163,7 @@ test('a node has new records checked ahead, and all records in verify', () =>
       signer: members[0]!.signer,
       layers: referenceLayers,
       settings: readSettings(),
+      commandLines,
     });
     const { length } = honest;
     expect(await node.imported(TOPIC, honest)).toMatchObject({ taken: length });

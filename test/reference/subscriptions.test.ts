@@ -29,8 +29,8 @@ const facing = (subscriptionsMax = 10) => {
       said.push({ peer, message });
       happened.push(message.type);
     },
-    joined: (topic, peer) => happened.push(`joined ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
-    left: (topic, peer) => happened.push(`left ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
+    onJoined: (topic, peer) => happened.push(`joined ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
+    onLeft: (topic, peer) => happened.push(`left ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
   });
   const runFor = (milliseconds: number): void => scheduler.runUntil(scheduler.now() + milliseconds);
   /** What is said of each topic that a peer asks for. */
@@ -54,7 +54,7 @@ const facing = (subscriptionsMax = 10) => {
 describe('what we want', () => {
   it('is said at once and every two seconds until it is acknowledged, and not after', () => {
     const { subscriptions, runFor, acknowledge, wanted, scheduler } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     runFor(9_000);
     const all = [HOURS, EUROS];
     expect(wanted()).toEqual([all, all, all, all, all]);
@@ -69,13 +69,13 @@ describe('what we want', () => {
 
   it('is told to nobody who may not read it', () => {
     const { subscriptions, wanted } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     expect(wanted()).toEqual([[HOURS, EUROS]]);
   });
 
   it('is taken as answered by a refusal too: who does not know the topic is not asked for ever', () => {
     const { subscriptions, runFor, wanted } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     const topics = [HOURS, EUROS, SECRETS].map(
       (topic) => ({ topic, status: 'topic_unknown' }) as const,
     );
@@ -86,15 +86,15 @@ describe('what we want', () => {
 
   it('is said to nobody after the session has ended, and again in the next one', () => {
     const { subscriptions, runFor, acknowledge, wanted, scheduler } = facing();
-    subscriptions.connected(BEN);
-    subscriptions.disconnected(BEN);
+    subscriptions.onConnected(BEN);
+    subscriptions.onDisconnected(BEN);
     expect(scheduler.pending).toBe(0);
     runFor(60_000);
     expect(wanted()).toHaveLength(1);
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     acknowledge(BEN, HOURS, EUROS);
-    subscriptions.disconnected(BEN);
-    subscriptions.connected(BEN);
+    subscriptions.onDisconnected(BEN);
+    subscriptions.onConnected(BEN);
     expect(wanted()).toHaveLength(3);
     expect(wanted().at(-1)).toEqual([HOURS, EUROS]);
   });
@@ -103,7 +103,7 @@ describe('what we want', () => {
 describe('what a peer wants', () => {
   it('is answered by name: subscribed, unknown, not permitted', () => {
     const { subscriptions, ask, happened } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     expect(ask(BEN, 'ledger:beans', HOURS, SECRETS)).toEqual([
       'topic_unknown',
       'subscribed',
@@ -114,7 +114,7 @@ describe('what a peer wants', () => {
 
   it('is acknowledged again when it is said again, and joins nothing again', () => {
     const { subscriptions, ask, happened } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     expect(ask(BEN, HOURS, HOURS)).toEqual(['subscribed', 'subscribed']);
     expect(ask(BEN, HOURS)).toEqual(['subscribed']);
     expect(happened.filter((each) => each.startsWith('joined'))).toEqual([`joined ${HOURS} ben`]);
@@ -122,8 +122,8 @@ describe('what a peer wants', () => {
 
   it('is refused as full beyond what its class may want, until it gives one up', () => {
     const { subscriptions, ask } = facing(1);
-    subscriptions.connected(BEN);
-    subscriptions.connected(CEM);
+    subscriptions.onConnected(BEN);
+    subscriptions.onConnected(CEM);
     expect(ask(BEN, HOURS, EUROS)).toEqual(['subscribed', 'full']);
     expect(ask(BEN, HOURS)).toEqual(['subscribed']);
     expect(ask(CEM, EUROS)).toEqual(['subscribed']);
@@ -133,7 +133,7 @@ describe('what a peer wants', () => {
 
   it('ends with an Unsubscribe, once, and may begin again', () => {
     const { subscriptions, ask, happened } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     subscriptions.receive(BEN, { type: 'unsubscribe', topics: [HOURS] });
     ask(BEN, HOURS, EUROS);
     for (let time = 0; time < 2; time++) {
@@ -150,11 +150,11 @@ describe('what a peer wants', () => {
 
   it('is forgotten with its session: the next one begins with nothing', () => {
     const { subscriptions, ask, happened } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     ask(BEN, HOURS);
-    subscriptions.disconnected(BEN);
+    subscriptions.onDisconnected(BEN);
     expect(happened).not.toContain(`left ${HOURS} ben`);
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     ask(BEN, HOURS);
     expect(happened.filter((each) => each.startsWith('joined'))).toHaveLength(2);
   });
@@ -171,7 +171,7 @@ describe('a review after trust has changed', () => {
 
   it('lets go who may not read any more, once, and takes it back when it may', () => {
     const { subscriptions, ask, happened, closed, said } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     ask(BEN, HOURS, EUROS);
     closed.add(HOURS);
     for (let time = 0; time < 2; time++) subscriptions.review();
@@ -190,7 +190,7 @@ describe('a review after trust has changed', () => {
 
   it('lets in who was refused, and says what we want of it; not who gave it up meanwhile', () => {
     const { subscriptions, ask, happened, closed, wanted } = facing();
-    for (const peer of [BEN, CEM]) subscriptions.connected(peer);
+    for (const peer of [BEN, CEM]) subscriptions.onConnected(peer);
     expect([BEN, CEM].map((peer) => ask(peer, SECRETS))).toEqual([
       ['not_permitted'],
       ['not_permitted'],
@@ -205,7 +205,7 @@ describe('a review after trust has changed', () => {
 
   it('changes nothing where nothing changed', () => {
     const { subscriptions, ask, said } = facing();
-    subscriptions.connected(BEN);
+    subscriptions.onConnected(BEN);
     ask(BEN, HOURS, SECRETS);
     const before = said.length;
     subscriptions.review();

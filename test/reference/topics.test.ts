@@ -7,8 +7,11 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { GossipMessage, PullRequest, TopicMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS, type Trust } from '#contracts/trust.ts';
-import { createAllowances } from '#reference/node/peers/byte-quotas.ts';
-import { createPerformer, type PerformerOptions } from '#reference/node/durable/effect-runner.ts';
+import { createByteQuotas } from '#reference/node/peers/byte-quotas.ts';
+import {
+  createEffectRunner,
+  type EffectRunnerOptions,
+} from '#reference/node/durable/effect-runner.ts';
 import { createReceiving } from '#reference/node/topics/receiving.ts';
 import { createTopicPeers } from '#reference/node/topics/topic-peers.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
@@ -67,12 +70,12 @@ const listeningTo = () => {
   const received = createReceiving({
     ...world,
     topicPeers: topics,
-    allowances: createAllowances(trust),
+    byteQuotas: createByteQuotas(trust),
     count: (event) => counted.push(event),
     isWithinLimits: () => true,
-    brought: () => {},
-    answered: (_peer, message) => message,
-    claimed: () => undefined,
+    afterRemoteEffects: () => {},
+    onRecoveryResponse: (_peer, message) => message,
+    onDigest: () => undefined,
   });
   return { topics: { ...topics, received }, heard, messages, counted, performed, said };
 };
@@ -90,7 +93,7 @@ const messagesOf = (topic: Topic): TopicMessage[] => [
 describe('a message about a topic', () => {
   it('reaches the gossip of its topic, from a peer that joined or not, and is performed', () => {
     const { topics, heard, performed, counted } = listeningTo();
-    topics.connected(BEN);
+    topics.onConnected(BEN);
     for (const message of messagesOf(HOURS)) topics.received(BEN, message);
     expect(heard).toEqual(messagesOf(HOURS).map(({ type }) => `${HOURS} ${type}`));
     expect(performed).toEqual(heard);
@@ -99,7 +102,7 @@ describe('a message about a topic', () => {
 
   it('of no topic of ours is counted and heard by nobody, and whoever says it is told so', () => {
     const { topics, heard, counted, said } = listeningTo();
-    topics.connected(BEN);
+    topics.onConnected(BEN);
     said.length = 0;
     for (const message of messagesOf('ledger:beans')) topics.received(BEN, message);
     expect(heard).toEqual([]);
@@ -113,7 +116,7 @@ describe('a message about a topic', () => {
     'that asks for what the peer may not read is counted and nothing else: %s',
     (asking) => {
       const { topics, heard, counted, said } = listeningTo();
-      topics.connected(BEN);
+      topics.onConnected(BEN);
       said.length = 0;
       for (const message of messagesOf(SECRETS)) {
         if (message.type === asking) topics.received(BEN, message);
@@ -125,7 +128,7 @@ describe('a message about a topic', () => {
 
   it('that asks for more than the peer may draw is told to wait, and when it goes on asking it is told nothing', () => {
     const { topics, heard, counted, said } = listeningTo();
-    topics.connected(BEN);
+    topics.onConnected(BEN);
     said.length = 0;
     for (let index = 0; index < 3; index++) topics.received(BEN, messagesOf(HOURS).at(-1)!);
     expect(heard).toEqual([`${HOURS} pull-request`]);
@@ -136,7 +139,7 @@ describe('a message about a topic', () => {
 
   it('that brings something is heard of a peer that may not read: its author is asked about', () => {
     const { topics, heard } = listeningTo();
-    topics.connected(BEN);
+    topics.onConnected(BEN);
     for (const message of messagesOf(SECRETS)) topics.received(BEN, message);
     const brought = ['announce', 'response', 'pull-response'];
     expect(heard).toEqual(brought.map((type) => `${SECRETS} ${type}`));
@@ -148,7 +151,7 @@ describe('a message about a topic', () => {
     const asked = [1, PULL_BYTES_MAX, PULL_BYTES_MAX + 1, Number.MAX_SAFE_INTEGER];
     asked.forEach((maxBytes, index) => {
       const { topics, messages } = listeningTo();
-      topics.connected(BEN);
+      topics.onConnected(BEN);
       topics.received(BEN, { ...pull, maxBytes });
       expect(messages).toEqual([{ ...pull, maxBytes: heardAs[index] }]);
     });
@@ -158,8 +161,8 @@ describe('a message about a topic', () => {
     const { topics, heard, counted, said } = listeningTo();
     const spoken = [...messagesOf(HOURS), ...messagesOf('ledger:beans')];
     for (const message of spoken) topics.received(BEN, message);
-    topics.connected(BEN);
-    topics.disconnected(BEN);
+    topics.onConnected(BEN);
+    topics.onDisconnected(BEN);
     [heard, said].forEach((list) => (list.length = 0));
     for (const message of spoken) topics.received(BEN, message);
     topics.received(BEN, { type: 'subscribe', topics: [HOURS] });
@@ -171,13 +174,13 @@ describe('a peer', () => {
   it('joins each topic it is let into once, and leaves every topic with its session', () => {
     const { topics, heard } = listeningTo();
     topics.start();
-    topics.connected(BEN);
+    topics.onConnected(BEN);
     for (let time = 0; time < 2; time++) {
       topics.received(BEN, { type: 'subscribe', topics: [HOURS, SECRETS] });
     }
     topics.received(BEN, { type: 'unsubscribe', topics: [HOURS] });
     topics.received(BEN, { type: 'subscribe', topics: [HOURS] });
-    topics.disconnected(BEN);
+    topics.onDisconnected(BEN);
     expect(heard).toEqual([
       `${HOURS} start`,
       `${SECRETS} start`,
@@ -201,13 +204,13 @@ describe('timers', () => {
           return [];
         },
       }) as unknown as Gossip;
-    const performer = createPerformer({
+    const effectRunner = createEffectRunner({
       host: { after: scheduler.after, monotonic: scheduler.now, store: {} as DurableStore },
       gossips: new Map([HOURS, SECRETS].map((topic) => [topic, ringing(topic)])),
       store: { durable: () => undefined },
-    } as unknown as PerformerOptions);
+    } as unknown as EffectRunnerOptions);
     const schedule = (topic: Topic, delayMs: number): void =>
-      performer.perform(topic, [{ effect: 'schedule', timer: 'pull', delayMs }]);
+      effectRunner.perform(topic, [{ effect: 'schedule', timer: 'pull', delayMs }]);
     schedule(HOURS, 5_000);
     for (let round = 1; round <= 4; round++) {
       schedule(SECRETS, 5_000);
@@ -216,7 +219,7 @@ describe('timers', () => {
     scheduler.runUntil(60_000);
     expect(rang).toEqual([`${HOURS} pull 5000`, `${SECRETS} pull 11000`]);
     schedule(HOURS, 1_000);
-    performer.stop();
+    effectRunner.stop();
     expect(scheduler.pending).toBe(0);
   });
 });

@@ -15,6 +15,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { storeLines } from '#reference/host/store-lines.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import type { NodeOptions } from '#reference/node/options.ts';
 import { startControl } from '#reference/operations/serving/control.ts';
 import { homeView } from '#reference/operations/home/methods.ts';
@@ -77,6 +78,7 @@ const open = async (directory: string, more: Partial<NodeOptions> = {}) => {
     signer: (await readIdentity(home)).signer,
     layers: referenceLayers,
     settings: readSettings(),
+    commandLines,
     notes: await openAcknowledged(directory),
     pageRecords: 2,
     ...more,

@@ -9,6 +9,7 @@ import type { Node, NodeEvent } from '#contracts/node.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
 import { createDisk } from '#reference/sim/disk.ts';
@@ -281,6 +282,7 @@ describe('two homes with one key', () => {
       signer: place.signer,
       layers: referenceLayers,
       settings: readSettings(),
+      commandLines,
     });
     const [, ben, cem] = cluster.places as unknown as Places;
     await node.start(address, [ben, cem]);

@@ -14,6 +14,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Node } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '#reference/operations/command-lines.ts';
 import type { NodeOptions } from '#reference/node/options.ts';
 import type { Cooperative } from './cooperative.ts';
 
@@ -89,6 +90,7 @@ export const openNode = async (
     signer: cooperative.members[member]!.signer,
     layers: referenceLayers,
     settings: readSettings(),
+    commandLines,
     ...options.more,
   });
   return { node, store };

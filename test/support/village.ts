@@ -19,7 +19,7 @@ import { readSettings } from '#reference/config.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
 import { linksFor } from '#reference/node/authoring/links.ts';
-import { partsOf } from '#reference/node/peers/fragmentation.ts';
+import { fragmentsOf } from '#reference/node/peers/fragmentation.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
@@ -266,10 +266,10 @@ export const createVillage = (options: VillageOptions): Village => {
         member.delivered.push(effect.record.id);
         break;
       case 'send':
-        for (const part of partsOf(effect.message)) post(member, [effect.peer], part);
+        for (const part of fragmentsOf(effect.message)) post(member, [effect.peer], part);
         break;
       case 'broadcast':
-        for (const part of partsOf(effect.message)) post(member, effect.peers, part);
+        for (const part of fragmentsOf(effect.message)) post(member, effect.peers, part);
         break;
       case 'schedule':
         member.timers.set(effect.timer, nowMs + effect.delayMs);

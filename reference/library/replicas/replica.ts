@@ -17,7 +17,7 @@ import {
   type Signer,
 } from '../records.ts';
 import { openNetwork } from './network.ts';
-import { createPerformer } from './effect-runner.ts';
+import { createEffectQueue } from './effect-queue.ts';
 import { outcomeOf, type ImportReport } from './report.ts';
 import { createTopicGossip, inParts } from './topic-gossip.ts';
 import { checkTopic } from './topic.ts';
@@ -162,7 +162,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
     }
   };
 
-  const performer = createPerformer((effect) => {
+  const effectQueue = createEffectQueue((effect) => {
     switch (effect.effect) {
       case 'deliver':
         return deliver?.(effect.record);
@@ -195,8 +195,8 @@ export const createReplica = (options: ReplicaOptions): Replica => {
       if (effect.effect === 'forget') stored.delete(effect.id);
       if (effect.effect === 'schedule') schedule(effect.timer, effect.delayMs);
     }
-    performer.add(effects);
-    performer.run();
+    effectQueue.add(effects);
+    effectQueue.run();
     return effects;
   };
 
@@ -215,7 +215,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
   take(gossip.start);
   return {
     publish(kind, body) {
-      if (!isClosed) performer.run();
+      if (!isClosed) effectQueue.run();
       const reason = isClosed ? CLOSED : objection();
       if (reason !== undefined) throw new Error(reason);
       const links = linksFor(gossip.knowledge, signer.did, read);
@@ -245,7 +245,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
     },
     close() {
       isClosed = true;
-      performer.clear();
+      effectQueue.clear();
       for (const stop of timers.values()) stop();
     },
   };

@@ -8,7 +8,7 @@ import { readSettings } from '#reference/config.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { readMessage } from '#reference/layers/frames/message.ts';
 import { create } from '#reference/layers/gossip/gossip.ts';
-import { partsOf } from '#reference/node/peers/fragmentation.ts';
+import { fragmentsOf } from '#reference/node/peers/fragmentation.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 
 /** What the gossip of a replica needs to know. */
@@ -45,7 +45,7 @@ const settingsFor = (intervalMs: number) => {
 export const inParts = (effects: readonly Effect[]): readonly Effect[] =>
   effects.flatMap((effect): readonly Effect[] =>
     effect.effect === 'send' || effect.effect === 'broadcast'
-      ? partsOf(effect.message).map((message) => ({ ...effect, message }))
+      ? fragmentsOf(effect.message).map((message) => ({ ...effect, message }))
       : [effect],
   );
 

@@ -1,5 +1,5 @@
 /**
- * Attestations: members say how far they trust each other, in records of one topic. They change the trust layer.
+ * Attestations: members state how far they trust each other, in records of one topic. They change the trust layer.
  *
  * The topic forgets records sooner than they expire. So the attestations by this node, and by authors whom it trusts,
  * are also stored apart.
@@ -34,7 +34,7 @@ export interface Attestations {
   /** At start: reads what was stored apart, and then what the topic still has. */
   load(): Promise<void>;
   /** A record of a topic that is no ledger was delivered. Gives what is to be written in the same step. */
-  delivered(record: SignedRecord): readonly Write[];
+  onDelivered(record: SignedRecord): readonly Write[];
   /** Why this node may not sign such an attestation; undefined if it may. */
   objection(subject: Did, score: number, days: number): Refused<AttestStatus> | undefined;
   body(subject: Did, score: number, days: number): TrustBody;
@@ -82,7 +82,7 @@ export const createAttestations = (options: AttestationsOptions): Attestations =
         if (record) trust.attested(record);
       }
     },
-    delivered(record) {
+    onDelivered(record) {
       if (trust.attested(record) !== 'noted') return [];
       if (record.author !== self) return trust.score(record.author) > 0 ? keep(record) : [];
       return [...readAgain((record.body as TrustBody).subject), ...keep(record)];

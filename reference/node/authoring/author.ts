@@ -31,14 +31,15 @@ import {
 import type { OwnTip } from '#contracts/snapshot.ts';
 import { isReserved } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
+import type { CommandLines } from '../command-lines.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
-import type { Dating } from './timestamps.ts';
+import type { TimestampFor } from './timestamps.ts';
 import { linksAfter, linksFor, type Links, type Read } from './links.ts';
 
 export interface AuthorOptions {
   readonly host: Pick<Host, 'monotonic'>;
-  readonly dating: Dating;
+  readonly timestampFor: TimestampFor;
   readonly network: Network;
   readonly signer: Signer;
   readonly records: Records;
@@ -50,6 +51,7 @@ export interface AuthorOptions {
   /** The end of the own chain in a topic that forgets. */
   readonly ownTip: (topic: Topic) => OwnTip | undefined;
   readonly trust: Pick<Trust, 'mayPublish'>;
+  readonly commandLines: CommandLines;
 }
 
 /** A signed record and the effects that publish it. */
@@ -77,8 +79,8 @@ export interface Author {
 }
 
 export const createAuthor = (options: AuthorOptions): Author => {
-  const { host, dating, network, signer, records, unsigned, gossips, ledger, read, ownTip, trust } =
-    options;
+  const { host, timestampFor, network, signer, records, unsigned, gossips, ledger } = options;
+  const { read, ownTip, trust, commandLines } = options;
 
   const enter: Author['enter'] = (currency, body) => {
     const topic = ledgerTopic(currency);
@@ -86,25 +88,27 @@ export const createAuthor = (options: AuthorOptions): Author => {
       const open = [...gossips.keys()].filter(isLedger).map(currencyIn);
       return refused('currency_unknown', `expected one of ${open.join(', ')}, got ${currency}`);
     }
-    return judged('icn/entry/1', topic, body);
+    return signIfAccepted('icn/entry/1', topic, body);
   };
 
   /** Signs and publishes a record of a ledger, if the own ledger accepts it. */
-  const judged = <Kind extends RecordKind>(
+  const signIfAccepted = <Kind extends RecordKind>(
     kind: Kind,
     topic: Topic,
     body: RecordBodies[Kind],
   ): Outcome<Authored, DisputeStatus> => {
     const gossip = gossipOf(gossips, topic);
-    if ((gossip.waiting().own ?? 0) > 0) return refused('sequence_conflict', OWN_WAITS);
+    if ((gossip.waiting().own ?? 0) > 0) {
+      return refused('sequence_conflict', ownWaitsReason(commandLines));
+    }
     const end = settledEnd(topic);
     if (end === undefined && gossip.knowledge.forked().includes(signer.did)) {
-      return refused('sequence_conflict', OWN_FORK);
+      return refused('sequence_conflict', ownForkReason(commandLines));
     }
     const links = linksFor(gossip.knowledge, signer.did, read, end);
-    const record = draft(kind, topic, { ...links, ...grantFor(kind, topic, links) }, body);
+    const record = sign(kind, topic, { ...links, ...grantFor(kind, topic, links) }, body);
     const { status, reason } = ledger.judge(record);
-    return status === 'accepted' ? accepted(published(record)) : refused(status, reason);
+    return status === 'accepted' ? accepted(publish(record)) : refused(status, reason);
   };
 
   /**
@@ -143,17 +147,17 @@ export const createAuthor = (options: AuthorOptions): Author => {
     const links = isDurable(topic)
       ? linksFor(gossip.knowledge, signer.did, read)
       : linksAfter(ownTip(topic), gossip.knowledge, signer.did, read);
-    return accepted(published(draft(kind, topic, links, body)));
+    return accepted(publish(sign(kind, topic, links, body)));
   };
 
-  const draft = <Kind extends RecordKind>(
+  const sign = <Kind extends RecordKind>(
     kind: Kind,
     topic: Topic,
     links: Links & Pick<SignedRecord, 'certificate'>,
     body: RecordBodies[Kind],
   ): SignedRecord => {
     const { previousTimestamp, ...place } = links;
-    const timestamp = Math.max(dating(links.parents), previousTimestamp);
+    const timestamp = Math.max(timestampFor(links.parents), previousTimestamp);
     const author = signer.did;
     return records.sign(
       { kind, network: network.id, topic, author, ...place, timestamp, body },
@@ -162,7 +166,7 @@ export const createAuthor = (options: AuthorOptions): Author => {
   };
 
   /** Throws if peers would refuse the record, because then they would refuse all later ones of this chain too. */
-  const published = (record: SignedRecord): Authored => {
+  const publish = (record: SignedRecord): Authored => {
     const form = unsigned.open(asJson(record));
     if (!form.ok)
       throw new Error(
@@ -183,7 +187,7 @@ export const createAuthor = (options: AuthorOptions): Author => {
       return enter(currency, body);
     },
 
-    dispute: (topic, entry, reason) => judged('icn/dispute/1', topic, { entry, reason }),
+    dispute: (topic, entry, reason) => signIfAccepted('icn/dispute/1', topic, { entry, reason }),
 
     note: (topic, text) =>
       isReserved(topic)
@@ -194,9 +198,13 @@ export const createAuthor = (options: AuthorOptions): Author => {
 };
 
 /** The own ledger would accept such an entry, but it would count nowhere. */
-const OWN_FORK =
-  'this key has signed two records with the same number, so nothing that it signs counts until the stewards choose one of them. "npm run node ledger conflicts" shows both. Ask a steward to type "npm run node council propose checkpoint deciding ID", with the id of the right one. If somebody else has a copy of this key, ask for "npm run node council propose replace OLD by NEW" instead';
+const ownForkReason = ({ showConflicts, decideFork, replaceKey }: CommandLines): string =>
+  'this key has signed two records with the same number, ' +
+  'so nothing that it signs counts until the stewards choose one of them. ' +
+  `"${showConflicts}" shows both. Ask a steward to type "${decideFork}", with the id of the right one. ` +
+  `If somebody else has a copy of this key, ask for "${replaceKey}" instead`;
 
 /** After a loss, own records may arrive before the ones that they follow. */
-const OWN_WAITS =
-  'records of this key wait for earlier records. A new record could get a number that is already used. Link this node with a peer that has the missing records, and try again when "npm run node topics" shows none waiting';
+const ownWaitsReason = ({ showTopics }: CommandLines): string =>
+  'records of this key wait for earlier records. A new record could get a number that is already used. ' +
+  `Link this node with a peer that has the missing records, and try again when "${showTopics}" shows none waiting`;

@@ -1,8 +1,8 @@
 /**
- * Own records: everything that is signed with the key of this node.
+ * Authoring: everything that is signed with the key of this node.
  *
  *   statements.ts     what people can sign: payments, disputes, notes, attestations
- *   publisher.ts      signs when all own records are known, and answers when the record is durable
+ *   publisher.ts      signs when all own records are known, and resolves when the record is durable
  *   author.ts         makes and signs the record, if the own ledger accepts it
  *   links.ts          which records the next own record names
  *   timestamps.ts     its date, also if the clock of this computer is ahead
@@ -13,85 +13,151 @@
  *   freezing.ts       the owner of a stolen key stops the account
  *   ../steward/       proposals and votes of a steward
  */
-import { COUNCIL_TOPIC, type NodeCouncil } from '#contracts/certificates.ts';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import type { CouncilLayer } from '#contracts/council.ts';
+import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import type { Node } from '#contracts/node.ts';
-import type { AutomaticVotes } from '../steward/automatic-votes.ts';
-import { createSteward } from '../steward/steward.ts';
-import type { Memory } from '../startup.ts';
-import type { NodeOptions } from '../options.ts';
-import type { Stack } from '../stack.ts';
-import type { Output } from '../output.ts';
-import { createClocks, type Clocks } from '../peers/clocks.ts';
+import type { Network, Node } from '#contracts/node.ts';
+import type { Reconciliation } from '#contracts/reconciliation.ts';
+import type { Records, Signer } from '#contracts/records.ts';
+import type { NodeSettings } from '#contracts/settings.ts';
+import type { Trust } from '#contracts/trust.ts';
+import type { CommandLines } from '../command-lines.ts';
+import type { Ledgers } from '../currencies/ledgers.ts';
+import type { Acknowledging } from '../durable/acknowledging.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
+import type { RecordStore } from '../durable/record-store.ts';
+import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
+import type { Events } from '../operator/events.ts';
+import type { Clocks } from '../peers/clocks.ts';
+import type { Sending } from '../peers/sending.ts';
+import { createSteward, type Steward } from '../steward/steward.ts';
+import type { Gossips } from '../topics/gossips.ts';
+import type { Attestations } from './attestations.ts';
 import { createAuthor, type Author } from './author.ts';
 import { createContests } from './contest.ts';
-import { createDating } from './timestamps.ts';
 import { createFreezing } from './freezing.ts';
-import { createGuard, type Guard } from './signing-guard.ts';
 import { createOwnChain, type OwnChain } from './own-chain.ts';
 import { createPublisher, type Publish } from './publisher.ts';
+import { createSigningGuard, type SigningGuard } from './signing-guard.ts';
 import { createStatements, type Statements } from './statements.ts';
+import { createTimestampFor } from './timestamps.ts';
 
-export interface Own {
-  readonly guard: Guard;
-  readonly clocks: Clocks;
+export interface AuthoringOptions {
+  readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'randomBytes' | 'log'>;
+  readonly network: Network;
+  readonly signer: Signer;
+  readonly settings: Pick<NodeSettings, 'gossip' | 'council'>;
+  readonly commandLines: CommandLines;
+  readonly records: Records;
+  /** Opens own records as peers will, without the check of the signature. */
+  readonly unsigned: Pick<Records, 'open'>;
+  readonly store: Pick<RecordStore, 'read' | 'ownTip' | 'ownEnd' | 'missing' | 'accept'>;
+  readonly ledger: Ledgers;
+  readonly council: CouncilLayer;
+  readonly trust: Pick<Trust, 'mayPublish'>;
+  readonly reconciliation: Pick<Reconciliation, 'summarise'>;
+  readonly gossips: Gossips;
+  readonly attestations: Pick<Attestations, 'objection' | 'body'>;
+  readonly clocks: Pick<Clocks, 'possible'>;
+  readonly home: Acknowledging;
+  readonly effectRunner: Pick<EffectRunner, 'perform' | 'performAndWait'>;
+  readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
+  /** Peers linked now. */
+  readonly peers: () => readonly Did[];
+  readonly send: Sending['send'];
+  readonly emit: Events['emit'];
+}
+
+export interface Authoring {
+  readonly guard: SigningGuard;
   readonly ownChain: OwnChain;
   readonly author: Author;
   readonly publish: Publish;
   readonly statements: Statements;
   readonly freeze: Node['freeze'];
-  readonly steward: NodeCouncil & Pick<AutomaticVotes, 'start' | 'stop'>;
+  readonly steward: Steward;
 }
 
-export const createOwn = (
-  { host, network, signer, settings }: NodeOptions,
-  stack: Stack,
-  { gossips, attestations }: Memory,
-  { home, performer, peers, sending, telling, pointKeeper }: Output,
-): Own => {
-  const { ledger, council, store, trust } = stack;
+export const createAuthoring = (options: AuthoringOptions): Authoring => {
+  const { host, network, signer, settings, commandLines } = options;
+  const { records, unsigned, store, ledger, council, trust, reconciliation, gossips } = options;
+  const { attestations, clocks, home, effectRunner, whenOwnChecked, peers, send, emit } = options;
   const self = signer.did;
-  const isStranger = (peer: Did): boolean => trust.classOf(peer) === 'Isolated';
-  const clocks = createClocks({ host, isStranger, tell: telling.tell });
   const { read } = store;
-  const dating = createDating(host, clocks, read);
-  const given = { ...stack, self, host, network, signer, gossips, read, peers, dating };
 
-  const guard = createGuard({
-    ...given,
+  // When this node may sign.
+  const guard = createSigningGuard({
+    self,
+    host,
+    gossips,
+    reconciliation,
+    store,
     home,
-    send: sending.send,
-    tell: telling.tell,
+    peers,
+    send,
+    emit,
+    commandLines,
     pullBytesMax: settings.gossip.pullBytesMax,
   });
   const ownChain = createOwnChain({
-    ...given,
+    self,
+    host,
+    peers,
     lengthOf: (topic) => gossips.get(topic)?.knowledge.clock().get(self) ?? 0,
     needsWitness: (topic) => topic === COUNCIL_TOPIC && council.chain.office.stewards.length > 1,
-    isAsking: guard.isAsking,
+    isRecovering: guard.isRecovering,
   });
-  const author = createAuthor({ ...given, ownTip: store.ownTip });
-  const { whenOwnChecked } = pointKeeper;
-  const publish = createPublisher(whenOwnChecked, ownChain, guard, performer.perform);
-  const contests = createContests(author, publish, ledger, self, council.succession.keysOf);
+
+  // How a record is signed and published.
+  const timestampFor = createTimestampFor(host, clocks, read);
+  const author = createAuthor({
+    host,
+    timestampFor,
+    network,
+    signer,
+    records,
+    unsigned,
+    gossips,
+    ledger,
+    read,
+    ownTip: store.ownTip,
+    trust,
+    commandLines,
+  });
+  const { perform, performAndWait } = effectRunner;
+  const publish = createPublisher({ whenOwnChecked, ownChain, guard, perform });
+
+  // What members and stewards sign.
+  const { keysOf } = council.succession;
+  const { contest, dispute } = createContests({ self, author, publish, ledger, keysOf });
+  const statements = createStatements({ author, attestations, publish, dispute });
+  const freeze = createFreezing({
+    host,
+    timestampFor,
+    network,
+    signer,
+    records,
+    gossips,
+    ledger,
+    read,
+    whenOwnChecked,
+    performAndWait,
+  });
   const steward = createSteward({
-    ...given,
+    host,
+    settings: settings.council,
+    genesis: network.genesis,
+    council,
+    ledger,
+    read,
     author,
     publish,
-    contest: contests.contest,
-    genesis: network.genesis,
-    settings: settings.council,
+    contest,
+    commandLines,
     isWitnessed: () =>
       ownChain.isWitnessed(COUNCIL_TOPIC) && (gossips.get(COUNCIL_TOPIC)?.waiting().own ?? 0) === 0,
   });
-  return {
-    guard,
-    clocks,
-    ownChain,
-    author,
-    publish,
-    statements: createStatements(author, attestations, publish, contests),
-    freeze: createFreezing({ ...given, whenOwnChecked, performed: performer.performed }),
-    steward,
-  };
+
+  return { guard, ownChain, author, publish, statements, freeze, steward };
 };

@@ -4,7 +4,7 @@
  * The ledger accepts a dispute only if the disputed entry stands in the past of the dispute and names its author. For
  * some entries that is never so: an entry beyond a decided fork, or one that names a key which was replaced. And a
  * notice of the council is about no entry at all. So the node signs an entry that changes no balance, and disputes that
- * one. The reason of the dispute says what it is really about.
+ * one. The reason of the dispute states what it is really about.
  */
 import type { HomeStatus } from '#contracts/acknowledged.ts';
 import { currencyIn, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
@@ -19,7 +19,7 @@ import type { Publish } from './publisher.ts';
 export interface Contests {
   /** An objection to an entry that names this node or a key that it replaces, beyond a decided fork too. */
   readonly dispute: Node['dispute'];
-  /** A dispute that stewards can rule on; its reason says what it is about. */
+  /** A dispute that stewards can rule on; its reason states what it is about. */
   contest(topic: Topic, reason: string): Promise<Outcome<RecordId, DisputeStatus | HomeStatus>>;
 }
 
@@ -32,14 +32,17 @@ export const movingNothing = (self: Did, memo: string): EntryBody => ({
   memo,
 });
 
-export const createContests = (
-  author: Pick<Author, 'dispute' | 'enter'>,
-  publish: Publish,
-  ledger: Pick<Ledger, 'verdict' | 'standing' | 'history'>,
-  self: Did,
+export interface ContestsOptions {
+  readonly self: Did;
+  readonly author: Pick<Author, 'dispute' | 'enter'>;
+  readonly publish: Publish;
+  readonly ledger: Pick<Ledger, 'verdict' | 'standing' | 'history'>;
   /** An account and the keys that it replaces. */
-  keysOf: (account: Did) => readonly Did[],
-): Contests => {
+  readonly keysOf: (account: Did) => readonly Did[];
+}
+
+export const createContests = (options: ContestsOptions): Contests => {
+  const { self, author, publish, ledger, keysOf } = options;
   const nothing = movingNothing(self, 'moves nothing: a dispute names it');
 
   const file = (topic: Topic, entry: RecordId, reason: string) =>
@@ -68,7 +71,8 @@ export const createContests = (
       const named = keysOf(self).find((key) => ledger.history(topic, key).includes(entry));
       if (named === undefined) return filed;
       // The ledger knows no replaced keys: there the entry is named for people.
-      return contest(topic, named === self ? reasonAbout(entry, reason) : `entry ${entry}: ${reason}`); // prettier-ignore
+      const about = named === self ? reasonAbout(entry, reason) : `entry ${entry}: ${reason}`;
+      return contest(topic, about);
     },
   };
 };

@@ -10,40 +10,50 @@ import type { Json, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { Records, SignedRecord, Signer } from '#contracts/records.ts';
-import type { PointKeeper } from '../durable/resume-point-writer.ts';
+import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
 import { movingNothing } from './contest.ts';
-import type { Dating } from './timestamps.ts';
+import type { TimestampFor } from './timestamps.ts';
 import { linksFor, type Read } from './links.ts';
 
 export interface FreezingOptions {
   readonly host: Pick<Host, 'monotonic'>;
-  readonly dating: Dating;
+  readonly timestampFor: TimestampFor;
   readonly network: Network;
   readonly signer: Signer;
   readonly records: Pick<Records, 'sign'>;
   readonly gossips: Gossips;
   readonly ledger: Pick<Ledger, 'tips' | 'standing'>;
   readonly read: Read;
-  readonly whenOwnChecked: PointKeeper['whenOwnChecked'];
-  /** Resolves when the effects are durable and said. */
-  readonly performed: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
+  readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
+  /** Resolves when the effects are durable and their messages are on their way. */
+  readonly performAndWait: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
 }
 
 export const createFreezing = (options: FreezingOptions): Node['freeze'] => {
-  const { host, dating, network, signer, records, gossips, ledger, read } = options;
+  const { host, timestampFor, network, signer, records, gossips, ledger, read } = options;
   const self = signer.did;
 
-  const twins = (topic: Topic): readonly SignedRecord[] => {
+  /** Two entries that follow the same last one. */
+  const forkIn = (topic: Topic): readonly SignedRecord[] => {
     const tips = ledger.tips(topic, new Set([self])).get(self) ?? [];
     const end = tips.find((id) => ledger.standing(id) === 'stands');
-    const { previousTimestamp, ...links } = linksFor(gossipOf(gossips, topic).knowledge, self, read, end); // prettier-ignore
-    const timestamp = Math.max(dating(links.parents), previousTimestamp);
+    const { knowledge } = gossipOf(gossips, topic);
+    const { previousTimestamp, ...links } = linksFor(knowledge, self, read, end);
+    const timestamp = Math.max(timestampFor(links.parents), previousTimestamp);
     return ['one', 'two'].map((which) => {
       const body = movingNothing(self, `the owner stops this account: ${which} of two`);
       return records.sign(
-        { kind: 'icn/entry/1', network: network.id, topic, author: self, ...links, timestamp, body }, // prettier-ignore
+        {
+          kind: 'icn/entry/1',
+          network: network.id,
+          topic,
+          author: self,
+          ...links,
+          timestamp,
+          body,
+        },
         signer,
       );
     });
@@ -52,9 +62,9 @@ export const createFreezing = (options: FreezingOptions): Node['freeze'] => {
   return async () => {
     await new Promise<void>(options.whenOwnChecked);
     for (const topic of [...gossips.keys()].filter(isLedger)) {
-      const claims = twins(topic) as unknown as readonly Json[];
+      const claims = forkIn(topic) as unknown as readonly Json[];
       const effects = gossipOf(gossips, topic).import(host.monotonic(), claims);
-      await options.performed(topic, effects);
+      await options.performAndWait(topic, effects);
     }
   };
 };

@@ -2,7 +2,7 @@
  * Links: which records the next own record names.
  *
  * `previous` is the last record of the own chain in the topic. `parents` are the newest records by others. Together
- * they say what the author had seen.
+ * they show what the author had seen.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';

@@ -1,14 +1,16 @@
 /**
- * The publisher: signs a record when all own records are known, and answers when it is durable.
+ * The publisher: waits until all own records are known, signs the next one, and resolves when it is durable.
+ *
+ * The steps are joined by callbacks. An `await` would let other work run between the last check and the signature.
  */
 import type { HomeStatus } from '#contracts/acknowledged.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import { accepted, type Outcome } from '#contracts/outcome.ts';
 import type { Authored } from './author.ts';
-import type { Guard } from './signing-guard.ts';
+import type { SigningGuard } from './signing-guard.ts';
 import type { OwnChain } from './own-chain.ts';
-import type { Performer } from '../durable/effect-runner.ts';
-import type { PointKeeper } from '../durable/resume-point-writer.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
+import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
 
 /** Resolves when the record is durable; rejects with a Fault where that cannot be promised any more. */
 export type Publish = <Status extends string>(
@@ -16,27 +18,43 @@ export type Publish = <Status extends string>(
   sign: () => Outcome<Authored, Status>,
 ) => Promise<Outcome<RecordId, Status | HomeStatus>>;
 
-export const createPublisher =
-  (
-    whenOwnChecked: PointKeeper['whenOwnChecked'],
-    ownChain: OwnChain,
-    guard: Pick<Guard, 'objection'>,
-    perform: Performer['perform'],
-  ): Publish =>
-  (topic, sign) =>
+export interface PublisherOptions {
+  readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
+  readonly ownChain: Pick<OwnChain, 'whenKnown'>;
+  readonly guard: Pick<SigningGuard, 'objection'>;
+  readonly perform: EffectRunner['perform'];
+}
+
+type Reject = (error: unknown) => void;
+
+export const createPublisher = (options: PublisherOptions): Publish => {
+  const { whenOwnChecked, ownChain, guard, perform } = options;
+
+  const publish: Publish = (topic, sign) =>
     new Promise((resolve, reject) => {
-      const run = (): void => {
-        try {
-          const objection = guard.objection(topic);
-          if (objection) return resolve(objection);
-          const outcome = sign();
-          if (!outcome.ok) return resolve(outcome);
-          const { record, effects } = outcome.value;
-          perform(topic, effects, () => resolve(accepted(record.id)), reject);
-        } catch (error) {
-          // On a timer nobody would catch the error.
-          reject(error);
-        }
-      };
-      whenOwnChecked(() => ownChain.whenKnown(topic, run, reject), reject);
+      afterOwnRecordsAreKnown(topic, () => signAndCommit(topic, sign, resolve, reject), reject);
     });
+
+  /** First the own records in the store are checked. Then peers get the time to send those that the store lacks. */
+  const afterOwnRecordsAreKnown = (topic: Topic, run: () => void, reject: Reject): void =>
+    whenOwnChecked(() => ownChain.whenKnown(topic, run, reject), reject);
+
+  const signAndCommit = <Status extends string>(
+    topic: Topic,
+    sign: () => Outcome<Authored, Status>,
+    resolve: (outcome: Outcome<RecordId, Status | HomeStatus>) => void,
+    reject: Reject,
+  ): void => {
+    try {
+      const signed = guard.objection(topic) ?? sign();
+      if (!signed.ok) return resolve(signed);
+      const { record, effects } = signed.value;
+      perform(topic, effects, () => resolve(accepted(record.id)), reject);
+    } catch (error) {
+      // This may run on a timer, where nobody would catch the error.
+      reject(error);
+    }
+  };
+
+  return publish;
+};

@@ -1,7 +1,7 @@
 /**
  * Recovery: a home that may lack own records asks peers for them.
  *
- * The question is an ordinary pull for everything from the last own record on, so peers of every version answer it. If
+ * The request is an ordinary pull for everything from the last own record on, so peers of every version answer it. If
  * an answer contains that last record and all that follows it, this node knows how many own records there are. If the
  * key has signed nothing in a topic, it is enough that a peer holds the same records as this node.
  */
@@ -23,28 +23,28 @@ export interface RecoveryOptions {
   readonly store: Pick<RecordStore, 'ownEnd'>;
   /** Peers linked now. */
   readonly peers: () => readonly Did[];
-  readonly send: (peer: Did, question: PullRequest) => void;
+  readonly send: (peer: Did, request: PullRequest) => void;
   /** Bytes asked for in one pull. */
   readonly pullBytesMax: number;
 }
 
 export interface Recovery {
   /** A peer has sent its digest. Only such peers are asked. */
-  heard(peer: Did, digest: Digest): void;
+  onDigest(peer: Did, digest: Digest): void;
   /** Asks linked peers for the own records of a topic. */
-  ask(topic: Topic): void;
+  request(topic: Topic): void;
   /**
-   * The message for gossip. Gossip did not send the question, so it would refuse the answer. The new records of the
+   * The message for gossip. Gossip did not send the request, so it would refuse the answer. The new records of the
    * answer become an Announce.
    */
-  answered(peer: Did, message: TopicMessage): TopicMessage;
+  onResponse(peer: Did, message: TopicMessage): TopicMessage;
   /** Whether this node has all own records of a topic, as far as a peer has confirmed. */
   isComplete(topic: Topic): boolean;
   /** Forgets what peers have confirmed. */
   restart(): void;
 }
 
-interface Question {
+interface PendingPull {
   readonly peer: Did;
   readonly topic: Topic;
   /** The record that the answer must contain. */
@@ -57,7 +57,7 @@ interface Question {
 export const createRecovery = (options: RecoveryOptions): Recovery => {
   const { self, host, gossips, store, peers } = options;
   /** By nonce. */
-  const questions = new Map<string, Question>();
+  const pulls = new Map<string, PendingPull>();
   /** When a peer may be asked again, by topic and peer. */
   const nextAt = new Map<string, number>();
   /** From the last digest, by topic and peer. */
@@ -75,9 +75,10 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
   };
 
   return {
-    heard: (peer, { topic, fingerprint }) => void fingerprints.set(`${topic} ${peer}`, fingerprint),
+    onDigest: (peer, { topic, fingerprint }) =>
+      void fingerprints.set(`${topic} ${peer}`, fingerprint),
 
-    ask(topic) {
+    request(topic) {
       const end = endOf(topic);
       if (end === undefined) return;
       for (const peer of peers()) {
@@ -85,7 +86,7 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
         if (!fingerprints.has(key) || host.monotonic() < (nextAt.get(key) ?? 0)) continue;
         nextAt.set(key, host.monotonic() + ASK_AGAIN_MS);
         const nonce = Buffer.from(host.randomBytes(16)).toString('base64url');
-        questions.set(nonce, { peer, topic, end, containsEnd: false, length: 0 });
+        pulls.set(nonce, { peer, topic, end, containsEnd: false, length: 0 });
         const from = Math.max(1, lengthOf(topic));
         const ranges = [{ author: self, from, to: Number.MAX_SAFE_INTEGER }];
         const maxBytes = options.pullBytesMax;
@@ -93,20 +94,20 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
       }
     },
 
-    answered(peer, message) {
-      const question = message.type === 'pull-response' && questions.get(message.nonce);
-      if (!question || question.peer !== peer) return message;
-      const { topic } = question;
+    onResponse(peer, message) {
+      const pull = message.type === 'pull-response' && pulls.get(message.nonce);
+      if (!pull || pull.peer !== peer) return message;
+      const { topic } = pull;
       for (const record of message.records) {
         const { id, sequence } = Object(record) as { readonly [name: string]: Json };
-        if (id === question.end) question.containsEnd = true;
-        if (typeof sequence === 'number') question.length = Math.max(question.length, sequence);
+        if (id === pull.end) pull.containsEnd = true;
+        if (typeof sequence === 'number') pull.length = Math.max(pull.length, sequence);
       }
       if (message.done) {
-        questions.delete(message.nonce);
+        pulls.delete(message.nonce);
         if (message.truncated) {
           nextAt.set(`${topic} ${peer}`, host.monotonic() + (message.waitMs ?? 0));
-        } else if (question.containsEnd) lengths.set(topic, question.length);
+        } else if (pull.containsEnd) lengths.set(topic, pull.length);
       }
       const { has } = knowledgeOf(topic);
       const isNew = (record: Json): boolean => !has((Object(record) as { id: RecordId }).id);

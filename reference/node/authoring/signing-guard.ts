@@ -1,5 +1,5 @@
 /**
- * The guard: a node signs nothing while it may have forgotten what its key has signed.
+ * The signing guard: a node signs nothing while it may have forgotten what its key has signed.
  *
  * A home is the data directory of a node. If it was copied, damaged or restored from a backup, it may lack own records.
  * The next record would then get a number that was used before, and that stops the account. So the node first gets its
@@ -16,60 +16,83 @@ import type { Digest, TopicMessage } from '#contracts/messages.ts';
 import type { NodeEvent } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { SignedRecord } from '#contracts/records.ts';
+import type { CommandLines } from '../command-lines.ts';
 import type { Acknowledging, Twin } from '../durable/acknowledging.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable } from '../topics/policies.ts';
 import { gossipOf } from '../topics/gossips.ts';
 import { createRecovery, type RecoveryOptions } from './recovery.ts';
 
-const CLAIM = 'npm run node claim data DIR';
+/** Why nothing is signed, and what the operator can do. `claim` is the command that overrules the guard. */
+const reasonsWith = (claim: string): { readonly [Status in HomeStatus]: string } => ({
+  key_elsewhere:
+    'another machine runs with the same key. If both sign, this account stops. ' +
+    `Stop the other node, then type "${claim}" here`,
+  records_missing:
+    'the last record that this key signed is missing from the store. ' +
+    'A new record would get the same number, and this account would stop. ' +
+    'Start the node, so that a peer can bring the record back, import an export, or restore a backup. ' +
+    `If nobody has the record: "${claim}"`,
+  home_copied:
+    'this directory was copied, moved or restored, so it may lack records that this key has signed. ' +
+    'A new record could get the number of a missing one, and this account would stop. ' +
+    `Start the node, so that it can ask a peer. If no peer is left: "${claim}"`,
+});
 
-const REASONS: { readonly [Status in HomeStatus]: string } = {
-  key_elsewhere: `another machine runs with the same key. If both sign, this account stops. Stop the other node, then type "${CLAIM}" here`,
-  records_missing: `the last record that this key signed is missing from the store. A new record would get the same number, and this account would stop. Start the node, so that a peer can bring the record back, import an export, or restore a backup. If nobody has the record: "${CLAIM}"`,
-  home_copied: `this directory was copied, moved or restored, so it may lack records that this key has signed. A new record could get the number of a missing one, and this account would stop. Start the node, so that it can ask a peer. If no peer is left: "${CLAIM}"`,
-};
+const lossReason = (records: number, claim: string): string =>
+  `${records} acknowledged ${records === 1 ? 'record is' : 'records are'} missing from the store. ` +
+  'While the node runs, peers send the records that they have. An export or a backup may have the rest. ' +
+  `To go on without them: "${claim}"`;
 
-const missingText = (records: number): string =>
-  `${records} acknowledged ${records === 1 ? 'record is' : 'records are'} missing from the store. While the node runs, peers send the records that they have. An export or a backup may have the rest. To go on without them: "${CLAIM}"`;
-
-export interface GuardOptions extends RecoveryOptions {
+export interface SigningGuardOptions extends RecoveryOptions {
   readonly host: Pick<Host, 'now' | 'monotonic' | 'randomBytes' | 'log'>;
   readonly home: Acknowledging;
   readonly store: Pick<RecordStore, 'ownEnd' | 'missing' | 'accept'>;
-  readonly tell: (event: NodeEvent) => void;
+  readonly emit: (event: NodeEvent) => void;
+  readonly commandLines: Pick<CommandLines, 'claimHome'>;
 }
 
-export interface Guard {
+export interface SigningGuard {
   /** The node starts: reports what is wrong. A home without any note gets its first one. */
-  begin(): void;
+  start(): void;
   /** Why nothing may be signed in a topic now; undefined if it may. */
   objection(topic: Topic): Refused<HomeStatus> | undefined;
-  /** Whether answers of peers may still end that objection. Asks them. */
-  isAsking(topic: Topic): boolean;
+  /** Whether responses of peers may still end that objection. Sends them a request if one is due. */
+  isRecovering(topic: Topic): boolean;
   /** A peer has sent its digest. */
-  heard(peer: Did, digest: Digest): void;
-  /** See Recovery. */
-  answered(peer: Did, message: TopicMessage): TopicMessage;
+  onDigest(peer: Did, digest: Digest): void;
+  /** Gives the message for gossip: a response to a request of the recovery becomes an Announce. */
+  onRecoveryResponse(peer: Did, message: TopicMessage): TopicMessage;
   /** These effects are about to be performed. They come from a message of a peer, or from a file. */
-  bringing(effects: readonly Effect[]): void;
+  beforeRemoteEffects(effects: readonly Effect[]): void;
   /** The effects of a peer's message were performed. */
-  brought(): void;
+  afterRemoteEffects(): void;
   /** Another node has proven that it has this node's key. */
-  met(): void;
+  onDuplicateKey(): void;
   view(): HomeView;
   /** The owner decides that this home goes on, whatever it lacks. Resolves when that is durable. */
   claim(): Promise<void>;
 }
 
-export const createGuard = (options: GuardOptions): Guard => {
-  const { self, host, gossips, home, store, tell } = options;
-  const recovery = createRecovery(options);
+export const createSigningGuard = (options: SigningGuardOptions): SigningGuard => {
+  const { self, host, gossips, reconciliation, home, store, peers, send, pullBytesMax } = options;
+  const { emit, commandLines } = options;
+  const recovery = createRecovery({
+    self,
+    host,
+    gossips,
+    reconciliation,
+    store,
+    peers,
+    send,
+    pullBytesMax,
+  });
+  const reasons = reasonsWith(commandLines.claimHome);
   const startedAt = host.now();
   const durable = (): readonly Topic[] => [...gossips.keys()].filter(isDurable);
   /** Topics in which all own records are known to be here. A later claim of a liar changes nothing. */
   const known = new Set<Topic>();
-  let told: HomeStatus | undefined;
+  let reported: HomeStatus | undefined;
 
   const knowledgeOf = (topic: Topic) => gossipOf(gossips, topic).knowledge;
   const lengthOf = (topic: Topic): number => knowledgeOf(topic).clock().get(self) ?? 0;
@@ -88,7 +111,9 @@ export const createGuard = (options: GuardOptions): Guard => {
 
   const lossNow = (): HomeView['loss'] => {
     const { records } = store.missing();
-    return records === 0 ? undefined : { records, reason: missingText(records) };
+    return records === 0
+      ? undefined
+      : { records, reason: lossReason(records, commandLines.claimHome) };
   };
 
   const statusNow = (): HomeStatus | undefined =>
@@ -99,11 +124,11 @@ export const createGuard = (options: GuardOptions): Guard => {
   /** Reports if the node has stopped signing, or signs again. */
   const review = (): void => {
     const status = statusNow();
-    if (status === told) return;
-    told = status;
-    const reason = status === undefined ? 'this node signs again' : REASONS[status];
+    if (status === reported) return;
+    reported = status;
+    const reason = status === undefined ? 'this node signs again' : reasons[status];
     host.log(status === undefined ? 'info' : 'warn', status ?? 'signing', { reason });
-    tell({ event: 'signing', status, reason });
+    emit({ event: 'signing', status, reason });
   };
 
   const note = (twin: Twin, isHere: boolean): Promise<void> =>
@@ -115,11 +140,11 @@ export const createGuard = (options: GuardOptions): Guard => {
   const proceed = (): void => {
     if (home.isInPlace) return;
     const open = durable().filter((topic) => !isKnown(topic));
-    for (const topic of open) recovery.ask(topic);
+    for (const topic of open) recovery.request(topic);
     if (open.length === 0) note(home.twin, true).catch(() => undefined);
   };
 
-  const meet = (): void => {
+  const noteDuplicateKey = (): void => {
     if (home.twin === 'met') return;
     note('met', false).catch(() => undefined);
     review();
@@ -136,7 +161,7 @@ export const createGuard = (options: GuardOptions): Guard => {
     timestamp > Math.max(startedAt, store.missing().until);
 
   /** Whether an own record comes after the last one that this home ever had. */
-  const isUnheardOf = ({ topic, sequence }: SignedRecord): boolean =>
+  const isBeyondOwnEnd = ({ topic, sequence }: SignedRecord): boolean =>
     sequence > (store.ownEnd(topic)?.sequence ?? 0);
 
   /** The key has signed more than this home knew, so there may be still more. */
@@ -148,7 +173,7 @@ export const createGuard = (options: GuardOptions): Guard => {
   };
 
   return {
-    begin() {
+    start() {
       const loss = lossNow();
       if (loss) host.log('warn', 'records_lost', loss);
       review();
@@ -156,37 +181,37 @@ export const createGuard = (options: GuardOptions): Guard => {
     },
     objection(topic) {
       const status = statusIn(topic);
-      return status && refused(status, REASONS[status]);
+      return status && refused(status, reasons[status]);
     },
-    isAsking(topic) {
+    isRecovering(topic) {
       const status = statusIn(topic);
       if (status === 'home_copied') proceed();
       return status !== undefined && status !== 'key_elsewhere';
     },
-    heard(peer, digest) {
+    onDigest(peer, digest) {
       if (home.isInPlace || !isDurable(digest.topic)) return;
-      recovery.heard(peer, digest);
+      recovery.onDigest(peer, digest);
       proceed();
       review();
     },
-    answered: recovery.answered,
-    bringing(effects) {
+    onRecoveryResponse: recovery.onResponse,
+    beforeRemoteEffects(effects) {
       // A home that asks for its own records expects them.
       if (!home.isInPlace) return;
       const own = ownIn(effects);
-      if (own.some(isForeign)) meet();
-      else if (own.some(isUnheardOf)) doubt();
+      if (own.some(isForeign)) noteDuplicateKey();
+      else if (own.some(isBeyondOwnEnd)) doubt();
     },
-    brought() {
+    afterRemoteEffects() {
       proceed();
-      if (told !== undefined) review();
+      if (reported !== undefined) review();
     },
-    met() {
-      if (home.twin === 'none') meet();
+    onDuplicateKey() {
+      if (home.twin === 'none') noteDuplicateKey();
     },
     view() {
       const status = statusNow();
-      return { loss: lossNow(), objection: status && { status, reason: REASONS[status] } };
+      return { loss: lossNow(), objection: status && { status, reason: reasons[status] } };
     },
     async claim() {
       const ends = new Map(

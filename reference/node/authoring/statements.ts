@@ -8,12 +8,19 @@ import type { Publish } from './publisher.ts';
 
 export type Statements = Pick<Node, 'pay' | 'enter' | 'publish' | 'attest' | 'dispute'>;
 
-export const createStatements = (
-  author: Author,
-  attestations: Attestations,
-  publish: Publish,
-  { dispute }: Pick<Contests, 'dispute'>,
-): Statements => ({
+export interface StatementsOptions {
+  readonly author: Pick<Author, 'pay' | 'enter' | 'note' | 'write'>;
+  readonly attestations: Pick<Attestations, 'objection' | 'body'>;
+  readonly publish: Publish;
+  readonly dispute: Contests['dispute'];
+}
+
+export const createStatements = ({
+  author,
+  attestations,
+  publish,
+  dispute,
+}: StatementsOptions): Statements => ({
   pay: (payment) =>
     publish<PaymentStatus | 'paid_already'>(
       ledgerTopic(payment.currency),

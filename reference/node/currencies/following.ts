@@ -15,9 +15,9 @@ import type { NodeCurrencies } from '#contracts/currencies.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
-import type { Performer } from '../durable/effect-runner.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
 import { entriesUnder } from '../durable/reading-back.ts';
-import type { Telling } from '../operator/events.ts';
+import type { Events } from '../operator/events.ts';
 import type { AddedLedgers } from './added-ledgers.ts';
 import type { Ledgers } from './ledgers.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
@@ -38,11 +38,11 @@ export interface FollowingOptions {
   readonly gossips: Gossips;
   readonly unfollowed: Set<string>;
   readonly addedLedgers: AddedLedgers;
-  readonly performer: Pick<Performer, 'forget' | 'perform' | 'write'>;
-  readonly topicPeers: Pick<TopicPeers, 'opened' | 'closed'>;
-  readonly watch: Telling['watch'];
+  readonly effectRunner: Pick<EffectRunner, 'forget' | 'perform' | 'write'>;
+  readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed'>;
+  readonly watch: Events['watch'];
   /** The list of open topics has changed. */
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 export interface Following extends Pick<NodeCurrencies, 'currencies' | 'follow'> {
@@ -57,7 +57,8 @@ export const addedAmong = ({ currencies }: Genesis, founding: Genesis): readonly
 };
 
 export const createFollowing = (options: FollowingOptions): Following => {
-  const { host, founding, council, ledger, gossips, unfollowed, addedLedgers, performer } = options;
+  const { host, founding, council, ledger, gossips, unfollowed, addedLedgers, effectRunner } =
+    options;
   const { topicPeers } = options;
   const all = (): Genesis => council.succession.genesis();
   /** The last answer, and what it was made of. */
@@ -79,17 +80,17 @@ export const createFollowing = (options: FollowingOptions): Following => {
     const topic = ledgerTopic(name);
     const left: readonly SignedRecord[] = addedLedgers.open(topic);
     host.log('info', 'currency_followed', { currency: name });
-    topicPeers.opened(topic);
+    topicPeers.onTopicOpened(topic);
     if (left.length === 0) return;
     const effects = gossipOf(gossips, topic).import(host.monotonic(), left.map(asJson));
-    performer.perform(topic, effects);
+    effectRunner.perform(topic, effects);
   };
 
   const end = (name: string): void => {
     const topic = ledgerTopic(name);
     addedLedgers.close(topic);
-    performer.forget(topic);
-    topicPeers.closed(topic);
+    effectRunner.forget(topic);
+    topicPeers.onTopicClosed(topic);
     host.log('info', 'currency_left', { currency: name });
   };
 
@@ -101,7 +102,7 @@ export const createFollowing = (options: FollowingOptions): Following => {
       if (gossips.has(ledgerTopic(name)) === isWanted) continue;
       if (isWanted) begin(name);
       else end(name);
-      options.changed();
+      options.onChange();
     }
   };
 
@@ -140,7 +141,7 @@ export const createFollowing = (options: FollowingOptions): Following => {
       if (isFollowed) unfollowed.delete(name);
       else unfollowed.add(name);
       review();
-      await performer.write([{ key: `${KEY}${name}`, value: isFollowed ? undefined : '' }]);
+      await effectRunner.write([{ key: `${KEY}${name}`, value: isFollowed ? undefined : '' }]);
       return accepted(undefined);
     },
   };

@@ -1,8 +1,8 @@
 /**
- * Acknowledging: each commit is noted outside of the store, before the node tells anybody that it is durable.
+ * Acknowledging: each commit is noted outside of the store, before the node reports to anybody that it is durable.
  *
  * So the note never counts more than the store holds, and it counts everything that was acknowledged. If the store
- * later holds less than the note says, it has lost something (`tally.ts`).
+ * later holds less than the note counts, it has lost something (`tally.ts`).
  */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';

@@ -43,13 +43,14 @@ const partOf = (store: DurableStore, prefix: string): Source['store'] => ({
   },
 });
 
-export const createArchive = (
-  source: Omit<Source, 'store'> & { readonly store: DurableStore },
-  prefix: string,
-): Archive => {
-  const { content, owner } = source;
-  const store = partOf(source.store, prefix);
-  let tally = source.noted ?? NOTHING_YET;
+export interface ArchiveOptions extends Pick<Source, 'content' | 'owner' | 'open' | 'noted'> {
+  readonly store: DurableStore;
+}
+
+export const createArchive = (options: ArchiveOptions, prefix: string): Archive => {
+  const { content, owner, open, noted } = options;
+  const store = partOf(options.store, prefix);
+  let tally = noted ?? NOTHING_YET;
   let nextArrival = 0;
   /** Records that have no arrival, because their ancestors were lost. */
   const aside = new Set<RecordId>();
@@ -60,7 +61,7 @@ export const createArchive = (
   return {
     async load(visit, skipped) {
       const { tally: counted, ...found } = await readBack(
-        { ...source, store, ...(skipped && { skipped }) },
+        { store, content, owner, open, noted, skipped },
         visit,
       );
       tally = counted;
@@ -68,7 +69,7 @@ export const createArchive = (
       for (const { id } of found.aside) aside.add(id);
       return { ...found, repairs: placed(found.repairs) };
     },
-    holds: (wanted) => holds({ ...source, store }, wanted),
+    holds: (wanted) => holds({ store, content, owner, open }, wanted),
     tally: () => tally,
     accept(ends) {
       const own = new Map(tally.own);

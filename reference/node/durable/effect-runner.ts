@@ -1,5 +1,5 @@
 /**
- * The performer: the effects of a layer become writes, messages and timers.
+ * The effect runner: the effects of a layer become writes, messages and timers.
  *
  * One call is one step, and one step is one commit. The commit holds what the effects store, and what follows from
  * that: the new balances of the ledger, the heads of the topic, and what quarantine keeps for the operator. Messages
@@ -20,13 +20,13 @@ import type { MergeBatch, Quarantine } from '#contracts/quarantine.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { RecordStore } from './record-store.ts';
 import type { CountedFields } from '../operator/counters.ts';
-import { createHerald } from '../peers/announce-batcher.ts';
+import { createAnnounceBatcher } from '../peers/announce-batcher.ts';
 import { createSteps } from './steps.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 
-export interface PerformerOptions {
-  readonly host: Host;
+export interface EffectRunnerOptions {
+  readonly host: Pick<Host, 'after' | 'now' | 'monotonic'>;
   readonly gossips: Gossips;
   readonly ledger: Ledger;
   readonly quarantine: Quarantine;
@@ -36,17 +36,17 @@ export interface PerformerOptions {
   /** Sends a message of any length to each of these peers. */
   readonly send: (peers: readonly Did[], message: TopicMessage) => void;
   /** Takes a record of a topic that is no ledger. Gives the writes that belong to it. */
-  readonly attested: (record: SignedRecord) => readonly Write[];
+  readonly onDelivered: (record: SignedRecord) => readonly Write[];
   readonly council: Pick<CouncilLayer, 'add' | 'entryAdded'>;
-  readonly tell: (event: NodeEvent) => void;
+  readonly emit: (event: NodeEvent) => void;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
   /** Takes the report on the entries of each step, also if none of them was news. */
-  readonly merged: (decision: MergeDecision) => void;
+  readonly onMerged: (decision: MergeDecision) => void;
   /** The store can promise nothing any more. Called once. */
-  readonly failed: (error: Error) => void;
+  readonly onFailure: (error: Error) => void;
 }
 
-export interface Performer {
+export interface EffectRunner {
   /**
    * Performs the effects of one step of a topic's gossip. `done` runs when the writes are durable and the messages
    * are on their way. If the store fails or the node has stopped, `lost` runs instead, with a Fault.
@@ -58,13 +58,13 @@ export interface Performer {
     lost?: (error: Error) => void,
   ): void;
   /** As `perform`. Resolves where `done` runs, and rejects with the Fault where `lost` runs. */
-  performed(topic: Topic, effects: readonly Effect[]): Promise<void>;
+  performAndWait(topic: Topic, effects: readonly Effect[]): Promise<void>;
   /** Calls `then` after each step of a topic. */
-  follow(topic: Topic, then: () => void): void;
+  afterEachStep(topic: Topic, then: () => void): void;
   /** A topic was closed: drops its timers, and announcements that still wait. */
   forget(topic: Topic): void;
   /** Drops announcements that still wait for this peer. */
-  disconnected(peer: Did): void;
+  onDisconnected(peer: Did): void;
   /** Commits writes that follow from no effect, after all earlier steps. Resolves when they are durable. */
   write(writes: readonly Write[]): Promise<void>;
   /** No timer runs any more, and no later step is performed. */
@@ -104,16 +104,16 @@ const GENUINE: ReadonlySet<NodeCount> = new Set([
   'record_surplus_child',
 ]);
 
-export const createPerformer = (options: PerformerOptions): Performer => {
-  const { host, gossips, ledger, quarantine, store, attested, council, tell, count } = options;
-  const herald = createHerald({ host, send: options.send });
-  const steps = createSteps(options, options.failed);
+export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner => {
+  const { host, gossips, ledger, quarantine, store, onDelivered, council, emit, count } = options;
+  const batcher = createAnnounceBatcher({ host, send: options.send });
+  const steps = createSteps({ commit: options.commit }, options.onFailure);
   /** By topic and name: two gossips may use the same one. */
   const timers = new Map<string, Cancel>();
-  const followers = new Map<Topic, () => void>();
+  const stepHooks = new Map<Topic, () => void>();
   let stopped = false;
 
-  const perform: Performer['perform'] = (topic, effects, done = nothing, lost = nothing) => {
+  const perform: EffectRunner['perform'] = (topic, effects, done = nothing, lost = nothing) => {
     if (stopped) {
       lost(new Fault('node_not_running', 'the node has stopped'));
       return;
@@ -129,7 +129,7 @@ export const createPerformer = (options: PerformerOptions): Performer => {
     steps.run(step.writes, committed, lost);
     // Steps of their own, after the one that stores the votes: a restart finds them in this order.
     for (const id of step.certified) release(id);
-    followers.get(topic)?.();
+    stepHooks.get(topic)?.();
   };
 
   const gather = (topic: Topic, effect: Effect, step: Step): void => {
@@ -147,10 +147,10 @@ export const createPerformer = (options: PerformerOptions): Performer => {
         deliver(effect.record, effect.peer, step);
         break;
       case 'send':
-        afterCommit.push(() => herald.send([effect.peer], effect.message));
+        afterCommit.push(() => batcher.send([effect.peer], effect.message));
         break;
       case 'broadcast':
-        afterCommit.push(() => herald.send(effect.peers, effect.message));
+        afterCommit.push(() => batcher.send(effect.peers, effect.message));
         break;
       case 'schedule':
         schedule(topic, effect.timer, effect.delayMs);
@@ -171,8 +171,8 @@ export const createPerformer = (options: PerformerOptions): Performer => {
   const deliver = (record: SignedRecord, peer: Did | undefined, step: Step): void => {
     const { writes, afterCommit } = step;
     if (!isLedger(record.topic)) {
-      writes.push(...attested(record));
-      afterCommit.push(() => tell({ event: 'heard', record }));
+      writes.push(...onDelivered(record));
+      afterCommit.push(() => emit({ event: 'heard', record }));
       if (record.topic === COUNCIL_TOPIC) noteCouncil(council.add(record), step);
       return;
     }
@@ -180,7 +180,7 @@ export const createPerformer = (options: PerformerOptions): Performer => {
     batchOf(step).added(record, change, peer);
     noteBalances(change, step);
     const verdict = change.verdicts[0]?.verdict;
-    if (verdict) afterCommit.push(() => tell({ event: 'delivered', record, verdict }));
+    if (verdict) afterCommit.push(() => emit({ event: 'delivered', record, verdict }));
     noteCouncil(council.entryAdded(record.id), step);
   };
 
@@ -202,7 +202,7 @@ export const createPerformer = (options: PerformerOptions): Performer => {
       noteBalances(change, step);
       if (change.displaced.length > 0) batchOf(step).moved(change.displaced);
     }
-    for (const event of events) step.afterCommit.push(() => tell(event));
+    for (const event of events) step.afterCommit.push(() => emit(event));
   };
 
   /** In a full topic a record may have left again in the same step. */
@@ -219,10 +219,10 @@ export const createPerformer = (options: PerformerOptions): Performer => {
     if (marks) writes.push(...store.marks(topic, marks));
     const merged = batch?.close(host.now());
     // Duplicates are no news and write nothing, and they count too.
-    if (merged) afterCommit.push(() => options.merged(merged.decision));
+    if (merged) afterCommit.push(() => options.onMerged(merged.decision));
     if (merged && merged.writes.length > 0) {
       writes.push(...merged.writes);
-      afterCommit.push(() => tell({ event: 'merged', decision: merged.decision }));
+      afterCommit.push(() => emit({ event: 'merged', decision: merged.decision }));
     }
     if (writes.length > 0 && isDurable(topic)) {
       writes.push(...store.heads(topic, gossip.knowledge.heads()));
@@ -249,18 +249,18 @@ export const createPerformer = (options: PerformerOptions): Performer => {
 
   return {
     perform,
-    performed: (topic, effects) =>
+    performAndWait: (topic, effects) =>
       new Promise((resolve, reject) => perform(topic, effects, resolve, reject)),
-    follow: (topic, then) => void followers.set(topic, then),
+    afterEachStep: (topic, then) => void stepHooks.set(topic, then),
     forget(topic) {
       for (const [key, cancel] of timers) {
         if (!key.startsWith(`${topic} `)) continue;
         cancel();
         timers.delete(key);
       }
-      herald.closed(topic);
+      batcher.onTopicClosed(topic);
     },
-    disconnected: (peer) => herald.disconnected(peer),
+    onDisconnected: (peer) => batcher.onDisconnected(peer),
     write: (writes) =>
       new Promise((resolve, reject) => {
         if (stopped) reject(new Fault('node_not_running', 'the node has stopped'));
@@ -270,7 +270,7 @@ export const createPerformer = (options: PerformerOptions): Performer => {
       stopped = true;
       for (const cancel of timers.values()) cancel();
       timers.clear();
-      herald.stop();
+      batcher.stop();
     },
   };
 };

@@ -37,9 +37,9 @@ export interface Source {
   /** Opens a record again if the store has lost something. */
   readonly open: Records['open'];
   /** What was noted outside of the store. */
-  readonly noted?: Tally;
+  readonly noted?: Tally | undefined;
   /** The tally of the first arrivals, if these are not to be read. */
-  readonly skipped?: Tally;
+  readonly skipped?: Tally | undefined;
 }
 
 const ARRIVALS = 'arrival/';

@@ -14,8 +14,8 @@ import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 
-const SAID = 'said/';
-const LEFT = 'left/';
+const RECORDS_PREFIX = 'said/';
+const MARKS_PREFIX = 'left/';
 
 /** A record and its depth in the topic when it was stored. */
 interface RecentRecord {
@@ -27,7 +27,7 @@ interface RecentRecord {
 export interface Recalled {
   readonly marks: readonly ChainMark[];
   /** Causes first. */
-  readonly said: readonly RecentRecord[];
+  readonly kept: readonly RecentRecord[];
 }
 
 export interface RecentRecords {
@@ -44,7 +44,7 @@ export interface RecentRecords {
 
 export const createRecentRecords = (store: DurableStore, content: Content): RecentRecords => {
   const records = new Map<RecordId, SignedRecord>();
-  const found = new Map<Topic, { readonly marks: ChainMark[]; readonly said: RecentRecord[] }>();
+  const found = new Map<Topic, { readonly marks: ChainMark[]; readonly kept: RecentRecord[] }>();
 
   const sealed = (value: ChainMark | RecentRecord): string => {
     const text = JSON.stringify(value);
@@ -59,7 +59,7 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
   };
 
   const foundOf = (topic: Topic) => {
-    const known = found.get(topic) ?? { marks: [], said: [] };
+    const known = found.get(topic) ?? { marks: [], kept: [] };
     found.set(topic, known);
     return known;
   };
@@ -82,13 +82,13 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
       const damaged: string[] = [];
       try {
         await visit<ChainMark>(
-          LEFT,
+          MARKS_PREFIX,
           (mark, rest) => foundOf(rest.slice(0, rest.lastIndexOf('/'))).marks.push(mark),
           damaged,
         );
         await visit<RecentRecord>(
-          SAID,
-          (each) => foundOf(each.record.topic).said.push(each),
+          RECORDS_PREFIX,
+          (each) => foundOf(each.record.topic).kept.push(each),
           damaged,
         );
         return { damaged };
@@ -97,20 +97,21 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
       }
     },
     recall(topic) {
-      const { marks, said } = foundOf(topic);
+      const { marks, kept } = foundOf(topic);
       found.delete(topic);
-      said.sort((a, b) => a.depth - b.depth || a.record.sequence - b.record.sequence);
-      for (const { record } of said) records.set(record.id, record);
-      return { marks, said };
+      kept.sort((a, b) => a.depth - b.depth || a.record.sequence - b.record.sequence);
+      for (const { record } of kept) records.set(record.id, record);
+      return { marks, kept };
     },
     get: (id) => records.get(id),
     keep(record, depth) {
       records.set(record.id, record);
-      return { key: `${SAID}${record.id}`, value: sealed({ depth, record }) };
+      return { key: `${RECORDS_PREFIX}${record.id}`, value: sealed({ depth, record }) };
     },
-    forget: (id) => (records.delete(id) ? { key: `${SAID}${id}`, value: undefined } : undefined),
+    forget: (id) =>
+      records.delete(id) ? { key: `${RECORDS_PREFIX}${id}`, value: undefined } : undefined,
     mark: (topic, author, mark) => ({
-      key: `${LEFT}${topic}/${author}`,
+      key: `${MARKS_PREFIX}${topic}/${author}`,
       value: mark && sealed(mark),
     }),
   };

@@ -122,10 +122,10 @@ const canonical = (content: Content, record: SignedRecord): string => {
   return text.value;
 };
 
-export interface RecordStoreOptions extends Omit<Source, 'noted' | 'store'> {
+export interface RecordStoreOptions extends Pick<Source, 'content' | 'owner' | 'open'> {
   readonly store: DurableStore;
   /** What was noted outside of the store. */
-  readonly noted?: Tallies;
+  readonly noted: Tallies | undefined;
   /** As `open`, without the check of the signature. */
   readonly openUnsigned: Source['open'];
   /** Whether a topic keeps all its records. */
@@ -133,18 +133,18 @@ export interface RecordStoreOptions extends Omit<Source, 'noted' | 'store'> {
   /** Whether a topic is the ledger of a currency that the stewards added. */
   readonly isAdded: (topic: Topic) => boolean;
   /** Ends of the own chain that a snapshot kept. Of two ends, the longer chain counts. */
-  readonly ownTips?: { readonly [topic: Topic]: OwnTip };
+  readonly ownTips: { readonly [topic: Topic]: OwnTip } | undefined;
 }
 
 export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
-  const { store, content, owner, isDurable, isAdded, noted, openUnsigned, ...source } = options;
+  const { store, content, owner, open, openUnsigned, isDurable, isAdded, noted } = options;
   /** Written and perhaps not durable yet. */
   const uncommitted = new Map<RecordId, SignedRecord>();
   const cache = new Map<RecordId, SignedRecord>();
   const recent = createRecentRecords(store, content);
   const ownTips = new Map<Topic, OwnTip>(Object.entries(options.ownTips ?? {}));
   const archive = (prefix: string, tally: Tally | undefined): Archive =>
-    createArchive({ ...source, store, content, owner, ...(tally && { noted: tally }) }, prefix);
+    createArchive({ store, content, owner, open, noted: tally }, prefix);
   const founding = archive('', noted?.founding);
   const added = archive('added/', noted?.added);
   const archiveOf = (topic: Topic): Archive => (isAdded(topic) ? added : founding);
@@ -273,7 +273,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     },
     recall(topic) {
       const recalled = recent.recall(topic);
-      for (const { record } of recalled.said) seen(record);
+      for (const { record } of recalled.kept) seen(record);
       return recalled;
     },
     marks: (topic, marks) => [...marks].map(([author, mark]) => recent.mark(topic, author, mark)),

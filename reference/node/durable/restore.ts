@@ -25,7 +25,7 @@ const inconsistent = (what: string, cause?: unknown): Fault =>
   );
 
 /** What a start found. */
-export interface Restored extends Pick<Noted, 'aside'> {
+export interface RestoreReport extends Pick<Noted, 'aside'> {
   /** Writes for the first commit, which repair the store. */
   readonly repairs: readonly Write[];
   /** How many values of topics that forget were damaged, or did not fit. */
@@ -40,9 +40,9 @@ export const recall = (
   topic: Topic,
   gossip: Gossip,
 ): readonly Write[] => {
-  const { marks, said } = store.recall(topic);
+  const { marks, kept } = store.recall(topic);
   for (const mark of marks) gossip.restoreMark?.(mark);
-  return said.flatMap(({ record, depth }) => {
+  return kept.flatMap(({ record, depth }) => {
     try {
       gossip.restore(record, depth);
       return [];
@@ -62,7 +62,7 @@ export const restore = async (
   ledger: Ledger,
   council: Pick<CouncilLayer, 'add' | 'entryAdded'>,
   resumed?: Resumed,
-): Promise<Restored> => {
+): Promise<RestoreReport> => {
   const noted = await store.load((record, isWhole) => {
     try {
       gossipOf(gossips, record.topic).restore(record);

@@ -1,37 +1,39 @@
 /**
- * Keeps the resume point (`resume-point.ts`): moves it on while records arrive, and checks the records that a start did not read.
+ * The writer of the resume point (`resume-point.ts`): moves it on while records arrive, and checks the records that a
+ * start did not read.
  *
  * The own records are checked first, and nothing is signed before that. Then the hashes of all records are summed, and
  * compared with the tally of the point. If anything is missing or has changed, the point is dropped and the node ends:
- * it has told peers that it holds these records. The next start reads all records, and gets the lost ones from peers.
+ * it has announced to peers that it holds these records. The next start reads all records, and gets the lost ones from
+ * peers.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import type { Performer } from './effect-runner.ts';
-import { advancePoint, DROP_POINT, type Packers, type Point } from './resume-point.ts';
+import type { EffectRunner } from './effect-runner.ts';
+import { advancePoint, DROP_POINT, type Packers, type ResumePoint } from './resume-point.ts';
 import type { RecordStore } from './record-store.ts';
-import type { Telling } from '../operator/events.ts';
+import type { Events } from '../operator/events.ts';
 import { isLedger } from '../topics/policies.ts';
 
 /** Own records that are checked before other work gets its turn. */
 const SLICE_RECORDS = 64;
 
-export interface PointKeeperOptions extends Packers {
+export interface ResumePointWriterOptions extends Packers {
   readonly self: Did;
   readonly host: Pick<Host, 'store' | 'log'>;
   readonly store: Pick<RecordStore, 'arrivals' | 'tallies' | 'stored' | 'holds'>;
   /** The point from which the node started. */
-  readonly point: Point | undefined;
+  readonly point: ResumePoint | undefined;
   /** The point moves when so many records have arrived after it. */
   readonly pageRecords: number;
-  readonly write: Performer['write'];
-  readonly telling: Pick<Telling, 'tell' | 'watch'>;
+  readonly write: EffectRunner['write'];
+  readonly events: Pick<Events, 'emit' | 'watch'>;
 }
 
-export interface PointKeeper {
+export interface ResumePointWriter {
   /** The node starts: moves the point if it is behind, and begins the check. */
-  begin(): void;
+  start(): void;
   /** Whether the node started from a point, and has not checked all records before it. */
   isChecking(): boolean;
   /** Begins the check if need be. Resolves at its end, to false if the store is damaged. */
@@ -41,8 +43,9 @@ export interface PointKeeper {
   stop(): void;
 }
 
-export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
-  const { self, host, store, gossips, write, telling, pageRecords, point: resumed } = options;
+export const createResumePointWriter = (options: ResumePointWriterOptions): ResumePointWriter => {
+  const { self, host, store, gossips, write, events, pageRecords, point: resumed } = options;
+  const packers: Packers = { content: options.content, gossips, ledger: options.ledger };
   let point = resumed;
   /** False after arrivals that no page has: a later page would leave a gap. */
   let canMove = true;
@@ -53,7 +56,7 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
   const move = (): void => {
     const arrivals = store.arrivals(pageRecords);
     if (!arrivals || !canMove) return;
-    const moved = advancePoint(options, point, arrivals, store.tallies().founding, pageRecords);
+    const moved = advancePoint(packers, point, arrivals, store.tallies().founding, pageRecords);
     canMove = moved !== undefined;
     if (!moved) return;
     ({ point } = moved);
@@ -61,7 +64,7 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
     write(moved.writes).catch(() => undefined);
   };
 
-  telling.watch(({ event }) => {
+  events.watch(({ event }) => {
     if (event === 'delivered') move();
   });
 
@@ -82,7 +85,7 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
     unchecked = 'others';
   };
 
-  const checkOthers = async (tally: Point['tally']): Promise<boolean> => {
+  const checkOthers = async (tally: ResumePoint['tally']): Promise<boolean> => {
     if (!(await store.holds(tally))) throw new Error('a record is damaged or missing');
     unchecked = undefined;
     host.log('debug', 'store_checked', { records: tally.records });
@@ -95,11 +98,11 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
     canMove = false;
     const reason = `the store has lost something: ${messageOf(cause)}. Start the node again, or repeat the command. It then reads all records. Peers can send the lost ones`;
     await write([DROP_POINT]);
-    telling.tell({ event: 'failed', reason });
+    events.emit({ event: 'failed', reason });
     throw new Fault('store_failed', reason, { cause });
   };
 
-  const checksOf = ({ tally }: Point): NonNullable<typeof checks> => {
+  const checksOf = ({ tally }: ResumePoint): NonNullable<typeof checks> => {
     if (checks) return checks;
     const own = checkOwn().catch(fail);
     const all = own.then(() => checkOthers(tally).catch(fail)).catch(() => false);
@@ -107,7 +110,7 @@ export const createPointKeeper = (options: PointKeeperOptions): PointKeeper => {
   };
 
   return {
-    begin() {
+    start() {
       move();
       if (resumed) checksOf(resumed);
     },

@@ -29,7 +29,7 @@ const PAGE_DIGITS = 6;
 export const DROP_POINT: Write = { key: HEAD, value: undefined };
 
 /** The pages so far. */
-export interface Point {
+export interface ResumePoint {
   /** The SHA-256 of each. */
   readonly pages: readonly string[];
   readonly tally: Tally;
@@ -37,7 +37,7 @@ export interface Point {
 
 /** A point from which the layers have resumed. */
 export interface Resumed {
-  readonly point: Point;
+  readonly point: ResumePoint;
   /** The records of the stewards before it, in order. They have to enter again. */
   readonly others: readonly RecordId[];
 }
@@ -88,11 +88,11 @@ const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefi
  */
 export const advancePoint = (
   packers: Packers,
-  before: Point | undefined,
+  before: ResumePoint | undefined,
   { ids, topics }: Arrivals,
   tally: Tally,
   pageRecords: number,
-): { readonly point: Point; readonly writes: readonly Write[] } | undefined => {
+): { readonly point: ResumePoint; readonly writes: readonly Write[] } | undefined => {
   const pages = [...(before?.pages ?? [])];
   const writes: Write[] = [];
   for (let from = 0; from < ids.length; from += pageRecords) {
@@ -113,7 +113,7 @@ export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
 /** Fills empty layers from the point. Throws if the point cannot be used. The layers are then of no use either. */
 export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get'>): Resumed => {
   const { content, gossips, ledger } = packers;
-  const head = JSON.parse(store.get(HEAD)!) as Omit<Point, 'tally'> & {
+  const head = JSON.parse(store.get(HEAD)!) as Omit<ResumePoint, 'tally'> & {
     readonly version: number;
     readonly tally: Json;
   };

@@ -1,4 +1,4 @@
-/** Whose store this is: its layout, network and owner stand under the key `format`. */
+/** The identity of a store: its layout, network and owner stand under the key `format`. */
 import { Fault } from '#contracts/faults.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
@@ -15,7 +15,11 @@ interface Format {
 /**
  * Gives the first write of a new store. Throws a Fault if the store has another network or owner, or a newer layout.
  */
-export const claimStore = (store: DurableStore, network: NetworkId, owner: Did): Write[] => {
+export const checkStoreIdentity = (
+  store: DurableStore,
+  network: NetworkId,
+  owner: Did,
+): Write[] => {
   const text = store.get('format');
   const wanted: Format = { version: STORE_VERSION, network, owner };
   if (text === undefined) return [{ key: 'format', value: JSON.stringify(wanted) }];

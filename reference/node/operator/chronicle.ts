@@ -1,10 +1,10 @@
 /**
  * The chronicle of a topic: its records in the order in which they were signed, as far as anybody can know.
  *
- * A timestamp is what the clock of the author said. If that clock was ahead once, all later entries of the author carry
- * the wrong date, because no entry may be dated before the last one. But a record was signed before all records that
- * cite it, and after all that it cites. So a date is wrong if it contradicts such records by two other authors. One alone
- * may have the wrong clock. It counts if the date is in the future.
+ * A timestamp is what the clock of the author showed. If that clock was ahead once, all later entries of the author
+ * carry the wrong date, because no entry may be dated before the last one. But a record was signed before all records
+ * that cite it, and after all that it cites. So a date is wrong if it contradicts such records by two other authors.
+ * One alone may have the wrong clock. It counts if the date is in the future.
  *
  * A record with a wrong date gets the time of the newest record that it cites. That never changes, and no later record
  * stands before it.

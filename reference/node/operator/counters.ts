@@ -1,5 +1,5 @@
 /**
- * Metering: counts what passes between the layers and the outside.
+ * Counters: metrics of what passes between the layers and the outside.
  *
  * Layers know nothing of telemetry. So the node counts bytes at the links, writes at the store, and messages and events
  * where they pass.
@@ -18,18 +18,18 @@ export interface CountedFields {
   readonly [name: string]: unknown;
 }
 
-export interface Metering {
+export interface Counters {
   /** The same link, with its bytes counted. */
   link(link: Link): Link;
   /** The same store, with its commits timed. */
   store(store: DurableStore): DurableStore;
   /** A message went out to so many peers, in a frame of so many bytes. */
-  sent(peers: readonly Did[], message: GossipMessage, frameBytes: number): void;
-  received(peer: Did, message: GossipMessage): void;
-  counted(event: NodeCount, peer: Did | undefined): void;
-  told(event: NodeEvent): void;
+  onSent(peers: readonly Did[], message: GossipMessage, frameBytes: number): void;
+  onReceived(peer: Did, message: GossipMessage): void;
+  onCounted(event: NodeCount, peer: Did | undefined): void;
+  onEvent(event: NodeEvent): void;
   /** What became of the ledger entries of one step. */
-  merged(decision: MergeDecision): void;
+  onMerged(decision: MergeDecision): void;
 }
 
 const SENT: { readonly [Type in GossipMessage['type']]?: Counter } = {
@@ -66,21 +66,32 @@ const falsePositivesOf = ({ bits, hashes, count }: Filter): number =>
   (1 - Math.exp((-hashes * count) / bits)) ** hashes;
 
 /** Without telemetry, links and stores are used directly. */
-const unmetered: Metering = {
+const noCounters: Counters = {
   link: (link) => link,
   store: (store) => store,
-  sent: () => undefined,
-  received: () => undefined,
-  counted: () => undefined,
-  told: () => undefined,
-  merged: () => undefined,
+  onSent: () => undefined,
+  onReceived: () => undefined,
+  onCounted: () => undefined,
+  onEvent: () => undefined,
+  onMerged: () => undefined,
 };
 
-export const createMetering = (
+/** The counters of a node, and its host with a store whose commits are timed. */
+export const withMetrics = (
+  plain: Host,
+  self: Did,
+): { readonly host: Host; readonly counters: Counters } => {
+  const counters = createCounters(self, plain);
+  // A spread would lose what a wrapped host inherits.
+  const host = Object.assign(Object.create(plain) as Host, { store: counters.store(plain.store) });
+  return { host, counters };
+};
+
+const createCounters = (
   self: Did,
   { telemetry, monotonic }: Pick<Host, 'telemetry' | 'monotonic'>,
-): Metering => {
-  if (telemetry === noTelemetry) return unmetered;
+): Counters => {
+  if (telemetry === noTelemetry) return noCounters;
   /** By the nonce of the request. */
   const pulls = new Map<string, PullUnderWay>();
 
@@ -93,7 +104,7 @@ export const createMetering = (
     for (const [nonce, pull] of pulls) if (pull.peer === peer) endPull(nonce, pull, failure);
   };
 
-  const pullAnswered = (peer: Did, { nonce, records, done }: PullResponse): void => {
+  const onPullResponse = (peer: Did, { nonce, records, done }: PullResponse): void => {
     const pull = pulls.get(nonce);
     // This peer was not asked. Gossip refuses the answer too.
     if (pull?.peer !== peer) return;
@@ -104,14 +115,14 @@ export const createMetering = (
     if (done) endPull(nonce, pull);
   };
 
-  const acknowledged = ({ topics }: SubscribeAck): void => {
+  const onSubscribeAck = ({ topics }: SubscribeAck): void => {
     for (const { status } of topics) {
       if (status === 'subscribed') continue;
       telemetry.count('icn_gossip_subscriptions_rejected_total', 1, status);
     }
   };
 
-  const merged = ({ discarded, quarantined, conflicts }: MergeDecision): void => {
+  const onMerged = ({ discarded, quarantined, conflicts }: MergeDecision): void => {
     const counts: readonly (readonly [Counter, number])[] = [
       ['icn_ledger_entries_discarded_total', discarded.length],
       ['icn_ledger_entries_quarantined_total', quarantined.length],
@@ -121,7 +132,7 @@ export const createMetering = (
   };
 
   return {
-    merged,
+    onMerged,
     link: (link) => {
       telemetry.count('icn_network_connections_total', 1, link.side);
       return {
@@ -169,10 +180,10 @@ export const createMetering = (
       },
     }),
 
-    sent(peers, message, frameBytes) {
+    onSent(peers, message, frameBytes) {
       const counter = SENT[message.type];
       if (counter) telemetry.count(counter, peers.length);
-      if (message.type === 'subscribe-ack') acknowledged(message);
+      if (message.type === 'subscribe-ack') onSubscribeAck(message);
       if ('records' in message && message.records.length > 0) {
         telemetry.count('icn_gossip_bytes_pushed_total', frameBytes * peers.length);
       }
@@ -186,21 +197,21 @@ export const createMetering = (
       }
     },
 
-    received(peer, message) {
+    onReceived(peer, message) {
       const counter = RECEIVED[message.type];
       if (counter) telemetry.count(counter);
-      if (message.type === 'pull-response') pullAnswered(peer, message);
+      if (message.type === 'pull-response') onPullResponse(peer, message);
       if ('filter' in message && message.filter) {
         telemetry.measure('icn_gossip_bloom_fp_rate', falsePositivesOf(message.filter));
       }
     },
 
-    counted(event, peer) {
+    onCounted(event, peer) {
       telemetry.count('icn_node_mishaps_total', 1, event);
       if (event === 'pull_timed_out' && peer !== undefined) endPullsOf(peer, event);
     },
 
-    told(event) {
+    onEvent(event) {
       if (event.event === 'disconnected') endPullsOf(event.peer, 'disconnected');
       if (event.event !== 'delivered') return;
       const { record, verdict } = event;

@@ -1,38 +1,40 @@
 /**
- * Telling: events go to everybody who watches the node. Mishaps are also counted and logged, and the trust layer learns
- * which peer caused them.
+ * Events: `emit` passes an event to everybody who watches the node. `count` is for small faults, such as a refused
+ * record: they are counted and logged, and the trust layer learns which peer caused them.
  */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node, NodeCount, NodeEvent } from '#contracts/node.ts';
-import type { Deeds } from '../peers/conduct-reports.ts';
-import type { CountedFields, Metering } from './counters.ts';
+import type { ConductReports } from '../peers/conduct-reports.ts';
+import type { CountedFields, Counters } from './counters.ts';
 
-export interface TellingOptions {
+export interface EventsOptions {
   readonly host: Pick<Host, 'log'>;
-  readonly metering: Pick<Metering, 'told' | 'counted'>;
-  readonly deeds: Pick<Deeds, 'counted'>;
+  readonly counters: Pick<Counters, 'onEvent' | 'onCounted'>;
+  readonly conductReports: Pick<ConductReports, 'onCounted'>;
 }
 
-export interface Telling extends Pick<Node, 'counters' | 'watch'> {
-  readonly tell: (event: NodeEvent) => void;
+export interface Events extends Pick<Node, 'watch'> {
+  /** How often each event was counted. */
+  readonly counts: Node['counters'];
+  readonly emit: (event: NodeEvent) => void;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
 }
 
-export const createTelling = ({ host, metering, deeds }: TellingOptions): Telling => {
+export const createEvents = ({ host, counters, conductReports }: EventsOptions): Events => {
   const watchers = new Set<(event: NodeEvent) => void>();
-  const counters = new Map<NodeCount, number>();
+  const counts = new Map<NodeCount, number>();
   return {
-    tell(event) {
-      metering.told(event);
+    emit(event) {
+      counters.onEvent(event);
       for (const watcher of watchers) watcher(event);
     },
     count(event, fields) {
-      counters.set(event, (counters.get(event) ?? 0) + 1);
-      metering.counted(event, fields.peer);
-      deeds.counted(event, fields.peer);
+      counts.set(event, (counts.get(event) ?? 0) + 1);
+      counters.onCounted(event, fields.peer);
+      conductReports.onCounted(event, fields.peer);
       host.log('debug', event, fields);
     },
-    counters: () => counters,
+    counts: () => counts,
     watch(watcher): Cancel {
       watchers.add(watcher);
       return () => void watchers.delete(watcher);

@@ -1,5 +1,5 @@
 /**
- * Observing: the current state of a node as metrics. Each value is computed when somebody reads it.
+ * Gauges: the current state of a node as metrics. Each value is computed when somebody reads it.
  *
  * Strangers can make any number of peers, so only those with the largest deficit have a metric of their own, named by
  * the end of their DID. All others share one.
@@ -11,7 +11,7 @@ import type { Telemetry } from '#contracts/telemetry.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Gossips } from '../topics/gossips.ts';
 
-export interface Observable {
+export interface GaugesOptions {
   readonly telemetry: Telemetry;
   readonly gossips: Gossips;
   readonly ledger: Ledger;
@@ -21,7 +21,7 @@ export interface Observable {
   readonly quarantined: () => number;
   readonly council: Pick<CouncilLayer, 'chain' | 'accepted'>;
   /** Bytes that a peer may still be sent: negative if it took more than its share. */
-  readonly draws: (peer: Did) => number;
+  readonly quotaLeft: (peer: Did) => number;
 }
 
 /** Peers named in a metric. */
@@ -39,8 +39,8 @@ export const lowestOf = (deficits: ReadonlyMap<Did, number>): ReadonlyMap<string
   return new Map(rest ? [...named, ['other', rest[1]]] : named);
 };
 
-export const observeNode = (observable: Observable): void => {
-  const { telemetry, gossips, ledger, peers, quarantined, council, draws } = observable;
+export const registerGauges = (options: GaugesOptions): void => {
+  const { telemetry, gossips, ledger, peers, quarantined, council, quotaLeft } = options;
   const ledgers = (): Topic[] =>
     [...gossips.keys()].filter((topic) => LEDGER_TOPIC_PATTERN.test(topic));
 
@@ -62,6 +62,6 @@ export const observeNode = (observable: Observable): void => {
   telemetry.observe('icn_council_certificates_accepted', () => council.accepted.length);
   telemetry.observe('icn_council_equivocations', () => council.chain.evidence().length);
   telemetry.observe('icn_gossip_peer_deficit_bytes', () =>
-    lowestOf(new Map(peers().map((peer) => [peer, draws(peer)]))),
+    lowestOf(new Map(peers().map((peer) => [peer, quotaLeft(peer)]))),
   );
 };

@@ -37,7 +37,7 @@ export const createHistory = (
   };
   return (topic, account, since = -Infinity) => {
     const ids = ledger.history(topic, account, since);
-    // From the end, because most questions are about the last days of many years.
+    // From the end, because most queries are about the last days of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);
     return ids.slice(before + 1).map((id) => row(account, id));

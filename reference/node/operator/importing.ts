@@ -9,7 +9,7 @@ export interface ImportingOptions {
   readonly host: Pick<Host, 'monotonic'>;
   readonly gossips: Gossips;
   /** Performs the effects. Resolves when they are durable and their messages are on their way. */
-  readonly performed: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
+  readonly performAndWait: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
   readonly currencies: Node['currencies'];
 }
 
@@ -22,7 +22,7 @@ const isRefusal = ({ event }: Log): boolean =>
   event.startsWith('record_') && !['record_duplicate', 'record_given_up'].includes(event);
 
 export const createImporting =
-  ({ host, gossips, performed, currencies }: ImportingOptions): Node['imported'] =>
+  ({ host, gossips, performAndWait, currencies }: ImportingOptions): Node['imported'] =>
   async (topic, claims) => {
     /** The topics of added currencies that this node does not follow. */
     const unfollowed = currencies()
@@ -40,7 +40,7 @@ export const createImporting =
       gossip.knowledge.count;
     const before = countOthers();
     const effects = gossip.import(host.monotonic(), claims);
-    const done = performed(topic, effects);
+    const done = performAndWait(topic, effects);
     const freed = countOthers() - before;
     await done;
     const refusals = effects.filter(isLog).filter(isRefusal);

@@ -21,7 +21,7 @@ export interface NodeQuarantineOptions {
   /** Resolves when the writes are durable. */
   readonly write: (writes: readonly Write[]) => Promise<void>;
   /** Resolves when the effects are durable and their messages are on their way. */
-  readonly performed: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
+  readonly performAndWait: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
 }
 
 /** Reads quarantine from the store. Gives the writes that remove damaged items, and their number. */
@@ -39,7 +39,7 @@ export const restoreQuarantine = async (
 export const createNodeQuarantine = (
   options: NodeQuarantineOptions,
 ): Pick<Node, 'mergeReport' | 'quarantine'> => {
-  const { quarantine, host, gossips, write, performed } = options;
+  const { quarantine, host, gossips, write, performAndWait } = options;
   /** Keys of items that are being released. */
   const underWay = new Set<string>();
 
@@ -47,7 +47,7 @@ export const createNodeQuarantine = (
   const offer = async (record: SignedRecord): Promise<void> => {
     const claim = asJson(record);
     const effects = gossips.get(record.topic)?.import(host.monotonic(), [claim]);
-    if (effects) await performed(record.topic, effects);
+    if (effects) await performAndWait(record.topic, effects);
   };
 
   const refusalOf = (

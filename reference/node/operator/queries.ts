@@ -1,4 +1,4 @@
-/** Questions: what an operator can read from a node. Nothing here changes anything. */
+/** Queries: what an operator can read from a node. Nothing here changes anything. */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -16,7 +16,7 @@ import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { createChronicles } from './chronicle.ts';
 import { judgedBy } from './history.ts';
 
-export interface QuestionsOptions {
+export interface QueriesOptions {
   readonly content: Content;
   readonly records: Records;
   readonly gossips: Gossips;
@@ -33,7 +33,7 @@ export interface QuestionsOptions {
   readonly store: Pick<RecordStore, 'read' | 'stored'>;
 }
 
-export type Questions = Pick<
+export type Queries = Pick<
   Node,
   | 'history'
   | 'judged'
@@ -82,7 +82,7 @@ const differences = (topic: Topic, left: Ledger, right: Ledger): string[] => {
     .map(([account, held, folded]) => `${topic} ${account}: ${held} held, ${folded} recomputed`);
 };
 
-export const createQuestions = (options: QuestionsOptions): Questions => {
+export const createQueries = (options: QueriesOptions): Queries => {
   const { content, records, gossips, ledger, reconciliation } = options;
 
   const knowledge = (topic: Topic): Knowledge => gossipOf(gossips, topic).knowledge;

@@ -1,5 +1,5 @@
 /**
- * The herald: announcements that follow each other closely go to a peer in one message.
+ * The announce batcher: announcements that follow each other closely go to a peer in one message.
  *
  * A peer takes only so many messages a second, and a batch of records counts as one (`rates.ts`). An author may sign a
  * thousand entries a second. If each had a message of its own, most would be dropped, and the peer would get the
@@ -19,50 +19,50 @@ import { BATCH_MAX, type Announce, type Request, type TopicMessage } from '#cont
 export const ANNOUNCE_WINDOW_MS = 25;
 
 /** Messages that can be joined. */
-type Gathered = Announce | Request;
+type Batchable = Announce | Request;
 
 /** The messages of one kind for one peer in one topic. */
-interface Line {
+interface Queue {
   readonly peer: Did;
   /** In the order of the calls, with the number of the call. */
-  waiting: { readonly number: number; readonly message: Gathered }[];
+  waiting: { readonly number: number; readonly message: Batchable }[];
   /** How many records and ids wait. */
   items: number;
   /** When the last message was sent. */
-  saidAt: number;
+  sentAt: number;
 }
 
 /** The current window of a topic. */
 interface Window {
-  readonly lines: Map<string, Line>;
+  readonly queues: Map<string, Queue>;
   cancel: Cancel;
 }
 
-/** A clock, timers, and who sends what the herald passes on. */
-export interface HeraldOptions {
+/** The batcher needs a clock, timers, and a function that sends. */
+export interface AnnounceBatcherOptions {
   readonly host: Pick<Host, 'after' | 'monotonic'>;
-  /** A message of any length, to each of these. */
+  /** Sends a message of any length to each of these peers. */
   readonly send: (peers: readonly Did[], message: TopicMessage) => void;
 }
 
-/** Joins messages on their way from the performer to the peers. */
-export interface Herald {
+/** Joins messages on their way from the effect runner to the peers. */
+export interface AnnounceBatcher {
   /** Sends a message now, or joined with the next ones of its kind within ANNOUNCE_WINDOW_MS. */
   send(peers: readonly Did[], message: TopicMessage): void;
   /** Drops the messages that wait for this peer. */
-  disconnected(peer: Did): void;
-  closed(topic: Topic): void;
+  onDisconnected(peer: Did): void;
+  onTopicClosed(topic: Topic): void;
   stop(): void;
 }
 
-const isGathered = (message: TopicMessage): message is Gathered =>
+const isBatchable = (message: TopicMessage): message is Batchable =>
   message.type === 'announce' || message.type === 'request';
 
-const itemsIn = (message: Gathered): number =>
+const itemsIn = (message: Batchable): number =>
   message.ids.length + (message.type === 'announce' ? message.records.length : 0);
 
 /** Joins messages of one kind. There is at least one. */
-const joined = (messages: readonly Gathered[]): Gathered => {
+const joined = (messages: readonly Batchable[]): Batchable => {
   const [first] = messages;
   const ids = [...new Set(messages.flatMap((message) => message.ids))];
   if (first!.type === 'request') return { ...first!, ids };
@@ -72,18 +72,18 @@ const joined = (messages: readonly Gathered[]): Gathered => {
   return { ...first!, records, ids };
 };
 
-const keyOf = (peer: Did, type: Gathered['type']): string => `${type} ${peer}`;
+const keyOf = (peer: Did, type: Batchable['type']): string => `${type} ${peer}`;
 
-/** A herald that has sent nothing yet. */
-export const createHerald = ({ host, send }: HeraldOptions): Herald => {
+/** Makes a batcher that has sent nothing. */
+export const createAnnounceBatcher = ({ host, send }: AnnounceBatcherOptions): AnnounceBatcher => {
   const windows = new Map<Topic, Window>();
   let calls = 0;
 
-  /** Sends what waits in these lines. Peers that get the same messages are served together. */
-  const flush = (lines: Iterable<Line>): void => {
-    const alike = new Map<string, { readonly peers: Did[]; readonly messages: Gathered[] }>();
-    for (const line of lines) {
-      const { peer, waiting } = line;
+  /** Sends what waits in these queues. Peers that get the same messages are served together. */
+  const flush = (queues: Iterable<Queue>): void => {
+    const alike = new Map<string, { readonly peers: Did[]; readonly messages: Batchable[] }>();
+    for (const queue of queues) {
+      const { peer, waiting } = queue;
       if (waiting.length === 0) continue;
       const key = waiting.map(({ number }) => number).join();
       const group = alike.get(key) ?? {
@@ -92,49 +92,49 @@ export const createHerald = ({ host, send }: HeraldOptions): Herald => {
       };
       group.peers.push(peer);
       alike.set(key, group);
-      Object.assign(line, { waiting: [], items: 0, saidAt: host.monotonic() });
+      Object.assign(queue, { waiting: [], items: 0, sentAt: host.monotonic() });
     }
     for (const { peers, messages } of alike.values()) send(peers, joined(messages));
   };
 
-  /** Whether nothing was sent in this line for the length of a window. */
-  const isQuiet = ({ waiting, saidAt }: Line): boolean =>
-    waiting.length === 0 && host.monotonic() - saidAt >= ANNOUNCE_WINDOW_MS;
+  /** Whether nothing was sent in this queue for the length of a window. */
+  const isQuiet = ({ waiting, sentAt }: Queue): boolean =>
+    waiting.length === 0 && host.monotonic() - sentAt >= ANNOUNCE_WINDOW_MS;
 
   /** Ends a window. The next one begins if a message was sent lately. */
-  const turn = (topic: Topic, { lines }: Window): void => {
+  const endWindow = (topic: Topic, { queues }: Window): void => {
     windows.delete(topic);
-    for (const [key, line] of lines) if (isQuiet(line)) lines.delete(key);
-    if (lines.size > 0) open(topic, lines);
-    flush(lines.values());
+    for (const [key, queue] of queues) if (isQuiet(queue)) queues.delete(key);
+    if (queues.size > 0) open(topic, queues);
+    flush(queues.values());
   };
 
-  const open = (topic: Topic, lines: Map<string, Line>): Window => {
+  const open = (topic: Topic, queues: Map<string, Queue>): Window => {
     const window: Window = {
-      lines,
-      cancel: host.after(ANNOUNCE_WINDOW_MS, () => turn(topic, window)),
+      queues,
+      cancel: host.after(ANNOUNCE_WINDOW_MS, () => endWindow(topic, window)),
     };
     windows.set(topic, window);
     return window;
   };
 
-  const gather = (peers: readonly Did[], message: Gathered): void => {
+  const enqueue = (peers: readonly Did[], message: Batchable): void => {
     const { topic, type } = message;
-    const { lines } = windows.get(topic) ?? open(topic, new Map());
+    const { queues } = windows.get(topic) ?? open(topic, new Map());
     const number = ++calls;
     const now: Did[] = [];
-    const full: Line[] = [];
+    const full: Queue[] = [];
     for (const peer of peers) {
-      const line = lines.get(keyOf(peer, type));
-      if (!line || isQuiet(line)) {
-        const saidAt = host.monotonic();
-        lines.set(keyOf(peer, type), { peer, waiting: [], items: 0, saidAt });
+      const queue = queues.get(keyOf(peer, type));
+      if (!queue || isQuiet(queue)) {
+        const sentAt = host.monotonic();
+        queues.set(keyOf(peer, type), { peer, waiting: [], items: 0, sentAt });
         now.push(peer);
         continue;
       }
-      line.waiting.push({ number, message });
-      line.items += itemsIn(message);
-      if (line.items >= BATCH_MAX) full.push(line);
+      queue.waiting.push({ number, message });
+      queue.items += itemsIn(message);
+      if (queue.items >= BATCH_MAX) full.push(queue);
     }
     if (now.length > 0) send(now, message);
     flush(full);
@@ -142,27 +142,27 @@ export const createHerald = ({ host, send }: HeraldOptions): Herald => {
 
   return {
     send(peers, message) {
-      if (isGathered(message)) {
-        gather(peers, message);
+      if (isBatchable(message)) {
+        enqueue(peers, message);
         return;
       }
       // A digest names what is announced. If it came first, the peer would ask for those records.
       if (message.type === 'digest') {
-        const lines = windows.get(message.topic)?.lines;
+        const queues = windows.get(message.topic)?.queues;
         for (const peer of peers) {
-          const line = lines?.get(keyOf(peer, 'announce'));
-          if (line) flush([line]);
+          const queue = queues?.get(keyOf(peer, 'announce'));
+          if (queue) flush([queue]);
         }
       }
       send(peers, message);
     },
-    disconnected(peer) {
-      for (const { lines } of windows.values()) {
-        lines.delete(keyOf(peer, 'announce'));
-        lines.delete(keyOf(peer, 'request'));
+    onDisconnected(peer) {
+      for (const { queues } of windows.values()) {
+        queues.delete(keyOf(peer, 'announce'));
+        queues.delete(keyOf(peer, 'request'));
       }
     },
-    closed(topic) {
+    onTopicClosed(topic) {
       windows.get(topic)?.cancel();
       windows.delete(topic);
     },

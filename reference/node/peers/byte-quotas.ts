@@ -1,5 +1,5 @@
 /**
- * Allowances: how many bytes each peer may still get from this node.
+ * Byte quotas: how many bytes each peer may still get from this node.
  *
  * Every byte of an answer is charged to the peer, whatever the topic. The debt falls at a steady pace. A peer that owes
  * more than two pulls has to wait: first for the shortest back-off of its class, and then twice as long each time,
@@ -22,18 +22,18 @@ interface Account {
   updatedAt: number;
   /** The last back-off; 0 if the next one is the shortest again. */
   backOffMs: number;
-  restsUntil: number;
+  retryAfter: number;
   /** For each open pull, when it stops to count as open. */
   open: readonly number[];
   /** The same for pulls that got the answer to wait. */
-  told: readonly number[];
+  deferred: readonly number[];
 }
 
-/** The answer to a pull. `silence`: the peer was told to wait and has asked again too often, so it gets no answer. */
+/** The answer to a pull. `silence`: the peer had to wait and has asked again too often, so it gets no answer. */
 export type PullAnswer =
   { readonly answer: 'served' | 'silence' } | { readonly answer: 'wait'; readonly waitMs: number };
 
-export interface Allowances {
+export interface ByteQuotas {
   /** A peer pulls. If it is served, the pull counts as open. */
   pull(now: number, peer: Did): PullAnswer;
   /** Whether the peer may get records by id. */
@@ -44,15 +44,15 @@ export interface Allowances {
   left(now: number, peer: Did): number;
 }
 
-export const createAllowances = (trust: Pick<Trust, 'budget'>): Allowances => {
+export const createByteQuotas = (trust: Pick<Trust, 'budget'>): ByteQuotas => {
   const accounts = new Map<Did, Account>();
 
   /** Makes room: drops accounts without debt and back-off, or else the oldest one. */
   const makeRoom = (now: number): void => {
     if (accounts.size < ACCOUNTS_MAX) return;
     for (const peer of accounts.keys()) {
-      const { owed, restsUntil } = accountOf(now, peer);
-      if (owed === 0 && restsUntil <= now) accounts.delete(peer);
+      const { owed, retryAfter } = accountOf(now, peer);
+      if (owed === 0 && retryAfter <= now) accounts.delete(peer);
     }
     const [first] = accounts.keys();
     if (accounts.size >= ACCOUNTS_MAX && first !== undefined) accounts.delete(first);
@@ -60,7 +60,14 @@ export const createAllowances = (trust: Pick<Trust, 'budget'>): Allowances => {
 
   const open = (now: number, peer: Did): Account => {
     makeRoom(now);
-    const account = { owed: 0, updatedAt: now, backOffMs: 0, restsUntil: now, open: [], told: [] };
+    const account: Account = {
+      owed: 0,
+      updatedAt: now,
+      backOffMs: 0,
+      retryAfter: now,
+      open: [],
+      deferred: [],
+    };
     accounts.set(peer, account);
     return account;
   };
@@ -73,7 +80,7 @@ export const createAllowances = (trust: Pick<Trust, 'budget'>): Allowances => {
     account.owed = Math.max(0, account.owed - (elapsedMs * pullBytesMax) / backOffMsMax);
     account.updatedAt = now;
     account.open = account.open.filter((until) => until > now);
-    account.told = account.told.filter((until) => until > now);
+    account.deferred = account.deferred.filter((until) => until > now);
     if (account.owed < pullBytesMax) account.backOffMs = 0;
     return account;
   };
@@ -85,13 +92,13 @@ export const createAllowances = (trust: Pick<Trust, 'budget'>): Allowances => {
   /** How long a pull has to wait; 0 if it is served at once. */
   const waitOf = (now: number, peer: Did, account: Account): number => {
     const { pullsMax, backOffMsMin, backOffMsMax } = trust.budget(peer);
-    if (now >= account.restsUntil && owesTooMuch(account, peer)) {
+    if (now >= account.retryAfter && owesTooMuch(account, peer)) {
       account.backOffMs = Math.min(backOffMsMax, Math.max(backOffMsMin, 2 * account.backOffMs));
-      account.restsUntil = now + account.backOffMs;
+      account.retryAfter = now + account.backOffMs;
     }
     const [first] = account.open;
     const isFull = account.open.length >= pullsMax && first !== undefined;
-    return Math.ceil(Math.max(0, account.restsUntil - now, isFull ? first - now : 0));
+    return Math.ceil(Math.max(0, account.retryAfter - now, isFull ? first - now : 0));
   };
 
   return {
@@ -103,8 +110,8 @@ export const createAllowances = (trust: Pick<Trust, 'budget'>): Allowances => {
         account.open = [...account.open, now + backOffMsMin];
         return { answer: 'served' };
       }
-      if (account.told.length >= pullsMax) return { answer: 'silence' };
-      account.told = [...account.told, now + backOffMsMin];
+      if (account.deferred.length >= pullsMax) return { answer: 'silence' };
+      account.deferred = [...account.deferred, now + backOffMsMin];
       return { answer: 'wait', waitMs };
     },
     mayRequest: (now, peer) => !owesTooMuch(accountOf(now, peer), peer),

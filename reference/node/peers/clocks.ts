@@ -1,9 +1,9 @@
 /**
  * Clocks: compares the clock of this computer with those of linked peers.
  *
- * The nonces of a peer say the time there (nonces.ts). Two of them that fit each other are a reading. One alone may be
- * random, or may have waited in a buffer while this computer slept. A peer can claim any time, so the median decides,
- * and strangers count only until two members are heard. A new network has hardly any.
+ * The nonces of a peer contain the time there (nonces.ts). Two of them that fit each other are a reading. One alone may
+ * be random, or may have waited in a buffer while this computer slept. A peer can claim any time, so the median
+ * decides, and strangers count only until there are readings of two members. A new network has hardly any.
  *
  * If one peer alone has another time, one of the two clocks is wrong. The time at which the kit was made is a witness
  * that needs no link: a clock that shows less is behind.
@@ -17,7 +17,7 @@ import { timeOf } from './nonces.ts';
 /** The first of December 2026, shortly before this version of the kit was made. Each release sets it anew. */
 const MADE_MS = 1_796_083_200_000;
 /**
- * Clocks that differ by no more agree. It is half of what others accept in a topic that forgets, so the owner is told
+ * Clocks that differ by no more agree. It is half of what others accept in a topic that forgets, so the owner is warned
  * before notes are refused. No link that lives delays a nonce for so long.
  */
 export const CLOCKS_DIFFER_MS_MAX = 300_000;
@@ -34,12 +34,12 @@ export interface ClocksOptions {
   readonly host: Pick<Host, 'now' | 'nowMsMin' | 'monotonic' | 'log'>;
   /** No member, and nobody whom this node trusts. */
   readonly isStranger: (peer: Did) => boolean;
-  readonly tell: (event: NodeEvent) => void;
+  readonly emit: (event: NodeEvent) => void;
 }
 
 export interface Clocks {
   /** A proven peer sent a nonce that it has just made. */
-  heard(peer: Did, nonce: string): void;
+  onNonce(peer: Did, nonce: string): void;
   /** What is known now. */
   view(): ClockView;
   /**
@@ -48,7 +48,7 @@ export interface Clocks {
    */
   possible(): { readonly earliest: number; readonly latest: number };
   dateCause(timestamp: number): DateCause | undefined;
-  /** Tells if our clock is behind while no peer says the time. To be called now and then. */
+  /** Reports if our clock is behind while no peer sends its time. To be called now and then. */
   review(): void;
 }
 
@@ -72,21 +72,21 @@ const medianOf = (values: readonly number[]): number => {
   return odd.toSorted((left, right) => left - right)[(odd.length - 1) / 2]!;
 };
 
-export const createClocks = ({ host, isStranger, tell }: ClocksOptions): Clocks => {
+export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks => {
   /** The last nonce of each peer, and the last one that fitted the one before. */
   const claims = new Map<Did, Reading>();
   const readings = new Map<Did, Reading>();
   const { nowMsMin = MADE_MS } = host;
-  let told = AGREED;
+  let reported = AGREED;
 
   const counts = ({ atMs, baseMs }: Reading): boolean =>
     host.monotonic() - atMs <= READING_AGE_MS_MAX &&
     !differ(baseMs, host.now() - host.monotonic(), READING_DIFFERS_MS_MAX);
 
   const view = (): ClockView => {
-    const heard = [...readings].filter(([, reading]) => counts(reading));
-    const members = heard.filter(([peer]) => !isStranger(peer));
-    const counting = members.length > 1 ? members : heard;
+    const current = [...readings].filter(([, reading]) => counts(reading));
+    const members = current.filter(([peer]) => !isStranger(peer));
+    const counting = members.length > 1 ? members : current;
     const aheadMs =
       counting.length > 0
         ? medianOf(counting.map(([, reading]) => reading.aheadMs))
@@ -101,18 +101,19 @@ export const createClocks = ({ host, isStranger, tell }: ClocksOptions): Clocks 
     return { aheadMs, peers: peers.sort(), isSure: isConfirmed || host.now() < nowMsMin };
   };
 
-  /** Tells what has changed for the owner: whether the clock is wrong, by how much, and whether that is sure. */
+  /** Reports what has changed for the owner: whether the clock is wrong, by how much, and whether that is sure. */
   const compare = (): void => {
     const now = view();
     const isNews =
-      (now.aheadMs === undefined) !== (told.aheadMs === undefined) ||
-      (now.isSure && !told.isSure) ||
+      (now.aheadMs === undefined) !== (reported.aheadMs === undefined) ||
+      (now.isSure && !reported.isSure) ||
       // Without peers, it is only known that the clock is behind, and the number changes all the time.
-      (now.peers.length > 0 && differ(now.aheadMs ?? 0, told.aheadMs ?? 0, CLOCKS_DIFFER_MS_MAX));
+      (now.peers.length > 0 &&
+        differ(now.aheadMs ?? 0, reported.aheadMs ?? 0, CLOCKS_DIFFER_MS_MAX));
     if (!isNews) return;
-    told = now;
+    reported = now;
     host.log('info', 'clock', { aheadMs: now.aheadMs ?? 0, peers: now.peers });
-    tell({ event: 'clock', clock: now });
+    emit({ event: 'clock', clock: now });
   };
 
   const possible: Clocks['possible'] = () => {
@@ -128,7 +129,7 @@ export const createClocks = ({ host, isStranger, tell }: ClocksOptions): Clocks 
   };
 
   return {
-    heard(peer, nonce) {
+    onNonce(peer, nonce) {
       const timeMs = timeOf(nonce);
       if (timeMs === undefined) return;
       if (timeMs < nowMsMin) {
@@ -141,13 +142,13 @@ export const createClocks = ({ host, isStranger, tell }: ClocksOptions): Clocks 
       const before = claims.get(peer);
       const fits = before && !differ(before.aheadMs, claim.aheadMs, READING_DIFFERS_MS_MAX);
       if (fits && atMs - before.atMs < READING_SPACING_MS) return;
-      remember(claims, peer, claim);
+      setLatest(claims, peer, claim);
       if (!fits) {
         // One of the two clocks was set.
         readings.delete(peer);
         return;
       }
-      remember(readings, peer, claim);
+      setLatest(readings, peer, claim);
       compare();
     },
     view,
@@ -164,7 +165,7 @@ export const createClocks = ({ host, isStranger, tell }: ClocksOptions): Clocks 
 };
 
 /** The peer that was read longest ago makes room. */
-const remember = (readings: Map<Did, Reading>, peer: Did, reading: Reading): void => {
+const setLatest = (readings: Map<Did, Reading>, peer: Did, reading: Reading): void => {
   readings.delete(peer);
   readings.set(peer, reading);
   const [oldest] = readings.keys();

@@ -1,9 +1,9 @@
 /**
- * Deeds: what a peer did is reported to the trust layer, which remembers it as the peer's conduct.
+ * Conduct reports: the trust layer learns what each peer did (a `Deed`), and rates the peer's conduct by it.
  *
- * Only what the peer did itself is a deed. A copy of a known record is nobody's fault, and neither is a record that
+ * Only what the peer did itself is reported. A copy of a known record is nobody's fault, and neither is a record that
  * waits for others. A topic may be unknown only here, and whether an author may publish is this node's own opinion. An
- * entry that the ledger refuses is a deed only if its author sent it.
+ * entry that the ledger refuses is reported only if its author sent it.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
@@ -12,7 +12,7 @@ import type { Verdict } from '#contracts/ledger.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import type { Deed, TrustLayer } from '#contracts/trust.ts';
 
-/** Counted events that are deeds of the peer. All other events are not. */
+/** The counted events that are the fault of the peer, and how each is reported. */
 const DEEDS: { readonly [Event in NodeCount]?: Deed } = {
   record_malformed: 'malformed',
   record_network_mismatch: 'malformed',
@@ -28,23 +28,28 @@ const DEEDS: { readonly [Event in NodeCount]?: Deed } = {
 /** Frames of an answer that came too late and are forgiven, for each pull that was given up. */
 const LATE_FRAMES_MAX = 32;
 
-export interface DeedsOptions {
+export interface ConductReportsOptions {
   readonly self: Did;
   readonly trust: Pick<TrustLayer, 'noted'>;
   readonly monotonic: Host['monotonic'];
-  /** Of the ledger, for an entry that was delivered. */
+  /** The verdict of the ledger on an entry that was delivered. */
   readonly verdict: (id: RecordId) => Verdict | undefined;
 }
 
-export interface Deeds {
-  /** Something was counted, of a peer or not. */
-  counted(event: NodeCount, peer: unknown): void;
+export interface ConductReports {
+  /** An event was counted. `peer` caused it, if it is a DID. */
+  onCounted(event: NodeCount, peer: unknown): void;
   /** A message of a peer led to these effects, and they are performed. */
-  brought(peer: Did, effects: readonly Effect[]): void;
-  disconnected(peer: Did): void;
+  afterRemoteEffects(peer: Did, effects: readonly Effect[]): void;
+  onDisconnected(peer: Did): void;
 }
 
-export const createDeeds = ({ self, trust, monotonic, verdict }: DeedsOptions): Deeds => {
+export const createConductReports = ({
+  self,
+  trust,
+  monotonic,
+  verdict,
+}: ConductReportsOptions): ConductReports => {
   /** Late frames that each peer is still forgiven. */
   const late = new Map<Did, number>();
 
@@ -63,7 +68,7 @@ export const createDeeds = ({ self, trust, monotonic, verdict }: DeedsOptions): 
   };
 
   return {
-    counted(event, who) {
+    onCounted(event, who) {
       // Records from a file come from ourselves.
       if (typeof who !== 'string' || who === self) return;
       const peer = who as Did;
@@ -72,13 +77,13 @@ export const createDeeds = ({ self, trust, monotonic, verdict }: DeedsOptions): 
       if (deed === undefined || (deed === 'unsolicited' && isForgiven(peer))) return;
       note(peer, deed);
     },
-    brought(peer, effects) {
+    afterRemoteEffects(peer, effects) {
       for (const effect of effects) {
         if (effect.effect === 'store') note(peer, 'served');
         if (effect.effect !== 'deliver' || effect.record.author !== peer) continue;
         if (isRefused(effect.record.id)) note(peer, 'overdrew');
       }
     },
-    disconnected: (peer) => void late.delete(peer),
+    onDisconnected: (peer) => void late.delete(peer),
   };
 };

@@ -19,7 +19,9 @@ import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 /** Sent clocks that a link keeps for each topic. A base is unknown only if so many newer clocks have not arrived. */
 export const BASES_MAX = 4;
 
-/** Deltas that a link takes: so many at once, then one in so much time. A small delta can cost as much as a full clock. */
+/**
+ * Deltas that a link takes: so many at once, then one in so much time. A small delta can cost as much as a full clock.
+ */
 export const DELTAS_MAX = 128;
 export const DELTA_SPACING_MS = 100;
 
@@ -61,7 +63,9 @@ const setNewest = <Key, Value>(map: Map<Key, Value>, key: Key, value: Value, max
   if (map.size > max) map.delete(map.keys().next().value!);
 };
 
-/** The counts of `clock` that differ from `base`. Undefined if a delta saves nothing, or would have to remove an author. */
+/**
+ * The counts of `clock` that differ from `base`. Undefined if a delta saves nothing, or would have to remove an author.
+ */
 const changesFrom = (base: Clock, clock: Clock): Clock | undefined => {
   if (!Object.keys(base).every((author) => Object.hasOwn(clock, author))) return undefined;
   const counts = Object.entries(clock);

@@ -33,15 +33,15 @@ export interface DiallingOptions {
   readonly host: Pick<Host, 'after' | 'monotonic' | 'random' | 'log' | 'transport'>;
   readonly settings: PeeringSettings;
   /** Whether another node with the same key was met. */
-  readonly isDoubled: () => boolean;
+  readonly hasDuplicateKey: () => boolean;
   /** Whether this peer lacks a link and may have one. */
   readonly isWanted: (peer: Did) => boolean;
   /** Whether one more link has a place: with this peer, if the address belongs to a known one. */
   readonly hasRoom: (peer?: Did) => boolean;
   /** Makes a session of a link that was dialled. */
-  readonly begin: (link: Link, expected: Did | undefined) => Session;
+  readonly openSession: (link: Link, expected: Did | undefined) => Session;
   /** Once for each address that a person gave, if no dial leads to a link. */
-  readonly unanswered: (address: string, reason: string) => void;
+  readonly onUnanswered: (address: string, reason: string) => void;
 }
 
 /** The addresses of one node. */
@@ -54,9 +54,9 @@ export interface Dialling {
    */
   drop(peer: Did | undefined, address?: string): void;
   /** The peer of a session is proven. If the session was dialled, its address is this peer's. */
-  established(session: Session, peer: Did): void;
+  onEstablished(session: Session, peer: Did): void;
   /** A session has ended. If it was dialled and its peer never proven, the address is dialled later. */
-  ended(session: Session): void;
+  onEnded(session: Session): void;
   /** Dials the addresses of a peer again; after the shortest pause if the last link was a good one. */
   redial(peer: Did, wasGood: boolean): void;
   /** Dials every address at once. */
@@ -95,7 +95,8 @@ interface Target {
 
 /** Knows no address at first. */
 export const createDialling = (options: DiallingOptions): Dialling => {
-  const { self, host, settings, isDoubled, isWanted, hasRoom, begin, unanswered } = options;
+  const { self, host, settings, hasDuplicateKey, isWanted, hasRoom, openSession, onUnanswered } =
+    options;
   const targets = new Map<string, Target>();
   /** Links we dialled whose Hello is not through yet. */
   const greeting = new Map<Session, Target>();
@@ -111,10 +112,10 @@ export const createDialling = (options: DiallingOptions): Dialling => {
       return;
     }
     target.dialling = true;
-    host.transport.dial(address, did, (result) => dialled(target, result));
+    host.transport.dial(address, did, (result) => onDialResult(target, result));
   };
 
-  const dialled = (target: Target, result: DialResult): void => {
+  const onDialResult = (target: Target, result: DialResult): void => {
     if (result.status === 'open' && target.did !== undefined && !isWanted(target.did)) {
       // The peer has dialled this node meanwhile, so this link is late. If it ends, the peer is dialled again.
       target.dialling = false;
@@ -128,11 +129,11 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     }
     target.dialling = false;
     const refusal = session?.refusal ?? 'the link ended at once';
-    failed(target, result.status === 'open' ? refusal : result.reason, session);
+    onDialFailed(target, result.status === 'open' ? refusal : result.reason, session);
   };
 
   /** A dial has led to no link with a proven peer. */
-  const failed = (target: Target, reason: string, session?: Session): void => {
+  const onDialFailed = (target: Target, reason: string, session?: Session): void => {
     target.failure = reason;
     target.foreigner = session?.foreigner;
     retryLater(target);
@@ -140,7 +141,7 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     // That a node belongs to another network is an event of its own.
     if (stopped || gone || announced || foreigner || host.monotonic() < unansweredAt) return;
     target.unansweredAt = undefined;
-    unanswered(address, reason);
+    onUnanswered(address, reason);
   };
 
   /** The session that a dial has led to; undefined if it failed, or comes too late. */
@@ -156,7 +157,7 @@ export const createDialling = (options: DiallingOptions): Dialling => {
       result.link.close();
       return undefined;
     }
-    return begin(result.link, target.did);
+    return openSession(result.link, target.did);
   };
 
   const retryLater = (target: Target): void => {
@@ -164,7 +165,7 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     if (stopped || target.gone) return;
     const grownMs = settings.redialMsMin * 2 ** Math.min(target.attempts, 16);
     const isHopeless =
-      isDoubled() ||
+      hasDuplicateKey() ||
       (target.foreigner !== undefined && target.announced) ||
       target.failure === OWN_ADDRESS;
     const pauseMs = isHopeless ? HOPELESS_REDIAL_MS : Math.min(grownMs, settings.redialMsMax);
@@ -241,7 +242,7 @@ export const createDialling = (options: DiallingOptions): Dialling => {
         if (address === undefined || address === target.address) forget(target);
       }
     },
-    established(session, peer) {
+    onEstablished(session, peer) {
       const target = settle(session);
       if (!target) return;
       target.did = peer;
@@ -249,9 +250,9 @@ export const createDialling = (options: DiallingOptions): Dialling => {
       target.foreigner = undefined;
       target.unansweredAt = undefined;
     },
-    ended(session) {
+    onEnded(session) {
       const target = settle(session);
-      if (target) failed(target, session.refusal ?? 'the other side ended the link', session);
+      if (target) onDialFailed(target, session.refusal ?? 'the other side ended the link', session);
     },
     redial(peer, wasGood) {
       for (const target of targetsOf(peer)) {

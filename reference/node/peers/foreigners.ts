@@ -1,5 +1,6 @@
 /**
- * Foreigners: nodes that this node has met and cannot link with, because their network or their transport is another one.
+ * Foreigners: nodes that this node has met and cannot link with, because their network or their transport is another
+ * one.
  *
  * Either mistake looks like a network that stops packets. So each of these nodes is reported, once.
  * Anybody can make new keys, so both the memory and the number of reports are limited.
@@ -22,7 +23,7 @@ export interface ForeignersOptions {
   readonly self: Did;
   readonly monotonic: Host['monotonic'];
   /** Called once for each node and network. */
-  readonly met: (foreigner: Foreigner) => void;
+  readonly onNewForeigner: (foreigner: Foreigner) => void;
 }
 
 export interface Foreigners {
@@ -40,7 +41,11 @@ interface Met {
   readonly isReported: boolean;
 }
 
-export const createForeigners = ({ self, monotonic, met }: ForeignersOptions): Foreigners => {
+export const createForeigners = ({
+  self,
+  monotonic,
+  onNewForeigner,
+}: ForeignersOptions): Foreigners => {
   /** By DID and network, the latest last. */
   const known = new Map<string, Met>();
   const reports = createTokenBucket(FOREIGN_REPORT_SPACING_MS, FOREIGN_REPORTS_MAX);
@@ -62,7 +67,7 @@ export const createForeigners = ({ self, monotonic, met }: ForeignersOptions): F
       });
       const [oldest] = known.keys();
       if (known.size > FOREIGNERS_MAX) known.delete(oldest!);
-      if (isNew) met(foreigner);
+      if (isNew) onNewForeigner(foreigner);
     },
     forget(did) {
       for (const [key, { foreigner }] of known) if (foreigner.did === did) known.delete(key);

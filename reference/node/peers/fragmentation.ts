@@ -1,14 +1,14 @@
 /**
- * Parts: a long message becomes several messages that each fit a frame.
+ * Fragmentation: a long message becomes several messages that each fit a frame.
  *
  * Gossip gives messages of any length. A message on a link has a limit of records and ids, and a frame has a limit of
- * bytes. The parts contain everything once, in the same order.
+ * bytes. The fragments contain everything once, in the same order.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import { BATCH_MAX, sizeOf, type TopicMessage } from '#contracts/messages.ts';
 
-/** Bytes of records in one part: half of what a frame may hold, so that one more record fits. */
-export const PART_BYTES_MAX = 524_288;
+/** Bytes of records in one fragment: half of what a frame may hold, so that one more record fits. */
+export const FRAGMENT_BYTES_MAX = 524_288;
 
 /** Cuts a list into runs of at most BATCH_MAX items and PART_BYTES_MAX bytes; one item always fits. */
 const cut = <Item>(
@@ -22,7 +22,7 @@ const cut = <Item>(
   let bytes = 0;
   for (const item of items) {
     const size = bytesOf(item);
-    if (run.length === 0 || run.length >= BATCH_MAX || bytes + size > PART_BYTES_MAX) {
+    if (run.length === 0 || run.length >= BATCH_MAX || bytes + size > FRAGMENT_BYTES_MAX) {
       runs.push((run = []));
       bytes = 0;
     }
@@ -32,23 +32,26 @@ const cut = <Item>(
   return runs;
 };
 
-/** Records and ids side by side, as many of each as one part may hold; at least one part. */
+/** Records and ids side by side, as many of each as one fragment may hold; at least one fragment. */
 const sideBySide = <Id>(records: readonly Json[], ids: readonly Id[]) => {
-  const [lots, names] = [cut(records, sizeOf), cut(ids, () => 0)];
-  return Array.from({ length: Math.max(1, lots.length, names.length) }, (_, index) => ({
-    records: lots[index] ?? [],
-    ids: names[index] ?? [],
+  const [recordRuns, idRuns] = [cut(records, sizeOf), cut(ids, () => 0)];
+  return Array.from({ length: Math.max(1, recordRuns.length, idRuns.length) }, (_, index) => ({
+    records: recordRuns[index] ?? [],
+    ids: idRuns[index] ?? [],
   }));
 };
 
 /**
- * The parts of a message, in order; itself if it is short enough. Of an answer to a pull only the last
- * part is `done`, and has the fields that belong to the whole answer. A Digest and a PullRequest are never cut.
+ * The fragments of a message, in order; itself if it is short enough. Of an answer to a pull only the last
+ * fragment is `done`, and has the fields that belong to the whole answer. A Digest and a PullRequest are never cut.
  */
-export const partsOf = (message: TopicMessage): readonly TopicMessage[] => {
+export const fragmentsOf = (message: TopicMessage): readonly TopicMessage[] => {
   switch (message.type) {
     case 'announce':
-      return sideBySide(message.records, message.ids).map((part) => ({ ...message, ...part }));
+      return sideBySide(message.records, message.ids).map((fragment) => ({
+        ...message,
+        ...fragment,
+      }));
     case 'request':
       return sideBySide([], message.ids).map(({ ids }) => ({ ...message, ids }));
     case 'response':

@@ -20,20 +20,21 @@ export interface HandshakeOptions {
   readonly network: NetworkId;
   /** The DID that was dialled, if it was known. */
   readonly expected: Did | undefined;
-  readonly twins?: Twins;
+  readonly twins?: Twins | undefined;
 }
 
 /** Finds out whether a peer with this node's key is this node itself or another one. */
 export interface Twins {
-  /** Of this node's own Hellos. */
+  /** The nonces of this node's own Hellos. */
   readonly nonces: Set<string>;
-  readonly met: () => void;
+  /** Another node has proven that it has this node's key. */
+  readonly onDuplicateKey: () => void;
 }
 
 export interface Handshake {
   /** The content of our Hello. */
   readonly mine: HelloFacts;
-  /** Takes their Hello. Returns our proof: signed once, however often they say Hello. */
+  /** Takes their Hello. Returns our proof: signed once, however often they repeat their Hello. */
   answer(hello: Hello): Outcome<HelloProof, 'hello_refused'>;
   /** Takes their proof, after their Hello. Returns the DID that it proves. */
   verify(proof: HelloProof): Outcome<Did, 'hello_refused'>;
@@ -79,7 +80,7 @@ export const createHandshake = (options: HandshakeOptions, nonce: string): Hands
     answer(hello) {
       const reason = objection(hello);
       if (reason !== undefined) {
-        if (isTwin(hello)) twins?.met();
+        if (isTwin(hello)) twins?.onDuplicateKey();
         return refused('hello_refused', reason);
       }
       // Without `type`, because both sides must sign the same facts.

@@ -1,5 +1,5 @@
 /**
- * The pulse of a link: when its last bytes came, and whether it is time to ask for a sign of life.
+ * The keepalive of a link: when its last bytes came, and whether it is time for a Ping.
  *
  * A silent peer is sent a Ping. A link ends if the peer is silent for several intervals, or if a frame comes
  * in so slowly that it may never be whole.
@@ -7,19 +7,19 @@
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 
-export interface Pulse {
+export interface Keepalive {
   /** Bytes came. `beginsFrame`: no frame was under way before them. */
-  received(now: number, beginsFrame: boolean): void;
+  onBytes(now: number, beginsFrame: boolean): void;
   /** Why the link must end; undefined if it is well. `pendingBytes`: of the frame under way. */
   failure(now: number, pendingBytes: number): Refused<'frame_stalled' | 'peer_silent'> | undefined;
   isPingDue(now: number): boolean;
-  pinged(now: number, nonce: string): void;
-  ponged(now: number, nonce: string): void;
+  onPingSent(now: number, nonce: string): void;
+  onPong(now: number, nonce: string): void;
   /** Round trip of the last Ping; undefined before the first answer. */
   readonly roundTripMs: number | undefined;
 }
 
-export const createPulse = (settings: SessionSettings, openedAt: number): Pulse => {
+export const createKeepalive = (settings: SessionSettings, openedAt: number): Keepalive => {
   const { pingIntervalMs, pingMissesMax, frameTimeoutMs } = settings;
   let receivedAt = openedAt;
   /** When the first byte of the frame under way came. */
@@ -28,7 +28,7 @@ export const createPulse = (settings: SessionSettings, openedAt: number): Pulse 
   let roundTripMs: number | undefined;
 
   return {
-    received(now, beginsFrame) {
+    onBytes(now, beginsFrame) {
       receivedAt = now;
       if (beginsFrame) frameBeganAt = now;
     },
@@ -46,12 +46,12 @@ export const createPulse = (settings: SessionSettings, openedAt: number): Pulse 
       }
       return undefined;
     },
-    // A link in use needs no question; the first one is for the round trip that operators see.
+    // A link in use needs no Ping; the first one is for the round trip that operators see.
     isPingDue: (now) => now - receivedAt >= pingIntervalMs / 2 || roundTripMs === undefined,
-    pinged(now, nonce) {
+    onPingSent(now, nonce) {
       ping = { nonce, sentAt: now };
     },
-    ponged(now, nonce) {
+    onPong(now, nonce) {
       if (nonce === ping?.nonce) roundTripMs = now - ping.sentAt;
     },
     get roundTripMs() {

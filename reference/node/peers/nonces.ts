@@ -1,5 +1,5 @@
 /**
- * Nonces of a session: each says when it was made, and cannot be guessed.
+ * Nonces of a session: each contains the time at which it was made, and cannot be guessed.
  *
  * The layout is that of a UUID of version 7 (RFC 9562, section 5.7): 48 bits of milliseconds since 1970, then 74 random
  * bits, with the bits for version and variant between them. So nodes can compare their clocks, and versions that know
@@ -15,7 +15,7 @@ export const nonceAt = (timeMs: number, random: Uint8Array): string => {
   return bytes.toString('base64url');
 };
 
-/** When a nonce was made, by the clock of its maker. Undefined if it says no time. One in 64 random nonces seems to. */
+/** When a nonce was made, by the clock of its maker. Undefined if it has no time. One in 64 random nonces seems to. */
 export const timeOf = (nonce: string): number | undefined => {
   const bytes = Buffer.from(nonce, 'base64url');
   if (bytes.length !== 16 || bytes[6]! >> 4 !== 7 || bytes[8]! >> 6 !== 2) return undefined;

@@ -1,8 +1,8 @@
-/** Meeting: a link becomes a session. Its bytes and messages are counted, and the time of its Hello is measured. */
+/** Opens a session on a link. Its bytes and messages are counted, and the time of its Hello is measured. */
 import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { NodeCount } from '#contracts/node.ts';
-import type { CountedFields, Metering } from '../operator/counters.ts';
+import type { CountedFields, Counters } from '../operator/counters.ts';
 import { createDeltas } from './deltas.ts';
 import type { PeeringOptions } from './peering.ts';
 import { nonceAt } from './nonces.ts';
@@ -11,45 +11,53 @@ import { createSession, type SessionOptions } from './session.ts';
 /** Own nonces in memory, to tell another node with this key from this one. There are never so many Hellos at once. */
 const NONCES_MAX = 4_096;
 
-export interface MeetingOptions extends Omit<
+export interface SessionOpenerOptions extends Omit<
   SessionOptions,
   'link' | 'expected' | 'host' | 'nonce' | 'count' | 'twins' | 'deltas'
 > {
   readonly content: Pick<Content, 'id'>;
   readonly host: SessionOptions['host'] & Pick<Host, 'telemetry' | 'now' | 'randomBytes'>;
-  readonly metering: Pick<Metering, 'link' | 'received'>;
+  readonly counters: Pick<Counters, 'link' | 'onReceived'>;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
-  /** Another node proved to have this node's key. */
-  readonly doubled: () => void;
+  /** Another node has proven that it has this node's key. */
+  readonly onDuplicateKey: () => void;
 }
 
-export const createMeeting = (options: MeetingOptions): PeeringOptions['begin'] => {
+export const createSessionOpener = (
+  options: SessionOpenerOptions,
+): PeeringOptions['openSession'] => {
+  const { host, network, signer, settings, content, frames, records, counters, count } = options;
   const nonces = new Set<string>();
   return (link, expected) => {
-    const { host, metering, count } = options;
     const [oldest] = nonces;
     if (nonces.size >= NONCES_MAX) nonces.delete(oldest!);
     const hello = host.telemetry.span('session.hello', { side: link.side });
     return createSession({
-      ...options,
-      link: metering.link(link),
+      host,
+      network,
+      signer,
+      settings,
+      frames,
+      records,
+      link: counters.link(link),
       expected,
       nonce: () => nonceAt(host.now(), host.randomBytes(16)),
-      twins: { nonces, met: options.doubled },
-      deltas: options.frames.deltas && createDeltas(options.content),
-      established(session, peer) {
-        hello.end({ peer });
-        options.established(session, peer);
-      },
-      received(peer, message) {
-        metering.received(peer, message);
-        options.received(peer, message);
-      },
-      ended(session, reason, peer) {
-        hello.end({}, reason);
-        options.ended(session, reason, peer);
-      },
+      twins: { nonces, onDuplicateKey: options.onDuplicateKey },
+      deltas: frames.deltas && createDeltas(content),
       count: (event, detail) => count(event, { address: link.remoteAddress, detail }),
+      onNonce: options.onNonce,
+      onEstablished(session, peer) {
+        hello.end({ peer });
+        options.onEstablished(session, peer);
+      },
+      onMessage(peer, message) {
+        counters.onReceived(peer, message);
+        options.onMessage(peer, message);
+      },
+      onEnded(session, reason, peer) {
+        hello.end({}, reason);
+        options.onEnded(session, reason, peer);
+      },
     });
   };
 };

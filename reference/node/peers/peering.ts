@@ -37,26 +37,28 @@ export interface PeeringOptions {
   /** Whether nobody here trusts a peer. By default no peer is a stranger. */
   readonly isStranger?: (peer: Did) => boolean;
   /** Whether another node has the same key. By default none has. */
-  readonly isDoubled?: () => boolean;
+  readonly hasDuplicateKey?: () => boolean;
   readonly host: Host;
   readonly settings: PeeringSettings;
-  /** Makes a session of a link; the session reports to `established` and `ended` below. */
-  readonly begin: (link: Link, expected: Did | undefined) => Session;
-  readonly connected: (peer: Did) => void;
-  readonly disconnected: (peer: Did) => void;
+  /** Makes a session of a link. The session calls `onEstablished` and `onEnded` below. */
+  readonly openSession: (link: Link, expected: Did | undefined) => Session;
+  readonly onConnected: (peer: Did) => void;
+  readonly onDisconnected: (peer: Did) => void;
   /** Nobody answers at an address that a person gave. Reported once. */
-  readonly unanswered?: (address: string, reason: string) => void;
+  readonly onUnanswered?: (address: string, reason: string) => void;
 }
 
 export interface Peering {
   /** A peer to dial, from now on. */
   add(candidate: Candidate): void;
-  /** Discovery lost an address of a peer, by default all. An open link stays, but these addresses are not dialled again. */
+  /**
+   * Discovery lost an address of a peer, by default all. An open link stays, but these addresses are not dialled again.
+   */
   drop(peer: Did | undefined, address?: string): void;
   /** A link came in from outside. */
   accept(link: Link): void;
-  established(session: Session, peer: Did): void;
-  ended(session: Session, reason: CloseReason, peer: Did | undefined): void;
+  onEstablished(session: Session, peer: Did): void;
+  onEnded(session: Session, reason: CloseReason, peer: Did | undefined): void;
   /** Ends the links with these peers and keeps them ended until `heal`. */
   cut(peers: readonly Did[]): void;
   heal(): void;
@@ -69,7 +71,11 @@ export interface Peering {
 
 export const createPeering = (options: PeeringOptions): Peering => {
   const { self, sessions, host, settings } = options;
-  const { isStranger = () => false, isDoubled = () => false, unanswered = () => {} } = options;
+  const {
+    isStranger = () => false,
+    hasDuplicateKey = () => false,
+    onUnanswered = () => {},
+  } = options;
   const strangersMax = strangersMaxOf(settings.linksMax);
   const leaversMax = leaversMaxOf(settings.linksMax);
   /** Every link, proven or not. */
@@ -100,8 +106,8 @@ export const createPeering = (options: PeeringOptions): Peering => {
     return false;
   };
 
-  const begin = (link: Link, expected: Did | undefined): Session => {
-    const session = options.begin(link, expected);
+  const openSession = (link: Link, expected: Did | undefined): Session => {
+    const session = options.openSession(link, expected);
     if (!session.ended) all.add(session);
     return session;
   };
@@ -110,11 +116,11 @@ export const createPeering = (options: PeeringOptions): Peering => {
     self,
     host,
     settings,
-    isDoubled,
+    hasDuplicateKey,
     isWanted: (peer) => !sessions.has(peer) && !cut.has(peer),
     hasRoom: (peer) => !isFull() && !(peer !== undefined && isStranger(peer) && strangersAreMany()),
-    begin,
-    unanswered,
+    openSession,
+    onUnanswered,
   });
 
   return {
@@ -127,11 +133,11 @@ export const createPeering = (options: PeeringOptions): Peering => {
         link.close();
         return;
       }
-      begin(link, undefined);
+      openSession(link, undefined);
     },
 
-    established(session, peer) {
-      dialling.established(session, peer);
+    onEstablished(session, peer) {
+      dialling.onEstablished(session, peer);
       if (cut.has(peer) || stopped) {
         session.close();
         return;
@@ -149,21 +155,21 @@ export const createPeering = (options: PeeringOptions): Peering => {
       sessions.set(peer, session);
       if (older) {
         // The peer may have restarted without its memory. So it counts as a new one, and gets everything again.
-        options.disconnected(peer);
+        options.onDisconnected(peer);
         older.close();
       }
-      options.connected(peer);
+      options.onConnected(peer);
     },
 
-    ended(session, reason, peer) {
+    onEnded(session, reason, peer) {
       all.delete(session);
       leavers.delete(session);
-      dialling.ended(session);
+      dialling.onEnded(session);
       if (peer === undefined) return;
       host.log('info', 'link_ended', { peer, reason });
       if (sessions.get(peer) !== session) return;
       sessions.delete(peer);
-      options.disconnected(peer);
+      options.onDisconnected(peer);
       // If a link ends soon after it began, the peer may have cut this node. Then the next dial is not early.
       const livedMs = host.monotonic() - (session.establishedAt ?? session.openedAt);
       dialling.redial(peer, livedMs >= settings.redialMsMax);

@@ -8,99 +8,153 @@
  *   rates.ts                    how many messages of a peer the node takes
  *   topics/receiving.ts         the way of a message to the gossip of its topic
  */
-import type { Memory } from '../startup.ts';
-import type { NodeOptions } from '../options.ts';
-import type { Own } from '../authoring/authoring.ts';
-import type { Stack } from '../stack.ts';
+import type { Content } from '#contracts/content.ts';
+import type { Frames } from '#contracts/frames.ts';
+import type { Host } from '#contracts/host.ts';
+import type { Did, NetworkId } from '#contracts/identifiers.ts';
+import type { Records, Signer } from '#contracts/records.ts';
+import type { NodeSettings } from '#contracts/settings.ts';
+import type { TrustLayer } from '#contracts/trust.ts';
+import type { OwnChain } from '../authoring/own-chain.ts';
+import type { SigningGuard } from '../authoring/signing-guard.ts';
+import type { Acknowledging } from '../durable/acknowledging.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
+import type { Counters } from '../operator/counters.ts';
+import type { Events } from '../operator/events.ts';
+import type { Gossips } from '../topics/gossips.ts';
+import type { PrivateTopics } from '../topics/private/private-topics.ts';
 import { createReceiving } from '../topics/receiving.ts';
+import type { TopicPeers } from '../topics/topic-peers.ts';
 import type { Topics } from '../topics/topics.ts';
-import type { Output } from '../output.ts';
+import type { ByteQuotas } from './byte-quotas.ts';
+import type { Clocks } from './clocks.ts';
+import type { ConductReports } from './conduct-reports.ts';
 import { createForeigners, type Foreigners } from './foreigners.ts';
-import { createMeeting } from './open-session.ts';
+import { createSessionOpener } from './open-session.ts';
 import { createPeering, type Peering } from './peering.ts';
 import { createRateLimits } from './rates.ts';
+import type { Sending } from './sending.ts';
+import type { Session } from './session.ts';
+
+export interface PeersOptions {
+  readonly host: Host;
+  readonly network: NetworkId;
+  readonly signer: Signer;
+  readonly settings: Pick<NodeSettings, 'session' | 'peering'>;
+  readonly counters: Pick<Counters, 'link' | 'onReceived'>;
+  readonly content: Pick<Content, 'id'>;
+  readonly frames: Frames;
+  readonly records: Pick<Records, 'proveHello' | 'checkHello'>;
+  readonly trust: Pick<TrustLayer, 'mayRead' | 'budget' | 'spend' | 'conduct'>;
+  /** Whether nobody here trusts a peer. */
+  readonly isStranger: (peer: Did) => boolean;
+  readonly gossips: Gossips;
+  /** The session of each proven peer is kept here. */
+  readonly sessions: Map<Did, Session>;
+  readonly home: Pick<Acknowledging, 'twin'>;
+  readonly conductReports: Pick<ConductReports, 'afterRemoteEffects' | 'onDisconnected'>;
+  readonly byteQuotas: ByteQuotas;
+  readonly send: Sending['send'];
+  readonly effectRunner: Pick<EffectRunner, 'onDisconnected'>;
+  readonly events: Pick<Events, 'emit' | 'count'>;
+  readonly clocks: Pick<Clocks, 'onNonce'>;
+  readonly guard: Pick<
+    SigningGuard,
+    'onDigest' | 'onRecoveryResponse' | 'afterRemoteEffects' | 'onDuplicateKey'
+  >;
+  readonly ownChain: Pick<OwnChain, 'onDigest'>;
+  readonly topicPeers: TopicPeers;
+  readonly privateTopics: Pick<PrivateTopics, 'takeInvitations' | 'onConnected' | 'onDisconnected'>;
+  readonly performRemote: Topics['performRemote'];
+}
 
 export interface Peers {
   readonly peering: Peering;
   readonly foreigners: Foreigners;
 }
 
-export const createPeers = (
-  { host, network, signer, settings }: NodeOptions,
-  stack: Stack,
-  { gossips }: Memory,
-  { sessions, home, metering, deeds, telling, allowances, sending, performer }: Output,
-  { guard, ownChain, clocks }: Own,
-  { topicPeers, privateTopics, bring }: Topics,
-): Peers => {
-  const { trust } = stack;
-  const { tell, count } = telling;
-  const rateLimits = createRateLimits({ trust, monotonic: host.monotonic, count });
-  const received = createReceiving({
+export const createPeers = (options: PeersOptions): Peers => {
+  const { host, network, signer, settings, counters, content, frames, records, trust } = options;
+  const { isStranger, gossips, sessions, home, conductReports, byteQuotas, send } = options;
+  const { effectRunner, clocks, guard, ownChain, topicPeers, privateTopics } = options;
+  const { emit, count } = options.events;
+  const { monotonic } = host;
+  const self = signer.did;
+
+  // What happens to a message.
+  const rateLimits = createRateLimits({ trust, monotonic, count });
+  const receive = createReceiving({
     gossips,
     topicPeers,
     trust,
     host,
-    allowances,
+    byteQuotas,
     count,
-    send: sending.send,
-    perform: bring,
+    send,
+    perform: options.performRemote,
     isWithinLimits: rateLimits.isWithinLimits,
     takeInvitations: privateTopics.takeInvitations,
-    claimed(peer, digest) {
-      ownChain.heard(peer, digest);
-      guard.heard(peer, digest);
+    onDigest(peer, digest) {
+      ownChain.onDigest(peer, digest);
+      guard.onDigest(peer, digest);
     },
-    answered: guard.answered,
-    brought(peer, effects) {
-      deeds.brought(peer, effects);
-      guard.brought();
+    onRecoveryResponse: guard.onRecoveryResponse,
+    afterRemoteEffects(peer, effects) {
+      conductReports.afterRemoteEffects(peer, effects);
+      guard.afterRemoteEffects();
     },
   });
 
+  // What happens to a link.
   const foreigners = createForeigners({
-    self: signer.did,
-    monotonic: host.monotonic,
-    met: (foreigner) => tell({ event: 'foreign', foreigner }),
+    self,
+    monotonic,
+    onNewForeigner: (foreigner) => emit({ event: 'foreign', foreigner }),
   });
-  const peering: Peering = createPeering({
-    self: signer.did,
-    sessions,
+  const openSession = createSessionOpener({
     host,
-    isStranger: (peer) => trust.classOf(peer) === 'Isolated',
-    isDoubled: () => home.twin === 'met',
+    network,
+    signer,
+    settings: settings.session,
+    content,
+    frames,
+    records,
+    counters,
+    count,
+    onNonce: clocks.onNonce,
+    onDuplicateKey: guard.onDuplicateKey,
+    onEstablished: (session, peer) => peering.onEstablished(session, peer),
+    onMessage: receive,
+    onEnded(session, reason, peer) {
+      if (session.foreigner) foreigners.meet(session.foreigner);
+      peering.onEnded(session, reason, peer);
+    },
+  });
+
+  // What happens when a peer comes or goes.
+  const peering: Peering = createPeering({
+    self,
+    host,
     settings: settings.peering,
-    begin: createMeeting({
-      ...stack,
-      host,
-      metering,
-      signer,
-      received,
-      heardNonce: clocks.heard,
-      count,
-      network: network.id,
-      settings: settings.session,
-      established: (session, peer) => peering.established(session, peer),
-      ended(session, reason, peer) {
-        if (session.foreigner) foreigners.meet(session.foreigner);
-        peering.ended(session, reason, peer);
-      },
-      doubled: guard.met,
-    }),
-    connected(peer) {
+    sessions,
+    openSession,
+    isStranger,
+    hasDuplicateKey: () => home.twin === 'met',
+    onConnected(peer) {
       host.log('info', 'connected', { peer });
       foreigners.forget(peer);
-      topicPeers.connected(peer);
-      privateTopics.connected(peer);
-      tell({ event: 'connected', peer });
+      topicPeers.onConnected(peer);
+      privateTopics.onConnected(peer);
+      emit({ event: 'connected', peer });
     },
-    disconnected(peer) {
-      for (const each of [topicPeers, privateTopics, performer, rateLimits, deeds]) {
-        each.disconnected(peer);
+    onDisconnected(peer) {
+      for (const each of [topicPeers, privateTopics, effectRunner, rateLimits, conductReports]) {
+        each.onDisconnected(peer);
       }
-      tell({ event: 'disconnected', peer });
+      emit({ event: 'disconnected', peer });
     },
-    unanswered: (address, reason) => tell({ event: 'unanswered', address, reason }),
+    onUnanswered: (address, reason) => emit({ event: 'unanswered', address, reason }),
   });
+
   return { peering, foreigners };
 };

@@ -13,9 +13,9 @@ import type { TrustLayer } from '#contracts/trust.ts';
 import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
 /** How many messages about subscriptions the node takes from one session at once. */
-export const SUBSCRIPTION_WORDS_MAX = 64;
+export const SUBSCRIPTION_MESSAGES_MAX = 64;
 /** After that, it takes one in each such interval. */
-export const SUBSCRIPTION_WORD_SPACING_MS = 500;
+export const SUBSCRIPTION_MESSAGE_SPACING_MS = 500;
 
 /** What the limits are made of. */
 export interface RateLimitsOptions {
@@ -29,7 +29,7 @@ export interface RateLimits {
   /** Whether the node takes this message. If not, that is counted. */
   isWithinLimits(peer: Did, message: GossipMessage): boolean;
   /** Its session ended. */
-  disconnected(peer: Did): void;
+  onDisconnected(peer: Did): void;
 }
 
 /** Limits for a node without peers. */
@@ -40,7 +40,7 @@ export const createRateLimits = ({ trust, monotonic, count }: RateLimitsOptions)
   const maySubscribe = (now: number, peer: Did): boolean => {
     const bucket =
       subscriptions.get(peer) ??
-      createTokenBucket(SUBSCRIPTION_WORD_SPACING_MS, SUBSCRIPTION_WORDS_MAX);
+      createTokenBucket(SUBSCRIPTION_MESSAGE_SPACING_MS, SUBSCRIPTION_MESSAGES_MAX);
     subscriptions.set(peer, bucket);
     return bucket.take(now);
   };
@@ -73,6 +73,6 @@ export const createRateLimits = ({ trust, monotonic, count }: RateLimitsOptions)
       count('rate_exceeded', { peer, detail: message.type });
       return false;
     },
-    disconnected: (peer) => void subscriptions.delete(peer),
+    onDisconnected: (peer) => void subscriptions.delete(peer),
   };
 };

@@ -6,16 +6,16 @@ import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { GossipMessage, TopicMessage } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
-import type { Metering } from '../operator/counters.ts';
-import type { Allowances } from './byte-quotas.ts';
-import { partsOf } from './fragmentation.ts';
+import type { Counters } from '../operator/counters.ts';
+import type { ByteQuotas } from './byte-quotas.ts';
+import { fragmentsOf } from './fragmentation.ts';
 import type { Session } from './session.ts';
 
 export interface SendingOptions {
   readonly frames: Pick<Frames, 'encode'>;
-  readonly metering: Pick<Metering, 'sent'>;
+  readonly counters: Pick<Counters, 'onSent'>;
   readonly trust: Pick<Trust, 'mayRead'>;
-  readonly allowances: Pick<Allowances, 'charge'>;
+  readonly byteQuotas: Pick<ByteQuotas, 'charge'>;
   readonly monotonic: Host['monotonic'];
   /** The session with a peer, if it is linked. */
   readonly session: (peer: Did) => Session | undefined;
@@ -25,23 +25,23 @@ export interface Sending {
   /** Sends a message that fits a frame. */
   readonly send: (peer: Did, message: GossipMessage) => void;
   /** Sends a message of any length. */
-  readonly sendInParts: (peers: readonly Did[], message: TopicMessage) => void;
+  readonly sendFragmented: (peers: readonly Did[], message: TopicMessage) => void;
 }
 
 export const createSending = (options: SendingOptions): Sending => {
-  const { frames, metering, trust, allowances, monotonic, session } = options;
+  const { frames, counters, trust, byteQuotas, monotonic, session } = options;
 
   /** Gives the number of bytes that each peer was sent. */
   const sendFrame = (peers: readonly Did[], message: GossipMessage): number => {
     const frame = frames.encode(message);
-    metering.sent(peers, message, frame.length);
+    counters.onSent(peers, message, frame.length);
     for (const peer of peers) session(peer)?.send(frame, message);
     return frame.length;
   };
 
   return {
     send: (peer, message) => void sendFrame([peer], message),
-    sendInParts(peers, message) {
+    sendFragmented(peers, message) {
       // A peer may have lost its right to read since it joined, or while the step was committed.
       const readers = peers.filter((peer) => trust.mayRead(message.topic, peer));
       if (readers.length === 0) return;
@@ -51,9 +51,9 @@ export const createSending = (options: SendingOptions): Sending => {
         return;
       }
       const isAnswer = message.type === 'response' || message.type === 'pull-response';
-      for (const part of partsOf(message)) {
-        const bytes = sendFrame(readers, part);
-        if (isAnswer) for (const peer of readers) allowances.charge(monotonic(), peer, bytes);
+      for (const fragment of fragmentsOf(message)) {
+        const bytes = sendFrame(readers, fragment);
+        if (isAnswer) for (const peer of readers) byteQuotas.charge(monotonic(), peer, bytes);
       }
     },
   };

@@ -1,9 +1,9 @@
 /**
  * A session: one link, from the first byte until it ends.
  *
- *   greeting   both sides say Hello, again and again until the peer is proven: a link may lose frames
+ *   greeting   both sides send Hello, again and again until the peer is proven: a link may lose frames
  *      |         a Hello that fits
- *   proving    both sides sign what the Hellos said (`handshake.ts`)
+ *   proving    both sides sign the content of the Hellos (`handshake.ts`)
  *      |         a proof that fits
  *   open       gossip, and a Ping when the peer is silent (`keepalive.ts`)
  *
@@ -25,28 +25,33 @@ import {
   type Message,
   type Ping,
 } from '#contracts/messages.ts';
-import type { PeerView, SessionEvent } from '#contracts/node.ts';
+import type { PeerView, SessionEvent, Traffic } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 import type { CloseReason, Link } from '#contracts/transport.ts';
-import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
+import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
 import type { Deltas } from './deltas.ts';
-import { createHandshake, type HandshakeOptions } from './handshake.ts';
-import { createOutbox } from './outbox.ts';
-import { createPulse } from './keepalive.ts';
+import { createHandshake, type Handshake, type HandshakeOptions } from './handshake.ts';
+import { createOutbox, type Outbox } from './outbox.ts';
+import { createKeepalive, type Keepalive } from './keepalive.ts';
 import { NO_TRAFFIC, withMessage } from './traffic.ts';
 
-/** Hellos, proofs, pings and pongs of one link: so many at once, then one in so much time. */
-export const SESSION_WORDS_MAX = 20;
-export const SESSION_WORD_SPACING_MS = 100;
+/** The token bucket for the control messages of one link: its size, and the time in which one token refills. */
+export const CONTROL_MESSAGES_MAX = 20;
+export const CONTROL_MESSAGE_SPACING_MS = 100;
 
-/** Frames of one link that are no message: so many at once, then one in so much time; what goes on ends it. */
-export const SLIPS_MAX = 8;
-export const SLIP_SPACING_MS = 5_000;
+/** The token bucket for the malformed messages of one link. If it is empty, the next one ends the link. */
+export const MALFORMED_MESSAGES_MAX = 8;
+export const MALFORMED_MESSAGE_SPACING_MS = 5_000;
 
-/** Messages that the session answers or checks itself. All others go to gossip. */
-const OWN_WORDS: ReadonlySet<Message['type']> = new Set(['hello', 'hello-proof', 'ping', 'pong']);
+/** The session handles these control messages itself. All others go to gossip. */
+const CONTROL_TYPES: ReadonlySet<Message['type']> = new Set([
+  'hello',
+  'hello-proof',
+  'ping',
+  'pong',
+]);
 
 export interface SessionOptions extends HandshakeOptions {
   readonly link: Link;
@@ -57,12 +62,12 @@ export interface SessionOptions extends HandshakeOptions {
   readonly settings: SessionSettings;
   /** Without it, both sides send only whole digests. */
   readonly deltas?: Deltas | undefined;
-  readonly established: (session: Session, peer: Did) => void;
-  readonly received: (peer: Did, message: GossipMessage) => void;
+  readonly onEstablished: (session: Session, peer: Did) => void;
+  readonly onMessage: (peer: Did, message: GossipMessage) => void;
   /** The proven peer sent a nonce that it has just made. */
-  readonly heardNonce?: (peer: Did, nonce: string) => void;
-  /** Exactly once; `peer` if it had been established. */
-  readonly ended: (session: Session, reason: CloseReason, peer: Did | undefined) => void;
+  readonly onNonce?: ((peer: Did, nonce: string) => void) | undefined;
+  /** Called exactly once. `peer` is undefined if the session was never established. */
+  readonly onEnded: (session: Session, reason: CloseReason, peer: Did | undefined) => void;
   readonly count: (event: SessionEvent, detail: string) => void;
 }
 
@@ -89,6 +94,220 @@ export interface Session {
   close(): void;
 }
 
+/** The peer, and the monotonic time at which it proved its DID. */
+interface Proven {
+  readonly peer: Did;
+  readonly since: number;
+}
+
+type State =
+  | { readonly is: 'greeting' }
+  | { readonly is: 'proving'; readonly helloNonce: string }
+  | { readonly is: 'open'; readonly proven: Proven }
+  | {
+      readonly is: 'refused' | 'ended';
+      readonly proven: Proven | undefined;
+      readonly foreigner: Foreigner | undefined;
+    };
+
+const provenIn = (state: State): Proven | undefined =>
+  'proven' in state ? state.proven : undefined;
+
+const foreignerIn = (state: State): Foreigner | undefined =>
+  'foreigner' in state ? state.foreigner : undefined;
+
+/** What the functions of one session share. */
+interface Context {
+  readonly options: SessionOptions;
+  /** The session as the node sees it. */
+  readonly session: Session;
+  readonly handshake: Handshake;
+  readonly keepalive: Keepalive;
+  readonly outbox: Outbox;
+  readonly decoder: ReturnType<Frames['decoder']>;
+  readonly controlMessageLimit: TokenBucket;
+  readonly errorLimit: TokenBucket;
+  readonly timers: Set<Cancel>;
+  /** What the peer can read. Its Hello offers compression, and each of its Pings may ask for deltas. */
+  readonly peerReads: { compressed: boolean; deltas: boolean };
+  readonly traffic: { sent: Traffic; received: Traffic };
+  state: State;
+  /** Why this side closed the link. A timeout sets it without a change of state. */
+  refusal: string | undefined;
+}
+
+/** Opens the link, and sends the first Hello. */
+export const createSession = (options: SessionOptions): Session => {
+  const { link, frames, host, settings, records, signer, network, expected, twins } = options;
+  const handshake = createHandshake(
+    { link, records, signer, network, expected, twins },
+    options.nonce(),
+  );
+  const openedAt = host.monotonic();
+  const context: Context = {
+    options,
+    session: sessionOf(link, openedAt, () => context),
+    handshake,
+    keepalive: createKeepalive(settings, openedAt),
+    outbox: createOutbox(link, settings.queuedBytesMax),
+    decoder: frames.decoder(),
+    controlMessageLimit: createTokenBucket(CONTROL_MESSAGE_SPACING_MS, CONTROL_MESSAGES_MAX),
+    errorLimit: createTokenBucket(MALFORMED_MESSAGE_SPACING_MS, MALFORMED_MESSAGES_MAX),
+    timers: new Set(),
+    peerReads: { compressed: false, deltas: false },
+    traffic: { sent: NO_TRAFFIC, received: NO_TRAFFIC },
+    state: { is: 'greeting' },
+    refusal: undefined,
+  };
+
+  link.open({
+    received: (bytes) => onBytes(context, bytes),
+    drained: context.outbox.flush,
+    closed: (reason) => onClosed(context, reason),
+  });
+  after(context, settings.helloTimeoutMs, onHelloTimeout);
+  sendHello(context);
+  return context.session;
+};
+
+/** The session is a member of its context, so it gets the context by a function. */
+const sessionOf = (link: Link, openedAt: number, context: () => Context): Session => ({
+  link,
+  openedAt,
+  get peer() {
+    return provenIn(context().state)?.peer;
+  },
+  get establishedAt() {
+    return provenIn(context().state)?.since;
+  },
+  get ended() {
+    return context().state.is === 'ended';
+  },
+  get refusal() {
+    return context().refusal;
+  },
+  get foreigner() {
+    return foreignerIn(context().state);
+  },
+  get roundTripMs() {
+    return context().keepalive.roundTripMs;
+  },
+  get traffic() {
+    return { ...context().traffic };
+  },
+  shorten: (digest) => shorten(context(), digest),
+  send: (frame, message) => sendFrame(context(), frame, message),
+  close: () => link.close(),
+});
+
+// --- Receiving ----------------------------------------------------------------------------------------
+
+const onBytes = (context: Context, bytes: Uint8Array): void => {
+  const { decoder, keepalive } = context;
+  const now = context.options.host.monotonic();
+  const outcomes = decoder.push(bytes);
+  keepalive.onBytes(now, outcomes.length > 0 || decoder.pendingBytes === bytes.length);
+  for (const outcome of outcomes) {
+    if (context.state.is === 'refused' || context.state.is === 'ended') return;
+    if (outcome.ok) onMessage(context, outcome.value);
+    else onBadFrame(context, now, outcome);
+  }
+};
+
+const onMessage = (context: Context, message: Message): void => {
+  const { host, count } = context.options;
+  if (CONTROL_TYPES.has(message.type) && !context.controlMessageLimit.take(host.monotonic())) {
+    return count('session_too_often', message.type);
+  }
+  switch (message.type) {
+    case 'hello':
+      return onHello(context, message);
+    case 'hello-proof':
+      return onProof(context, message);
+    case 'ping':
+      return onPing(context, message);
+    case 'pong':
+      return context.keepalive.onPong(host.monotonic(), message.nonce);
+    default:
+      return onGossip(context, message);
+  }
+};
+
+const onGossip = (context: Context, message: GossipMessage): void => {
+  const { options, state, traffic } = context;
+  if (state.is !== 'open') return options.count('message_before_hello', message.type);
+  if (message.type === 'digest') return onDigest(context, state.proven.peer, message);
+  traffic.received = withMessage(traffic.received, message);
+  options.onMessage(state.proven.peer, message);
+};
+
+/** Drops the frame, or closes the link. */
+const onBadFrame = (context: Context, now: number, outcome: Refused<FrameStatus>): void => {
+  const reason = `${outcome.status}: ${outcome.reason}`;
+  // After any other fault nobody knows where the next frame begins, or the peer has another version.
+  const isTolerated = outcome.status === 'message_malformed' && context.errorLimit.take(now);
+  if (isTolerated) context.options.count('frame_refused', reason);
+  else refuse(context, refused('frame_refused', reason));
+};
+
+// --- Sending ------------------------------------------------------------------------------------------
+
+const sendFrame = (context: Context, plain: Uint8Array, message?: GossipMessage): void => {
+  const { state, outbox, peerReads, traffic } = context;
+  const { frames, count } = context.options;
+  if (state.is === 'ended') return;
+  const frame = peerReads.compressed && frames.pack ? frames.pack(plain) : plain;
+  if (!outbox.send(frame)) {
+    return count('send_dropped', `${outbox.bytes} bytes already wait for this peer`);
+  }
+  if (message) traffic.sent = withMessage(traffic.sent, message);
+};
+
+const sendControl = (context: Context, message: Message): void =>
+  sendFrame(context, context.options.frames.encode(message));
+
+// --- The handshake ------------------------------------------------------------------------------------
+
+const sendHello = (context: Context): void => {
+  const { frames, settings } = context.options;
+  if (provenIn(context.state)) return;
+  const { mine } = context.handshake;
+  sendControl(context, { type: 'hello', ...mine, ...(frames.pack && { inflates: true }) });
+  after(context, settings.helloRetryMs, sendHello);
+};
+
+/** The peer repeats its Hello until our proof has arrived, so a Hello is answered in every state. */
+const onHello = (context: Context, hello: Hello): void => {
+  const { link, network } = context.options;
+  const proof = context.handshake.answer(hello);
+  if (!proof.ok) {
+    const isForeign = !provenIn(context.state) && hello.network !== network;
+    return refuse(context, proof, isForeign ? foreignerOf(link, hello) : undefined);
+  }
+  if (context.state.is === 'greeting') context.state = { is: 'proving', helloNonce: hello.nonce };
+  context.peerReads.compressed = hello.inflates === true;
+  sendControl(context, proof.value);
+};
+
+const onProof = (context: Context, proof: HelloProof): void => {
+  const { options, state } = context;
+  if (state.is === 'greeting') options.count('message_before_hello', proof.type);
+  if (state.is !== 'proving') return;
+  const verified = context.handshake.verify(proof);
+  if (!verified.ok) return refuse(context, verified);
+  const peer = verified.value;
+  context.state = { is: 'open', proven: { peer, since: options.host.monotonic() } };
+  after(context, options.settings.pingIntervalMs, onKeepaliveTimer);
+  options.onNonce?.(peer, state.helloNonce);
+  options.onEstablished(context.session, peer);
+};
+
+const onHelloTimeout = (context: Context): void => {
+  if (provenIn(context.state)) return;
+  const { helloTimeoutMs } = context.options.settings;
+  closeLink(context, 'hello_timed_out', `no key was proven in ${helloTimeoutMs} ms`);
+};
+
 const foreignerOf = (
   { proven, remoteAddress, side }: Link,
   { did, network }: Hello,
@@ -100,243 +319,95 @@ const foreignerOf = (
   network: network as NetworkId,
 });
 
+// --- Keepalive ----------------------------------------------------------------------------------------
+
+const onKeepaliveTimer = (context: Context): void => {
+  const { options, keepalive, decoder } = context;
+  const now = options.host.monotonic();
+  const failure = keepalive.failure(now, decoder.pendingBytes);
+  if (failure) return closeLink(context, failure.status, failure.reason);
+  if (keepalive.isPingDue(now)) {
+    const ping = newPing(context);
+    keepalive.onPingSent(now, ping.nonce);
+    sendControl(context, ping);
+  }
+  after(context, options.settings.pingIntervalMs, onKeepaliveTimer);
+};
+
+/** The end of the nonce shows the peer whether this side reads deltas. */
+const newPing = ({ options: { deltas, nonce } }: Context): Ping => ({
+  type: 'ping',
+  nonce: deltas ? nonce().slice(0, -READS_DELTAS.length) + READS_DELTAS : nonce(),
+});
+
+const onPing = (context: Context, ping: Ping): void => {
+  const { options, state } = context;
+  if (state.is === 'open') options.onNonce?.(state.proven.peer, ping.nonce);
+  context.peerReads.deltas = ping.nonce.endsWith(READS_DELTAS);
+  if (ping.baseUnknown !== undefined) options.deltas?.forget(ping.baseUnknown);
+  sendControl(context, { type: 'pong', nonce: ping.nonce });
+};
+
+// --- Digests as deltas (`deltas.ts`) ------------------------------------------------------------------
+
+const shorten = ({ options, peerReads }: Context, digest: Digest): DigestOnLink =>
+  options.deltas?.shorten(options.host.monotonic(), digest, peerReads.deltas) ?? digest;
+
+const onDigest = (context: Context, peer: Did, digest: DigestOnLink): void => {
+  const { options } = context;
+  const now = options.host.monotonic();
+  const whole = options.deltas?.expand(now, digest) ?? refuseDelta(digest);
+  if (whole.ok) return options.onMessage(peer, whole.value);
+  const { status, reason } = whole;
+  if (status === 'message_malformed') return onBadFrame(context, now, { ...whole, status });
+  options.count(status, reason);
+  if (status === 'digest_base_unknown') {
+    sendControl(context, { ...newPing(context), baseUnknown: digest.topic });
+  }
+};
+
 /** A session without deltas has never asked for one. */
 const refuseDelta = (digest: DigestOnLink): Outcome<Digest, 'message_malformed'> =>
   digest.base === undefined
     ? accepted(digest)
     : refused('message_malformed', 'digest.base: expected a whole clock');
 
-type State = 'greeting' | 'proving' | 'open' | 'refused' | 'ended';
+// --- Timers, and the end ------------------------------------------------------------------------------
 
-export const createSession = (options: SessionOptions): Session => {
-  const { link, frames, host, nonce, settings, deltas, count } = options;
-  const handshake = createHandshake(options, nonce());
-  const openedAt = host.monotonic();
-  const pulse = createPulse(settings, openedAt);
-  const outbox = createOutbox(link, settings.queuedBytesMax);
-  const decoder = frames.decoder();
-  const words = createTokenBucket(SESSION_WORD_SPACING_MS, SESSION_WORDS_MAX);
-  const slips = createTokenBucket(SLIP_SPACING_MS, SLIPS_MAX);
-  const timers = new Set<Cancel>();
-  let state: State = 'greeting';
-  /** The peer can read compressed frames. */
-  let inflates = false;
-  /** The last Ping of the peer asked for deltas. */
-  let readsDeltas = false;
-  /** Of their Hello. */
-  let greeting = '';
-  /** Known from `open` on, and still after the end. */
-  let peer: Did | undefined;
-  let establishedAt: number | undefined;
-  let refusal: string | undefined;
-  let foreigner: Foreigner | undefined;
-  let [sent, received] = [NO_TRAFFIC, NO_TRAFFIC];
-
-  const session: Session = {
-    link,
-    get peer() {
-      return peer;
-    },
-    openedAt,
-    get establishedAt() {
-      return establishedAt;
-    },
-    get ended() {
-      return state === 'ended';
-    },
-    get refusal() {
-      return refusal;
-    },
-    get foreigner() {
-      return foreigner;
-    },
-    get roundTripMs() {
-      return pulse.roundTripMs;
-    },
-    get traffic() {
-      return { sent, received };
-    },
-    shorten: (digest) => deltas?.shorten(host.monotonic(), digest, readsDeltas) ?? digest,
-    send(whole, message) {
-      if (state === 'ended') return;
-      const frame = inflates && frames.pack ? frames.pack(whole) : whole;
-      if (!outbox.send(frame))
-        count('send_dropped', `${outbox.bytes} bytes already wait for this peer`);
-      else if (message) sent = withMessage(sent, message);
-    },
-    close: () => link.close(),
-  };
-
-  /** Nothing comes after `ended`, whatever was under way when the link closed. */
-  const enter = (next: State): void => {
-    if (state !== 'ended') state = next;
-  };
-
-  const sendMessage = (message: Message): void => session.send(frames.encode(message));
-
-  const after = (delayMs: number, run: () => void): void => {
-    if (state === 'ended') return;
-    const cancel = host.after(delayMs, () => {
-      timers.delete(cancel);
-      run();
-    });
-    timers.add(cancel);
-  };
-
-  /** Closes the link. Messages that arrive before it has closed still count. */
-  const hangUp = (event: SessionEvent, reason: string): void => {
-    count(event, reason);
-    refusal ??= reason;
-    link.close();
-  };
-
-  /** Closes the link. Messages that arrive before it has closed are dropped. */
-  const refuse = ({ status, reason }: Refused<SessionEvent>): void => {
-    enter('refused');
-    hangUp(status, reason);
-  };
-
-  /** Drops a frame, or closes the link. */
-  const refuseFrame = (now: number, outcome: Refused<FrameStatus>): void => {
-    const reason = `${outcome.status}: ${outcome.reason}`;
-    // After any other fault nobody knows where the next frame begins, or the peer has another version.
-    const isSlip = outcome.status === 'message_malformed' && slips.take(now);
-    if (isSlip) count('frame_refused', reason);
-    else refuse(refused('frame_refused', reason));
-  };
-
-  const sendHello = (): void => {
-    if (peer !== undefined) return;
-    sendMessage({ type: 'hello', ...handshake.mine, ...(frames.pack && { inflates: true }) });
-    after(settings.helloRetryMs, sendHello);
-  };
-
-  /** The peer repeats its Hello until our proof has arrived, so a Hello is answered in every state. */
-  const receiveHello = (hello: Hello): void => {
-    const proof = handshake.answer(hello);
-    if (!proof.ok) {
-      if (peer === undefined && hello.network !== options.network)
-        foreigner = foreignerOf(link, hello);
-      refuse(proof);
-      return;
-    }
-    if (state === 'greeting') enter('proving');
-    inflates = hello.inflates === true;
-    greeting = hello.nonce;
-    sendMessage(proof.value);
-  };
-
-  const receiveProof = (proof: HelloProof): void => {
-    if (state === 'greeting') count('message_before_hello', proof.type);
-    if (state !== 'proving') return;
-    const proven = handshake.verify(proof);
-    if (!proven.ok) {
-      refuse(proven);
-      return;
-    }
-    enter('open');
-    peer = proven.value;
-    establishedAt = host.monotonic();
-    after(settings.pingIntervalMs, checkPulse);
-    options.heardNonce?.(peer, greeting);
-    options.established(session, peer);
-  };
-
-  const newPing = (): Ping => ({
-    type: 'ping',
-    nonce: deltas ? nonce().slice(0, -READS_DELTAS.length) + READS_DELTAS : nonce(),
+/** Sets a timer that is cancelled when the link closes. */
+const after = (context: Context, delayMs: number, run: (context: Context) => void): void => {
+  const { options, state, timers } = context;
+  if (state.is === 'ended') return;
+  const cancel = options.host.after(delayMs, () => {
+    timers.delete(cancel);
+    run(context);
   });
+  timers.add(cancel);
+};
 
-  const receivePing = (ping: Ping): void => {
-    if (peer !== undefined) options.heardNonce?.(peer, ping.nonce);
-    readsDeltas = ping.nonce.endsWith(READS_DELTAS);
-    if (ping.baseUnknown !== undefined) deltas?.forget(ping.baseUnknown);
-    sendMessage({ type: 'pong', nonce: ping.nonce });
-  };
+/** Closes the link. Messages that arrive before it has closed still count. */
+const closeLink = (context: Context, event: SessionEvent, reason: string): void => {
+  context.options.count(event, reason);
+  context.refusal ??= reason;
+  context.options.link.close();
+};
 
-  const receiveDigest = (from: Did, digest: DigestOnLink): void => {
-    const now = host.monotonic();
-    const whole = deltas?.expand(now, digest) ?? refuseDelta(digest);
-    if (whole.ok) {
-      options.received(from, whole.value);
-      return;
-    }
-    const { status, reason } = whole;
-    if (status === 'message_malformed') refuseFrame(now, { ...whole, status });
-    else count(status, reason);
-    if (status === 'digest_base_unknown') sendMessage({ ...newPing(), baseUnknown: digest.topic });
-  };
+/** Closes the link. Messages that arrive before it has closed are dropped. */
+const refuse = (context: Context, why: Refused<SessionEvent>, foreigner?: Foreigner): void => {
+  const { state } = context;
+  // Nothing comes after `ended`, whatever was under way when the link closed.
+  if (state.is !== 'ended') context.state = { is: 'refused', proven: provenIn(state), foreigner };
+  closeLink(context, why.status, why.reason);
+};
 
-  const checkPulse = (): void => {
-    const now = host.monotonic();
-    const failure = pulse.failure(now, decoder.pendingBytes);
-    if (failure) {
-      hangUp(failure.status, failure.reason);
-      return;
-    }
-    if (pulse.isPingDue(now)) {
-      const ping = newPing();
-      pulse.pinged(now, ping.nonce);
-      sendMessage(ping);
-    }
-    after(settings.pingIntervalMs, checkPulse);
-  };
-
-  const receive = (message: Message): void => {
-    if (OWN_WORDS.has(message.type) && !words.take(host.monotonic())) {
-      count('session_too_often', message.type);
-      return;
-    }
-    switch (message.type) {
-      case 'hello':
-        receiveHello(message);
-        return;
-      case 'hello-proof':
-        receiveProof(message);
-        return;
-      case 'ping':
-        receivePing(message);
-        return;
-      case 'pong':
-        pulse.ponged(host.monotonic(), message.nonce);
-        return;
-      default:
-        if (peer === undefined) count('message_before_hello', message.type);
-        else if (message.type === 'digest') receiveDigest(peer, message);
-        else {
-          received = withMessage(received, message);
-          options.received(peer, message);
-        }
-    }
-  };
-
-  link.open({
-    received(bytes) {
-      const now = host.monotonic();
-      const outcomes = decoder.push(bytes);
-      pulse.received(now, outcomes.length > 0 || decoder.pendingBytes === bytes.length);
-      for (const outcome of outcomes) {
-        if (state === 'refused' || state === 'ended') return;
-        if (outcome.ok) receive(outcome.value);
-        else refuseFrame(now, outcome);
-      }
-    },
-    drained: outbox.flush,
-    closed(reason) {
-      enter('ended');
-      for (const cancel of timers) cancel();
-      timers.clear();
-      outbox.clear();
-      const end = decoder.end();
-      if (!end.ok) count('frame_refused', `${end.status}: ${end.reason}`);
-      options.ended(session, reason, peer);
-    },
-  });
-
-  after(settings.helloTimeoutMs, () => {
-    if (peer === undefined)
-      hangUp('hello_timed_out', `no key was proven in ${settings.helloTimeoutMs} ms`);
-  });
-  sendHello();
-  return session;
+const onClosed = (context: Context, reason: CloseReason): void => {
+  const { options, state, timers, outbox, decoder } = context;
+  const proven = provenIn(state);
+  context.state = { is: 'ended', proven, foreigner: foreignerIn(state) };
+  for (const cancel of timers) cancel();
+  timers.clear();
+  outbox.clear();
+  const end = decoder.end();
+  if (!end.ok) options.count('frame_refused', `${end.status}: ${end.reason}`);
+  options.onEnded(context.session, reason, proven?.peer);
 };

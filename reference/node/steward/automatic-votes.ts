@@ -23,6 +23,7 @@ import type { Cancel, Host } from '#contracts/host.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { CouncilSettings } from '#contracts/settings.ts';
+import type { CommandLines } from '../command-lines.ts';
 import type { Ledgers } from '../currencies/ledgers.ts';
 import { notFollowed } from './signing.ts';
 
@@ -34,6 +35,7 @@ export interface AutomaticVotesOptions {
   readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
   readonly settings: CouncilSettings;
   readonly ledger: Pick<Ledgers, 'carriedBy' | 'isFollowed'>;
+  readonly commandLines: CommandLines;
   readonly vote: NodeCouncil['vote'];
   /** Whether this node has something to propose by itself. */
   readonly isDue: () => boolean;
@@ -94,7 +96,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     const { decision } = proposal.record.body;
     const carried = options.ledger.carriedBy(decision);
     if (carried && !options.ledger.isFollowed(carried.topic)) {
-      return because('not_followed', notFollowed(carried));
+      return because('not_followed', notFollowed(carried, options.commandLines));
     }
     if (decision.kind !== 'checkpoint' && !succession.isExpected(proposal)) {
       const others = succession.expectedBy(decision);

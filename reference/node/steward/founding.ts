@@ -40,9 +40,12 @@ export const createFounding = (options: FoundingOptions): Founding => {
   const { self, chain, succession } = council;
   const topic = ledgerTopic(genesis.currencies[0]!.name);
 
+  const reasonOf = (dispute: RecordId): string =>
+    (options.read(dispute)!.body as DisputeBody).reason;
+
   /** The fact in a reason that this node filed, as a ruling that ends the dispute. */
   const noticeFrom = (dispute: RecordId): Ruling | undefined => {
-    const { reason } = options.read(dispute)!.body as DisputeBody;
+    const reason = reasonOf(dispute);
     const fact = succession.noticeIn({
       kind: 'ruling',
       topic,
@@ -56,9 +59,7 @@ export const createFounding = (options: FoundingOptions): Founding => {
 
   /** Whether this node filed a notice that the stewards have not decided. */
   const isFiled = ({ reason }: Ruling): boolean =>
-    ledger
-      .disputes(topic)
-      .some(({ id, filer }) => filer === self && (options.read(id)!.body as DisputeBody).reason === reason); // prettier-ignore
+    ledger.disputes(topic).some(({ id, filer }) => filer === self && reasonOf(id) === reason);
 
   /** Signs a notice. Gives how many names it has, because it has no room for many. */
   const file = async (statement: Statement) => {

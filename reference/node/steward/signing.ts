@@ -16,6 +16,7 @@ import type { AddedDecision, CouncilLayer } from '#contracts/council.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import { currencyIn, ledgerTopic } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
+import type { CommandLines } from '../command-lines.ts';
 import type { Ledgers } from '../currencies/ledgers.ts';
 import type { Author } from '../authoring/author.ts';
 import type { Publish } from '../authoring/publisher.ts';
@@ -26,6 +27,7 @@ export interface SigningOptions {
   readonly ledger: Pick<Ledgers, 'disputes' | 'carriedBy' | 'isFollowed'>;
   readonly author: Pick<Author, 'write'>;
   readonly publish: Publish;
+  readonly commandLines: CommandLines;
   /** Whether the node knows all records of this steward: a peer has confirmed that, or no peer has to. */
   readonly isWitnessed: () => boolean;
   /** Why this node must not vote for a proposal, even if a person asks for it. */
@@ -40,7 +42,7 @@ export interface Signing extends Pick<NodeCouncil, 'propose' | 'vote'> {
 }
 
 export const createSigning = (options: SigningOptions): Signing => {
-  const { council, author, publish, veto } = options;
+  const { council, author, publish, veto, commandLines } = options;
   const { self, chain } = council;
 
   const place = () => ({ epoch: chain.office.epoch, ...chain.next });
@@ -50,7 +52,11 @@ export const createSigning = (options: SigningOptions): Signing => {
     council.objection() ??
     (options.isWitnessed()
       ? undefined
-      : refused('council_unheard', 'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. Link it with a peer, then try again')); // prettier-ignore
+      : refused(
+          'council_unheard',
+          'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. ' +
+            'Link it with a peer, then try again',
+        ));
 
   const voteGiven = (): Refused<'already_voted'> | undefined => {
     const given = chain.voteOf(self, chain.office.epoch, chain.next.number);
@@ -69,7 +75,12 @@ export const createSigning = (options: SigningOptions): Signing => {
 
   const ownProposal = (): Refused<'already_proposed'> | undefined => {
     const own = council.open().find(({ record }) => record.author === self);
-    return own && refused('already_proposed', `this steward proposed ${own.record.id} for number ${chain.next.number}, and the stewards decide that first: see "npm run node council status"`); // prettier-ignore
+    if (!own) return undefined;
+    const proposed = `this steward proposed ${own.record.id} for number ${chain.next.number}`;
+    return refused(
+      'already_proposed',
+      `${proposed}, and the stewards decide that first: see "${commandLines.showCouncil}"`,
+    );
   };
 
   const proposeNow: Signing['proposeNow'] = (decide) =>
@@ -91,7 +102,11 @@ export const createSigning = (options: SigningOptions): Signing => {
   ): Refused<'proposal_not_open'> | undefined => {
     if (council.open().some((each) => each.record.id === id)) return undefined;
     const { epoch, number } = record.body;
-    return refused('proposal_not_open', `the proposal is for number ${number} of epoch ${epoch}, but the next certificate is number ${chain.next.number} of epoch ${chain.office.epoch}`); // prettier-ignore
+    return refused(
+      'proposal_not_open',
+      `the proposal is for number ${number} of epoch ${epoch}, ` +
+        `but the next certificate is number ${chain.next.number} of epoch ${chain.office.epoch}`,
+    );
   };
 
   return {
@@ -116,9 +131,13 @@ export const createSigning = (options: SigningOptions): Signing => {
 };
 
 /** Why a steward's node leaves a decision to others. */
-export const notFollowed = ({ topic }: Pick<AddedDecision, 'topic'>): string => {
+export const notFollowed = (
+  { topic }: Pick<AddedDecision, 'topic'>,
+  commandLines: CommandLines,
+): string => {
   const currency = currencyIn(topic);
-  return `this node does not follow ${currency}, so other stewards vote. To vote too: npm run node currencies follow ${currency}`;
+  const follow = commandLines.followCurrency(currency);
+  return `this node does not follow ${currency}, so other stewards vote. To vote too: ${follow}`;
 };
 
 /** Why a ruling ends no dispute; undefined if it does, or need not. */
@@ -153,7 +172,8 @@ const misfitOf = (options: SigningOptions, decision: Decision): string | undefin
       const fault = succession.noticeIn(decision)?.fault;
       if (fault !== undefined) return fault;
       const carried = ledger.carriedBy(decision);
-      if (carried && !ledger.isFollowed(carried.topic)) return notFollowed(carried);
+      if (carried && !ledger.isFollowed(carried.topic))
+        return notFollowed(carried, options.commandLines);
       const ruled = carried?.decision.kind === 'ruling' ? [decision, carried.decision] : [decision];
       return ruled
         .map((each) => misfitOfRuling(options, each))

@@ -23,16 +23,23 @@ export interface StewardOptions extends Omit<SigningOptions, 'veto'> {
   readonly read: (id: RecordId) => SignedRecord | undefined;
 }
 
-export const createSteward = (
-  options: StewardOptions,
-): NodeCouncil & Pick<AutomaticVotes, 'start' | 'stop'> => {
-  const { council } = options;
+export type Steward = NodeCouncil & Pick<AutomaticVotes, 'start' | 'stop'>;
+
+export const createSteward = (options: StewardOptions): Steward => {
+  const { host, settings, genesis, council, ledger, read, author, publish, contest } = options;
+  const { isWitnessed, commandLines } = options;
   const { chain, succession } = council;
-  const { proposeNow, ...signing } = createSigning({
-    ...options,
+  const signing = createSigning({
+    council,
+    genesis,
+    ledger,
+    author,
+    publish,
+    commandLines,
+    isWitnessed,
     veto: (proposal) => automaticVotes.veto(proposal),
   });
-  const disputeFor = createDisputeFor(options);
+  const disputeFor = createDisputeFor({ council, ledger, contest, read });
 
   const propose: NodeCouncil['propose'] = async (decision) =>
     council.objection() ?? signing.propose((await disputeFor(decision))(decision));
@@ -43,7 +50,7 @@ export const createSteward = (
     const voted = proposed.ok ? await signing.vote(proposed.value) : proposed;
     return voted.ok ? proposed : voted;
   };
-  const founding = createFounding({ ...options, decide });
+  const founding = createFounding({ council, genesis, ledger, contest, read, decide });
 
   /** What this node proposes by itself. */
   const due = (): Decision | undefined => founding.due() ?? succession.due();
@@ -54,7 +61,7 @@ export const createSteward = (
       const isAlone = chain.office.stewards.length === 1;
       const withDispute = await disputeFor(next);
       // Another certificate may have come in between: what is due is worked out again as it is signed.
-      const proposed = await proposeNow(() => {
+      const proposed = await signing.proposeNow(() => {
         const now = due();
         return now ? accepted(withDispute(now)) : refused('nothing_new', 'no step is due any more');
       });
@@ -67,7 +74,11 @@ export const createSteward = (
     (proposing ??= proposeSteps().finally(() => (proposing = undefined)));
 
   const automaticVotes = createAutomaticVotes({
-    ...options,
+    council,
+    host,
+    settings,
+    ledger,
+    commandLines,
     vote: signing.vote,
     isDue: () => due() !== undefined,
     proposeDue,
@@ -98,6 +109,8 @@ export const createSteward = (
   };
 };
 
+type DisputeForOptions = Pick<StewardOptions, 'council' | 'ledger' | 'contest' | 'read'>;
+
 /**
  * Gives a function that adds a dispute to a ruling which ends none.
  *
@@ -105,7 +118,7 @@ export const createSteward = (
  * files a dispute about nothing. One that it has filed before is used again.
  */
 const createDisputeFor =
-  ({ council: { self, chain, succession }, ledger, contest, read }: StewardOptions) =>
+  ({ council: { self, chain, succession }, ledger, contest, read }: DisputeForOptions) =>
   async (decision: Decision): Promise<(decision: Decision) => Decision> => {
     const needsOne = decision.kind === 'ruling' && succession.needsNoDispute(decision);
     if (!needsOne || chain.office.stewards.length === 1) return (same) => same;

@@ -17,7 +17,7 @@ export interface CoordinationOptions {
   readonly gossips: Gossips;
   readonly store: Pick<RecordStore, 'ownTip'>;
   readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
-  /** Policies of private topics from a snapshot of an earlier program, until the shelf has stored them. */
+  /** Policies of private topics from a snapshot of an earlier program, until `private/storage.ts` has them. */
   readonly unsaved: () => readonly TopicPolicy[];
 }
 
@@ -37,7 +37,7 @@ export const othersIn = (
 export const createCoordination = (options: CoordinationOptions): Node['coordination'] => {
   const { self, policies, gossips, store, topicPeers } = options;
 
-  /** All topics except private ones, which the shelf stores (`private/storage.ts`). */
+  /** All topics except private ones, which `private/storage.ts` stores. */
   const snapshotted = (): readonly TopicPolicy[] =>
     policies.all().filter(({ topic }) => !isPrivate(topic));
 

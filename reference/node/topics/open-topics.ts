@@ -5,7 +5,7 @@ import type { Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import type { TopicOpenStatus, TopicPolicy } from '#contracts/topics.ts';
-import type { Performer } from '../durable/effect-runner.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
 import type { Policies } from './policies.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { recall } from '../durable/restore.ts';
@@ -18,10 +18,10 @@ export interface OpenTopicsOptions {
   readonly gossips: Map<Topic, Gossip>;
   readonly gossipFor: (policy: TopicPolicy) => Gossip;
   readonly store: Pick<RecordStore, 'forget' | 'marks' | 'recall'>;
-  readonly performer: Pick<Performer, 'forget' | 'write'>;
-  readonly topicPeers: Pick<TopicPeers, 'opened' | 'closed'>;
+  readonly effectRunner: Pick<EffectRunner, 'forget' | 'write'>;
+  readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed'>;
   /** The list of open topics has changed. */
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 export interface OpenTopics extends Pick<Node, 'close'> {
@@ -33,11 +33,11 @@ export interface OpenTopics extends Pick<Node, 'close'> {
 }
 
 export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
-  const { host, policies, gossips, store, performer, topicPeers, changed } = options;
+  const { host, policies, gossips, store, effectRunner, topicPeers, onChange } = options;
 
   /** Nobody waits for these writes. If they are lost, a later start finds what they should have deleted. */
   const write = (writes: readonly Write[]): void => {
-    if (writes.length > 0) performer.write(writes).catch(() => undefined);
+    if (writes.length > 0) effectRunner.write(writes).catch(() => undefined);
   };
 
   const begin: OpenTopics['begin'] = (policy) => {
@@ -47,8 +47,8 @@ export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
     write(recall(store, policy.topic, gossip));
     gossips.set(policy.topic, gossip);
     host.log('info', 'topic_opened', { ...policy });
-    topicPeers.opened(policy.topic);
-    changed();
+    topicPeers.onTopicOpened(policy.topic);
+    onChange();
   };
 
   const end: OpenTopics['end'] = (topic) => {
@@ -57,10 +57,10 @@ export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
     const marks = new Map([...knowledge.clock().keys()].map((author) => [author, undefined]));
     write([...knowledge.ordered().flatMap(store.forget), ...store.marks(topic, marks)]);
     gossips.delete(topic);
-    performer.forget(topic);
-    topicPeers.closed(topic);
+    effectRunner.forget(topic);
+    topicPeers.onTopicClosed(topic);
     host.log('info', 'topic_closed', { topic });
-    changed();
+    onChange();
   };
 
   return {

@@ -52,17 +52,17 @@ export const TRUST_POLICY: TopicPolicy = {
 
 /**
  * The topics of a snapshot that people opened. Names that are too long for peers become local, because a peer refuses
- * the whole message that contains such a name. `tell` is called for each of them.
+ * the whole message that contains such a name. `onMadeLocal` is called for each of them.
  */
 export const openedBefore = (
   topics: readonly TopicPolicy[],
-  tell: (topic: Topic) => void,
+  onMadeLocal: (topic: Topic) => void,
 ): readonly TopicPolicy[] =>
   topics
     .filter(({ topic }) => !isReserved(topic))
     .map((policy) => {
       if (policy.scope === 'local' || isShareable(policy.topic)) return policy;
-      tell(policy.topic);
+      onMadeLocal(policy.topic);
       return { ...policy, scope: 'local' };
     });
 
@@ -90,10 +90,18 @@ export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Polici
 
   const objection: Policies['objection'] = ({ topic, scope }) => {
     if (!TOPIC_PATTERN.test(topic)) {
-      return refused('topic_malformed', `expected a prefix and a name, such as garden:plans, got ${topic.slice(0, 80)}. Use letters from a to z, digits and -. After the colon, capital letters and _ are allowed too`); // prettier-ignore
+      return refused(
+        'topic_malformed',
+        `expected a prefix and a name, such as garden:plans, got ${topic.slice(0, 80)}. ` +
+          'Use letters from a to z, digits and -. After the colon, capital letters and _ are allowed too',
+      );
     }
     if (scope === 'network' && !isShareable(topic)) {
-      return refused('topic_malformed', `peers refuse a topic with more than ${SHARED_NAME_MAX} characters after the colon: choose a shorter name, or add "local" to keep it here`); // prettier-ignore
+      return refused(
+        'topic_malformed',
+        `peers refuse a topic with more than ${SHARED_NAME_MAX} characters after the colon: ` +
+          'choose a shorter name, or add "local" to keep it here',
+      );
     }
     if (isReserved(topic))
       return refused('topic_reserved', `${topic} is reserved for the node: choose another name`);

@@ -20,20 +20,20 @@ import type { NodeCount } from '#contracts/node.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
 import type { CountedFields } from '../operator/counters.ts';
-import type { Allowances } from '../peers/byte-quotas.ts';
+import type { ByteQuotas } from '../peers/byte-quotas.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
 import type { TopicPeers } from './topic-peers.ts';
 
 /**
- * Whether a message brings something. The others ask for records, so only readers of the topic may send them. A digest
- * asks too: the answer is what its sender lacks.
+ * Whether a message delivers records or their ids. The others ask for records, so only readers of the topic may send
+ * them. A digest asks too: the answer is what its sender lacks.
  */
-const isBringing = (
+const isDelivery = (
   message: TopicMessage,
 ): message is Exclude<TopicMessage, Digest | PullRequest | Request> =>
   !['digest', 'request', 'pull-request'].includes(message.type);
 
-/** The answer to a pull of a peer that has used its allowance: no records now, ask again after `waitMs`. */
+/** The answer to a pull of a peer that has used its byte quota: no records now, ask again after `waitMs`. */
 const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullResponse => ({
   type: 'pull-response',
   topic,
@@ -47,31 +47,31 @@ const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullResponse =
 export interface ReceivingOptions {
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'isConnected' | 'receive'>;
-  readonly trust: Trust;
+  readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
   readonly host: Pick<Host, 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage | PullResponse) => void;
-  /** What each peer may still draw. */
-  readonly allowances: Allowances;
+  /** How many bytes each peer may still get. */
+  readonly byteQuotas: ByteQuotas;
   /** Performs what a topic's gossip decided. */
   readonly perform: (topic: Topic, effects: readonly Effect[]) => void;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
   /** Whether a message is within the limits of its peer (`peers/rates.ts`). */
   readonly isWithinLimits: (peer: Did, message: GossipMessage) => boolean;
   /** The effects that a message of a peer led to, after they were performed. */
-  readonly brought: (peer: Did, effects: readonly Effect[]) => void;
+  readonly afterRemoteEffects: (peer: Did, effects: readonly Effect[]) => void;
   /** Takes invitations out of every message first. True if nothing else is in it (`private/private-topics.ts`). */
   readonly takeInvitations?: (peer: Did, message: GossipMessage) => boolean;
-  /** The message for gossip. An answer to a question of the guard becomes an Announce (`authoring/signing-guard.ts`). */
-  readonly answered: (peer: Did, message: TopicMessage) => TopicMessage;
+  /** Gives the message for gossip. A response to the recovery becomes an Announce (`authoring/recovery.ts`). */
+  readonly onRecoveryResponse: (peer: Did, message: TopicMessage) => TopicMessage;
   /** A peer that may read a topic has sent its digest. */
-  readonly claimed: (peer: Did, digest: Digest) => void;
+  readonly onDigest: (peer: Did, digest: Digest) => void;
 }
 
 /** Takes a message of a peer. Drops it if the peer is not connected. */
 export type Receive = (peer: Did, message: GossipMessage) => void;
 
 export const createReceiving = (options: ReceivingOptions): Receive => {
-  const { gossips, topicPeers, trust, host, send, allowances, perform, count } = options;
+  const { gossips, topicPeers, trust, host, send, byteQuotas, perform, count } = options;
 
   /** The message that gossip may have; undefined if it may have none. */
   const permitted = (peer: Did, message: TopicMessage): TopicMessage | undefined => {
@@ -83,18 +83,18 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
       send(peer, { type: 'unsubscribe', topics: [topic] });
       return undefined;
     }
-    if (isBringing(message)) return message;
+    if (isDelivery(message)) return message;
     if (!trust.mayRead(topic, peer)) {
       count('request_not_permitted', { peer, detail: topic });
       return undefined;
     }
     if (message.type === 'request') {
-      if (allowances.mayRequest(host.monotonic(), peer)) return message;
+      if (byteQuotas.mayRequest(host.monotonic(), peer)) return message;
       count('request_deferred', { peer, detail: topic });
       return undefined;
     }
     if (message.type === 'digest') return message;
-    const pull = allowances.pull(host.monotonic(), peer);
+    const pull = byteQuotas.pull(host.monotonic(), peer);
     if (pull.answer !== 'served') {
       count('pull_deferred', { peer, detail: topic });
       if (pull.answer === 'wait') send(peer, deferred(message, pull.waitMs));
@@ -108,7 +108,7 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
     const gossip = gossipOf(gossips, message.topic);
     const effects = gossip.receive(host.monotonic(), peer, message);
     perform(message.topic, effects);
-    options.brought(peer, effects);
+    options.afterRemoteEffects(peer, effects);
   };
 
   return (peer, message) => {
@@ -123,8 +123,8 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
         break;
       default: {
         const allowed = permitted(peer, message);
-        if (allowed?.type === 'digest') options.claimed(peer, allowed);
-        if (allowed) pass(peer, options.answered(peer, allowed));
+        if (allowed?.type === 'digest') options.onDigest(peer, allowed);
+        if (allowed) pass(peer, options.onRecoveryResponse(peer, allowed));
       }
     }
   };

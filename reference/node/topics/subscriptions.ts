@@ -9,7 +9,7 @@
  * asks again.
  *
  * Subscriptions are remembered when a session ends, and in snapshots. So a peer that comes back gets news at once. If
- * it does not want a topic any more, it says so.
+ * it does not want a topic any more, it unsubscribes.
  */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -34,24 +34,24 @@ export interface SubscriptionsOptions {
   readonly after: Host['after'];
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
   /** A peer joins a topic. Not called again before it has left. */
-  readonly joined: (topic: Topic, peer: Did) => void;
+  readonly onJoined: (topic: Topic, peer: Did) => void;
   /** The subscriptions of the last snapshot. */
-  readonly remembered?: { readonly [topic: Topic]: readonly Did[] };
+  readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
   /** A peer leaves a topic. Not called at the end of a session. */
-  readonly left: (topic: Topic, peer: Did) => void;
+  readonly onLeft: (topic: Topic, peer: Did) => void;
 }
 
 export interface Subscriptions {
   /** A session begins: subscribes to our topics. */
-  connected(peer: Did): void;
+  onConnected(peer: Did): void;
   /** A session has ended. */
-  disconnected(peer: Did): void;
+  onDisconnected(peer: Did): void;
   /** Takes a message. Drops it if the peer is not connected. */
   receive(peer: Did, message: SubscriptionMessage): void;
   /** A topic was opened: subscribes to it at every peer that may read it. */
-  opened(topic: Topic): void;
+  onTopicOpened(topic: Topic): void;
   /** A topic was closed, for this node and for its subscribers. */
-  closed(topic: Topic): void;
+  onTopicClosed(topic: Topic): void;
   /**
    * Trust may have changed: peers that may not read a topic any more leave it, and join again when they may. Nothing is
    * sent to them in between, even if this is called late.
@@ -61,7 +61,7 @@ export interface Subscriptions {
   subscribers(topic: Topic): readonly Did[];
 }
 
-interface Sides {
+interface PeerState {
   /** Topics for which our Subscribe has no answer yet. */
   readonly unacknowledged: Set<Topic>;
   /** Topics that the peer has refused to us. */
@@ -71,13 +71,13 @@ interface Sides {
   /** Topics that it asked for, and may not read now. */
   readonly barred: Set<Topic>;
   /** Topics for which we have sent a Subscribe. */
-  readonly told: Set<Topic>;
+  readonly requested: Set<Topic>;
   retry: Cancel | undefined;
 }
 
 export const createSubscriptions = (options: SubscriptionsOptions): Subscriptions => {
-  const { topics, trust, after, send, joined, left } = options;
-  const peers = new Map<Did, Sides>();
+  const { topics, trust, after, send, onJoined, onLeft } = options;
+  const peers = new Map<Did, PeerState>();
   /** The subscriptions of absent peers. */
   const away = new Map<Did, Set<Topic>>();
 
@@ -95,17 +95,17 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
   }
 
   /** A peer that comes back joins its old topics. */
-  const welcome = (peer: Did, { wanted }: Sides): void => {
+  const rejoin = (peer: Did, { wanted }: PeerState): void => {
     const before = away.get(peer) ?? [];
     away.delete(peer);
     for (const topic of before) {
       if (statusFor(topic, peer, wanted) !== 'subscribed') continue;
       wanted.add(topic);
-      joined(topic, peer);
+      onJoined(topic, peer);
     }
   };
 
-  const subscribe = (peer: Did, sides: Sides): void => {
+  const subscribe = (peer: Did, sides: PeerState): void => {
     sides.retry?.();
     sides.retry = undefined;
     if (sides.unacknowledged.size === 0) return;
@@ -117,12 +117,12 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
   };
 
   /** Subscribes to those of these topics that the peer may know. */
-  const want = (peer: Did, sides: Sides, wanted: readonly Topic[]): void => {
+  const want = (peer: Did, sides: PeerState, wanted: readonly Topic[]): void => {
     const readable = wanted.filter((topic) => trust.mayRead(topic, peer));
     if (readable.length === 0) return;
     for (const topic of readable) {
       sides.unacknowledged.add(topic);
-      sides.told.add(topic);
+      sides.requested.add(topic);
     }
     subscribe(peer, sides);
   };
@@ -135,7 +135,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
   };
 
   /** Answers a Subscribe with a status for each topic. The peer joins those that it was not in. */
-  const admit = (peer: Did, sides: Sides, asked: readonly Topic[]): void => {
+  const onSubscribe = (peer: Did, sides: PeerState, asked: readonly Topic[]): void => {
     const { wanted, denied, barred } = sides;
     const fresh: Topic[] = [];
     const acknowledged = asked.map((topic): SubscribeAck['topics'][number] => {
@@ -149,12 +149,15 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
       return { topic, status };
     });
     send(peer, { type: 'subscribe-ack', topics: acknowledged });
-    for (const topic of fresh) joined(topic, peer);
+    for (const topic of fresh) onJoined(topic, peer);
     const offered = fresh.filter((topic) => denied.delete(topic));
     want(peer, sides, offered);
   };
 
-  const heed = ({ unacknowledged, denied }: Sides, { topics: answers }: SubscribeAck): void => {
+  const onSubscribeAck = (
+    { unacknowledged, denied }: PeerState,
+    { topics: answers }: SubscribeAck,
+  ): void => {
     for (const { topic, status } of answers) {
       if (unacknowledged.delete(topic) && status !== 'subscribed') denied.add(topic);
       if (status === 'subscribed') denied.delete(topic);
@@ -162,20 +165,20 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
   };
 
   return {
-    connected(peer) {
-      const sides: Sides = {
+    onConnected(peer) {
+      const sides: PeerState = {
         unacknowledged: new Set(),
         denied: new Set(),
         wanted: new Set(),
         barred: new Set(),
-        told: new Set(),
+        requested: new Set(),
         retry: undefined,
       };
       peers.set(peer, sides);
       want(peer, sides, topics());
-      welcome(peer, sides);
+      rejoin(peer, sides);
     },
-    disconnected(peer) {
+    onDisconnected(peer) {
       const sides = peers.get(peer);
       if (!sides) return;
       sides.retry?.();
@@ -187,49 +190,49 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
       if (!sides) return;
       switch (message.type) {
         case 'subscribe':
-          admit(peer, sides, message.topics);
+          onSubscribe(peer, sides, message.topics);
           break;
         case 'unsubscribe':
           for (const topic of message.topics) {
             sides.barred.delete(topic);
-            if (sides.wanted.delete(topic)) left(topic, peer);
+            if (sides.wanted.delete(topic)) onLeft(topic, peer);
           }
           break;
         case 'subscribe-ack':
-          heed(sides, message);
+          onSubscribeAck(sides, message);
           break;
       }
     },
-    opened(topic) {
+    onTopicOpened(topic) {
       for (const [peer, sides] of peers) want(peer, sides, [topic]);
     },
-    closed(topic) {
+    onTopicClosed(topic) {
       for (const wanted of away.values()) wanted.delete(topic);
-      for (const [peer, { unacknowledged, denied, wanted, barred, told }] of peers) {
-        const isTold = told.has(topic);
-        for (const set of [unacknowledged, denied, wanted, barred, told]) set.delete(topic);
-        if (isTold) send(peer, { type: 'unsubscribe', topics: [topic] });
+      for (const [peer, { unacknowledged, denied, wanted, barred, requested }] of peers) {
+        const isRequested = requested.has(topic);
+        for (const set of [unacknowledged, denied, wanted, barred, requested]) set.delete(topic);
+        if (isRequested) send(peer, { type: 'unsubscribe', topics: [topic] });
       }
     },
     review() {
       const isHere = new Set(topics());
       for (const [peer, sides] of peers) {
-        const { wanted, barred, told } = sides;
+        const { wanted, barred, requested } = sides;
         for (const topic of wanted) {
           if (trust.mayRead(topic, peer)) continue;
           wanted.delete(topic);
           barred.add(topic);
-          left(topic, peer);
+          onLeft(topic, peer);
         }
         const again = [...barred].filter((topic) => trust.mayRead(topic, peer));
         for (const topic of again) barred.delete(topic);
         for (let start = 0; start < again.length; start += TOPICS_MAX) {
-          admit(peer, sides, again.slice(start, start + TOPICS_MAX));
+          onSubscribe(peer, sides, again.slice(start, start + TOPICS_MAX));
         }
         want(
           peer,
           sides,
-          [...isHere].filter((topic) => !told.has(topic)),
+          [...isHere].filter((topic) => !requested.has(topic)),
         );
       }
     },

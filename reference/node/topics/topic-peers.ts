@@ -14,27 +14,27 @@ import { createSubscriptions } from './subscriptions.ts';
 
 export interface TopicPeersOptions {
   readonly gossips: Gossips;
-  readonly trust: Trust;
+  readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
   readonly host: Pick<Host, 'after' | 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
   /** Performs what a topic's gossip decided. */
   readonly perform: (topic: Topic, effects: readonly Effect[]) => void;
   /** See SubscriptionsOptions. */
-  readonly remembered?: { readonly [topic: Topic]: readonly Did[] };
+  readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
 }
 
 export interface TopicPeers {
   /** Starts the gossip of every topic, which sets its timers. */
   start(): void;
-  connected(peer: Did): void;
-  disconnected(peer: Did): void;
+  onConnected(peer: Did): void;
+  onDisconnected(peer: Did): void;
   isConnected(peer: Did): boolean;
   /** A peer subscribes to topics, or answers our own subscription. */
   receive(peer: Did, message: SubscriptionMessage): void;
   /** A topic was opened. Its gossip is in `gossips` already. */
-  opened(topic: Topic): void;
+  onTopicOpened(topic: Topic): void;
   /** A topic was closed. Its gossip is gone from `gossips` already. */
-  closed(topic: Topic): void;
+  onTopicClosed(topic: Topic): void;
   subscribers(topic: Topic): readonly Did[];
   /** See Subscriptions. */
   review(): void;
@@ -53,31 +53,31 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
     trust,
     after: host.after,
     send,
-    ...(remembered && { remembered }),
-    joined: (topic, peer) => run(topic, (gossip, now) => gossip.joined(now, peer)),
-    left: (topic, peer) => run(topic, (gossip, now) => gossip.left(now, peer)),
+    remembered,
+    onJoined: (topic, peer) => run(topic, (gossip, now) => gossip.joined(now, peer)),
+    onLeft: (topic, peer) => run(topic, (gossip, now) => gossip.left(now, peer)),
   });
 
   return {
     start() {
       for (const topic of gossips.keys()) run(topic, (gossip, now) => gossip.start(now));
     },
-    connected(peer) {
+    onConnected(peer) {
       peers.add(peer);
-      subscriptions.connected(peer);
+      subscriptions.onConnected(peer);
     },
-    disconnected(peer) {
+    onDisconnected(peer) {
       peers.delete(peer);
-      subscriptions.disconnected(peer);
+      subscriptions.onDisconnected(peer);
       for (const topic of gossips.keys()) run(topic, (gossip, now) => gossip.left(now, peer));
     },
     isConnected: (peer) => peers.has(peer),
     receive: subscriptions.receive,
-    opened(topic) {
+    onTopicOpened(topic) {
       run(topic, (gossip, now) => gossip.start(now));
-      subscriptions.opened(topic);
+      subscriptions.onTopicOpened(topic);
     },
-    closed: subscriptions.closed,
+    onTopicClosed: subscriptions.onTopicClosed,
     subscribers: subscriptions.subscribers,
     review: subscriptions.review,
   };

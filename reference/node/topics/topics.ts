@@ -11,78 +11,136 @@
  *   coordination.ts              what a snapshot stores about topics
  */
 import type { Effect } from '#contracts/effects.ts';
-import { TRUST_TOPIC, type Topic } from '#contracts/identifiers.ts';
+import type { Gossip } from '#contracts/gossip.ts';
+import type { Host } from '#contracts/host.ts';
+import { TRUST_TOPIC, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { createKeeper, type Keeper } from '../durable/snapshotter.ts';
-import type { Memory } from '../startup.ts';
-import type { Questions } from '../operator/queries.ts';
-import type { NodeOptions } from '../options.ts';
-import type { Own } from '../authoring/authoring.ts';
-import type { Stack } from '../stack.ts';
-import type { Output } from '../output.ts';
+import type { Records } from '#contracts/records.ts';
+import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
+import type { TopicPolicy } from '#contracts/topics.ts';
+import type { TrustLayer } from '#contracts/trust.ts';
+import type { Author } from '../authoring/author.ts';
+import type { Publish } from '../authoring/publisher.ts';
+import type { SigningGuard } from '../authoring/signing-guard.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
+import type { RecordStore } from '../durable/record-store.ts';
+import { createSnapshotter, type Snapshotter } from '../durable/snapshotter.ts';
+import type { Events } from '../operator/events.ts';
+import type { Queries } from '../operator/queries.ts';
+import type { Sending } from '../peers/sending.ts';
 import { createCoordination, othersIn } from './coordination.ts';
 import { createOpenTopics } from './open-topics.ts';
+import type { Policies } from './policies.ts';
 import { createNamed, type Named } from './private/named.ts';
 import { createPrivateTopics, type PrivateTopics } from './private/private-topics.ts';
+import type { PrivateStorage } from './private/storage.ts';
 import { createTopicPeers, type TopicPeers } from './topic-peers.ts';
+
+export interface TopicsOptions {
+  readonly self: Did;
+  readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
+  readonly lastSnapshot: CoordinationState | undefined;
+  /** Stores the next snapshots. If it is undefined, none are made. */
+  readonly snapshots: SnapshotStore | undefined;
+  readonly records: Pick<Records, 'open'>;
+  readonly store: Pick<RecordStore, 'read' | 'ownTip' | 'forget' | 'marks' | 'recall'>;
+  readonly trust: TrustLayer;
+  readonly policies: Policies;
+  readonly gossipFor: (policy: TopicPolicy) => Gossip;
+  readonly gossips: Map<Topic, Gossip>;
+  readonly privateStorage: PrivateStorage;
+  readonly effectRunner: Pick<EffectRunner, 'perform' | 'write' | 'forget' | 'afterEachStep'>;
+  /** Peers linked now. */
+  readonly peers: () => readonly Did[];
+  readonly sending: Sending;
+  readonly events: Pick<Events, 'emit' | 'count'>;
+  readonly guard: Pick<SigningGuard, 'beforeRemoteEffects'>;
+  readonly author: Pick<Author, 'write'>;
+  readonly publish: Publish;
+  /** Publishes a note in a topic that is not private. */
+  readonly publishNote: Node['publish'];
+  readonly queries: Pick<Queries, 'said' | 'topics' | 'knowledge'>;
+}
 
 export interface Topics {
   readonly topicPeers: TopicPeers;
   readonly privateTopics: PrivateTopics;
   readonly named: Named;
   readonly coordination: Node['coordination'];
-  readonly keeper: Keeper;
-  /** Performs what a peer's message led to. */
-  readonly bring: (topic: Topic, effects: readonly Effect[]) => void;
+  readonly snapshotter: Snapshotter;
+  /** Performs the effects that a peer has caused. The signing guard sees them first. */
+  readonly performRemote: (topic: Topic, effects: readonly Effect[]) => void;
 }
 
-export const createTopics = (
-  { host, signer, coordination: before, snapshots }: NodeOptions,
-  stack: Stack,
-  { gossips, shelf }: Memory,
-  { performer, peers, sending, telling }: Output,
-  own: Own,
-  questions: Questions,
-): Topics => {
-  const self = signer.did;
-  const { tell, count } = telling;
-  const bring: Topics['bring'] = (topic, effects) => {
-    own.guard.bringing(effects);
-    performer.perform(topic, effects);
+export const createTopics = (options: TopicsOptions): Topics => {
+  const { self, host, lastSnapshot, snapshots, records, store, trust, policies } = options;
+  const { gossipFor, gossips, privateStorage, effectRunner, peers, sending, events } = options;
+  const { guard, author, publish, publishNote, queries } = options;
+
+  // Who takes part in each topic.
+  const performRemote: Topics['performRemote'] = (topic, effects) => {
+    guard.beforeRemoteEffects(effects);
+    effectRunner.perform(topic, effects);
   };
-  const remembered = before && othersIn(before, self);
   const topicPeers = createTopicPeers({
-    ...stack,
     host,
     gossips,
+    trust,
     send: sending.send,
-    perform: bring,
-    ...(remembered && { remembered }),
+    perform: performRemote,
+    remembered: lastSnapshot && othersIn(lastSnapshot, self),
   });
 
-  const given = { ...stack, self, host, gossips, topicPeers, performer };
-  const coordination = createCoordination({ ...given, unsaved: shelf.unsaved });
-  const keeper = createKeeper({ host, snapshots, state: coordination, count });
-  const openTopics = createOpenTopics({ ...given, changed: keeper.changed });
+  // Which topics are open. Each change goes into a snapshot.
+  const { unsaved } = privateStorage;
+  const coordination = createCoordination({ self, policies, gossips, store, topicPeers, unsaved });
+  const { count, emit } = events;
+  const snapshotter = createSnapshotter({ host, snapshots, state: coordination, count });
+  const openTopics = createOpenTopics({
+    host,
+    policies,
+    gossips,
+    gossipFor,
+    store,
+    effectRunner,
+    topicPeers,
+    onChange: snapshotter.markDirty,
+  });
 
-  const forPrivate = {
-    ...given,
-    shelf,
+  // Private topics, and their names.
+  const privateTopics = createPrivateTopics({
+    self,
+    host,
+    privateStorage,
+    records,
+    trust,
+    policies,
+    gossips,
+    topicPeers,
     openTopics,
     peers,
-    tell,
-    read: stack.store.read,
-    send: sending.sendInParts,
-    write: performer.write,
-    note: (topic: Topic, text: string, before: () => void) =>
-      own.publish(topic, () => {
+    emit,
+    read: store.read,
+    send: sending.sendFragmented,
+    write: effectRunner.write,
+    note: (topic, text, before) =>
+      publish(topic, () => {
         before();
-        return own.author.write('icn/note/1', topic, { text });
+        return author.write('icn/note/1', topic, { text });
       }),
-  };
-  const privateTopics = createPrivateTopics(forPrivate);
-  performer.follow(TRUST_TOPIC, privateTopics.removeFallen);
-  const node = { ...own.statements, ...questions };
-  const named = createNamed({ ...forPrivate, privateTopics, node });
-  return { topicPeers, privateTopics, named, coordination, keeper, bring };
+  });
+  effectRunner.afterEachStep(TRUST_TOPIC, privateTopics.removeDistrusted);
+  const named = createNamed({
+    self,
+    host,
+    trust,
+    policies,
+    privateStorage,
+    privateTopics,
+    openTopics,
+    publishNote,
+    queries,
+  });
+
+  return { topicPeers, privateTopics, named, coordination, snapshotter, performRemote };
 };

@@ -22,6 +22,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
 import { createNode } from '#reference/node/node.ts';
 import { leaversMaxOf } from '#reference/node/peers/peering.ts';
+import { commandLines } from '../command-lines.ts';
 import { dataWords } from '../network/link-advice.ts';
 import { blockedPortAdvice, isBlockedPort } from '../serving/blocked-ports.ts';
 import type { Changes } from '../serving/changes.ts';
@@ -131,6 +132,7 @@ export const componentsOf = (options: DaemonOptions) => {
         signer,
         layers,
         settings,
+        commandLines,
         notes: await openAcknowledged(home.directory),
         ...remembered,
       });

@@ -12,6 +12,7 @@ import { createHost, openLog } from '#reference/host/host.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { after } from '#reference/host/timer.ts';
 import { createNode } from '#reference/node/node.ts';
+import { commandLines } from '../command-lines.ts';
 import type { ControlServer } from '../serving/control.ts';
 import type { SupervisionEvent } from '#reference/host/supervision/supervision.ts';
 import { createSupervisor, type Ending } from '#reference/host/supervision/supervisor.ts';
@@ -63,7 +64,16 @@ export const openOffline = async (
       logLevelMin: 'error',
     });
     const remembered = await glance(home, layers, signer.did);
-    return await createNode({ host, network, signer, layers, settings, notes, ...remembered });
+    return await createNode({
+      host,
+      network,
+      signer,
+      layers,
+      settings,
+      commandLines,
+      notes,
+      ...remembered,
+    });
   } catch (error) {
     await store.close();
     await notes.close();

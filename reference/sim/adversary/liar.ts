@@ -97,14 +97,14 @@ export const createLiar = (options: LiarOptions): Liar => {
       },
       nonce: () => Buffer.from(nonces.bytes(16)).toString('base64url'),
       settings,
-      established: greet,
-      received(peer, message) {
+      onEstablished: greet,
+      onMessage(peer, message) {
         const item = { peer, message };
         heard.push(item);
         if (heard.length > HEARD_MAX) heard.shift();
         for (const listener of listeners) listener(item);
       },
-      ended(session, _reason, peer) {
+      onEnded(session, _reason, peer) {
         if (peer !== undefined && sessions.get(peer) === session) sessions.delete(peer);
       },
       count: () => {},

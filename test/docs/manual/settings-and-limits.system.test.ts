@@ -48,10 +48,10 @@ import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
 import { CHANGE_MS_MAX, CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
 import { BODY_BYTES_MAX } from '#reference/operations/serving/control.ts';
 import {
-  SESSION_WORDS_MAX,
-  SESSION_WORD_SPACING_MS,
-  SLIP_SPACING_MS,
-  SLIPS_MAX,
+  CONTROL_MESSAGES_MAX,
+  CONTROL_MESSAGE_SPACING_MS,
+  MALFORMED_MESSAGE_SPACING_MS,
+  MALFORMED_MESSAGES_MAX,
 } from '#reference/node/peers/session.ts';
 import {
   FOREIGN_REPORT_SPACING_MS,
@@ -78,8 +78,8 @@ import {
 import { QUIC_SETTINGS } from '#reference/host/transport/quic/settings.ts';
 import { CONDUCTS_MAX, STATEMENTS_PER_AUTHOR_MAX, STRANGERS_MAX } from '#contracts/trust.ts';
 import {
-  SUBSCRIPTION_WORDS_MAX,
-  SUBSCRIPTION_WORD_SPACING_MS,
+  SUBSCRIPTION_MESSAGES_MAX,
+  SUBSCRIPTION_MESSAGE_SPACING_MS,
 } from '#reference/node/peers/rates.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
 import { WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
@@ -395,12 +395,12 @@ const TABLES = {
     ],
     [
       'subscription messages from one peer',
-      rate(SUBSCRIPTION_WORDS_MAX, SUBSCRIPTION_WORD_SPACING_MS),
+      rate(SUBSCRIPTION_MESSAGES_MAX, SUBSCRIPTION_MESSAGE_SPACING_MS),
       '`rate_exceeded`',
     ],
     [
       'Hellos, proofs, pings and pongs on one link',
-      rate(SESSION_WORDS_MAX, SESSION_WORD_SPACING_MS),
+      rate(CONTROL_MESSAGES_MAX, CONTROL_MESSAGE_SPACING_MS),
       '`session_too_often`',
     ],
     [
@@ -415,7 +415,7 @@ const TABLES = {
     ],
     [
       'frames on one link that contain no valid message',
-      rate(SLIPS_MAX, SLIP_SPACING_MS),
+      rate(MALFORMED_MESSAGES_MAX, MALFORMED_MESSAGE_SPACING_MS),
       'The link ends.',
     ],
     [

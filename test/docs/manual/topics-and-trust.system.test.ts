@@ -12,7 +12,7 @@ import {
   type Deed,
 } from '#contracts/trust.ts';
 import { withFoundingTrust } from '#reference/node/founding-trust.ts';
-import { createAllowances } from '#reference/node/peers/byte-quotas.ts';
+import { createByteQuotas } from '#reference/node/peers/byte-quotas.ts';
 import { createPolicies, TRUST_POLICY } from '#reference/node/topics/policies.ts';
 import { open } from '#reference/operations/topics/commands.ts';
 import { CONDUCT_HALF_LIFE_MS, createConduct } from '#reference/layers/trust/conduct.ts';
@@ -195,12 +195,12 @@ it('has the numbers of conduct', () => {
 it('says when a peer must wait for a pull', () => {
   const [pulls = 0] = numbersIn(textUnder('How pulls are charged'), /above (\d+) times/);
   const { pullBytesMax, backOffMsMin, backOffMsMax } = BUDGETS.Known;
-  const allowances = createAllowances({ budget: () => BUDGETS.Known });
-  allowances.charge(0, PEER, pulls * pullBytesMax);
-  expect(allowances.mayRequest(0, PEER)).toBe(true);
-  allowances.charge(0, PEER, 1);
-  expect(allowances.pull(0, PEER)).toEqual({ answer: 'wait', waitMs: backOffMsMin });
-  expect(allowances.left(backOffMsMax, PEER)).toBe(pullBytesMax - 1);
+  const byteQuotas = createByteQuotas({ budget: () => BUDGETS.Known });
+  byteQuotas.charge(0, PEER, pulls * pullBytesMax);
+  expect(byteQuotas.mayRequest(0, PEER)).toBe(true);
+  byteQuotas.charge(0, PEER, 1);
+  expect(byteQuotas.pull(0, PEER)).toEqual({ answer: 'wait', waitMs: backOffMsMin });
+  expect(byteQuotas.left(backOffMsMax, PEER)).toBe(pullBytesMax - 1);
 });
 
 it('names commands of trust that work', async () => {

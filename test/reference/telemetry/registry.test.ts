@@ -17,7 +17,7 @@ import {
   type Telemetry,
 } from '#contracts/telemetry.ts';
 import { readSettings } from '#reference/config.ts';
-import { observeNode } from '#reference/node/operator/gauges.ts';
+import { registerGauges } from '#reference/node/operator/gauges.ts';
 import { startControl } from '#reference/operations/serving/control.ts';
 import { eventView } from '#reference/operations/serving/events.ts';
 import { fill } from '#reference/layers/reconciliation/filter.ts';
@@ -182,14 +182,14 @@ describe('a node that has been through everything', () => {
     observeProcess(book);
     listen(book.readings());
     // Parts that not every node has: what they would be asked.
-    observeNode({
+    registerGauges({
       telemetry: book,
       gossips: new Map(),
       ledger: { balances: () => new Map() } as never,
       peers: () => [node.did],
       quarantined: () => 3,
       council: { chain: { next: { number: 3 }, evidence: () => [] } as never, accepted: [] },
-      draws: () => -60_000,
+      quotaLeft: () => -60_000,
     });
     listen(book.readings());
     spans = book.spans();

@@ -11,7 +11,7 @@ import type { PrivateTopic } from './registry.ts';
 const PAUSE_MS_MIN = 5_000;
 const PAUSE_MS_MAX = 600_000;
 
-interface Told {
+interface LastSent {
   readonly lists: PrivateTopic['lists'];
   readonly pauseMs: number;
   readonly againAt: number;
@@ -21,39 +21,39 @@ export interface Inviting {
   /** Whether a peer is to be sent the lists now. If so, it counts as sent. */
   isDue(now: number, peer: Did, topic: PrivateTopic): boolean;
   /** The peer answered that it has no such topic. False if it was not invited to it. */
-  declined(peer: Did, topic: Topic): boolean;
+  onDeclined(peer: Did, topic: Topic): boolean;
   /** Whether the program of a linked peer is too old for private topics. */
   isOutdated(peer: Did): boolean;
   /** The peer has subscribed to a private topic, so its program is not too old. */
-  spoke(peer: Did): void;
+  onSubscribed(peer: Did): void;
   /** A link ended. */
   forget(peer: Did): void;
 }
 
 export const createInviting = (): Inviting => {
-  const told = new Map<Did, Map<Topic, Told>>();
+  const sent = new Map<Did, Map<Topic, LastSent>>();
   const outdated = new Set<Did>();
 
   return {
     isDue(now, peer, { topic, lists }) {
-      const ofPeer = told.get(peer) ?? new Map<Topic, Told>();
+      const ofPeer = sent.get(peer) ?? new Map<Topic, LastSent>();
       const last = ofPeer.get(topic);
       const isKnown = last?.lists === lists;
       if (lists.length === 0 || (isKnown && now < last.againAt)) return false;
       const doubled = isKnown ? Math.min(last.pauseMs * 2, PAUSE_MS_MAX) : PAUSE_MS_MIN;
       const pauseMs = outdated.has(peer) ? PAUSE_MS_MAX : doubled;
-      told.set(peer, ofPeer.set(topic, { lists, pauseMs, againAt: now + pauseMs }));
+      sent.set(peer, ofPeer.set(topic, { lists, pauseMs, againAt: now + pauseMs }));
       return true;
     },
-    declined(peer, topic) {
-      if (!told.get(peer)?.has(topic)) return false;
+    onDeclined(peer, topic) {
+      if (!sent.get(peer)?.has(topic)) return false;
       outdated.add(peer);
       return true;
     },
     isOutdated: (peer) => outdated.has(peer),
-    spoke: (peer) => void outdated.delete(peer),
+    onSubscribed: (peer) => void outdated.delete(peer),
     forget(peer) {
-      told.delete(peer);
+      sent.delete(peer);
       outdated.delete(peer);
     },
   };

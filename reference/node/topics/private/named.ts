@@ -3,6 +3,7 @@
  *
  * A note is published in the home of the name. All topics behind the name are read as one.
  */
+import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node, TopicView } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -13,14 +14,24 @@ import {
   type TopicOpenStatus,
   type TopicPolicy,
 } from '#contracts/topics.ts';
+import type { TrustLayer } from '#contracts/trust.ts';
+import type { OpenTopics } from '../open-topics.ts';
+import type { Policies } from '../policies.ts';
 import type { Channel, PrivateTopic } from './registry.ts';
-import type { PrivateTopics, PrivateTopicsOptions } from './private-topics.ts';
-import { isForSome, isSameAccess } from './storage.ts';
+import type { PrivateTopics } from './private-topics.ts';
+import { isForSome, isSameAccess, type PrivateStorage } from './storage.ts';
 
-export interface NamedOptions extends PrivateTopicsOptions {
+export interface NamedOptions {
+  readonly self: Did;
+  readonly host: Pick<Host, 'monotonic'>;
+  readonly trust: Pick<TrustLayer, 'classOf'>;
+  readonly policies: Pick<Policies, 'of' | 'objection' | 'admit'>;
+  readonly privateStorage: Pick<PrivateStorage, 'registry' | 'rules'>;
   readonly privateTopics: PrivateTopics;
-  /** The same for topics as nodes name them. */
-  readonly node: Pick<Node, 'publish' | 'said' | 'topics' | 'knowledge'>;
+  readonly openTopics: Pick<OpenTopics, 'open' | 'close'>;
+  /** These two take a topic as nodes name it: a private one by its hash. */
+  readonly publishNote: Node['publish'];
+  readonly queries: Pick<Node, 'said' | 'topics' | 'knowledge'>;
 }
 
 /** What a node is asked about topics. */
@@ -43,15 +54,15 @@ const merged = (topics: readonly (readonly SignedRecord[])[]): SignedRecord[] =>
     .map(({ record }) => record);
 
 export const createNamed = (options: NamedOptions): Named => {
-  const { self, host, trust, policies, privateTopics, openTopics, node } = options;
-  const { book, rules } = options.shelf;
+  const { self, host, trust, policies, privateTopics, openTopics, publishNote, queries } = options;
+  const { registry, rules } = options.privateStorage;
 
   /** Which invitation is meant by a name, if any. */
   const invitationTo = (
     name: Topic,
     whose: Did | undefined,
   ): Outcome<PrivateTopic | undefined, 'invitation_unknown' | 'topic_ambiguous'> => {
-    const all = book.invitations().filter((each) => each.name === name);
+    const all = registry.invitations().filter((each) => each.name === name);
     if (whose !== undefined) {
       const found = all.find(({ opener }) => opener === whose);
       return found
@@ -90,7 +101,7 @@ export const createNamed = (options: NamedOptions): Named => {
     if (!meant.ok) return meant;
     if (!meant.value) {
       const outcome = openTopics.open(policy);
-      if (outcome.ok) privateTopics.openedPublic(name);
+      if (outcome.ok) privateTopics.onPublicOpened(name);
       return outcome;
     }
     const admitted = policies.admit(host.monotonic());
@@ -108,7 +119,7 @@ export const createNamed = (options: NamedOptions): Named => {
     // If the operator names an opener, the invitation replaces the public topic.
     const isReplaced = isByName && whose !== undefined && policies.of(name)?.scope === 'network';
     if (objection && !(isReplaced && objection.status === 'topic_exists')) return objection;
-    const channel = book.channel(name);
+    const channel = registry.channel(name);
     const isChange = isOwn && channel?.opener === self && !isSameAccess(channel.access, access);
     if (channel && !isChange) return refused('topic_exists', `${name} is open already`);
     if (isOwn) return openForSome(policy);
@@ -117,7 +128,7 @@ export const createNamed = (options: NamedOptions): Named => {
 
   /** What operators see of the topics behind a name. */
   const viewsOf = (views: readonly TopicView[], { name, access }: Channel): readonly TopicView[] =>
-    book.behind(name).flatMap(({ topic, opener, readers }) => {
+    registry.behind(name).flatMap(({ topic, opener, readers }) => {
       const view = views.find((each) => each.topic === topic);
       const isOwn = opener === self && access !== undefined;
       const outdated = [...readers].filter(privateTopics.isOutdated);
@@ -125,17 +136,17 @@ export const createNamed = (options: NamedOptions): Named => {
     });
 
   const publish: Node['publish'] = async (name, text) => {
-    const channel = book.channel(name);
-    const [home] = book.behind(name);
-    if (!channel || !home) return node.publish(name, text);
+    const channel = registry.channel(name);
+    const [home] = registry.behind(name);
+    if (!channel || !home) return publishNote(name, text);
     const outcome = await privateTopics.note(home.topic, text);
-    const next = book.channel(name);
+    const next = registry.channel(name);
     // The topic may have begun anew while the note waited: it follows, if it is for the same people still.
     const isMoved =
       !outcome.ok &&
       next?.opener === channel.opener &&
       isSameAccess(channel.access, next.access) &&
-      book.behind(name)[0]?.topic !== home.topic;
+      registry.behind(name)[0]?.topic !== home.topic;
     return isMoved ? publish(name, text) : outcome;
   };
 
@@ -144,21 +155,21 @@ export const createNamed = (options: NamedOptions): Named => {
     close: (name) => privateTopics.leave(name) || openTopics.close(name),
     publish,
     said(name) {
-      const behind = book.behind(name);
-      if (behind.length === 0) return node.said(name);
+      const behind = registry.behind(name);
+      if (behind.length === 0) return queries.said(name);
       const isList = (record: SignedRecord): boolean => rules.read(asJson(record)) !== undefined;
-      return merged(behind.map(({ topic }) => node.said(topic))).filter((each) => !isList(each));
+      return merged(behind.map(({ topic }) => queries.said(topic))).filter((each) => !isList(each));
     },
-    knowledge: (name) => node.knowledge(book.behind(name)[0]?.topic ?? name),
+    knowledge: (name) => queries.knowledge(registry.behind(name)[0]?.topic ?? name),
     topics() {
-      const views = node.topics();
+      const views = queries.topics();
       const others = views.filter(({ topic }) => !isPrivate(topic));
-      return [...others, ...book.channels().flatMap((channel) => viewsOf(views, channel))];
+      return [...others, ...registry.channels().flatMap((channel) => viewsOf(views, channel))];
     },
     invitations: () =>
-      book
+      registry
         .invitations()
         .map(({ name, opener, readers }) => ({ name, opener, readers: [...readers] })),
-    topicName: (topic) => book.byTopic(topic)?.name ?? topic,
+    topicName: (topic) => registry.byTopic(topic)?.name ?? topic,
   };
 };

@@ -2,9 +2,9 @@
  * Private topics: only their readers can find them. People use a name such as `board:a`, and nodes use a hash
  * (`rule.ts`).
  *
- * The node stores what it knows about them in a book (`registry.ts`). When the book changes, it opens and closes the topics
- * behind each name. Lists of readers are taken out of each message before gossip gets it. So a message may contain both
- * a new list and records by an author on that list.
+ * What the node knows about them is in a registry (`registry.ts`). When the registry changes, the node opens and closes
+ * the topics behind each name. Lists of readers are taken out of each message before gossip gets it. So a message may
+ * contain both a new list and records by an author on that list.
  *
  * All other rules are those of every topic. If a peer is no reader, it gets the same answers as for a topic that does
  * not exist. What people ask by name is answered in `named.ts`.
@@ -23,12 +23,12 @@ import type { Gossips } from '../gossips.ts';
 import type { TopicPeers } from '../topic-peers.ts';
 import type { Channel, PrivateTopic } from './registry.ts';
 import { createInviting } from './inviting.ts';
-import { readersFor, type Shelf } from './storage.ts';
+import { readersFor, type PrivateStorage } from './storage.ts';
 
 export interface PrivateTopicsOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'monotonic' | 'log'>;
-  readonly shelf: Shelf;
+  readonly privateStorage: PrivateStorage;
   readonly records: Pick<Records, 'open'>;
   readonly trust: Pick<TrustLayer, 'classOf' | 'score' | 'trusted'>;
   readonly policies: Policies;
@@ -44,7 +44,7 @@ export interface PrivateTopicsOptions {
   /** Signs a note in a topic. `before` runs first, in the same step. */
   readonly note: (topic: Topic, text: string, before: () => void) => ReturnType<Node['publish']>;
   readonly read: (id: RecordId) => SignedRecord | undefined;
-  readonly tell: (event: NodeEvent) => void;
+  readonly emit: (event: NodeEvent) => void;
 }
 
 export interface PrivateTopics {
@@ -60,18 +60,18 @@ export interface PrivateTopics {
    * A public topic was opened. The operator may have meant an invitation that has not arrived. If it arrives while the
    * public topic is empty, it replaces that topic.
    */
-  openedPublic(name: Topic): void;
+  onPublicOpened(name: Topic): void;
   isOutdated(peer: Did): boolean;
   /**
    * If a reader of an own name is not trusted enough any more, a new topic without that reader takes its place. Call
    * this when trust may have changed, and before a note is signed.
    */
-  removeFallen(): void;
+  removeDistrusted(): void;
 
   /** Takes the invitations out of a message of a peer. True if there is nothing else in it. */
   takeInvitations(peer: Did, message: GossipMessage): boolean;
-  connected(peer: Did): void;
-  disconnected(peer: Did): void;
+  onConnected(peer: Did): void;
+  onDisconnected(peer: Did): void;
   /** Called from time to time: signs, sends and saves what is due. */
   review(): void;
   /** Resolves when all changes up to now are durable. */
@@ -79,16 +79,16 @@ export interface PrivateTopics {
 }
 
 export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopics => {
-  const { self, host, shelf, records, trust, policies, gossips, topicPeers } = options;
+  const { self, host, privateStorage, records, trust, policies, gossips, topicPeers } = options;
   const { openTopics, peers } = options;
-  const { book, rules, signing } = shelf;
+  const { registry, rules, signing } = privateStorage;
   const inviting = createInviting();
   /** Open private topics, by the name that people use. */
   const running = new Map<Topic, readonly Topic[]>();
-  for (const { name } of book.channels()) {
+  for (const { name } of registry.channels()) {
     running.set(
       name,
-      book.behind(name).map(({ topic }) => topic),
+      registry.behind(name).map(({ topic }) => topic),
     );
   }
   /** Public topics that an invitation may still replace. */
@@ -99,7 +99,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
 
   /** Sends the lists of every topic in use to its linked readers. */
   const invite = (): void => {
-    for (const topic of book.channels().flatMap(({ name }) => book.behind(name))) {
+    for (const topic of registry.channels().flatMap(({ name }) => registry.behind(name))) {
       const due = peers().filter(
         (peer) => topic.readers.has(peer) && inviting.isDue(host.monotonic(), peer, topic),
       );
@@ -111,20 +111,20 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   };
 
   const save = (name: Topic): void => {
-    saving = options.write([shelf.write(name)]);
+    saving = options.write([privateStorage.write(name)]);
     saving.then(
-      () => shelf.saved(name),
+      () => privateStorage.saved(name),
       () => undefined, // The store failed, which ends the node. `saved` rejects too.
     );
   };
 
-  /** Opens and closes the topics behind a name, as the book says. */
+  /** Opens and closes the topics behind a name, so that they match the registry. */
   const follow = (name: Topic): void => {
-    const behind = book.behind(name);
+    const behind = registry.behind(name);
     const wanted = behind.map(({ topic }) => topic);
     for (const topic of running.get(name) ?? []) if (!wanted.includes(topic)) openTopics.end(topic);
     for (const topic of behind) {
-      const policy = shelf.policyOf(topic);
+      const policy = privateStorage.policyOf(topic);
       if (gossips.has(topic.topic)) policies.put(policy);
       else openTopics.begin(policy);
     }
@@ -137,7 +137,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
 
   /** Signs a new list of readers for an own topic, if a reader is on no list. */
   const sign = async ({ name, access }: Channel): Promise<void> => {
-    const home = book.of(self, name);
+    const home = registry.of(self, name);
     if (!home || signing.has(home.topic)) return;
     const added = readersFor(access, self, trust)
       .filter((did) => !home.readers.has(did))
@@ -157,15 +157,15 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     }
   };
 
-  const note: PrivateTopics['note'] = (topic, text) => options.note(topic, text, removeFallen);
+  const note: PrivateTopics['note'] = (topic, text) => options.note(topic, text, removeDistrusted);
 
   const ownChannels = (): readonly Channel[] =>
-    book.channels().filter(({ opener }) => opener === self);
+    registry.channels().filter(({ opener }) => opener === self);
 
-  const removeFallen: PrivateTopics['removeFallen'] = () => {
+  const removeDistrusted: PrivateTopics['removeDistrusted'] = () => {
     for (const channel of ownChannels()) {
-      if (shelf.isForAllReaders(channel)) continue;
-      shelf.openOwn(channel);
+      if (privateStorage.isForAllReaders(channel)) continue;
+      privateStorage.openOwn(channel);
       follow(channel.name);
       void sign(channel);
     }
@@ -174,11 +174,11 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   /** Uses the topic of somebody else under its name. */
   const accept = ({ name, opener }: PrivateTopic, retention: Retention | undefined): void => {
     undecided.delete(name);
-    book.use({ name, opener, ...(retention && { retention }) });
+    registry.use({ name, opener, ...(retention && { retention }) });
     follow(name);
   };
 
-  /** An invitation takes the place of a public topic in which nothing was said. */
+  /** An invitation takes the place of a public topic in which nothing was published. */
   const replacePublic = (topic: PrivateTopic): void => {
     const { name, opener } = topic;
     const policy = undecided.has(name) ? policies.of(name) : undefined;
@@ -192,14 +192,14 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     const rule = rules.read(asJson(record));
     if (!rule) return false;
     const { name, opener } = rule;
-    const isFirst = !book.of(opener, name);
-    if (book.hear(rule, record)) {
-      const topic = book.of(opener, name)!;
-      if (book.behind(name).includes(topic)) follow(name);
+    const isFirst = !registry.of(opener, name);
+    if (registry.addList(rule, record)) {
+      const topic = registry.of(opener, name)!;
+      if (registry.behind(name).includes(topic)) follow(name);
       else replacePublic(topic);
-      if (isFirst && !book.channel(name)) {
+      if (isFirst && !registry.channel(name)) {
         host.log('info', 'invited', { name, opener });
-        options.tell({
+        options.emit({
           event: 'invited',
           invitation: { name, opener, readers: [...topic.readers] },
         });
@@ -211,26 +211,26 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   /** Whether a claim is more than a known list, or an own one. */
   const isNews = (claim: Json): boolean => {
     const rule = rules.read(claim);
-    return !rule || (rule.opener !== self && !book.isKnown(rule));
+    return !rule || (rule.opener !== self && !registry.isKnown(rule));
   };
 
   /** Takes a list out of a message. True if it is one for this node. */
   const learnFrom = (claim: Json): boolean => {
     const rule = rules.read(claim);
-    if (!rule || book.isKnown(rule)) return rule !== undefined;
+    if (!rule || registry.isKnown(rule)) return rule !== undefined;
     const record = records.open(claim);
     return record.ok && learn(record.value);
   };
 
   /** A peer has answered that it has no such topic. If it is a reader, its program is too old for private topics. */
-  const declined = (peer: Did, topic: Topic): void => {
+  const onDeclined = (peer: Did, topic: Topic): void => {
     if (!gossips.has(topic) || topicPeers.subscribers(topic).includes(peer)) return;
-    if (!isPrivate(topic) || !inviting.declined(peer, topic)) return;
-    host.log('warn', 'reader_outdated', { peer, topic: book.byTopic(topic)?.name });
+    if (!isPrivate(topic) || !inviting.onDeclined(peer, topic)) return;
+    host.log('warn', 'reader_outdated', { peer, topic: registry.byTopic(topic)?.name });
   };
 
   const openOwn: PrivateTopics['openOwn'] = (channel) => {
-    shelf.openOwn(channel);
+    privateStorage.openOwn(channel);
     follow(channel.name);
     void sign({ ...channel, opener: self });
   };
@@ -241,32 +241,34 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     accept,
     leave(name) {
       undecided.delete(name);
-      const isInUse = book.channel(name) !== undefined;
-      book.leave(name);
+      const isInUse = registry.channel(name) !== undefined;
+      registry.leave(name);
       if (isInUse) follow(name);
       return isInUse;
     },
-    openedPublic: (name) => void undecided.add(name),
-    removeFallen,
+    onPublicOpened: (name) => void undecided.add(name),
+    removeDistrusted,
     isOutdated: inviting.isOutdated,
     takeInvitations(peer, message) {
-      if (message.type === 'subscribe' && message.topics.some(isPrivate)) inviting.spoke(peer);
-      if (message.type === 'unsubscribe') message.topics.forEach((topic) => declined(peer, topic));
+      if (message.type === 'subscribe' && message.topics.some(isPrivate))
+        inviting.onSubscribed(peer);
+      if (message.type === 'unsubscribe')
+        message.topics.forEach((topic) => onDeclined(peer, topic));
       if (!('records' in message) || !isPrivate(message.topic)) return false;
       const { type, topic, records: claims } = message;
       // If the topic is open here, gossip gets the message too, unless all lists in it are known.
       const isForGossip = gossips.has(topic) && claims.some(isNews);
       const areLists = claims.length > 0 && claims.map(learnFrom).every(Boolean);
-      const known = book.byTopic(topic);
+      const known = registry.byTopic(topic);
       // If the peer is no reader, the message goes on, and gets the same answer as for a topic that does not exist.
       if (type !== 'announce' || isForGossip || known?.readers.has(peer) === false) return false;
       return areLists || (known !== undefined && !gossips.has(topic));
     },
-    connected: invite,
-    disconnected: inviting.forget,
+    onConnected: invite,
+    onDisconnected: inviting.forget,
     review() {
-      for (const name of shelf.unsaved().map(({ topic }) => topic)) save(name);
-      removeFallen();
+      for (const name of privateStorage.unsaved().map(({ topic }) => topic)) save(name);
+      removeDistrusted();
       for (const channel of ownChannels()) void sign(channel);
       invite();
     },

@@ -1,5 +1,5 @@
 /**
- * The book of private topics: which ones this node knows, who may read them, and the name under which it uses each.
+ * The registry of private topics: which ones this node knows, who may read them, and the name under which it uses each.
  *
  * A list of readers only adds readers, so the order of lists does not matter. To remove a reader, the opener opens the
  * name again with a higher number. The other readers follow.
@@ -45,7 +45,7 @@ export interface Channel {
   readonly retention?: Retention;
 }
 
-export interface Book {
+export interface Registry {
   channels(): readonly Channel[];
   channel(name: Topic): Channel | undefined;
   use(channel: Channel): void;
@@ -59,7 +59,7 @@ export interface Book {
   /** Whether a list names nobody who is not listed already. */
   isKnown(rule: Rule): boolean;
   /** Adds a signed list. False if it brings no reader, or if there is no room for it. */
-  hear(rule: Rule, record: SignedRecord): boolean;
+  addList(rule: Rule, record: SignedRecord): boolean;
   /** The topics behind a name in use, its home first. */
   behind(name: Topic): readonly PrivateTopic[];
   /** Topics of others that are not in use here. */
@@ -72,19 +72,19 @@ const covers = (readers: ReadonlySet<Did>, list: readonly Did[]): boolean =>
   list.every((did) => readers.has(did));
 
 /** `isStranger`: whose invitations make room for those of others. */
-export const createBook = (self: Did, isStranger: (opener: Did) => boolean): Book => {
-  /** The newest of each opener and name, the one heard of first in front. */
+export const createRegistry = (self: Did, isStranger: (opener: Did) => boolean): Registry => {
+  /** The newest of each opener and name, in the order of their first arrival. */
   const topics = new Map<string, PrivateTopic>();
   const channels = new Map<Topic, Channel>();
 
-  const of: Book['of'] = (opener, name) => topics.get(keyOf({ opener, name }));
+  const of: Registry['of'] = (opener, name) => topics.get(keyOf({ opener, name }));
 
-  const isKnown: Book['isKnown'] = ({ opener, name, number, readers }) => {
+  const isKnown: Registry['isKnown'] = ({ opener, name, number, readers }) => {
     const known = of(opener, name);
     return known?.number === number && known.lists.length > 0 && covers(known.readers, readers);
   };
 
-  const behind: Book['behind'] = (name) => {
+  const behind: Registry['behind'] = (name) => {
     const channel = channels.get(name);
     const home = channel && of(channel.opener, name);
     if (!home) return [];
@@ -119,7 +119,7 @@ export const createBook = (self: Did, isStranger: (opener: Did) => boolean): Boo
       topics.set(keyOf(origin), { opener, name, number, topic, lists: [], readers });
     },
     isKnown,
-    hear(rule, record) {
+    addList(rule, record) {
       const { opener, name, number, readers } = rule;
       const key = keyOf(rule);
       const known = topics.get(key);

@@ -1,5 +1,5 @@
 /**
- * The shelf: stores the book of private topics between two runs.
+ * The storage of private topics: keeps their registry between two runs.
  *
  *   private/board:a    the opener, the readers whom the operator wants, and the signed lists
  *
@@ -14,13 +14,14 @@ import type { Did, Json, NetworkId, Topic } from '#contracts/identifiers.ts';
 import { asJson, type Records } from '#contracts/records.ts';
 import { isRestricted, type TopicAccess, type TopicPolicy } from '#contracts/topics.ts';
 import { TRUST_CLASSES, type TrustLayer } from '#contracts/trust.ts';
-import { createBook, type Channel, type PrivateTopic } from './registry.ts';
+import type { CommandLines } from '../../command-lines.ts';
+import { createRegistry, type Channel, type PrivateTopic } from './registry.ts';
 import { createRules, type Origin } from './rule.ts';
 
 const KEY = 'private/';
 
 /** What stands under a key: a name in use, or an own topic that may be opened again. */
-interface Shelved {
+interface Stored {
   readonly channel?: Channel;
   readonly topics: readonly (Origin & { readonly lists: readonly Json[] })[];
 }
@@ -60,36 +61,37 @@ export const readersFor = (
   return candidates.filter((did) => did !== self && isWanted(access, did, trust));
 };
 
-export interface ShelfOptions {
+export interface PrivateStorageOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'log' | 'now' | 'store'>;
   readonly content: Content;
   readonly network: NetworkId;
   readonly records: Pick<Records, 'open'>;
   readonly trust: ReaderTrust;
+  readonly commandLines: Pick<CommandLines, 'openTopic' | 'closeTopic'>;
 }
 
-export type Shelf = ReturnType<typeof createShelf>;
+export type PrivateStorage = ReturnType<typeof createPrivateStorage>;
 
-export const createShelf = (options: ShelfOptions) => {
-  const { self, host, records, trust } = options;
+export const createPrivateStorage = (options: PrivateStorageOptions) => {
+  const { self, host, records, trust, commandLines } = options;
   const rules = createRules(options.content, options.network);
-  const book = createBook(self, (opener) => trust.classOf(opener) === 'Isolated');
+  const registry = createRegistry(self, (opener) => trust.classOf(opener) === 'Isolated');
 
-  const restore = ({ channel, topics }: Shelved): void => {
-    if (channel) book.use(channel);
+  const restore = ({ channel, topics }: Stored): void => {
+    if (channel) registry.use(channel);
     for (const { opener, name, number, lists } of topics) {
       const origin = { opener, name, number };
-      if (opener === self) book.begin(origin, rules.topicOf(origin));
+      if (opener === self) registry.begin(origin, rules.topicOf(origin));
       for (const claim of lists) {
         const rule = rules.read(claim);
         const record = records.open(claim);
-        if (rule && record.ok) book.hear(rule, record.value);
+        if (rule && record.ok) registry.addList(rule, record.value);
       }
     }
   };
 
-  const shelve = ({ opener, name, number, lists }: PrivateTopic): Shelved['topics'][number] => ({
+  const toStored = ({ opener, name, number, lists }: PrivateTopic): Stored['topics'][number] => ({
     opener,
     name,
     number,
@@ -104,36 +106,36 @@ export const createShelf = (options: ShelfOptions) => {
 
   /** Whether the owner still wants everybody who is listed, or about to be. */
   const isForAllReaders = ({ name, access }: Omit<Channel, 'opener'>): boolean => {
-    const last = book.of(self, name);
+    const last = registry.of(self, name);
     const listed = last ? [...last.readers, ...(signing.get(last.topic) ?? [])] : [];
     return listed.every((did) => did === self || isWanted(access, did, trust));
   };
 
   const openOwn = (channel: Omit<Channel, 'opener'>): void => {
     const { name } = channel;
-    const last = book.of(self, name);
+    const last = registry.of(self, name);
     if (!last || !isForAllReaders(channel)) {
       const number = Math.max(Math.floor(host.now()), (last?.number ?? 0) + 1);
       const origin = { opener: self, name, number };
-      book.begin(origin, rules.topicOf(origin));
+      registry.begin(origin, rules.topicOf(origin));
     }
-    book.use({ ...channel, opener: self });
+    registry.use({ ...channel, opener: self });
   };
 
   const policyOf = ({ topic, name, readers }: PrivateTopic): TopicPolicy => {
-    const retention = book.channel(name)?.retention;
+    const retention = registry.channel(name)?.retention;
     const access: TopicAccess = { access: 'Private', allowed: [...readers].sort() };
     return { topic, access, scope: 'network', ...(retention && { retention }) };
   };
 
   return {
     rules,
-    book,
+    registry,
     signing,
     async load(): Promise<void> {
       for await (const [key, text] of host.store.load(KEY)) {
         try {
-          restore(JSON.parse(text) as Shelved);
+          restore(JSON.parse(text) as Stored);
         } catch (error) {
           host.log('error', 'private_topic_damaged', { key, reason: messageOf(error) });
         }
@@ -142,13 +144,13 @@ export const createShelf = (options: ShelfOptions) => {
 
     /** What keeps a name as it is now. */
     write(name: Topic): Write {
-      const channel = book.channel(name);
-      const own = book.of(self, name);
-      const topics = [...new Set([...book.behind(name), ...(own ? [own] : [])])].map(shelve);
-      const shelved: Shelved = { ...(channel && { channel }), topics };
+      const channel = registry.channel(name);
+      const own = registry.of(self, name);
+      const topics = [...new Set([...registry.behind(name), ...(own ? [own] : [])])].map(toStored);
+      const stored: Stored = { ...(channel && { channel }), topics };
       return {
         key: `${KEY}${name}`,
-        value: channel || own ? JSON.stringify(shelved) : undefined,
+        value: channel || own ? JSON.stringify(stored) : undefined,
       };
     },
 
@@ -167,15 +169,19 @@ export const createShelf = (options: ShelfOptions) => {
     adopt(policies: readonly TopicPolicy[]): readonly TopicPolicy[] {
       for (const policy of policies.filter(isForSome)) {
         const { topic: name, access, retention } = policy;
-        if (isSameAccess(book.channel(name)?.access, access)) continue;
+        if (isSameAccess(registry.channel(name)?.access, access)) continue;
         openOwn({ name, access, ...(retention && { retention }) });
         adopted.set(name, policy);
       }
       return policies.filter((policy) => {
         const { topic } = policy;
         if (isForSome(policy)) return false;
-        if (!book.channel(topic)) return true;
-        const reason = `${topic} is the name of a private topic on this node, so another topic of that name stays closed. To open the other topic: "npm run node close ${topic}", then "npm run node open ${topic} ${policy.scope === 'local' ? 'local' : 'public'}"`;
+        if (!registry.channel(topic)) return true;
+        const close = commandLines.closeTopic(topic);
+        const open = commandLines.openTopic(topic, policy.scope === 'local' ? 'local' : 'public');
+        const reason =
+          `${topic} is the name of a private topic on this node, so another topic of that name stays closed. ` +
+          `To open the other topic: "${close}", then "${open}"`;
         host.log('warn', 'topic_name_taken', { topic, reason });
         return false;
       });
@@ -188,6 +194,6 @@ export const createShelf = (options: ShelfOptions) => {
     policyOf,
     /** Of every topic in use. */
     policies: (): readonly TopicPolicy[] =>
-      book.channels().flatMap(({ name }) => book.behind(name).map(policyOf)),
+      registry.channels().flatMap(({ name }) => registry.behind(name).map(policyOf)),
   };
 };

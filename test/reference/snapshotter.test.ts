@@ -1,8 +1,8 @@
-/** The keeper: when a node saves its snapshot, and what it does where it cannot. */
+/** The snapshotter: when a node saves its snapshot, and what it does where it cannot. */
 import { describe, expect, it } from 'vitest';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
-import { createKeeper, SAVE_INTERVAL_MS } from '#reference/node/durable/snapshotter.ts';
+import { createSnapshotter, SAVE_INTERVAL_MS } from '#reference/node/durable/snapshotter.ts';
 import { createFiles, type SimulatedFiles } from '#reference/sim/files.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
@@ -17,14 +17,14 @@ const turns = async (): Promise<void> => {
   for (let turn = 0; turn < 100; turn++) await Promise.resolve();
 };
 
-/** A keeper in virtual time on a simulated disk. */
-const keeping = () => {
+/** A snapshotter in virtual time on a simulated disk. */
+const setUp = () => {
   const scheduler = createScheduler(0);
   const files = createFiles();
   const counted: string[] = [];
   const told: string[] = [];
   let state = stateOf(1);
-  const keeper = createKeeper({
+  const snapshotter = createSnapshotter({
     host: { after: scheduler.after, log: (level, event) => told.push(`${level} ${event}`) },
     snapshots: storeOn(files),
     state: () => state,
@@ -35,7 +35,7 @@ const keeping = () => {
     return loaded.ok ? generationOf(loaded.value.state) : 0;
   };
   return {
-    keeper,
+    snapshotter,
     files,
     counted,
     told,
@@ -49,10 +49,10 @@ const keeping = () => {
   };
 };
 
-describe('a keeper', () => {
+describe('a snapshotter', () => {
   it('saves once a minute what has changed, and nothing twice', async () => {
-    const { keeper, pass, saves, found, become } = keeping();
-    keeper.begin();
+    const { snapshotter, pass, saves, found, become } = setUp();
+    snapshotter.start();
     await pass(SAVE_INTERVAL_MS - 1);
     expect(saves()).toBe(0);
     await pass(1);
@@ -65,39 +65,39 @@ describe('a keeper', () => {
   });
 
   it('saves at once when topics change, and only while the node runs', async () => {
-    const { keeper, saves, become, found } = keeping();
-    keeper.changed();
+    const { snapshotter, saves, become, found } = setUp();
+    snapshotter.markDirty();
     await turns();
     expect(saves()).toBe(0);
-    keeper.begin();
-    keeper.changed();
+    snapshotter.start();
+    snapshotter.markDirty();
     become(stateOf(2));
     // A thousand changes while one is being saved are one more save.
-    for (let count = 0; count < 1_000; count++) keeper.changed();
+    for (let count = 0; count < 1_000; count++) snapshotter.markDirty();
     await turns();
     await turns();
     expect([saves(), await found()]).toEqual([2, 2]);
   });
 
   it('saves a last time at the end, and never after it', async () => {
-    const { keeper, pass, saves, become, found } = keeping();
-    keeper.begin();
+    const { snapshotter, pass, saves, become, found } = setUp();
+    snapshotter.start();
     become(stateOf(5));
-    await Promise.all([keeper.stop(), keeper.stop()]);
+    await Promise.all([snapshotter.stop(), snapshotter.stop()]);
     expect([saves(), await found()]).toEqual([1, 5]);
     become(stateOf(6));
-    keeper.changed();
+    snapshotter.markDirty();
     await pass(10 * SAVE_INTERVAL_MS);
     expect(saves()).toBe(1);
   });
 
-  it('counts and tells what fails, rejects whoever asked, and saves again later', async () => {
-    const { keeper, files, pass, counted, told, become, found } = keeping();
-    keeper.begin();
-    await keeper.keep();
+  it('counts and logs what fails, rejects whoever asked, and saves again later', async () => {
+    const { snapshotter, files, pass, counted, told, become, found } = setUp();
+    snapshotter.start();
+    await snapshotter.save();
     become(stateOf(2));
     files.failAt(files.calls.length + 2, 'EIO');
-    await expect(keeper.keep()).rejects.toMatchObject({ code: 'store_failed' });
+    await expect(snapshotter.save()).rejects.toMatchObject({ code: 'store_failed' });
     expect([counted, told]).toEqual([['snapshot_failed'], ['error snapshot_failed']]);
     expect(await found()).toBe(1);
     await pass(SAVE_INTERVAL_MS);
@@ -105,25 +105,25 @@ describe('a keeper', () => {
   });
 
   it('saves the same again where the last try failed at its very end', async () => {
-    const { keeper, files, saves } = keeping();
+    const { snapshotter, files, saves } = setUp();
     files.failAt(7, 'EIO'); // The sync of the folder: the new one has its name, and nobody knows.
-    await keeper.keep().catch(() => undefined);
+    await snapshotter.save().catch(() => undefined);
     const tried = saves();
-    await keeper.keep();
+    await snapshotter.save();
     expect(saves()).toBe(tried + 1);
   });
 
   it('of a node without a directory says so', async () => {
-    const keeper = createKeeper({
+    const snapshotter = createSnapshotter({
       host: { after: () => () => undefined, log: () => undefined },
       snapshots: undefined,
       state: () => stateOf(1),
       count: () => undefined,
     });
-    keeper.begin();
-    keeper.changed();
-    await expect(keeper.keep()).rejects.toThrow('keeps no snapshots');
-    await keeper.stop();
+    snapshotter.start();
+    snapshotter.markDirty();
+    await expect(snapshotter.save()).rejects.toThrow('keeps no snapshots');
+    await snapshotter.stop();
   });
 });
 

@@ -2,7 +2,7 @@
 import type { Effect } from '#contracts/effects.ts';
 
 /** A queue of effects. */
-export interface Performer {
+export interface EffectQueue {
   add(effects: readonly Effect[]): void;
   /**
    * Performs what is there. An effect that throws is performed again by the next call, and those after it wait. A call
@@ -13,7 +13,7 @@ export interface Performer {
 }
 
 /** An empty queue. */
-export const createPerformer = (perform: (effect: Effect) => void): Performer => {
+export const createEffectQueue = (perform: (effect: Effect) => void): EffectQueue => {
   let queue: Effect[] = [];
   /** How many effects of the queue are done. To remove each one would make a long queue slow. */
   let done = 0;

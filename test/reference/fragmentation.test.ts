@@ -1,4 +1,4 @@
-/** Parts: whatever gossip says in one piece goes over the wire in frames that fit, whole. */
+/** Fragmentation: a message of any length crosses the wire in frames that fit, and nothing of it is lost. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
@@ -6,11 +6,11 @@ import { BATCH_MAX, type TopicMessage } from '#contracts/messages.ts';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { RECORD_BYTES_MAX } from '#contracts/records.ts';
 import { create as createFrames } from '#reference/layers/frames/frames.ts';
-import { PART_BYTES_MAX, partsOf } from '#reference/node/peers/fragmentation.ts';
+import { FRAGMENT_BYTES_MAX, fragmentsOf } from '#reference/node/peers/fragmentation.ts';
 import { HOURS, content, inventedId, nonceOf } from '#test/support/village.ts';
 
 const frames = createFrames({ content });
-const nonce = nonceOf('parts');
+const nonce = nonceOf('fragments');
 
 /** What stands for records here: their sizes matter and nothing else. Wide letters take three bytes. */
 const recordsOf = (sizes: readonly number[]): Json[] =>
@@ -54,37 +54,39 @@ const listsOf = (message: TopicMessage): { readonly [name: string]: readonly Jso
 
 /** All but the lists, and but `done`. */
 const restOf = (message: TopicMessage): object => {
-  const names = [...Object.keys(listsOf(message)), 'done'];
-  return Object.fromEntries(Object.entries(message).filter(([name]) => !names.includes(name)));
+  const idRuns = [...Object.keys(listsOf(message)), 'done'];
+  return Object.fromEntries(Object.entries(message).filter(([name]) => !idRuns.includes(name)));
 };
 
-describe('the parts of a message', () => {
-  it('hold every record and id once and in order, each part within its bounds and a frame', () => {
+describe('the fragments of a message', () => {
+  it('hold every record and id once and in order, each within its bounds and a frame', () => {
     fc.assert(
       fc.property(messages, (message) => {
-        const parts = partsOf(message);
-        expect(parts.length).toBeGreaterThan(0);
+        const fragments = fragmentsOf(message);
+        expect(fragments.length).toBeGreaterThan(0);
         for (const [name, list] of Object.entries(listsOf(message))) {
-          expect(parts.flatMap((part) => listsOf(part)[name]!)).toEqual(list);
+          expect(fragments.flatMap((fragment) => listsOf(fragment)[name]!)).toEqual(list);
         }
-        for (const part of parts) {
-          expect(restOf(part)).toEqual(restOf(message));
-          const lists = listsOf(part);
+        for (const fragment of fragments) {
+          expect(restOf(fragment)).toEqual(restOf(message));
+          const lists = listsOf(fragment);
           for (const list of Object.values(lists)) {
             expect(list.length).toBeLessThanOrEqual(BATCH_MAX);
           }
           const bytes = (lists['records'] ?? []).map((each) =>
             Buffer.byteLength(JSON.stringify(each)),
           );
-          expect(bytes.reduce((sum, each) => sum + each, 0)).toBeLessThanOrEqual(PART_BYTES_MAX);
-          expect(frames.encode(part).length).toBeLessThan(FRAME_BYTES_MAX);
+          expect(bytes.reduce((sum, each) => sum + each, 0)).toBeLessThanOrEqual(
+            FRAGMENT_BYTES_MAX,
+          );
+          expect(frames.encode(fragment).length).toBeLessThan(FRAME_BYTES_MAX);
         }
       }),
       { numRuns: 100 },
     );
   });
 
-  it('are no more than are needed: a message that fits is said as it is', () => {
+  it('are no more than are needed: a message that fits is sent as it is', () => {
     const fitting: TopicMessage[] = [
       { type: 'announce', topic: HOURS, records: recordsOf([300]), ids: [] },
       { type: 'announce', topic: HOURS, records: recordsOf([300]), ids: idsOf(BATCH_MAX) },
@@ -92,9 +94,9 @@ describe('the parts of a message', () => {
       { type: 'request', topic: HOURS, ids: idsOf(BATCH_MAX) },
       { type: 'response', topic: HOURS, records: [], missing: idsOf(1) },
     ];
-    for (const message of fitting) expect(partsOf(message)).toEqual([message]);
+    for (const message of fitting) expect(fragmentsOf(message)).toEqual([message]);
     const many = recordsOf(Array.from({ length: 2 * BATCH_MAX }, () => 10));
-    expect(partsOf({ type: 'announce', topic: HOURS, records: many, ids: [] })).toHaveLength(2);
+    expect(fragmentsOf({ type: 'announce', topic: HOURS, records: many, ids: [] })).toHaveLength(2);
   });
 
   it('of an answer to a pull end with the one that is done, if it is done at all', () => {
@@ -107,13 +109,15 @@ describe('the parts of a message', () => {
       nonce,
     } as const;
     const done = (message: TopicMessage): (boolean | undefined)[] =>
-      partsOf(message).map((part) => (part.type === 'pull-response' ? part.done : undefined));
+      fragmentsOf(message).map((fragment) =>
+        fragment.type === 'pull-response' ? fragment.done : undefined,
+      );
     expect(done({ ...answer, done: true })).toEqual([false, false, true]);
     expect(done({ ...answer, done: false })).toEqual([false, false, false]);
     expect(done({ ...answer, records: [], done: true })).toEqual([true]);
   });
 
-  it('of an answer to a pull say in the last one what belongs to the whole', () => {
+  it('of an answer to a pull carry in the last one what belongs to the whole', () => {
     const records = recordsOf(Array.from({ length: 300 }, () => 10));
     const whole = { cursor: `7 ${idsOf(1)[0]!}`, skipped: idsOf(3), differing: ['a', 'b'] };
     const answer = {
@@ -123,7 +127,7 @@ describe('the parts of a message', () => {
       truncated: true,
       nonce,
     } as const;
-    const [first, last] = partsOf({ ...answer, ...whole, done: true });
+    const [first, last] = fragmentsOf({ ...answer, ...whole, done: true });
     expect(Object.keys(first!)).not.toContain('cursor');
     expect(Object.keys(first!)).not.toContain('skipped');
     expect(last).toMatchObject({ ...whole, done: true });
@@ -132,8 +136,8 @@ describe('the parts of a message', () => {
   it('of a response name what is missing in the first', () => {
     const records = recordsOf(Array.from({ length: 600 }, () => 10));
     const missing = idsOf(5);
-    const named = partsOf({ type: 'response', topic: HOURS, records, missing }).map((part) =>
-      part.type === 'response' ? part.missing : undefined,
+    const named = fragmentsOf({ type: 'response', topic: HOURS, records, missing }).map(
+      (fragment) => (fragment.type === 'response' ? fragment.missing : undefined),
     );
     expect(named).toEqual([missing, [], []]);
   });
@@ -145,6 +149,6 @@ describe('the parts of a message', () => {
       { type: 'digest', topic: HOURS, clock: {}, count: 0, fingerprint: 'f'.repeat(64), nonce },
       { type: 'pull-request', topic: HOURS, ranges, maxBytes: 1, nonce },
     ];
-    for (const message of whole) expect(partsOf(message)).toEqual([message]);
+    for (const message of whole) expect(fragmentsOf(message)).toEqual([message]);
   });
 });

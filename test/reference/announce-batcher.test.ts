@@ -1,8 +1,11 @@
-/** The herald: what is said at once, what waits for company, and what is never said. */
+/** The announce batcher: what is sent at once, what waits for a batch, and what is never sent. */
 import { describe, expect, it } from 'vitest';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type TopicMessage } from '#contracts/messages.ts';
-import { ANNOUNCE_WINDOW_MS, createHerald } from '#reference/node/peers/announce-batcher.ts';
+import {
+  ANNOUNCE_WINDOW_MS,
+  createAnnounceBatcher,
+} from '#reference/node/peers/announce-batcher.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { HOURS, inventedId, nonceOf, signerOf } from '#test/support/village.ts';
 
@@ -25,56 +28,56 @@ const digest: TopicMessage = {
   clock: {},
   count: 0,
   fingerprint: '',
-  nonce: nonceOf('herald'),
+  nonce: nonceOf('batcher'),
 };
 
-interface Said {
+interface Sent {
   readonly atMs: number;
   readonly peers: readonly Did[];
   readonly message: TopicMessage;
 }
 
-const heraldOf = () => {
+const batcherOf = () => {
   const scheduler = createScheduler(0);
-  const said: Said[] = [];
-  const herald = createHerald({
+  const sent: Sent[] = [];
+  const batcher = createAnnounceBatcher({
     host: { after: scheduler.after, monotonic: scheduler.now },
-    send: (peers, message) => said.push({ atMs: scheduler.now(), peers, message }),
+    send: (peers, message) => sent.push({ atMs: scheduler.now(), peers, message }),
   });
-  return { scheduler, herald, said };
+  return { scheduler, batcher, sent };
 };
 
 /** The records that a peer was told, message by message. */
-const toldTo = (said: readonly Said[], peer: Did): (readonly Json[])[] =>
-  said.flatMap(({ peers, message }) =>
+const sentTo = (sent: readonly Sent[], peer: Did): (readonly Json[])[] =>
+  sent.flatMap(({ peers, message }) =>
     peers.includes(peer) && message.type === 'announce' ? [message.records] : [],
   );
 
-describe('the herald', () => {
-  it('says the first announcement at once, and what follows together and in order', () => {
-    const { scheduler, herald, said } = heraldOf();
+describe('the announce batcher', () => {
+  it('sends the first announcement at once, and what follows together and in order', () => {
+    const { scheduler, batcher, sent } = batcherOf();
     for (const record of [1, 2, 3, 4]) {
-      herald.send([ann], announce(record));
+      batcher.send([ann], announce(record));
       scheduler.runUntil(scheduler.now() + 1);
     }
     scheduler.runUntil(1_000);
-    expect(said).toEqual([
+    expect(sent).toEqual([
       { atMs: 0, peers: [ann], message: announce(1) },
       { atMs: ANNOUNCE_WINDOW_MS, peers: [ann], message: announce(2, 3, 4) },
     ]);
     expect(scheduler.pending).toBe(0);
   });
 
-  it('keeps nobody waiting longer than the window, and says no more than a message in each', () => {
-    const { scheduler, herald, said } = heraldOf();
+  it('keeps nobody waiting longer than the window, and sends no more than a message in each', () => {
+    const { scheduler, batcher, sent } = batcherOf();
     const saidAt = new Map<Json, number>();
     for (let record = 0; record < 1_000; record++) {
       saidAt.set(record, scheduler.now());
-      herald.send(record % 3 === 0 ? [ann] : [ann, ben], announce(record));
+      batcher.send(record % 3 === 0 ? [ann] : [ann, ben], announce(record));
       scheduler.runUntil(scheduler.now() + 1);
     }
     scheduler.runUntil(2_000);
-    for (const { atMs, message } of said) {
+    for (const { atMs, message } of sent) {
       if (message.type !== 'announce') continue;
       for (const record of message.records) {
         expect(atMs - saidAt.get(record)!).toBeLessThanOrEqual(ANNOUNCE_WINDOW_MS);
@@ -84,7 +87,7 @@ describe('the herald', () => {
       [ann, 1_000],
       [ben, 666],
     ] as const) {
-      const told = toldTo(said, peer);
+      const told = sentTo(sent, peer);
       const records = told.flat() as number[];
       expect(records).toEqual(records.toSorted((left, right) => left - right));
       expect(new Set(records).size).toBe(count);
@@ -92,38 +95,38 @@ describe('the herald', () => {
     }
   });
 
-  it('says at once what comes a window after the last word, whoever else is spoken to', () => {
-    const { scheduler, herald, said } = heraldOf();
+  it('sends at once what comes a window after the last message, whatever other peers get', () => {
+    const { scheduler, batcher, sent } = batcherOf();
     for (let time = 0; time < 200; time++) {
-      herald.send([ben], announce(time));
-      if (time % ANNOUNCE_WINDOW_MS === 7) herald.send([ann], announce(time));
+      batcher.send([ben], announce(time));
+      if (time % ANNOUNCE_WINDOW_MS === 7) batcher.send([ann], announce(time));
       scheduler.runUntil(scheduler.now() + 1);
     }
-    const toAnn = said.filter(({ peers }) => peers.includes(ann));
+    const toAnn = sent.filter(({ peers }) => peers.includes(ann));
     expect(toAnn.map(({ atMs }) => atMs)).toEqual([7, 32, 57, 82, 107, 132, 157, 182]);
   });
 
-  it('is no faster for whoever speaks around the ends of windows', () => {
-    const { scheduler, herald, said } = heraldOf();
+  it('is no faster for a sender that sends around the ends of windows', () => {
+    const { scheduler, batcher, sent } = batcherOf();
     // Ben keeps the window open; Ann is told just before and just after each of its ends.
     for (let time = 0; time < 1_000; time++) {
       const place = time % ANNOUNCE_WINDOW_MS;
-      if (place === 10) herald.send([ben], announce(time));
-      if (place === 1 || place === ANNOUNCE_WINDOW_MS - 1) herald.send([ann], announce(time));
+      if (place === 10) batcher.send([ben], announce(time));
+      if (place === 1 || place === ANNOUNCE_WINDOW_MS - 1) batcher.send([ann], announce(time));
       scheduler.runUntil(scheduler.now() + 1);
     }
-    expect(toldTo(said, ann).length).toBeLessThanOrEqual(1_000 / ANNOUNCE_WINDOW_MS + 1);
+    expect(sentTo(sent, ann).length).toBeLessThanOrEqual(1_000 / ANNOUNCE_WINDOW_MS + 1);
   });
 
-  it('tells peers who are told the same in one message, and others apart', () => {
-    const { scheduler, herald, said } = heraldOf();
-    herald.send([ann, ben], announce(1));
-    herald.send([ann, ben], announce(2));
+  it('sends one message to peers that get the same, and others apart', () => {
+    const { scheduler, batcher, sent } = batcherOf();
+    batcher.send([ann, ben], announce(1));
+    batcher.send([ann, ben], announce(2));
     scheduler.runUntil(ANNOUNCE_WINDOW_MS);
-    herald.send([ann, ben], announce(3));
-    herald.send([ben], announce(4));
+    batcher.send([ann, ben], announce(3));
+    batcher.send([ben], announce(4));
     scheduler.runUntil(1_000);
-    expect(said.map(({ peers, message }) => [peers, message])).toEqual([
+    expect(sent.map(({ peers, message }) => [peers, message])).toEqual([
       [[ann, ben], announce(1)],
       [[ann, ben], announce(2)],
       [[ann], announce(3)],
@@ -132,58 +135,58 @@ describe('the herald', () => {
   });
 
   it('asks for each id once, and beside what is announced', () => {
-    const { scheduler, herald, said } = heraldOf();
+    const { scheduler, batcher, sent } = batcherOf();
     const [one, two, three] = ['1', '2', '3'].map(inventedId) as [RecordId, RecordId, RecordId];
-    herald.send([ann], request(one));
-    herald.send([ann], announce(1));
-    herald.send([ann], request(two, three));
-    herald.send([ann], request(three));
+    batcher.send([ann], request(one));
+    batcher.send([ann], announce(1));
+    batcher.send([ann], request(two, three));
+    batcher.send([ann], request(three));
     scheduler.runUntil(1_000);
-    expect(said.map(({ message }) => message)).toEqual([
+    expect(sent.map(({ message }) => message)).toEqual([
       request(one),
       announce(1),
       request(two, three),
     ]);
   });
 
-  it('says what waits before a digest that claims it', () => {
-    const { scheduler, herald, said } = heraldOf();
-    for (const record of [1, 2]) herald.send([ann, ben], announce(record));
-    herald.send([ann], digest);
-    expect(said.map(({ peers, message }) => [peers, message])).toEqual([
+  it('sends what waits before a digest that claims it', () => {
+    const { scheduler, batcher, sent } = batcherOf();
+    for (const record of [1, 2]) batcher.send([ann, ben], announce(record));
+    batcher.send([ann], digest);
+    expect(sent.map(({ peers, message }) => [peers, message])).toEqual([
       [[ann, ben], announce(1)],
       [[ann], announce(2)],
       [[ann], digest],
     ]);
     scheduler.runUntil(1_000);
-    expect(toldTo(said, ann)).toEqual([[1], [2]]);
-    expect(toldTo(said, ben)).toEqual([[1], [2]]);
+    expect(sentTo(sent, ann)).toEqual([[1], [2]]);
+    expect(sentTo(sent, ben)).toEqual([[1], [2]]);
   });
 
   it('holds no more than a batch for anybody', () => {
-    const { herald, said } = heraldOf();
+    const { batcher, sent } = batcherOf();
     const records = BATCH_MAX * 3 + 1;
-    for (let record = 0; record < records; record++) herald.send([ann], announce(record));
-    expect(toldTo(said, ann).map(({ length }) => length)).toEqual([1, BATCH_MAX, BATCH_MAX, BATCH_MAX]); // prettier-ignore
+    for (let record = 0; record < records; record++) batcher.send([ann], announce(record));
+    expect(sentTo(sent, ann).map(({ length }) => length)).toEqual([1, BATCH_MAX, BATCH_MAX, BATCH_MAX]); // prettier-ignore
   });
 
   it('forgets what waits for who is gone, for a topic that is closed, and when it stops', () => {
-    const { scheduler, herald, said } = heraldOf();
+    const { scheduler, batcher, sent } = batcherOf();
     const speak = (): void => {
-      for (const record of [1, 2]) herald.send([ann, ben], announce(record));
+      for (const record of [1, 2]) batcher.send([ann, ben], announce(record));
     };
     speak();
-    herald.disconnected(ann);
+    batcher.onDisconnected(ann);
     scheduler.runUntil(100);
-    expect(toldTo(said, ann)).toEqual([[1]]);
-    expect(toldTo(said, ben)).toEqual([[1], [2]]);
+    expect(sentTo(sent, ann)).toEqual([[1]]);
+    expect(sentTo(sent, ben)).toEqual([[1], [2]]);
     speak();
-    herald.closed(HOURS);
+    batcher.onTopicClosed(HOURS);
     expect(scheduler.pending).toBe(0);
     speak();
-    herald.stop();
+    batcher.stop();
     expect(scheduler.pending).toBe(0);
     scheduler.runUntil(1_000);
-    expect(toldTo(said, ben)).toEqual([[1], [2], [1], [1]]);
+    expect(sentTo(sent, ben)).toEqual([[1], [2], [1], [1]]);
   });
 });

@@ -5,7 +5,7 @@ import type { Genesis } from '#contracts/genesis.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
-import { createQuestions } from '#reference/node/operator/queries.ts';
+import { createQueries } from '#reference/node/operator/queries.ts';
 import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/plain.ts';
 import { councilOver } from '#test/support/council-records.ts';
@@ -36,7 +36,7 @@ const payment = records.sign(
 const grant = { account: ann.did, currency: 'hours', baseline: 10, cap: 10, untilSequence: 9 };
 const genesis: Genesis = {
   kind: 'icn/genesis/1',
-  name: 'questions',
+  name: 'queries',
   stewards: [],
   quorum: 1,
   currencies: [{ name: 'hours', decimals: 0 }],
@@ -56,7 +56,7 @@ const verifying = (
   const ledger = freshLedger();
   ledger.add(payment);
   const gossip = { knowledge: log } as unknown as Gossip;
-  const questions = createQuestions({
+  const queries = createQueries({
     content,
     records,
     gossips: new Map([[HOURS, gossip]]),
@@ -72,7 +72,7 @@ const verifying = (
     },
     store: { read: () => payment, stored: () => onDisk },
   });
-  const run = questions.verify();
+  const run = queries.verify();
   for (;;) {
     const { done, value } = run.next();
     if (done) return value;

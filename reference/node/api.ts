@@ -1,0 +1,166 @@
+/** The API of a node: which part serves each member of `Node`. What each one promises is in `contracts/node.ts`. */
+import type { Did } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import type { Network, Node } from '#contracts/node.ts';
+import type { SnapshotStore } from '#contracts/snapshot.ts';
+import type { Search } from '#contracts/surroundings.ts';
+import type { Telemetry } from '#contracts/telemetry.ts';
+import type { TrustLayer } from '#contracts/trust.ts';
+import type { Attestations } from './authoring/attestations.ts';
+import type { SigningGuard } from './authoring/signing-guard.ts';
+import type { Statements } from './authoring/statements.ts';
+import type { Following } from './currencies/following.ts';
+import type { RecordStore } from './durable/record-store.ts';
+import type { ResumePointWriter } from './durable/resume-point-writer.ts';
+import type { Snapshotter } from './durable/snapshotter.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import type { Events } from './operator/events.ts';
+import type { Queries } from './operator/queries.ts';
+import type { Clocks } from './peers/clocks.ts';
+import type { Foreigners } from './peers/foreigners.ts';
+import type { Peering } from './peers/peering.ts';
+import type { Named } from './topics/private/named.ts';
+import type { PrivateTopics } from './topics/private/private-topics.ts';
+
+export interface ApiOptions {
+  readonly self: Did;
+  readonly network: Network;
+  readonly telemetry: Telemetry;
+  readonly snapshots: SnapshotStore | undefined;
+  readonly isDid: Node['isDid'];
+  readonly store: Pick<RecordStore, 'read'>;
+  readonly ledger: Pick<Ledger, 'balances' | 'credit' | 'verdict'>;
+  readonly trust: Pick<TrustLayer, 'trusted'>;
+  readonly attestations: Pick<Attestations, 'view'>;
+  readonly events: Pick<Events, 'emit' | 'watch' | 'counts'>;
+  readonly resumePointWriter: Pick<ResumePointWriter, 'isChecking' | 'check'>;
+  readonly clocks: Pick<Clocks, 'view' | 'possible' | 'dateCause'>;
+  readonly guard: Pick<SigningGuard, 'view' | 'claim'>;
+  readonly statements: Statements;
+  readonly freeze: Node['freeze'];
+  readonly steward: Node['council'];
+  readonly queries: Queries;
+  readonly named: Named;
+  readonly coordination: Node['coordination'];
+  readonly privateTopics: Pick<PrivateTopics, 'saved'>;
+  readonly snapshotter: Pick<Snapshotter, 'save'>;
+  readonly following: Following;
+  readonly decisions: Node['decisions'];
+  readonly peering: Peering;
+  readonly foreigners: Pick<Foreigners, 'meet' | 'list'>;
+  readonly lifecycle: Lifecycle;
+  readonly merges: Pick<Node, 'mergeReport' | 'quarantine'>;
+  readonly importRecords: Node['imported'];
+}
+
+export const createApi = (options: ApiOptions): Node => {
+  const { network, store, ledger, trust, attestations, events, resumePointWriter } = options;
+  const { clocks, guard, statements, queries, named, privateTopics, snapshotter } = options;
+  const { following, peering, foreigners, lifecycle, merges } = options;
+  /** What discovery has reported last. */
+  let search: Search | undefined;
+
+  return {
+    // Identity, start and stop.
+    did: options.self,
+    isDid: options.isDid,
+    get network() {
+      return { ...network, genesis: following.genesis() };
+    },
+    get address() {
+      return lifecycle.address();
+    },
+    start: lifecycle.start,
+    stop: lifecycle.stop,
+
+    // What this node signs.
+    pay: statements.pay,
+    enter: statements.enter,
+    dispute: statements.dispute,
+    attest: statements.attest,
+    freeze: options.freeze,
+    council: options.steward,
+    decisions: options.decisions,
+
+    // Ledgers.
+    currencies: following.currencies,
+    follow: following.follow,
+    balances: (topic) => ledger.balances(topic),
+    credit: (topic, account) => ledger.credit(topic, account),
+    verdict: (id) => ledger.verdict(id),
+    history: queries.history,
+    judged: queries.judged,
+    chronicle: queries.chronicle,
+    conflicts: queries.conflicts,
+    disputes: queries.disputes,
+    mergeReport: merges.mergeReport,
+    quarantine: merges.quarantine,
+
+    // Trust.
+    trust: (peer) => attestations.view(peer),
+    trusted: () => trust.trusted().map((peer) => attestations.view(peer)),
+
+    // Topics, by the names that people use.
+    open: named.open,
+    close: named.close,
+    publish: named.publish,
+    said: named.said,
+    topics: named.topics,
+    knowledge: named.knowledge,
+    invitations: named.invitations,
+    topicName: named.topicName,
+
+    // The data directory.
+    exported: queries.exported,
+    imported: options.importRecords,
+    verify: queries.verify,
+    home: guard.view,
+    claim: guard.claim,
+    isChecking: resumePointWriter.isChecking,
+    check: resumePointWriter.check,
+    snapshots: options.snapshots,
+    coordination: options.coordination,
+    async keep() {
+      await privateTopics.saved();
+      await snapshotter.save();
+    },
+
+    // Peers, and the search for them.
+    peers: peering.peers,
+    meet: peering.add,
+    lose: peering.drop,
+    dials: peering.dials,
+    cut: peering.cut,
+    heal: peering.heal,
+    get cutPeers() {
+      return peering.cutPeers;
+    },
+    foreigners: foreigners.list,
+    unlike(did, address) {
+      // Somebody else may claim to be a peer that this node is linked with.
+      if (peering.peers().some((peer) => peer.did === did)) return;
+      foreigners.meet({ did, address, proven: false, side: 'dialler', network: undefined });
+    },
+    searching(now) {
+      if (JSON.stringify(now) === JSON.stringify(search)) return;
+      search = now;
+      events.emit({ event: 'searching', search: now });
+    },
+    get search() {
+      return search;
+    },
+
+    // Time.
+    clock: clocks.view,
+    now: () => clocks.possible().earliest,
+    dated(entry) {
+      const { timestamp } = store.read(entry)!;
+      return { timestamp, cause: clocks.dateCause(timestamp) };
+    },
+
+    // Monitoring.
+    telemetry: options.telemetry,
+    watch: events.watch,
+    counters: events.counts,
+  };
+};
