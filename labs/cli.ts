@@ -2,16 +2,17 @@
 import { refuseDashes } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { openDesk } from './harness/context/open.ts';
-import { readRequest, optionSpec } from './harness/commands/request.ts';
+import { addPrograms } from './harness/commands/chapter-programs.ts';
+import { optionSpec } from './harness/commands/grammar.ts';
+import { readRequest } from './harness/commands/request.ts';
+import { openContext } from './harness/context/open.ts';
 import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
 import { troubleOf } from './harness/context/trouble.ts';
-import { addPrograms } from './harness/course/programs.ts';
 
 const typed = process.argv.slice(2);
 openEnvelope(typed, optionSpec);
 const isData = ['json', 'text', 'mermaid'].some((word) => typed.includes(word));
-const desk = openDesk(isData);
+const context = openContext(isData);
 
 /** Whoever reads no further (`| head`) wants no more of it. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -25,12 +26,12 @@ const main = async (): Promise<number> => {
     // These have processes to end in order, and listen to the signals themselves.
     const isOrderly = request.isPlayed || ['graft', 'versus'].includes(request.action);
     if (!isOrderly) endOnSignals();
-    addPrograms(desk.places, desk.note);
+    addPrograms(context.places, context.note);
     const { perform } = await import('./harness/commands/perform.ts');
-    return await perform(request, desk);
+    return await perform(request, context);
   } catch (error) {
     await signalsHandled();
-    const { out, err, code } = troubleOf(error, desk.places, typed);
+    const { out, err, code } = troubleOf(error, context.places, typed);
     for (const line of out) console.log(line);
     for (const line of err) console.error(line);
     return code;

@@ -19,6 +19,12 @@ export const print = (...lines: readonly string[]): void => {
   process.stdout.write(`${lines.join('\n')}\n`);
 };
 
+/** `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. */
+export const whereText = (
+  { file, line, symbol }: Where,
+  pathOf: (file: string) => string,
+): string => `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
+
 /** A task that nobody has written, at its line. */
 export const unfinishedWords = (task: string, place: string): string =>
   `${task} is not written yet: ${place}`;

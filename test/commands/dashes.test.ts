@@ -1,6 +1,6 @@
 /** Flags with dashes: what npm does to them, and the command that is shown instead. */
 import { describe, expect, it } from 'vitest';
-import { optionSpec as labWords } from '#labs/harness/commands/request.ts';
+import { optionSpec as labWords } from '#labs/harness/commands/grammar.ts';
 import { mayBeFlag, refuseDashes, vocabularies, wordsMeant } from '#reference/commands/dashes.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 

@@ -69,7 +69,7 @@ const playGate = async (number: number, checks: readonly string[] = []) => {
     const result = own.length > 0 ? grade({ ...target, ...seeds, checks: own }) : passed(each);
     return { lab: each, subject, result: await result };
   };
-  const desk = {
+  const context = {
     places,
     state: createStateFile(places.state, () => {}),
     paint: plain,
@@ -77,7 +77,7 @@ const playGate = async (number: number, checks: readonly string[] = []) => {
     note: () => {},
     clear: () => {},
   };
-  const code = await gate(phase, await Promise.all(labsOf(phase).map(gradedOf)), desk, false);
+  const code = await gate(phase, await Promise.all(labsOf(phase).map(gradedOf)), context, false);
   return { code, out: `${lines.join('\n')}\n` };
 };
 

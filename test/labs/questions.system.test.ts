@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
-import { questionsSeed } from '#labs/harness/class/class-file.ts';
+import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 
 const CLASS = { seed: '0123456789abcdef0123456789abcdef' };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { readClassFile } from '#labs/harness/class/class-file.ts';
+import { readClassFile } from '#labs/harness/context/class-file.ts';
 import { readGrade } from '#labs/harness/class/document.ts';
 import { mermaidOf } from '#reference/picture/mermaid.ts';
 import type { Recording } from '#reference/picture/recording.ts';

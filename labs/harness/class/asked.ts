@@ -3,18 +3,18 @@ import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft } from '../context/earlier.ts';
 import { changeNote, classOf, questionsOf, seedOfStudent } from '../context/questions.ts';
 import { keepSeed } from '../context/seed.ts';
 import { restoreMissing } from '../commands/files.ts';
-import { NO_SEED } from './class-file.ts';
+import { NO_SEED } from '../context/class-file.ts';
 import type { StudentTerms } from './grade-student.ts';
 import { takeSubmission, type Taken } from './submissions/submission.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 /** Copies the learner's own files: exactly what a teacher would grade. */
-const takeOwn = async (labs: readonly Lab[], { places, note }: Desk): Promise<Taken> => {
+const takeOwn = async (labs: readonly Lab[], { places, note }: CommandContext): Promise<Taken> => {
   const into = temporaryFolder();
   const taken = new Map<Lab, Taken>();
   for (const lab of labs) {
@@ -39,7 +39,11 @@ const takeOwn = async (labs: readonly Lab[], { places, note }: Desk): Promise<Ta
 };
 
 /** The files of somebody else, in a folder or a zip file. */
-const takeOther = (of: string, labs: readonly Lab[], { places }: Desk): Promise<Taken> => {
+const takeOther = (
+  of: string,
+  labs: readonly Lab[],
+  { places }: CommandContext,
+): Promise<Taken> => {
   if (of === 'reference') {
     throw new Fault('usage', 'the reference is graded by: npm run lab 07 of reference');
   }
@@ -63,25 +67,28 @@ export interface Asked {
 }
 
 /** What a grading needs to know. Throws Fault `usage`. */
-export const termsOf = async ({ labs, of, as }: Asked, desk: Desk): Promise<StudentTerms> => {
-  const classSeed = as === undefined ? undefined : seedOfStudent(desk, as);
-  const taken = await (of === undefined ? takeOwn(labs, desk) : takeOther(of, labs, desk));
+export const termsOf = async (
+  { labs, of, as }: Asked,
+  context: CommandContext,
+): Promise<StudentTerms> => {
+  const classSeed = as === undefined ? undefined : seedOfStudent(context, as);
+  const taken = await (of === undefined ? takeOwn(labs, context) : takeOther(of, labs, context));
   const { submission, folderOf, seedOf } = taken;
-  const questions = labs.map((lab) => questionsOf(desk, lab));
+  const questions = labs.map((lab) => questionsOf(context, lab));
   const isOfClass = classSeed !== undefined || (of === undefined && questions[0]!.of === 'class');
-  const name = of === undefined ? desk.state.read().student : path.basename(path.resolve(of));
-  const className = isOfClass ? classOf(desk)?.class : undefined;
+  const name = of === undefined ? context.state.read().student : path.basename(path.resolve(of));
+  const className = isOfClass ? classOf(context)?.class : undefined;
   const others = of === undefined ? 'own' : 'submission';
   const ownSeedOf = (lab: Lab): string => {
     if (classSeed !== undefined) return classSeed;
     if (of === undefined) return questions[labs.indexOf(lab)]!.ownSeed;
-    return seedOf(lab) ?? desk.state.read().ownSeed ?? NO_SEED;
+    return seedOf(lab) ?? context.state.read().ownSeed ?? NO_SEED;
   };
   if (of === undefined && as === undefined) {
     for (const lab of labs.filter(folderOf)) {
-      const changed = changeNote(desk, lab, ownSeedOf(lab));
-      if (changed !== undefined) desk.note(changed);
-      keepSeed(desk.places.learners(lab), ownSeedOf(lab), desk.note);
+      const changed = changeNote(context, lab, ownSeedOf(lab));
+      if (changed !== undefined) context.note(changed);
+      keepSeed(context.places.learners(lab), ownSeedOf(lab), context.note);
     }
   }
   return {

@@ -4,9 +4,9 @@ import { refuseDashes } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { describeWords, nearest, readWords } from '#reference/terminal/words.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
-import { openDesk } from '../context/open.ts';
+import { openContext } from '../context/open.ts';
 import { endOnSignals, signalsHandled } from '../context/signals.ts';
 import { troubleOf } from '../context/trouble.ts';
 import type { Command } from './command.ts';
@@ -16,9 +16,9 @@ import { TEACHERS } from './teachers.ts';
 const FOR_TEACHERS = ['cohort', 'handout', 'gradescope'];
 
 const typed = process.argv.slice(2);
-const desk = openDesk(typed.includes('json'));
+const context = openContext(typed.includes('json'));
 
-const help = async (name: string, { usage, summary, words }: Command, { say }: Desk) => {
+const help = async (name: string, { usage, summary, words }: Command, { say }: CommandContext) => {
   say(...hanging('', `npm run grade${name} ${usage}: ${summary}.`));
   if (Object.keys(words).length > 0) say('', ...describeWords(words));
   if (name !== '') return EXIT.ok;
@@ -37,13 +37,13 @@ const perform = async (): Promise<number> => {
   const said = other ? rest : typed;
   openEnvelope(said, command.words);
   await refuseDashes(['grade', ...typed], process.env, command.words);
-  if (said.includes('help')) return help(name, command, desk);
+  if (said.includes('help')) return help(name, command, context);
   if (!other && FOR_TEACHERS.includes(first)) {
     throw new Fault('usage', `"${first}" is for teachers: it needs a clone of the whole kit`);
   }
   const meant = !other && nearest(first, Object.keys(TEACHERS));
   if (meant) throw new Fault('usage', `"${first}" means nothing here; did you mean "${meant}"?`);
-  return command.run(readWords(said, command.words, command.restMax), desk);
+  return command.run(readWords(said, command.words, command.restMax), context);
 };
 
 /** A reader that stops early (`| head`) is no error. */
@@ -59,7 +59,7 @@ const main = async (): Promise<number> => {
     await signalsHandled();
     const named = typed.slice(0, Object.hasOwn(TEACHERS, typed[0] ?? '') ? 1 : 0);
     const name = ['grade', ...named].join(' ');
-    const { out, err, code } = troubleOf(error, desk.places, typed.slice(named.length), name);
+    const { out, err, code } = troubleOf(error, context.places, typed.slice(named.length), name);
     for (const line of out) console.log(line);
     for (const line of err) console.error(line);
     return code;

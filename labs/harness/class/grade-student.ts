@@ -5,8 +5,8 @@ import { ROOT } from '#start/built.mjs';
 import { systemAdvice } from '#start/system-errors.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { filesIn, isSameFile } from '../context/folder.ts';
-import { seedFor } from '../commands/verdict/grader.ts';
-import type { Cage } from '../grading/sandbox.ts';
+import { seedFor } from '../context/seed.ts';
+import type { Sandbox } from '../grading/sandbox.ts';
 import { notPassed } from '../grading/check.ts';
 import { grade } from '../grading/grade.ts';
 import type { CheckResult, Result, Verdict } from '../grading/result.ts';
@@ -26,7 +26,7 @@ export interface StudentTerms extends Pick<
   /** Processes that share the checks of a lab; as many as this computer can use, if not said. */
   readonly children?: number;
   /** What keeps the student's code from files, programs and the network. */
-  readonly cage?: Cage;
+  readonly sandbox?: Sandbox;
   /** Called at the beginning and after each check, with a document that can be written. */
   readonly onChange?: (grade: Grade) => void;
 }
@@ -73,7 +73,7 @@ const withCheck = (result: Result, check: CheckResult): Result => {
  * stands in the result of that lab.
  */
 export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
-  const { labs, folderOf, ownSeedOf, children, cage, onChange, student, questions, submission } =
+  const { labs, folderOf, ownSeedOf, children, sandbox, onChange, student, questions, submission } =
     terms;
   const kit = await kitHere();
   const results = await Promise.all(
@@ -105,7 +105,7 @@ export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
       seed: seedFor(ownSeed, lab),
       ownSeed,
       ...(children !== undefined && { children }),
-      ...(cage && { cage }),
+      ...(sandbox && { sandbox }),
       onCheck(check) {
         results[place] = withCheck(results[place]!, check);
         onChange?.(current());

@@ -1,5 +1,5 @@
 /** Which kit has graded. */
-import { VERSION } from '../course/address.ts';
+import { VERSION } from '../context/manifest.ts';
 import { hashOfChecks } from './checks.ts';
 import type { Grade } from './document.ts';
 

@@ -3,7 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { labOf } from '../commands/request.ts';
-import type { ClassFile } from './class-file.ts';
+import type { ClassFile } from '../context/class-file.ts';
 
 /** The labs that were typed, such as `07 gossip` or `07,08`, in the order of the course. Throws Fault `usage`. */
 export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {

@@ -1,7 +1,7 @@
 /** Files about a grading. Each is whole at every moment, also after the grader was killed. */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { makeFolder } from '../course/make-folder.ts';
+import { makeFolder } from '../context/make-folder.ts';
 import type { Grade } from './document.ts';
 import type { Format } from './formats/formats.ts';
 

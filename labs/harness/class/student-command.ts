@@ -8,14 +8,14 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import type { ParsedArgs, OptionSpec, Word } from '#reference/terminal/words.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { LABS } from '#labs/catalog.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import { signalsHandled } from '../context/signals.ts';
 import { remember } from '../commands/grade-lab.ts';
 import { reasonOf } from '../commands/reason.ts';
-import { findCage } from '../grading/sandbox.ts';
+import { findSandbox } from '../grading/sandbox.ts';
 import { exitCodeOf } from '../grading/result.ts';
 import { termsOf } from './asked.ts';
 import type { Command } from './command.ts';
@@ -52,7 +52,7 @@ interface Wanted {
   readonly isNamed: boolean;
 }
 
-const reportsFor = ({ values }: ParsedArgs, { places }: Desk): Wanted => {
+const reportsFor = ({ values }: ParsedArgs, { places }: CommandContext): Wanted => {
   const folder = values.get('to');
   const all = folder === undefined ? [] : Object.values(FORMATS);
   const inFolder = all.map((format) => ({
@@ -88,20 +88,20 @@ const showProgress = (text: string): void => {
 const unwritten = (error: unknown): string =>
   systemAdvice(error) ?? `a report cannot be written: ${(error as Error).message}`;
 
-const run = async (args: ParsedArgs, desk: Desk): Promise<number> => {
+const run = async (args: ParsedArgs, context: CommandContext): Promise<number> => {
   const { values, rest } = args;
   if (values.has('schema')) {
-    printJson(z.toJSONSchema(gradeSchema, { io: 'input' }), desk.say, 2);
+    printJson(z.toJSONSchema(gradeSchema, { io: 'input' }), context.say, 2);
     return EXIT.ok;
   }
   const of = values.get('of');
-  const { reports, isNamed } = reportsFor(args, desk);
-  const labs = rest.length > 0 ? labsNamed(...rest) : (labsOfClass(classOf(desk)) ?? LABS);
+  const { reports, isNamed } = reportsFor(args, context);
+  const labs = rest.length > 0 ? labsNamed(...rest) : (labsOfClass(classOf(context)) ?? LABS);
   const asked = { labs, of, as: values.get('as') };
-  if (of === undefined) for (const line of classNotes(desk)) desk.note(line);
-  const terms = await termsOf(asked, desk);
-  const cage = await findCage();
-  if (of !== undefined) desk.note(`this code ${cage.words}`);
+  if (of === undefined) for (const line of classNotes(context)) context.note(line);
+  const terms = await termsOf(asked, context);
+  const sandbox = await findSandbox();
+  if (of !== undefined) context.note(`this code ${sandbox.words}`);
   const files = createReports(reports);
   let problem: unknown;
   const tryToWrite = (write: () => void): void => {
@@ -122,11 +122,11 @@ const run = async (args: ParsedArgs, desk: Desk): Promise<number> => {
     isBegun = true;
     showProgress(progressOf(grade));
   };
-  const grade = await gradeStudent({ ...terms, cage, onChange });
+  const grade = await gradeStudent({ ...terms, sandbox, onChange });
   await signalsHandled();
   if (of === undefined && asked.as === undefined) {
     for (const [place, lab] of terms.labs.entries()) {
-      if (terms.folderOf(lab) !== undefined) remember(lab, grade.labs[place]!, desk);
+      if (terms.folderOf(lab) !== undefined) remember(lab, grade.labs[place]!, context);
     }
   }
   tryToWrite(() => files.finish(grade));
@@ -136,14 +136,14 @@ const run = async (args: ParsedArgs, desk: Desk): Promise<number> => {
   const loading = grade.labs.find((result) => result.problem)?.problem;
   const code = exitCodeOf({ checks, ...(loading && { problem: loading }) });
   giveReason(reasonOf({ checks, problem: loading }));
-  if (wantsJson(args)) printJson(grade, desk.say, 2);
+  if (wantsJson(args)) printJson(grade, context.say, 2);
   else {
     const page = reports.find(({ format }) => format === FORMATS.html) ?? reports[0];
-    const report = page && problem === undefined ? shown(desk.places, page.path) : undefined;
-    desk.say(...linesOf(grade, { of, report, paint: desk.paint }));
+    const report = page && problem === undefined ? shown(context.places, page.path) : undefined;
+    context.say(...linesOf(grade, { of, report, paint: context.paint }));
   }
   if (problem === undefined) return code;
-  for (const line of field('no report', unwritten(problem))) desk.note(line);
+  for (const line of field('no report', unwritten(problem))) context.note(line);
   if (!isNamed) return code;
   giveReason(unwritten(problem));
   return EXIT.environment;

@@ -3,6 +3,7 @@ import { findLab, LABS } from '#labs/catalog.ts';
 import {
   COLUMNS_MAX,
   field,
+  fieldLine,
   hanging,
   listed,
   nextLine,
@@ -60,7 +61,7 @@ export const linesOf = (grade: Grade, { of, report, paint }: Told): readonly str
     ...begun.flatMap((result) => rowOf(result, paint)),
     ...(unbegun.length > 0 ? field('not begun', `lab ${listed(unbegun)}`) : []),
     ...grade.submission.notes.flatMap((note) => field('note', note)),
-    ...(report === undefined ? [] : [`     ${'open'.padEnd(10)}${report}`]),
+    ...(report === undefined ? [] : [fieldLine('open', report)]),
     nextLine(of === undefined ? nextFor(grade) : 'npm run lab'),
   ];
 };

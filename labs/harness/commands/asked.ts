@@ -2,10 +2,11 @@
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { checkOf } from '../grading/known.ts';
-import type { Desk } from '../context/context.ts';
+import { NO_SEED } from '../context/class-file.ts';
+import type { CommandContext } from '../context/context.ts';
 import { quoted, shown, subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { classSeed, questionsOf, seedOfStudent } from '../context/questions.ts';
-import { seedIn } from '../context/seed.ts';
+import { seedFor, seedIn } from '../context/seed.ts';
 import type { Request } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
@@ -18,10 +19,8 @@ export const withFolder = (subject: Subject, action: string): FolderSubject => {
   return { ...subject, folder };
 };
 
-const NOBODY = 'nobody';
-
 /** Code with the questions of a student: also the learner's own is no longer `mine`, so nothing of it is remembered. */
-const asStudent = (subject: Subject, student: string, { places }: Desk): Subject => ({
+const asStudent = (subject: Subject, student: string, { places }: CommandContext): Subject => ({
   ...subject,
   name: subject.name === 'mine' ? shown(places, subject.folder!) : subject.name,
   words: `${subject.words} as ${quoted(student)}`,
@@ -31,18 +30,17 @@ const asStudent = (subject: Subject, student: string, { places }: Desk): Subject
  * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody else
  * is graded with this learner's, if there is any: nothing is recorded.
  */
-export const gradingOf = async (lab: Lab, request: Request, desk: Desk): Promise<Grading> => {
-  const { seedFor } = await import('./verdict/grader.ts');
+export const gradingOf = (lab: Lab, request: Request, context: CommandContext): Grading => {
   const { as: student, action } = request;
-  const found = subjectOf(desk.places, lab, request.of);
+  const found = subjectOf(context.places, lab, request.of);
   const seedOf = ({ name, folder }: Subject): string => {
-    if (student !== undefined) return seedOfStudent(desk, student);
-    if (name === 'mine') return questionsOf(desk, lab).ownSeed;
+    if (student !== undefined) return seedOfStudent(context, student);
+    if (name === 'mine') return questionsOf(context, lab).ownSeed;
     const kept = folder === undefined ? undefined : seedIn(folder);
-    return kept ?? classSeed(desk) ?? desk.state.read().ownSeed ?? NOBODY;
+    return kept ?? classSeed(context) ?? context.state.read().ownSeed ?? NO_SEED;
   };
   const ownSeed = seedOf(found);
-  const subject = student === undefined ? found : asStudent(found, student, desk);
+  const subject = student === undefined ? found : asStudent(found, student, context);
   const seed = request.seed ?? seedFor(ownSeed, lab);
   const named = student !== undefined && { student };
   return { lab, subject, seed, ownSeed, ...named, debug: action === 'debug' };
@@ -59,7 +57,6 @@ export const refuseOthersToken = async (
   token: { readonly check: string; readonly seed: string },
   { lab, ownSeed, student }: Grading,
 ): Promise<void> => {
-  const { seedFor } = await import('./verdict/grader.ts');
   const asks = checkOf(await lab.checkpoint(), token.check)?.question !== undefined;
   if (!asks || !DRAWN.test(token.seed) || token.seed === seedFor(ownSeed, lab)) return;
   throw new Fault(

@@ -19,19 +19,30 @@ import type { Calls } from '../graft/calls.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import type { Naming } from '../naming.ts';
 import { withFolder } from './asked.ts';
-import type { Desk } from '../context/context.ts';
-import { counted, field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
+import type { CommandContext } from '../context/context.ts';
+import {
+  counted,
+  field,
+  fieldLine,
+  hanging,
+  listed,
+  nextLine,
+  type Paint,
+} from '../context/layout.ts';
 import { subjectOf } from '../context/places.ts';
-import { CAPSTONE, standingOf } from './map.ts';
+import { CAPSTONE, statusOf } from './map.ts';
 import type { Request } from './request.ts';
 
 const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
   listed(labs.map(({ lab }) => lab.layer));
 
 /** The learner's labs that take part: those that were named, or else all that passed when they were last graded. */
-const chosenBy = ({ of, only, without }: Request, { places, state }: Desk): readonly Naming[] => {
+const chosenBy = (
+  { of, only, without }: Request,
+  { places, state }: CommandContext,
+): readonly Naming[] => {
   const isReady = (lab: Lab): boolean =>
-    of !== undefined || standingOf(state.progress(lab.name)) === 'yours';
+    of !== undefined || statusOf(state.progress(lab.name)) === 'yours';
   return LABS.filter((lab) =>
     only ? only.includes(lab) : isReady(lab) && !without.includes(lab),
   ).map((lab) => {
@@ -42,13 +53,13 @@ const chosenBy = ({ of, only, without }: Request, { places, state }: Desk): read
 };
 
 /** Labs that were begun and do not take part, because a check failed when they were last graded. */
-const leftOut = ({ of, only, without }: Request, { state }: Desk) =>
+const leftOut = ({ of, only, without }: Request, { state }: CommandContext) =>
   of !== undefined || only
     ? []
     : LABS.flatMap((lab) => {
         const progress = state.progress(lab.name);
         const { points = 0, pointsMax = 0 } = progress;
-        return standingOf(progress) === 'begun' && !without.includes(lab)
+        return statusOf(progress) === 'begun' && !without.includes(lab)
           ? [{ lab, points, pointsMax }]
           : [];
       });
@@ -81,7 +92,7 @@ const failureLines = (failure: Failure): string[] => {
     ...field('at fault', faultText(failure), 3),
     ...culprits
       .slice(0, PLACES_MAX)
-      .map(({ where }, index) => `     ${(index === 0 ? 'where' : '').padEnd(10)}${where}`),
+      .map(({ where }, index) => fieldLine(index === 0 ? 'where' : '', where)),
   ];
 };
 
@@ -119,10 +130,10 @@ const nextAfter = (failure: Failure, { stage, played, ofWords, seed }: Attempt):
 };
 
 /** Plays all stages, one after the other; each begins after the one before has passed. Gives the exit code. */
-export const capstone = async (request: Request, desk: Desk): Promise<number> => {
-  const { say, note, paint, state } = desk;
+export const capstone = async (request: Request, context: CommandContext): Promise<number> => {
+  const { say, note, paint, state } = context;
   const { json, of } = request;
-  const chosen = chosenBy(request, desk);
+  const chosen = chosenBy(request, context);
   const seed = request.seed ?? randomBytes(3).toString('hex');
   const ofWords = of === undefined ? '' : ` of ${/\s/.test(of) ? `"${of}"` : of}`;
   const tell = (...lines: readonly string[]): void => {
@@ -137,7 +148,7 @@ export const capstone = async (request: Request, desk: Desk): Promise<number> =>
   }
   tell(paint.strong(`capstone  seed ${seed}`), ...field('yours', layersOf(chosen)));
 
-  for (const { lab, points, pointsMax } of leftOut(request, desk)) {
+  for (const { lab, points, pointsMax } of leftOut(request, context)) {
     tell(
       ...field(
         'reference',

@@ -6,7 +6,7 @@ import { Fault } from '#contracts/faults.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Check, Question } from '#checkpoint';
 import { drawFor } from '../grading/target.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { eventLines } from './verdict/feedback.ts';
 import type { Grading } from './verdict/grader.ts';
 import { hanging, nextLine } from '../context/layout.ts';
@@ -25,21 +25,26 @@ const eventsOf = (
   { events = [] }: Question,
   who: string,
   nothing: string,
-  desk: Desk,
+  context: CommandContext,
 ): string[] => {
   if (events.some(({ nodes = [] }) => nodes.includes(who))) {
     const chosen = events.filter(({ nodes = [who] }) => nodes.includes(who));
-    return [...eventLines(chosen, desk.paint), ''];
+    return [...eventLines(chosen, context.paint), ''];
   }
   throw new Fault('usage', events.length > 0 ? `nobody in this case is called ${who}` : nothing);
 };
 
-const asked = (question: Question, again: string, isWhole: boolean, desk: Desk): string[] => {
+const asked = (
+  question: Question,
+  again: string,
+  isWhole: boolean,
+  context: CommandContext,
+): string[] => {
   const { lines, events = [] } = question;
   const asks = [...lines.flatMap((line) => hanging('     ', line)), ''];
   if (events.length === 0) return asks;
   const happened = isWhole
-    ? eventLines(events, desk.paint)
+    ? eventLines(events, context.paint)
     : [`     all that happened: ${commandsHere(again)}`];
   return [...asks, ...happened, ''];
 };
@@ -48,7 +53,7 @@ const asked = (question: Question, again: string, isWhole: boolean, desk: Desk):
 export const showCase = async (
   grading: Grading,
   { check: id, who, form, to }: Request,
-  desk: Desk,
+  context: CommandContext,
 ): Promise<number> => {
   const { lab, subject } = grading;
   const { checks } = await lab.checkpoint();
@@ -74,8 +79,8 @@ export const showCase = async (
     if (takes.length === 0)
       throw new Fault('usage', `there is no run to draw; only ${only} has one`);
     const { drawPage } = await import('./picture.ts');
-    await drawPage(`case-${id ?? lab.number}`, takes, to, desk);
-    desk.say(nextLine(`npm run lab ${lab.number}${subject.words}`));
+    await drawPage(`case-${id ?? lab.number}`, takes, to, context);
+    context.say(nextLine(`npm run lab ${lab.number}${subject.words}`));
     return 0;
   }
   const parts = chosen.flatMap((check) => {
@@ -83,12 +88,12 @@ export const showCase = async (
     const again = `npm run lab ${lab.number} case ${check.id}${subject.words}`;
     const questions = questionsOf(check, grading).flatMap((question) =>
       who === undefined
-        ? asked(question, again, id !== undefined, desk)
-        : eventsOf(question, who, nothing, desk),
+        ? asked(question, again, id !== undefined, context)
+        : eventsOf(question, who, nothing, context),
     );
     return [...hanging(`${check.id} ${check.verb}  `, check.law), ...questions];
   });
-  desk.say(
+  context.say(
     ...parts,
     `     answer    ${subject.pathOf('answers.ts')}`,
     nextLine(`npm run lab ${lab.number}${subject.words}`),

@@ -8,26 +8,26 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { readText } from '../grading/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { filesIn } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
 import { shown, type FolderSubject } from '../context/places.ts';
 import { restoreMissing } from './files.ts';
 import { missingTools } from './verdict/tools.ts';
 
-const isOpen = (lab: Lab, { state }: Desk): boolean => {
+const isOpen = (lab: Lab, { state }: CommandContext): boolean => {
   const { passed = false, gaveUp = false } = state.progress(lab.name);
   return passed || gaveUp;
 };
 
 /** Throws Fault `usage` for a folder with the solution of a lab that the learner has neither passed nor given up. */
-const refuseSolutions = (lab: Lab, folder: string, desk: Desk): void => {
+const refuseSolutions = (lab: Lab, folder: string, context: CommandContext): void => {
   const real = realpathSync(folder) + sep;
   const owner = [lab, ...LABS].find((each) => {
-    const solution = desk.places.solution(each);
+    const solution = context.places.solution(each);
     return existsSync(solution) && real.startsWith(realpathSync(solution) + sep);
   });
-  if (!owner || isOpen(owner, desk)) return;
+  if (!owner || isOpen(owner, context)) return;
   throw new Fault(
     'usage',
     `the solution opens when lab ${owner.number} has passed, or with npm run lab ${owner.number} give-up`,
@@ -41,9 +41,9 @@ const NOISE = /^(?:diff --git|index ) ?/;
 const besideStub = async (
   lab: Lab,
   folder: string,
-  desk: Desk,
+  context: CommandContext,
 ): Promise<readonly string[] | undefined> => {
-  const { places, paint } = desk;
+  const { places, paint } = context;
   const { course } = places;
   const lines: string[] = [];
   for (const file of lab.files) {
@@ -89,7 +89,7 @@ const read = (folder: string, names: readonly string[]): Promise<readonly Source
 const besideSolution = async (
   lab: Lab,
   folder: string,
-  { places, state, paint }: Desk,
+  { places, state, paint }: CommandContext,
 ): Promise<readonly string[]> => {
   const { compare } = await import('./code/compare.ts');
   // Answers that passed are right, however the solution finds them.
@@ -111,15 +111,19 @@ const besideSolution = async (
 };
 
 /** Exit code 0 whether they differ or not; 4 where there is no git. */
-export const diff = async (lab: Lab, subject: FolderSubject, desk: Desk): Promise<number> => {
-  const { places, say, paint } = desk;
+export const diff = async (
+  lab: Lab,
+  subject: FolderSubject,
+  context: CommandContext,
+): Promise<number> => {
+  const { places, say, paint } = context;
   const { folder } = subject;
   const isMine = subject.name === 'mine';
-  if (!isMine) refuseSolutions(lab, folder, desk);
+  if (!isMine) refuseSolutions(lab, folder, context);
   const restored = isMine ? restoreMissing(places, lab) : undefined;
   if (restored !== undefined) say(restored);
   const solution = places.solution(lab);
-  const isEarned = isMine && isOpen(lab, desk);
+  const isEarned = isMine && isOpen(lab, context);
   const isThere = existsSync(solution);
   if (isEarned && !isThere)
     say('the solutions are not in this copy of the kit: here is the stub instead');
@@ -134,7 +138,7 @@ export const diff = async (lab: Lab, subject: FolderSubject, desk: Desk): Promis
     ? `- your lines, + the solution's lines (${shown(places, solution)})`
     : `- the stub's lines, + the lines in ${shown(places, folder)}`;
   say(...hanging('', title).map((line) => paint.strong(line)));
-  const lines = await (withSolution ? besideSolution : besideStub)(lab, folder, desk);
+  const lines = await (withSolution ? besideSolution : besideStub)(lab, folder, context);
   if (lines === undefined) {
     say('diff needs git, and it does not run here: install it from https://git-scm.com');
     say(nextLine('npm run lab'));

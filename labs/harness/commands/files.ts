@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft, moveLeft, moveWork } from '../context/earlier.ts';
 import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.ts';
 import { counted, nextLine } from '../context/layout.ts';
@@ -29,7 +29,7 @@ const replaceable = (folder: string): string[] =>
 const isUntouched = ({ learners, stub }: Places, lab: Lab): boolean =>
   replaceable(learners(lab)).every((name) => isSameFile(learners(lab), stub(lab), name));
 
-/** The work of a learner who began with 5a07bab, where git left it; a line that says so, if there was any. */
+/** Moves work that was begun with the first release to the learner's folder. Returns a line about it, if any. */
 const takeOver = (places: Places, lab: Lab): string | undefined => {
   if (!isWorkLeft(places, lab) || !isUntouched(places, lab)) return undefined;
   const folder = places.learners(lab);
@@ -95,7 +95,7 @@ const swapped = ({
 });
 
 /** Back to the stub; the learner's files go to the attic first. */
-export const reset = (lab: Lab, { places, state, say }: Desk): number => {
+export const reset = (lab: Lab, { places, state, say }: CommandContext): number => {
   const restored = restoreMissing(places, lab);
   if (restored !== undefined) say(restored);
   if (isUntouched(places, lab)) {
@@ -117,7 +117,7 @@ export const reset = (lab: Lab, { places, state, say }: Desk): number => {
 };
 
 /** Brings back what the last reset or undo replaced, and keeps what is replaced now. */
-export const undo = (lab: Lab, { places, state, say }: Desk): number => {
+export const undo = (lab: Lab, { places, state, say }: CommandContext): number => {
   const taken = takeOver(places, lab);
   if (taken !== undefined) say(taken);
   const progress = state.progress(lab.name);

@@ -8,12 +8,13 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
 import { grade } from '../grading/grade.ts';
 import { exitCodeOf, type CheckResult, type Result, type Where } from '../grading/result.ts';
-import type { Desk } from '../context/context.ts';
-import { field, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
+import type { CommandContext } from '../context/context.ts';
+import { field, fieldLine, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { gateName } from './map.ts';
 import { reasonOf } from './reason.ts';
-import { eventLines, findingLines, firstOpen, whereText } from './verdict/feedback.ts';
+import { whereText } from '../naming.ts';
+import { eventLines, findingLines, firstOpen } from './verdict/feedback.ts';
 
 /** One lab of the learner's, graded. */
 export interface Graded {
@@ -106,7 +107,7 @@ const faultLines = (scenario: CheckResult, culprit: Graded, paint: Paint): strin
     ...hanging('FAIL  ', `your ${lab.layer}, lab ${lab.number}: ${said}`).map(paint.bad),
     ...(finding ? findingLines(finding) : []),
     ...eventLines(finding?.trace ?? [], paint),
-    ...(where ? [`     ${'where'.padEnd(10)}${whereText(where, subject.pathOf)}`] : []),
+    ...(where ? [fieldLine('where', whereText(where, subject.pathOf))] : []),
   ];
 };
 
@@ -146,7 +147,7 @@ const scenarioLines = (
 export const gate = async (
   phase: Phase,
   graded: readonly Graded[],
-  { say, paint, state }: Desk,
+  { say, paint, state }: CommandContext,
   json: boolean,
 ): Promise<number> => {
   const { number, name } = phase;

@@ -3,7 +3,7 @@ import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { exitCodeOf, type Result, type Verdict } from '../grading/result.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
 import { field } from '../context/layout.ts';
@@ -23,7 +23,7 @@ const isPass = ({ checks, problem }: Result): boolean =>
 export const UNTRIED: readonly Verdict[] = ['blocked', 'environment', 'defect'];
 
 /** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
-export const remember = (lab: Lab, result: Result, { state }: Desk): void => {
+export const remember = (lab: Lab, result: Result, { state }: CommandContext): void => {
   const { checks, points, pointsMax, code, problem } = result;
   if (problem || checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
   state.update(lab.name, {
@@ -49,7 +49,7 @@ const OTHERS = `questions are drawn for each learner; without ${SEED_FILE} these
 export const linesOf = (
   grading: Grading,
   result: Result,
-  { state, paint }: Desk,
+  { state, paint }: CommandContext,
   watching: boolean,
 ): string[] => {
   const { lab, subject, check } = grading;
@@ -71,20 +71,20 @@ export const linesOf = (
 export const gradeOnce = async (
   grader: Grader,
   grading: Grading,
-  desk: Desk,
+  context: CommandContext,
   watching?: Watching,
 ): Promise<Result> => {
   const mine = grading.subject.name === 'mine';
-  const restored = mine ? restoreMissing(desk.places, grading.lab) : undefined;
-  if (restored !== undefined) desk.note(restored);
+  const restored = mine ? restoreMissing(context.places, grading.lab) : undefined;
+  if (restored !== undefined) context.note(restored);
   if (mine) {
-    const changed = changeNote(desk, grading.lab, grading.ownSeed);
-    if (changed !== undefined) desk.note(changed);
-    keepSeed(desk.places.learners(grading.lab), grading.ownSeed, desk.note);
+    const changed = changeNote(context, grading.lab, grading.ownSeed);
+    if (changed !== undefined) context.note(changed);
+    keepSeed(context.places.learners(grading.lab), grading.ownSeed, context.note);
   }
   const result = await grader.grade(watching);
   await signalsHandled();
-  if (mine && grading.check === undefined) remember(grading.lab, result, desk);
+  if (mine && grading.check === undefined) remember(grading.lab, result, context);
   return result;
 };
 
@@ -101,28 +101,28 @@ export const typesBeside = (
 /** Grades a lab and prints the verdict, or the result as JSON. The exit code is the result's. */
 export const gradeLab = async (
   grading: Grading,
-  desk: Desk,
+  context: CommandContext,
   json: boolean,
   open: OpenGrader,
 ): Promise<number> => {
   const { subject } = grading;
   const grader = await open(grading);
   try {
-    const result = await gradeOnce(grader, grading, desk);
+    const result = await gradeOnce(grader, grading, context);
     if (json) {
-      printJson(result, desk.say, 2);
+      printJson(result, context.say, 2);
       giveReason(reasonOf(result));
       return exitCodeOf(result);
     }
-    const lines = linesOf(grading, result, desk, false);
+    const lines = linesOf(grading, result, context, false);
     // The compiler takes seconds, a verdict half of one: who passed is not kept waiting; `watch` looks.
     const hasPassed = exitCodeOf(result) === EXIT.ok;
     const types = hasPassed ? undefined : typesBeside(grading, result, false);
-    desk.say(...lines.slice(0, -1));
+    context.say(...lines.slice(0, -1));
     const problem = await types?.problem;
-    if (problem) desk.say(...typeLines(problem, subject.pathOf, desk.paint));
+    if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint));
     // The next command is the last line, whatever else is said.
-    desk.say(...lines.slice(-1));
+    context.say(...lines.slice(-1));
     return exitCodeOf(result);
   } finally {
     await grader.close();

@@ -5,8 +5,8 @@ import { Fault } from '#contracts/faults.ts';
 import type { Check, Checkpoint } from '#checkpoint';
 import type { Lab } from '#labs/catalog.ts';
 import { checkOf } from '../grading/known.ts';
-import type { Desk } from '../context/context.ts';
-import { field, hanging, nextLine } from '../context/layout.ts';
+import type { CommandContext } from '../context/context.ts';
+import { field, fieldLine, hanging, nextLine } from '../context/layout.ts';
 import { firstOpen } from './verdict/feedback.ts';
 import { shown } from '../context/places.ts';
 import type { Progress } from '../context/state.ts';
@@ -33,8 +33,12 @@ export const checkNamed = (checkpoint: Checkpoint, id: string): Check => {
 };
 
 /** Shows the next hint for that check, or for the first that does not pass. */
-export const hint = async (lab: Lab, wanted: string | undefined, desk: Desk): Promise<number> => {
-  const { places, state, say, paint } = desk;
+export const hint = async (
+  lab: Lab,
+  wanted: string | undefined,
+  context: CommandContext,
+): Promise<number> => {
+  const { places, state, say, paint } = context;
   const checkpoint = await lab.checkpoint();
   const progress = state.progress(lab.name);
   const check =
@@ -58,9 +62,7 @@ export const hint = async (lab: Lab, wanted: string | undefined, desk: Desk): Pr
     const lines = hints[number - 1]!.split('\n');
     say(...lines.flatMap((line, index) => field(index === 0 ? `hint ${number}/3` : '', line)));
   }
-  say(
-    `     ${'where'.padEnd(10)}${shown(places, places.learners(lab))}/${place.file}  ${place.symbol}`,
-  );
+  say(fieldLine('where', `${shown(places, places.learners(lab))}/${place.file}  ${place.symbol}`));
   if (rung < hints.length) {
     say(nextLine(again));
     return 0;
@@ -75,7 +77,7 @@ export const hint = async (lab: Lab, wanted: string | undefined, desk: Desk): Pr
 };
 
 /** Opens the solution for `diff`; recorded. A class gets a kit without solutions, where nothing is to be opened. */
-export const giveUp = (lab: Lab, { places, state, say }: Desk): number => {
+export const giveUp = (lab: Lab, { places, state, say }: CommandContext): number => {
   const { passed = false } = state.progress(lab.name);
   if (!existsSync(places.solution(lab))) {
     say(

@@ -2,17 +2,17 @@
 import { join } from 'node:path';
 import { printJson } from '#reference/terminal/envelope.ts';
 import { LABS, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
-import type { ClassFile } from '../class/class-file.ts';
-import type { Desk } from '../context/context.ts';
+import type { ClassFile } from '../context/class-file.ts';
+import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import type { Progress } from '../context/state.ts';
 
 /** How far a lab is, by its last grading: nothing is graded here. */
-export type Standing = 'yours' | 'gave up' | 'stub' | 'begun';
+export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
 
-export const standingOf = ({ verdicts, points = 0, gaveUp = false }: Progress): Standing => {
+export const statusOf = ({ verdicts, points = 0, gaveUp = false }: Progress): LabStatus => {
   const found = Object.values(verdicts ?? {});
   if (found.length > 0 && found.every((verdict) => verdict === 'pass')) return 'yours';
   if (gaveUp) return 'gave up';
@@ -24,15 +24,15 @@ export const standingOf = ({ verdicts, points = 0, gaveUp = false }: Progress): 
 const hoursText = (minutes: number): string => {
   const hours = Math.ceil(minutes / 30) / 2;
   if (hours < 1) return 'half an hour';
-  return hours === 1 ? '1 hour' : `${hours} hours`;
+  return counted(hours, 'hour');
 };
 
 const describe = (progress: Progress, minutes: number): string => {
-  const standing = standingOf(progress);
+  const status = statusOf(progress);
   const { points = 0, pointsMax = 0 } = progress;
-  if (standing === 'yours') return `${standing}, ${counted(points, 'point')}`;
-  if (standing === 'stub') return `not begun, takes ${hoursText(minutes)}`;
-  return standing === 'begun' ? `${points} of ${pointsMax} points` : standing;
+  if (status === 'yours') return `${status}, ${counted(points, 'point')}`;
+  if (status === 'stub') return `not begun, takes ${hoursText(minutes)}`;
+  return status === 'begun' ? `${points} of ${pointsMax} points` : status;
 };
 
 /** Where the state keeps that a gate was passed. */
@@ -61,14 +61,14 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
     layer: Math.max(...labs.map(({ layer }) => layer.length)),
   };
   const rowOf = (lab: Lab) => {
-    const [lead, standing] = [`     ${lab.number}  `, describe(progressOf(lab), lab.minutes)];
+    const [lead, status] = [`     ${lab.number}  `, describe(progressOf(lab), lab.minutes)];
     const columns = `${lab.title.padEnd(widths.title)}  ${lab.layer.padEnd(widths.layer)}  `;
-    const isYours = standingOf(progressOf(lab)) === 'yours';
-    return { lead, columns, title: lab.title, standing, dye: isYours ? good : String };
+    const isYours = statusOf(progressOf(lab)) === 'yours';
+    return { lead, columns, title: lab.title, status, dye: isYours ? good : String };
   };
   const isWide = labs
     .map(rowOf)
-    .every(({ lead, columns, standing }) => (lead + columns + standing).length <= COLUMNS_MAX);
+    .every(({ lead, columns, status }) => (lead + columns + status).length <= COLUMNS_MAX);
   return PHASES.flatMap((phase) => {
     const rows = labsIn(known, phase).map(rowOf);
     if (rows.length === 0) return [];
@@ -76,10 +76,10 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
     const isPassed = hasPassed(phase);
     return [
       strong(`phase ${phase.number}  ${phase.name}`),
-      ...rows.flatMap(({ lead, columns, title, standing, dye }) =>
+      ...rows.flatMap(({ lead, columns, title, status, dye }) =>
         isWide
-          ? [lead + columns + dye(standing)]
-          : hanging(lead, `${title}: ${standing}`).map((line) => dye(line)),
+          ? [lead + columns + dye(status)]
+          : hanging(lead, `${title}: ${status}`).map((line) => dye(line)),
       ),
       ...(phase.gate
         ? hanging(gate, isPassed ? 'passed' : 'all of your layers so far in one node').map(
@@ -95,15 +95,14 @@ const openGate = (known: Known): Phase | undefined =>
   PHASES.find((phase) => {
     const { labs, progressOf, hasPassed } = known;
     const before = labs.filter((lab) => lab.phase <= phase.number);
-    const areYours = before.every((lab) => standingOf(progressOf(lab)) === 'yours');
+    const areYours = before.every((lab) => statusOf(progressOf(lab)) === 'yours');
     return phase.gate && !hasPassed(phase) && labsIn(known, phase).length > 0 && areYours;
   });
 
 /** Every lab passed, and ran in the real node: what is left is up to the learner. */
 const isDone = (known: Known): boolean =>
   known.labs.every(
-    (lab) =>
-      standingOf(known.progressOf(lab)) === 'yours' && known.progressOf(lab).grafted === true,
+    (lab) => statusOf(known.progressOf(lab)) === 'yours' && known.progressOf(lab).grafted === true,
   ) &&
   openGate(known) === undefined &&
   known.hasCapstone;
@@ -118,20 +117,20 @@ export const afterPass = (lab: Lab, { grafted = false }: Progress): string =>
 /** What was begun comes first, then the gate of what is done, then the next lab. */
 const nextOf = (known: Known): string => {
   const { labs, progressOf } = known;
-  const begun = labs.find((lab) => standingOf(progressOf(lab)) === 'begun');
+  const begun = labs.find((lab) => statusOf(progressOf(lab)) === 'begun');
   if (begun) return `npm run lab ${begun.number}`;
   const gate = openGate(known);
   if (gate) return `npm run lab gate ${gate.number}`;
-  const open = labs.find((lab) => standingOf(progressOf(lab)) === 'stub');
+  const open = labs.find((lab) => statusOf(progressOf(lab)) === 'stub');
   if (open) return `npm run lab ${open.number}`;
   const isFresh = (lab: Lab): boolean =>
-    standingOf(progressOf(lab)) === 'yours' && progressOf(lab).grafted !== true;
+    statusOf(progressOf(lab)) === 'yours' && progressOf(lab).grafted !== true;
   const fresh = labs.find(isFresh);
   if (fresh) return `npm run lab ${fresh.number} graft`;
-  const areYours = labs.every((lab) => standingOf(progressOf(lab)) === 'yours');
+  const areYours = labs.every((lab) => statusOf(progressOf(lab)) === 'yours');
   if (areYours && !known.hasCapstone) return 'npm run lab capstone';
   // Whoever gave up may look, and still try.
-  const givenUp = labs.find((lab) => standingOf(progressOf(lab)) === 'gave up');
+  const givenUp = labs.find((lab) => statusOf(progressOf(lab)) === 'gave up');
   return givenUp ? `npm run lab ${givenUp.number} diff` : `npm run lab ${labs.at(-1)!.number} diff`;
 };
 
@@ -146,8 +145,8 @@ const TIME: Intl.DateTimeFormatOptions = {
 };
 
 /** The class, the name in it, and when the work is due: in the time of this computer. */
-const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
-  const { student } = desk.state.read();
+const classLines = (context: CommandContext, { class: name, due }: ClassFile): string[] => {
+  const { student } = context.state.read();
   const facts = [
     name,
     ...(student === undefined ? [] : [`you are ${student}`]),
@@ -159,9 +158,9 @@ const classLines = (desk: Desk, { class: name, due }: ClassFile): string[] => {
 };
 
 /** Prints doctor, map and next command; as JSON if asked. */
-export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<number> => {
-  const { places, state, say, paint } = desk;
-  const classFile = classOf(desk);
+export const map = async (context: CommandContext, json: boolean, labs = LABS): Promise<number> => {
+  const { places, state, say, paint } = context;
+  const classFile = classOf(context);
   const { examine } = await import('./doctor.ts');
   const findings = await examine(places);
   const { labs: remembered, student } = state.read();
@@ -173,7 +172,7 @@ export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<numbe
   if (json) {
     const rows = labs.map((lab) => {
       const { points = 0, pointsMax } = progressOf(lab);
-      const standing = standingOf(progressOf(lab));
+      const standing = statusOf(progressOf(lab));
       const { phase, minutes } = lab;
       return { lab: lab.name, layer: lab.layer, standing, points, pointsMax, phase, minutes };
     });
@@ -200,8 +199,8 @@ export const map = async (desk: Desk, json: boolean, labs = LABS): Promise<numbe
     const lead = `     missing   ${name}: `;
     say(...hanging(lead, problem).map((line) => paint.open(line)));
   }
-  if (classFile) say(...classLines(desk, classFile));
-  for (const note of classNotes(desk)) say(...hanging('     ', note).map(paint.open));
+  if (classFile) say(...classLines(context, classFile));
+  for (const note of classNotes(context)) say(...hanging('     ', note).map(paint.open));
   const capstone = hanging(
     'capstone  ',
     hasCapstone ? 'passed' : 'all of your layers in one real node',

@@ -1,7 +1,7 @@
 /** `npm run lab name anna.kovacs`: the name that this learner has in a class. */
 import { Fault } from '#contracts/faults.ts';
-import { CLASS_FILE } from '../class/class-file.ts';
-import type { Desk } from '../context/context.ts';
+import { CLASS_FILE } from '../context/class-file.ts';
+import type { CommandContext } from '../context/context.ts';
 import { hanging, nextLine } from '../context/layout.ts';
 import { classIn } from '../context/questions.ts';
 
@@ -9,7 +9,7 @@ import { classIn } from '../context/questions.ts';
  * Stores the name, and says what follows from it; the exit code. Throws Fault `usage` for a damaged class file, and for
  * the word that stands for a name in instructions.
  */
-export const name = (student: string, { places, state, say }: Desk): number => {
+export const name = (student: string, { places, state, say }: CommandContext): number => {
   if (/^(?:your\.)?name$/i.test(student.trim())) {
     throw new Fault(
       'usage',

@@ -6,14 +6,15 @@ import { describeWords } from '#reference/terminal/words.ts';
 import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, refuseOthersToken, withFolder } from './asked.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import type { Graded } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
-import { optionSpec, type Action, type Request } from './request.ts';
+import { optionSpec, type Action } from './grammar.ts';
+import type { Request } from './request.ts';
 
-const help = ({ say }: Desk): number => {
+const help = ({ say }: CommandContext): number => {
   const words = describeWords(optionSpec);
   const column = words[0]!.indexOf(Object.values(optionSpec)[0]!.summary);
   say(
@@ -37,21 +38,21 @@ const help = ({ say }: Desk): number => {
 const othersFor = async (
   lab: Lab,
   { withMine, action }: Request,
-  desk: Desk,
+  context: CommandContext,
 ): Promise<readonly Naming[]> => {
   if (!withMine) return [];
   const { NODE, otherLayers, othersOf } = await import('./with-mine.ts');
   const layers = action === 'graft' ? NODE : ((await lab.checkpoint()).around ?? []);
-  const others = othersOf(lab, layers, desk);
+  const others = othersOf(lab, layers, context);
   const labs = others.map((other) => other.lab);
-  for (const line of otherLayers(lab, layers, labs)) desk.note(line);
+  for (const line of otherLayers(lab, layers, labs)) context.note(line);
   return others;
 };
 
-const grade = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+const grade = async (lab: Lab, request: Request, context: CommandContext): Promise<number> => {
   const { gradeLab } = await import('./grade-lab.ts');
   const { openGrader } = await import('./verdict/open-grader.ts');
-  const others = await othersFor(lab, request, desk);
+  const others = await othersFor(lab, request, context);
   const written = others.map(({ lab, subject: { folder } }) => ({ lab, folder }));
   const { check } = request;
   if (check !== undefined) {
@@ -59,20 +60,21 @@ const grade = async (lab: Lab, request: Request, desk: Desk): Promise<number> =>
     checkNamed(await lab.checkpoint(), check);
   }
   const one = check !== undefined && { check };
-  const grading = { ...(await gradingOf(lab, request, desk)), others: written, ...one };
+  const grading = { ...gradingOf(lab, request, context), others: written, ...one };
   const { form, to } = request;
   if (form !== undefined) {
     const { drawGraded } = await import('./picture.ts');
-    return drawGraded(grading, { form, to }, desk);
+    return drawGraded(grading, { form, to }, context);
   }
-  if (grading.debug) desk.note('the inspector waits: open chrome://inspect, or attach your editor');
-  if (request.action !== 'watch') return gradeLab(grading, desk, request.json, openGrader);
+  if (grading.debug)
+    context.note('the inspector waits: open chrome://inspect, or attach your editor');
+  if (request.action !== 'watch') return gradeLab(grading, context, request.json, openGrader);
   const { watch } = await import('./watch.ts');
   const subject = withFolder(grading.subject, 'watch');
-  return watch({ ...grading, subject }, desk, openGrader);
+  return watch({ ...grading, subject }, context, openGrader);
 };
 
-const replay = async (request: Request, desk: Desk): Promise<number> => {
+const replay = async (request: Request, context: CommandContext): Promise<number> => {
   const { readToken } = await import('../grading/token.ts');
   const { replay } = await import('../grading/replay.ts');
   const { sourceOf } = await import('./verdict/open-grader.ts');
@@ -86,7 +88,7 @@ const replay = async (request: Request, desk: Desk): Promise<number> => {
       `this token belongs to check ${check}, which is not in the lab that you named`,
     );
   }
-  const grading = await gradingOf(lab, request, desk);
+  const grading = gradingOf(lab, request, context);
   const { folder } = grading.subject;
   if (folder !== undefined && !existsSync(folder)) {
     throw new Fault(
@@ -95,7 +97,7 @@ const replay = async (request: Request, desk: Desk): Promise<number> => {
     );
   }
   await refuseOthersToken({ check, seed }, grading);
-  if (request.isPlayed) return (await import('./play.ts')).play(lab, request, desk);
+  if (request.isPlayed) return (await import('./play.ts')).play(lab, request, context);
   const { name, words, pathOf } = grading.subject;
   const again = `npm run lab ${lab.number}${words}`;
   const nextOf = (isGood: boolean): string =>
@@ -103,8 +105,8 @@ const replay = async (request: Request, desk: Desk): Promise<number> => {
   const { form, to } = request;
   if (form !== undefined) {
     const { draw, sceneOfToken } = await import('./picture.ts');
-    const isGood = await draw(await sceneOfToken(token, grading), grading, { form, to }, desk);
-    if (form === 'html') desk.say(nextLine(nextOf(isGood)));
+    const isGood = await draw(await sceneOfToken(token, grading), grading, { form, to }, context);
+    if (form === 'html') context.say(nextLine(nextOf(isGood)));
     return isGood ? EXIT.ok : EXIT.failed;
   }
   const found = await replay(token, {
@@ -114,14 +116,14 @@ const replay = async (request: Request, desk: Desk): Promise<number> => {
     ...sourceOf(grading.subject),
   });
   const next = nextOf(holds(found));
-  return printReplay(found, { pathOf, next, paint: desk.paint }, desk, request.json);
+  return printReplay(found, { pathOf, next, paint: context.paint }, context, request.json);
 };
 
 const versus = async (
   lab: Lab,
   subject: FolderSubject,
   seed: string | undefined,
-  { state }: Desk,
+  { state }: CommandContext,
 ): Promise<number> => {
   const { versus } = await import('../versus/versus.ts');
   const { afterPass } = await import('./map.ts');
@@ -134,65 +136,65 @@ const graft = async (
   lab: Lab,
   subject: FolderSubject,
   request: Request,
-  desk: Desk,
+  context: CommandContext,
 ): Promise<number> => {
   const { graft } = await import('../graft/graft.ts');
-  const others = await othersFor(lab, request, desk);
+  const others = await othersFor(lab, request, context);
   const code = await graft({ lab, subject }, request.words, others);
-  if (code === 0 && subject.name === 'mine') desk.state.update(lab.name, { grafted: true });
+  if (code === 0 && subject.name === 'mine') context.state.update(lab.name, { grafted: true });
   return code;
 };
 
 /** The gate of a phase: every lab so far, then all of its layers in one node. */
-const gate = async (phase: Phase, request: Request, desk: Desk): Promise<number> => {
+const gate = async (phase: Phase, request: Request, context: CommandContext): Promise<number> => {
   const { gate, labsOf, ofWord } = await import('./gate.ts');
   const { gradeOnce } = await import('./grade-lab.ts');
   const { openGrader } = await import('./verdict/open-grader.ts');
   const graded: Graded[] = [];
   for (const lab of labsOf(phase)) {
     const of = ofWord(request.of, lab);
-    const grading = await gradingOf(lab, { ...request, of }, desk);
+    const grading = gradingOf(lab, { ...request, of }, context);
     const subject = withFolder(grading.subject, 'gate');
     const grader = await openGrader(grading);
     try {
-      graded.push({ lab, subject, result: await gradeOnce(grader, grading, desk) });
+      graded.push({ lab, subject, result: await gradeOnce(grader, grading, context) });
     } finally {
       await grader.close();
     }
   }
-  return gate(phase, graded, desk, request.json);
+  return gate(phase, graded, context, request.json);
 };
 
 /** Everything that is done to one lab. */
-const performOn = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+const performOn = async (lab: Lab, request: Request, context: CommandContext): Promise<number> => {
   const { action, of, check } = request;
-  const subject = (): Subject => subjectOf(desk.places, lab, of);
+  const subject = (): Subject => subjectOf(context.places, lab, of);
   switch (action) {
     case 'reset':
-      return (await import('./files.ts')).reset(lab, desk);
+      return (await import('./files.ts')).reset(lab, context);
     case 'undo':
-      return (await import('./files.ts')).undo(lab, desk);
+      return (await import('./files.ts')).undo(lab, context);
     case 'diff':
-      return (await import('./diff.ts')).diff(lab, withFolder(subject(), action), desk);
+      return (await import('./diff.ts')).diff(lab, withFolder(subject(), action), context);
     case 'hint':
-      return (await import('./hints.ts')).hint(lab, check, desk);
+      return (await import('./hints.ts')).hint(lab, check, context);
     case 'play':
-      return (await import('./play.ts')).play(lab, request, desk);
+      return (await import('./play.ts')).play(lab, request, context);
     case 'case': {
       const { showCase } = await import('./case.ts');
-      const grading = await gradingOf(lab, request, desk);
-      const changed = grading.subject.name === 'mine' && changeNote(desk, lab, grading.ownSeed);
-      if (changed) desk.note(changed);
-      return showCase(grading, request, desk);
+      const grading = gradingOf(lab, request, context);
+      const changed = grading.subject.name === 'mine' && changeNote(context, lab, grading.ownSeed);
+      if (changed) context.note(changed);
+      return showCase(grading, request, context);
     }
     case 'give-up':
-      return (await import('./hints.ts')).giveUp(lab, desk);
+      return (await import('./hints.ts')).giveUp(lab, context);
     case 'versus':
-      return versus(lab, withFolder(subject(), action), request.seed, desk);
+      return versus(lab, withFolder(subject(), action), request.seed, context);
     case 'graft':
-      return graft(lab, withFolder(subject(), action), request, desk);
+      return graft(lab, withFolder(subject(), action), request, context);
     default:
-      return grade(lab, request, desk);
+      return grade(lab, request, context);
   }
 };
 
@@ -200,16 +202,16 @@ const performOn = async (lab: Lab, request: Request, desk: Desk): Promise<number
 const ASKING: readonly Action[] = ['grade', 'watch', 'case', 'gate', 'replay'];
 
 /** Does it, and gives the exit code. */
-export const perform = async (request: Request, desk: Desk): Promise<number> => {
+export const perform = async (request: Request, context: CommandContext): Promise<number> => {
   const { action, lab, phase, json, of, as } = request;
-  if (action === 'help') return help(desk);
-  if (action === 'name') return (await import('./name.ts')).name(request.name!, desk);
+  if (action === 'help') return help(context);
+  if (action === 'name') return (await import('./name.ts')).name(request.name!, context);
   if (ASKING.includes(action) && of === undefined && as === undefined) {
-    for (const line of classNotes(desk).flatMap((note) => hanging('', note))) desk.note(line);
+    for (const line of classNotes(context).flatMap((note) => hanging('', note))) context.note(line);
   }
-  if (action === 'replay') return replay(request, desk);
-  if (phase) return gate(phase, request, desk);
-  if (action === 'capstone') return (await import('./capstone.ts')).capstone(request, desk);
-  if (action === 'map' || lab === undefined) return (await import('./map.ts')).map(desk, json);
-  return performOn(lab, request, desk);
+  if (action === 'replay') return replay(request, context);
+  if (phase) return gate(phase, request, context);
+  if (action === 'capstone') return (await import('./capstone.ts')).capstone(request, context);
+  if (action === 'map' || lab === undefined) return (await import('./map.ts')).map(context, json);
+  return performOn(lab, request, context);
 };

@@ -16,14 +16,14 @@ import { drawFor, type Source } from '../grading/target.ts';
 import { readToken } from '../grading/token.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { foundIn } from '../gossip-world/recording.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
-import { whereText } from './verdict/feedback.ts';
+import { whereText } from '../naming.ts';
 import type { Grading } from './verdict/grader.ts';
 import { openGrader, sourceOf } from './verdict/open-grader.ts';
 import { gradeOnce, linesOf } from './grade-lab.ts';
-import type { Form } from './request.ts';
+import type { Form } from './grammar.ts';
 
 /** How it is drawn, and where a page is written. */
 interface Wish {
@@ -119,7 +119,7 @@ const LABELS: { readonly [subject: string]: string } = {
 const takesOf = async (
   scene: Scene,
   grading: Grading,
-  { note }: Desk,
+  { note }: CommandContext,
 ): Promise<readonly Take[]> => {
   const { name, folder } = grading.subject;
   const [reference, own] = await Promise.all([
@@ -143,7 +143,7 @@ export const drawPage = async (
   name: string,
   takes: readonly Take[],
   to: string | undefined,
-  { say, places }: Desk,
+  { say, places }: CommandContext,
 ): Promise<void> => {
   const file = await showPage(name, takes, { to, open: to === undefined });
   say(...field('page', shown(places, file)));
@@ -154,36 +154,40 @@ export const draw = async (
   scene: Scene,
   grading: Grading,
   { form, to }: Wish,
-  desk: Desk,
+  context: CommandContext,
 ): Promise<boolean> => {
   if (form === 'html') {
-    const takes = await takesOf(scene, grading, desk);
-    await drawPage(`lab-${scene.check.id}`, takes, to, desk);
+    const takes = await takesOf(scene, grading, context);
+    await drawPage(`lab-${scene.check.id}`, takes, to, context);
     const isWhole = takes.length > 1 || grading.subject.folder === undefined;
     return isWhole && takes[0]!.recording.finding === undefined;
   }
   const recording = await record(scene, grading);
   if (form === 'text') {
     const { textOf } = await import('#reference/picture/text.ts');
-    desk.say(textOf(recording).trimEnd());
+    context.say(textOf(recording).trimEnd());
   } else {
     const { mermaidOf } = await import('#reference/picture/mermaid.ts');
-    desk.say(mermaidOf(recording).trimEnd());
+    context.say(mermaidOf(recording).trimEnd());
   }
   return recording.finding === undefined;
 };
 
 /** Grades, and draws a run; a page comes with the usual words. The exit code is that of the result. */
-export const drawGraded = async (grading: Grading, wish: Wish, desk: Desk): Promise<number> => {
+export const drawGraded = async (
+  grading: Grading,
+  wish: Wish,
+  context: CommandContext,
+): Promise<number> => {
   const { form, to } = wish;
   if (to !== undefined) await checkPlace(to);
   const grader = await openGrader(grading);
   try {
-    const result = await gradeOnce(grader, grading, desk);
-    const lines = form === 'html' ? linesOf(grading, result, desk, false) : [];
-    if (lines.length > 0) desk.say(...lines.slice(0, -1));
-    await draw(await sceneOf(result, grading), grading, wish, desk);
-    if (lines.length > 0) desk.say(...lines.slice(-1));
+    const result = await gradeOnce(grader, grading, context);
+    const lines = form === 'html' ? linesOf(grading, result, context, false) : [];
+    if (lines.length > 0) context.say(...lines.slice(0, -1));
+    await draw(await sceneOf(result, grading), grading, wish, context);
+    if (lines.length > 0) context.say(...lines.slice(-1));
     return exitCodeOf(result);
   } finally {
     await grader.close();

@@ -5,23 +5,27 @@ import { play as playIn } from '../play/play.ts';
 import { beginningOf } from '../gossip-world/own.ts';
 import type { Schedule } from '../gossip-world/draw.ts';
 import { gradingOf, withFolder } from './asked.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
 import { sceneOfToken } from './picture.ts';
 import type { Request } from './request.ts';
 
 /** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */
-export const play = async (lab: Lab, request: Request, desk: Desk): Promise<number> => {
+export const play = async (
+  lab: Lab,
+  request: Request,
+  context: CommandContext,
+): Promise<number> => {
   const { own } = await lab.checkpoint();
   if (!own) throw new Fault('usage', `lab ${lab.number} has no nodes to play with; lab 07 has`);
-  const grading = await gradingOf(lab, request, desk);
+  const grading = gradingOf(lab, request, context);
   const subject = withFolder(grading.subject, 'play');
-  const restored = subject.name === 'mine' ? restoreMissing(desk.places, lab) : undefined;
-  if (restored !== undefined) desk.note(restored);
-  if (request.token === undefined) return playIn({ lab, subject, desk });
+  const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
+  if (restored !== undefined) context.note(restored);
+  if (request.token === undefined) return playIn({ lab, subject, context });
   const { check, input } = await sceneOfToken(request.token, grading);
   const schedule = input as Schedule;
   // The ending of an own schedule is added to whatever is played.
   const { names, steps } = check === own.check ? schedule : beginningOf(schedule);
-  return playIn({ lab, subject, desk, names, steps });
+  return playIn({ lab, subject, context, names, steps });
 };

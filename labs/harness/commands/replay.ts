@@ -3,19 +3,13 @@ import { asWritten } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import type { TraceLine } from '#checkpoint';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
-import type { Desk } from '../context/context.ts';
-import {
-  eventLines,
-  findingLines,
-  inputLines,
-  paintVerdict,
-  whereText,
-  WORDS,
-} from './verdict/feedback.ts';
+import type { CommandContext } from '../context/context.ts';
+import { whereText } from '../naming.ts';
+import { eventLines, findingLines, inputLines, paintVerdict, WORDS } from './verdict/feedback.ts';
 import { field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { reasonOf } from './reason.ts';
 
-export interface ReplayContext {
+export interface ReplayOptions {
   readonly pathOf: (file: string) => string;
   readonly next: string;
   readonly paint: Paint;
@@ -65,7 +59,7 @@ const withoutLoops = (events: readonly TraceLine[]): readonly TraceLine[] => {
 };
 
 /** A replay in lines: the law, the events in order, what was seen and why it is wrong. */
-export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayContext): string[] => {
+export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptions): string[] => {
   const {
     check,
     law,
@@ -109,12 +103,12 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayConte
 /** Prints it; the exit code is that of its verdict. */
 export const printReplay = (
   replay: Replay,
-  context: ReplayContext,
-  { say }: Desk,
+  options: ReplayOptions,
+  { say }: CommandContext,
   json: boolean,
 ): number => {
   if (json) printJson(replay, say, 2);
-  else say(...replayLines(replay, context));
+  else say(...replayLines(replay, options));
   giveReason(reasonOf({ checks: [{ ...replay, id: replay.check }] }));
   return exitCodeOf({ checks: [replay] });
 };

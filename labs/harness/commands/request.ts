@@ -1,112 +1,9 @@
-/** What `npm run lab ...` was told, in words: the lab, what to do with it, and how. */
+/** Reads the words after `npm run lab` into a request, by the tables of `grammar.ts`, or refuses them with a reason. */
 import { Fault } from '#contracts/faults.ts';
-import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
-import { nearest, readWords, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
+import { wantsJson } from '#reference/terminal/envelope.ts';
+import { nearest, readWords, type ParsedArgs } from '#reference/terminal/words.ts';
 import { LABS, PHASES, findLab, type Lab, type Phase } from '#labs/catalog.ts';
-
-/** Every word of the command. */
-export const optionSpec: OptionSpec = {
-  watch: { summary: 'grades again at every save, the red check first' },
-  hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
-  case: {
-    summary:
-      'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
-  },
-  diff: {
-    summary:
-      'compares your files with the stub; after a pass or give-up with the solution, if this kit has it',
-  },
-  reset: { summary: 'puts the stub back, and keeps a copy of your files for undo' },
-  undo: { summary: 'takes back the last reset, or the last undo' },
-  'give-up': {
-    summary: 'lets diff show the solution, if this kit has it; the map then shows "gave up"',
-  },
-  debug: { summary: 'grades under the Node.js inspector, without time limits' },
-  versus: { summary: 'runs your layer next to the reference, up to the first difference' },
-  graft: { summary: 'runs a real node with your layer in it, among reference nodes' },
-  gate: {
-    value: 'NUMBER',
-    summary: 'grades all labs up to the end of a phase, then one node with those layers',
-  },
-  capstone: {
-    summary: 'runs a node made of your layers among reference nodes: simulated, then over QUIC',
-  },
-  replay: { value: 'TOKEN', summary: 'shows a failing run again, step by step' },
-  play: {
-    summary:
-      'runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
-  },
-  html: { summary: 'shows the failing run as a picture in the browser; also with `replay TOKEN`' },
-  to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
-  text: { summary: 'prints the failing run as lines of text' },
-  mermaid: { summary: 'prints the failing run as a Mermaid diagram' },
-  of: { value: 'PATH', summary: 'grades that folder instead, or `solution`, or `reference`' },
-  as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
-  with: {
-    value: 'mine',
-    summary: 'also uses your other layers; `capstone with gossip,ledger`: exactly these layers',
-  },
-  without: { value: 'LAYERS', summary: 'with `capstone`: uses the reference for these layers' },
-  seed: {
-    value: 'TEXT',
-    summary: 'tries other random inputs; the questions for answers.ts stay the same',
-  },
-  name: { value: 'NAME', summary: 'sets your name in a class; your questions depend on it' },
-  json: { summary: 'prints the result as JSON' },
-  envelope,
-  help: { summary: 'these lines' },
-};
-
-/** A run as a picture: a page, lines of text, a mermaid diagram. */
-const FORMS = ['html', 'text', 'mermaid'] as const;
-export type Form = (typeof FORMS)[number];
-
-/** What there is to do; `grade` and `map` are what is done when no other is named. */
-export type Action =
-  | 'map'
-  | 'grade'
-  | 'watch'
-  | 'hint'
-  | 'case'
-  | 'diff'
-  | 'reset'
-  | 'undo'
-  | 'give-up'
-  | 'debug'
-  | 'versus'
-  | 'graft'
-  | 'gate'
-  | 'capstone'
-  | 'replay'
-  | 'play'
-  | 'name'
-  | 'help';
-
-/** The words that go with each action. `envelope` goes wherever `json` does. */
-const GO_WITH: { readonly [Name in Action]: readonly string[] } = {
-  map: ['json'],
-  grade: ['of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'],
-  watch: ['of', 'as', 'with', 'seed'],
-  hint: [],
-  case: ['of', 'as', 'html', 'to'],
-  diff: ['of'],
-  reset: [],
-  undo: [],
-  'give-up': [],
-  debug: ['of', 'as', 'with', 'seed', 'json'],
-  versus: ['of', 'seed'],
-  graft: ['of', 'with'],
-  gate: ['of', 'as', 'json'],
-  capstone: ['of', 'with', 'without', 'seed', 'json'],
-  replay: ['of', 'as', 'json', 'play', ...FORMS, 'to'],
-  play: ['of'],
-  name: [],
-  help: [],
-};
-
-const ACTIONS = Object.keys(optionSpec).filter((word): word is Action =>
-  Object.hasOwn(GO_WITH, word),
-);
+import { ACTIONS, FORMS, optionSpec, type Action, type Form } from './grammar.ts';
 
 export interface Request {
   readonly action: Action;
@@ -140,6 +37,13 @@ export interface Request {
   readonly words: readonly string[];
 }
 
+type Values = ParsedArgs['values'];
+
+/** The actions that are words of the command, in the order of the help. */
+const TYPED_ACTIONS = Object.keys(optionSpec).filter((word): word is Action =>
+  Object.hasOwn(ACTIONS, word),
+);
+
 const usage = (message: string): Fault => new Fault('usage', message);
 
 /** By its number, its name, or the layer that it builds. */
@@ -156,6 +60,22 @@ const labNamed = (name: string): Lab => {
       ? `"${name}" means nothing here; did you mean "${meant}"?`
       : `this kit has no lab "${name}"; it has ${known}`,
   );
+};
+
+/** Labs by their layers or numbers: `gossip,05`. */
+const labsNamed = (word: string, names: string): readonly Lab[] =>
+  names.split(',').map((name) => {
+    const lab = labOf(name);
+    if (lab) return lab;
+    throw usage(`${word}: "${name}" is not one of ${LABS.map(({ layer }) => layer).join(', ')}`);
+  });
+
+const phaseNamed = (name: string): Phase => {
+  const withGate = PHASES.filter(({ gate }) => gate !== undefined);
+  const phase = withGate.find(({ number }) => String(number) === name.replace(/^0/, ''));
+  if (phase) return phase;
+  const known = withGate.map(({ number, name }) => `${number} (${name})`).join(', ');
+  throw usage(`this kit has no gate "${name}"; it has ${known}`);
 };
 
 /** `graft` passes on what follows it, but for `of PATH` and `with mine`. */
@@ -181,119 +101,134 @@ const joinNames = (typed: readonly string[]): readonly string[] => {
   return name.length < 2 ? typed : typed.toSpliced(at, name.length, name.join(' '));
 };
 
+const isCheck = (word: string): boolean => /^\d{1,2}\.\d+$/.test(word);
+
+/** `7.4` is `07.4`, as `7` is `07`. */
+const checkId = (word: string): string => (word.indexOf('.') === 1 ? `0${word}` : word);
+
+/** How many operands are read: a lab, a check if one is typed, or as many as a typed action allows. */
+const operandsMaxOf = (typed: readonly string[]): number => {
+  const actions = TYPED_ACTIONS.filter((action) => typed.includes(action));
+  const allowed = actions.map((action) => ACTIONS[action].operandsMax ?? 0);
+  return Math.max(typed.some(isCheck) ? 2 : 1, ...allowed);
+};
+
 const actionOf = ({ values, rest }: ParsedArgs): Action => {
-  const said = ACTIONS.filter((word) => values.has(word));
-  if (said.includes('help')) return 'help';
-  if (said.join() === 'replay,play') return 'replay';
-  if (said.length > 1)
-    throw usage(`"${said[0]}" and "${said[1]}" are two commands: type only one of them`);
-  return said[0] ?? (rest.length === 0 ? 'map' : 'grade');
+  const typed = TYPED_ACTIONS.filter((word) => values.has(word));
+  if (typed.includes('help')) return 'help';
+  if (typed.join() === 'replay,play') return 'replay';
+  if (typed.length > 1)
+    throw usage(`"${typed[0]}" and "${typed[1]}" are two commands: type only one of them`);
+  return typed[0] ?? (rest.length === 0 ? 'map' : 'grade');
 };
-
-const phaseNamed = (name: string): Phase => {
-  const withGate = PHASES.filter(({ gate }) => gate !== undefined);
-  const phase = withGate.find(({ number }) => String(number) === name.replace(/^0/, ''));
-  if (phase) return phase;
-  const known = withGate.map(({ number, name }) => `${number} (${name})`).join(', ');
-  throw usage(`this kit has no gate "${name}"; it has ${known}`);
-};
-
-/** Labs by their layers or numbers: `gossip,05`. */
-const labsNamed = (word: string, names: string): readonly Lab[] =>
-  names.split(',').map((name) => {
-    const lab = labOf(name);
-    if (lab) return lab;
-    throw usage(`${word}: "${name}" is not one of ${LABS.map(({ layer }) => layer).join(', ')}`);
-  });
 
 /** What to type in place of a word that the capstone does not have. */
-const capstoneHelp = (word: string, values: ParsedArgs['values']): string => {
+const capstoneHelp = (word: string, values: Values): string => {
   const list = values.get('with') ?? values.get('without');
   if (list?.endsWith(',')) return `write the layers without spaces: ${list}${word}`;
-  const meant = nearest(word, GO_WITH.capstone);
+  const meant = nearest(word, ACTIONS.capstone.words);
   if (meant !== undefined) return `"${word}" means nothing here; did you mean "${meant}"?`;
   const layer = findLab(word)?.layer ?? word;
   return `the capstone is about several layers: type capstone with ${layer}`;
 };
 
-/** What can be done to one check. */
-const OF_ONE_CHECK: readonly Action[] = ['grade', 'watch', 'hint', 'case', 'debug'];
+/** The lab that the operands name, or else the lab of the check. */
+const labIn = (
+  action: Action,
+  [name, extra]: readonly string[],
+  check: string | undefined,
+): Lab | undefined => {
+  if (name === undefined) return check === undefined ? undefined : labNamed(check.slice(0, 2));
+  if (extra !== undefined) {
+    if (isCheck(extra)) throw usage(`"${action}" is not about one check: leave out ${extra}`);
+    const { number } = findLab(name) ?? LABS[0]!;
+    throw usage(`"${extra}" is not a check: a check looks like ${number}.4`);
+  }
+  const lab = labNamed(name);
+  if (check !== undefined && !check.startsWith(`${lab.number}.`)) {
+    throw usage(`check ${check} does not belong to lab ${lab.number}`);
+  }
+  return lab;
+};
 
-/** `7.4` is `07.4`, as `7` is `07`. */
-const CHECK = /^\d{1,2}\.\d+$/;
+/** The check may stand anywhere among the operands. Of the others, the first is the lab and the second the node. */
+const readOperands = (
+  action: Action,
+  { values, rest }: ParsedArgs,
+): Pick<Request, 'lab' | 'check' | 'who'> => {
+  if (action === 'capstone' && rest.length > 0) throw usage(capstoneHelp(rest[0]!, values));
+  const { takes } = ACTIONS[action];
+  const typedCheck = takes.includes('check?') ? rest.find(isCheck) : undefined;
+  if (typedCheck === undefined) {
+    return { lab: labIn(action, rest, undefined), check: undefined, who: undefined };
+  }
+  const check = checkId(typedCheck);
+  const names = rest.filter((word) => word !== typedCheck);
+  const [who] = takes.includes('node?') ? names.splice(1, 1) : [];
+  return { lab: labIn(action, names, check), check, who };
+};
+
+const needsLab = (word: string): Fault =>
+  usage(`"${word}" needs a lab: type ${LABS[0]!.number} ${word}`);
+
+/** Refuses what the action does not take, and the lack of a lab that it needs. */
+const refuseUnfit = (action: Action, lab: Lab | undefined, values: Values): void => {
+  const { takes, words, whyNoLab } = ACTIONS[action];
+  for (const word of values.keys()) {
+    if (word === action || words.includes(word === 'envelope' ? 'json' : word)) continue;
+    throw action === 'map' ? needsLab(word) : usage(`"${word}" does not go with "${action}"`);
+  }
+  if (lab && whyNoLab !== undefined) throw usage(`${whyNoLab}: leave out the lab`);
+  if (!lab && takes.includes('lab')) throw needsLab(action);
+};
+
+/** Refuses two kinds of output at once, and a file for any output but a page. */
+const readForm = (values: Values): Form | undefined => {
+  const outputs = [...FORMS, values.has('json') ? 'json' : 'envelope', 'play'];
+  const [output, other] = outputs.filter((word) => values.has(word));
+  if (other !== undefined) throw usage(`use "${output}" or "${other}", not both`);
+  if (values.has('to') && output !== 'html') {
+    throw usage('"to" names the file of a page: type html to FILE');
+  }
+  return FORMS.find((form) => form === output);
+};
+
+/** The list of layers after `with`, which only the capstone takes. `with mine` is no list. */
+const layersAfterWith = (action: Action, values: Values): string | undefined => {
+  const value = values.get('with');
+  if (value === undefined) return undefined;
+  if (value !== 'mine' && action !== 'capstone') throw usage(`with: expected mine, got ${value}`);
+  if (values.has('without')) throw usage('use "with" or "without", not both');
+  return value === 'mine' ? undefined : value;
+};
 
 /** Reads what was typed after `npm run lab`. Throws Fault `usage`. */
 export const readRequest = (typed: readonly string[]): Request => {
-  const [before, words] = splitGraft(typed);
-  const own = joinNames(before);
-  const isOfTwo = own.includes('capstone') || own.some((word) => CHECK.test(word));
-  const restMax = own.includes('case') ? 3 : isOfTwo ? 2 : 1;
-  const args = readWords(own, optionSpec, restMax);
-  const { values, rest } = args;
+  const [beforeGraft, words] = splitGraft(typed);
+  const own = joinNames(beforeGraft);
+  const args = readWords(own, optionSpec, operandsMaxOf(own));
+  const { values } = args;
   const action = actionOf(args);
-  const typedCheck = OF_ONE_CHECK.includes(action)
-    ? rest.find((word) => CHECK.test(word))
-    : undefined;
-  const check = typedCheck?.padStart(typedCheck.length + 2 - typedCheck.indexOf('.'), '0');
-  const names = rest.filter((word) => word !== typedCheck);
-  if (action === 'capstone' && names.length > 0) throw usage(capstoneHelp(names[0]!, values));
-  const who = action === 'case' && check !== undefined ? names.splice(1, 1)[0] : undefined;
-  if (names.length > 1) {
-    if (CHECK.test(names[1]!))
-      throw usage(`"${action}" is not about one check: leave out ${names[1]}`);
-    const number = findLab(names[0]!)?.number ?? LABS[0]!.number;
-    throw usage(`"${names[1]}" is not a check: a check looks like ${number}.4`);
-  }
-  const name = names[0] ?? check?.slice(0, 2);
-  const lab = name === undefined ? undefined : labNamed(name);
-  if (check !== undefined && lab && !check.startsWith(`${lab.number}.`)) {
-    throw usage(`check ${check} does not belong to lab ${lab.number}`);
-  }
-  const unfit = [...values.keys()].find(
-    (word) => word !== action && !GO_WITH[action].includes(word === 'envelope' ? 'json' : word),
-  );
-  if (unfit !== undefined && action !== 'help') {
-    if (action === 'map') throw usage(`"${unfit}" needs a lab: type ${LABS[0]!.number} ${unfit}`);
-    throw usage(`"${unfit}" does not go with "${action}"`);
-  }
-  if (lab && action === 'name') throw usage('your name is the same in all labs: leave out the lab');
-  if (lab && action === 'gate') throw usage('a gate is about all labs so far: leave out the lab');
-  if (
-    lab === undefined &&
-    !['map', 'gate', 'capstone', 'replay', 'name', 'help'].includes(action)
-  ) {
-    throw usage(`"${action}" needs a lab: type ${LABS[0]!.number} ${action}`);
-  }
-  const json = values.has('json') ? 'json' : 'envelope';
-  const [form, ...otherForms] = [...FORMS, json, 'play'].filter((word) => values.has(word));
-  if (otherForms.length > 0) throw usage(`use "${form}" or "${otherForms[0]}", not both`);
-  if (values.has('to') && form !== 'html')
-    throw usage('"to" names the file of a page: type html to FILE');
-  const mine = values.get('with');
-  const without = values.get('without');
-  const isCapstone = action === 'capstone';
-  if (!isCapstone && mine !== undefined && mine !== 'mine') {
-    throw usage(`with: expected mine, got ${mine}`);
-  }
-  if (mine !== undefined && without !== undefined) throw usage('use "with" or "without", not both');
+  const operands = readOperands(action, args);
+  refuseUnfit(action, operands.lab, values);
+  const form = readForm(values);
+  const only = layersAfterWith(action, values);
+  const [gate, without] = [values.get('gate'), values.get('without')];
   return {
     action,
-    lab,
-    check,
-    who,
+    ...operands,
     of: values.get('of'),
     as: values.get('as'),
     name: values.get('name'),
     seed: values.get('seed'),
     token: values.get('replay'),
-    form: FORMS.find((each) => each === form),
+    form,
     to: values.get('to'),
     isPlayed: values.has('play'),
-    phase: values.has('gate') ? phaseNamed(values.get('gate')!) : undefined,
+    phase: gate === undefined ? undefined : phaseNamed(gate),
     json: wantsJson(args),
-    withMine: mine === 'mine',
-    // `capstone with mine` is what the capstone does anyway.
-    only: isCapstone && mine !== undefined && mine !== 'mine' ? labsNamed('with', mine) : undefined,
+    withMine: values.get('with') === 'mine',
+    only: only === undefined ? undefined : labsNamed('with', only),
     without: without === undefined ? [] : labsNamed('without', without),
     words,
   };

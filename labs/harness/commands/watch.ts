@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CheckResult } from '../grading/result.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { shown } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
 import { restoreMissing } from './files.ts';
@@ -25,11 +25,15 @@ const untilThere = async (folder: string, files: readonly string[]): Promise<voi
 };
 
 /** Prints the parts of one report. The first part replaces the last report, and has `head` above it. */
-const openReport = (desk: Desk, head: () => string, isFirst: boolean): Desk['say'] => {
+const openReport = (
+  context: CommandContext,
+  head: () => string,
+  isFirst: boolean,
+): CommandContext['say'] => {
   let isBegun = false;
   return (...lines) => {
-    if (!isBegun && !isFirst) desk.clear();
-    desk.say(...(isBegun ? [] : [desk.paint.faint(head())]), ...lines);
+    if (!isBegun && !isFirst) context.clear();
+    context.say(...(isBegun ? [] : [context.paint.faint(head())]), ...lines);
     isBegun = true;
   };
 };
@@ -40,42 +44,42 @@ const openReport = (desk: Desk, head: () => string, isFirst: boolean): Desk['say
  */
 export const watch = async (
   grading: Grading & { readonly subject: { readonly folder: string } },
-  desk: Desk,
+  context: CommandContext,
   open: OpenGrader,
 ): Promise<never> => {
   const { lab, subject } = grading;
   const { folder } = subject;
   const grader = await open(grading);
   let saved = new AbortController();
-  const restored = subject.name === 'mine' ? restoreMissing(desk.places, lab) : undefined;
+  const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
   const notes = restored === undefined ? [] : [restored];
-  const following = watchFolder(folder, () => saved.abort(), desk.note);
-  const head = (): string => `${shown(desk.places, folder)}: ${following.how()}; Ctrl-C ends it`;
-  const noting: Desk = { ...desk, note: (line) => notes.push(line) };
+  const following = watchFolder(folder, () => saved.abort(), context.note);
+  const head = (): string => `${shown(context.places, folder)}: ${following.how()}; Ctrl-C ends it`;
+  const noting: CommandContext = { ...context, note: (line) => notes.push(line) };
   let types: TypeCheck | undefined;
   /** The check that the last report showed in full. */
   let red: string | undefined;
 
-  const gradeAndSay = async (say: Desk['say'], signal: AbortSignal): Promise<void> => {
+  const gradeAndSay = async (say: CommandContext['say'], signal: AbortSignal): Promise<void> => {
     const onResult = (check: CheckResult): void => {
       if (signal.aborted || UNTRIED.includes(check.verdict)) return;
-      say(...firstLines(check, desk.paint));
+      say(...firstLines(check, context.paint));
     };
     const first = red !== undefined && { first: { check: red, onResult } };
     const result = await gradeOnce(grader, grading, noting, { signal, ...first });
-    say(...notes.splice(0), ...linesOf(grading, result, desk, true));
+    say(...notes.splice(0), ...linesOf(grading, result, context, true));
     if (!result.problem) red = firstOpen(result.checks)?.id;
     grader.prepare();
     types = typesBeside(grading, result, true);
     void types?.problem.then((problem) => {
-      if (problem) desk.say(...typeLines(problem, subject.pathOf, desk.paint));
+      if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint));
     });
   };
 
   try {
     for (let isFirst = true; ; isFirst = false) {
       const { signal } = saved;
-      await gradeAndSay(openReport(desk, head, isFirst), signal).catch((error: unknown) => {
+      await gradeAndSay(openReport(context, head, isFirst), signal).catch((error: unknown) => {
         if (error !== signal.reason) throw error;
       });
       if (!signal.aborted) await once(signal, 'abort');

@@ -2,10 +2,10 @@
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { mineOf } from '../context/places.ts';
-import { standingOf } from './map.ts';
+import { statusOf } from './map.ts';
 
 /** Every layer of a node. */
 export const NODE = Object.keys(referenceLayers);
@@ -14,13 +14,13 @@ export const NODE = Object.keys(referenceLayers);
 export const othersOf = (
   lab: Lab,
   layers: readonly string[],
-  { places, state }: Desk,
+  { places, state }: CommandContext,
 ): readonly Naming[] =>
   LABS.filter(
     (other) =>
       other !== lab &&
       layers.includes(other.layer) &&
-      standingOf(state.progress(other.name)) === 'yours',
+      statusOf(state.progress(other.name)) === 'yours',
   ).map((other) => ({ lab: other, subject: mineOf(places, other) }));
 
 /** Whose these layers are, beside the one that is graded. */

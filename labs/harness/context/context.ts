@@ -1,15 +1,15 @@
-/** What every command is given: where things are, what is remembered, and a way to say something. */
+/** What every command is given: the paths, the stored progress, and the terminal. */
 import type { Paint } from './layout.ts';
 import type { Places } from './places.ts';
 import type { StateFile } from './state.ts';
 
-export interface Desk {
+export interface CommandContext {
   readonly places: Places;
   readonly state: StateFile;
   readonly paint: Paint;
-  /** Lines for whoever asked; standard output. */
+  /** Prints lines on standard output. */
   say(...lines: readonly string[]): void;
-  /** What is worth knowing beside the answer; standard error where the answer is JSON. */
+  /** Prints a remark next to the answer: on standard error if the answer is data, such as JSON. */
   note(line: string): void;
   /** Empties the screen, where there is one. */
   clear(): void;

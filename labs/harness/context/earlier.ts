@@ -1,6 +1,6 @@
 /**
- * Learners who began with 5a07bab wrote in the lab's own folder, next to the kit's files. The files that they
- * left there move to their folder of today.
+ * With the first release, learners wrote in the lab's own folder, next to the kit's files. The files that they left
+ * there move to the learner's folder.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,7 +3,7 @@
  * person looks on. Colour repeats what the words say; without it nothing is lost.
  */
 import { Chalk, supportsColor } from 'chalk';
-import { printable } from '#reference/terminal/text.ts';
+import { counted as countedWith, printable } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 
 type Environment = { readonly [name: string]: string | undefined };
@@ -134,17 +134,20 @@ export const hanging = (
   );
 };
 
-/** A named line of a report: `     saw       {ann 2}`. */
+/** A named line of a report: `     saw       {ann 2}`. It is never wrapped, so a path or a command can be copied. */
+export const fieldLine = (name: string, text: string): string =>
+  `     ${name}`.padEnd(FIELD_COLUMN) + text;
+
+/** The same, wrapped. */
 export const field = (name: string, text: string, linesMax?: number): string[] =>
-  hanging(`     ${name}`.padEnd(FIELD_COLUMN), text, linesMax);
+  hanging(fieldLine(name, ''), text, linesMax);
 
 /** The last line of every output: one command. */
-export const nextLine = (command: string): string =>
-  `     ${'next'.padEnd(10)}${commandsHere(command)}`;
+export const nextLine = (command: string): string => fieldLine('next', commandsHere(command));
 
 /** `1 check`, `2 checks`. */
 export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count} ${count === 1 ? one : many}`;
+  countedWith(count, one, many);
 
 /** `ann, ben and yours`. */
 export const listed = (names: readonly string[]): string =>

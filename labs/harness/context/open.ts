@@ -1,12 +1,12 @@
-/** The desk of a command that was typed in this process. */
+/** The context of a command that was typed in this process. */
 import { isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { createStateFile } from './state.ts';
-import type { Desk } from './context.ts';
+import type { CommandContext } from './context.ts';
 import { fitTerminal, paintFor } from './layout.ts';
 import { placesFor } from './places.ts';
 
 /** @param isData standard output is for a program: notes go elsewhere */
-export const openDesk = (isData: boolean): Desk => {
+export const openContext = (isData: boolean): CommandContext => {
   const places = placesFor(process.env);
   fitTerminal(process.stdout, process.env);
   const note = (line: string): void => {

@@ -6,14 +6,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '../../catalog.ts';
-import {
-  CLASS_FILE,
-  classFileIn,
-  isOfClass,
-  questionsSeed,
-  type ClassFile,
-} from '../class/class-file.ts';
-import type { Desk } from './context.ts';
+import { CLASS_FILE, classFileIn, isOfClass, questionsSeed, type ClassFile } from './class-file.ts';
+import type { CommandContext } from './context.ts';
 import { isSameFile } from './folder.ts';
 import type { Places } from './places.ts';
 import { seedIn } from './seed.ts';
@@ -23,7 +17,7 @@ export const classIn = ({ classFolders }: Places): ClassFile | undefined =>
   classFileIn(classFolders);
 
 /** The seed of a student's questions. Throws Fault `usage` if there is no class file, or a damaged one. */
-export const seedOfStudent = ({ places }: Pick<Desk, 'places'>, name: string): string => {
+export const seedOfStudent = ({ places }: Pick<CommandContext, 'places'>, name: string): string => {
   const classFile = classIn(places);
   if (classFile) return questionsSeed(classFile, name);
   throw new Fault(
@@ -34,9 +28,9 @@ export const seedOfStudent = ({ places }: Pick<Desk, 'places'>, name: string): s
 
 /**
  * The class of this learner; undefined without a class file. A damaged one counts as none: `classNotes` names the fault, and
- * until it is mended the questions stay as they are.
+ * until it is fixed the questions stay as they are.
  */
-export const classOf = ({ places }: Pick<Desk, 'places'>): ClassFile | undefined => {
+export const classOf = ({ places }: Pick<CommandContext, 'places'>): ClassFile | undefined => {
   try {
     return classIn(places);
   } catch (error) {
@@ -46,9 +40,9 @@ export const classOf = ({ places }: Pick<Desk, 'places'>): ClassFile | undefined
 };
 
 /** The seed of this learner as a student of a class; undefined without a class, or without a name. */
-export const classSeed = (desk: Desk): string | undefined => {
-  const { student } = desk.state.read();
-  const classFile = student === undefined ? undefined : classOf(desk);
+export const classSeed = (context: CommandContext): string | undefined => {
+  const { student } = context.state.read();
+  const classFile = student === undefined ? undefined : classOf(context);
   return classFile && questionsSeed(classFile, student!);
 };
 
@@ -59,14 +53,14 @@ export interface Questions {
 }
 
 /** The questions of this learner in a lab. */
-export const questionsOf = (desk: Desk, lab: Lab): Questions => {
-  const ownSeed = classSeed(desk);
+export const questionsOf = (context: CommandContext, lab: Lab): Questions => {
+  const ownSeed = classSeed(context);
   if (ownSeed !== undefined) return { ownSeed, of: 'class' };
-  return { ownSeed: seedIn(desk.places.learners(lab)) ?? desk.state.ownSeed(), of: 'own' };
+  return { ownSeed: seedIn(context.places.learners(lab)) ?? context.state.ownSeed(), of: 'own' };
 };
 
 /** What a learner should know before a grading: a class file that cannot be read, or a name that is missing. */
-export const classNotes = ({ places, state }: Desk): string[] => {
+export const classNotes = ({ places, state }: CommandContext): string[] => {
   try {
     const classFile = classIn(places);
     if (!classFile || state.read().student !== undefined) return [];
@@ -81,7 +75,7 @@ export const classNotes = ({ places, state }: Desk): string[] => {
 
 /** A line if the answers in the learner's folder were written for other questions than those of the class. */
 export const changeNote = (
-  { places }: Pick<Desk, 'places'>,
+  { places }: Pick<CommandContext, 'places'>,
   lab: Lab,
   ownSeed: string,
 ): string | undefined => {

@@ -1,11 +1,14 @@
 /**
- * `seed.txt` in a learner's folder: the seed of the questions that `answers.ts` answers. It travels with the
- * code, so the same folder gets the same points on every machine.
+ * A learner's seeds. `seed.txt` in their folder has the seed of the questions that `answers.ts` answers, and the seed
+ * of the random inputs follows from it. The file travels with the code, so the same folder gets the same points on
+ * every machine.
  */
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
-import { isOfClass } from '../class/class-file.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { isOfClass } from './class-file.ts';
 
 export const SEED_FILE = 'seed.txt';
 
@@ -39,3 +42,9 @@ export const keepSeed = (folder: string, seed: string, note: (line: string) => v
     note(`${SEED_FILE} cannot be written: ${messageOf(error)}`);
   }
 };
+
+const SEED_DIGITS = 6;
+
+/** The seed of a lab's random inputs for a learner: the same code gets the same verdict every time. */
+export const seedFor = (ownSeed: string, lab: Lab): string =>
+  createHash('sha256').update(`${ownSeed} ${lab.name}`).digest('hex').slice(0, SEED_DIGITS);

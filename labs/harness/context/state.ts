@@ -9,7 +9,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { PROJECT } from '#start/typed-in-clone.mjs';
-import type { Verdict } from '../grading/result.ts';
+import type { Verdict } from './verdict.ts';
 
 /** Of one lab. */
 export interface Progress {

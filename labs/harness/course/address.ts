@@ -1,19 +1,8 @@
 /** Where npm finds this kit, as the package.json of a project names it. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
-
-interface Manifest {
-  readonly name: string;
-  readonly version: string;
-  readonly dependencies?: { readonly [name: string]: string };
-  readonly devDependencies?: { readonly [name: string]: string };
-}
-
-const manifestIn = (folder: string): Manifest =>
-  JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')) as Manifest;
-
-export const { name: KIT, version: VERSION } = manifestIn(ROOT);
+import { KIT, manifestIn } from '../context/manifest.ts';
 
 export interface Address {
   /** A file, a folder, a repository or a range of versions. */

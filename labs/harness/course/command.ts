@@ -9,8 +9,8 @@ import { nearest } from '#reference/terminal/words.ts';
 import { endWithNpm } from '#start/end-with-npm.mjs';
 import { mapStacks } from '#start/stacks.mjs';
 import { enterWorkingFolder } from '#start/working-folder.mjs';
+import { KIT, VERSION } from '../context/manifest.ts';
 import { print } from '../naming.ts';
-import { KIT, VERSION } from './address.ts';
 import { COMMANDS } from './folder.ts';
 import { newCourse } from './new.ts';
 

@@ -1,6 +1,6 @@
 /** The files of a new course folder: only what a learner owns. The first `npm run lab 07` adds the files of that lab. */
 import { toolVersions } from '../commands/verdict/tools.ts';
-import { KIT } from './address.ts';
+import { KIT } from '../context/manifest.ts';
 
 export const COMMANDS = {
   lab: 'the map of the course; lab 01 begins the first lab',

@@ -8,9 +8,10 @@ import { printLine } from '#reference/terminal/print.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { DISK_FULL } from '#start/system-errors.mjs';
 import { print } from '../naming.ts';
-import { addressOf, KIT, type Address } from './address.ts';
+import { KIT } from '../context/manifest.ts';
+import { addressOf, type Address } from './address.ts';
 import { filesOf } from './folder.ts';
-import { makeFolder } from './make-folder.ts';
+import { makeFolder } from '../context/make-folder.ts';
 
 /** What a folder may hold and still count as empty: a history that was begun, and what macOS writes by itself. */
 const UNSEEN = ['.git', '.DS_Store'];

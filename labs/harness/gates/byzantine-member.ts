@@ -1,6 +1,6 @@
 /**
- * dan: a member with a key and a program of his own, who keeps no rules. He reaches every node, also one that is cut off
- * from ann and ben.
+ * A Byzantine member: it has a valid key, but runs a program of its own that breaks the rules. The stories of the
+ * gates call it dan. It reaches every node, also one that is cut off from ann and ben.
  */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -10,7 +10,7 @@ import { createLiar } from '#reference/sim/adversary/liar.ts';
 import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
 
 /** Amounts are in minor units. */
-export interface Dan {
+export interface ByzantineMember {
   /** dan signs that he owes `to` this amount, whatever his limit is, and sends it to all nodes. */
   overdraw(to: Place, amount: number): void;
   /** dan writes the next entry of `author` and signs it with his own key. He sends it to all nodes. */
@@ -65,7 +65,11 @@ const bodyWith = ({ body }: Entry, amount: number): Entry['body'] => ({
   })),
 });
 
-export const createDan = (cluster: Cluster, place: Place, nodes: readonly Place[]): Dan => {
+export const createByzantineMember = (
+  cluster: Cluster,
+  place: Place,
+  nodes: readonly Place[],
+): ByzantineMember => {
   const network = cluster.cooperative.id;
   const records = referenceLayers.records({ content: referenceLayers.content(), network });
   const settings = readSettings({}).session;

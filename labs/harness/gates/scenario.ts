@@ -44,7 +44,7 @@ interface Outcome {
 }
 
 /** Virtual time for all to agree: several digests. */
-const PATIENCE_MS = 60_000;
+const AGREEMENT_TIMEOUT_MS = 60_000;
 
 const wordsOf = (balances: Balances): string =>
   NAMES.map((name) => `${name} ${balances[name] > 0 ? '+' : ''}${balances[name]}`).join(', ');
@@ -100,7 +100,7 @@ const playActs = async (
   for (const act of acts) {
     const expected = expectedOf(act);
     await act.play(stage);
-    const untilMs = cluster.scheduler.now() + PATIENCE_MS;
+    const untilMs = cluster.scheduler.now() + AGREEMENT_TIMEOUT_MS;
     let seen: Outcome['seen'];
     let isAgreed: boolean;
     do {
@@ -124,7 +124,7 @@ const traceOf = (acts: readonly Act[], outcomes: readonly Outcome[]): readonly T
   outcomes.map(({ atMs, isAgreed }, index) => ({
     atMs,
     text: `${acts[index]!.text}: ${isAgreed ? 'all three agree' : 'they do not agree'}`,
-    ...(!isAgreed && { bad: true, mark: `after ${PATIENCE_MS / 1_000} s` }),
+    ...(!isAgreed && { bad: true, mark: `after ${AGREEMENT_TIMEOUT_MS / 1_000} s` }),
   }));
 
 /** `on yours: 24 entries are missing; on ann and ben: ...` */

@@ -11,7 +11,7 @@ import type { Mailbox } from '#contracts/mailbox.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { RETENTION_DEFAULT } from '#contracts/topics.ts';
 import { CURRENCY, type Cluster } from '#reference/sim/cluster.ts';
-import { createDan } from './byzantine-member.ts';
+import { createByzantineMember } from './byzantine-member.ts';
 
 /** The nodes of a gate, by their places in the cluster. */
 export const NAMES = ['ann', 'ben', 'yours'] as const;
@@ -105,25 +105,25 @@ export const createStage = (
   const placeOf = (name: Name) => cluster.places[NAMES.indexOf(name)]!;
   const nodes = NAMES.map(placeOf);
   const othersThan = (name: Name) => cluster.honest.filter((place) => place !== placeOf(name));
-  const dan = createDan(cluster, cluster.liars[0]!, cluster.honest);
+  const dan = createByzantineMember(cluster, cluster.liars[0]!, cluster.honest);
   const snapshots = new Map<Name, Saved>();
   let folder: string | undefined;
   const folderOfSnapshots = (): string =>
     (folder ??= mkdtempSync(path.join(tmpdir(), 'murmuration-gate-')));
 
   /** A node does one order after the other, as the daemon does what its operator asks for. */
-  const createDesk = (name: Name): Mailbox<Order> =>
+  const createOrderQueue = (name: Name): Mailbox<Order> =>
     layersOf(NAMES.indexOf(name)).mailbox<Order>({
       async handle(order) {
         await placeOf(name).node?.pay({ currency: CURRENCY, ...order });
       },
       ended: () => {},
     });
-  const desks = new Map<Name, Mailbox<Order>>();
+  const orderQueues = new Map<Name, Mailbox<Order>>();
 
   return {
     async start(name) {
-      desks.set(name, createDesk(name));
+      orderQueues.set(name, createOrderQueue(name));
       await cluster.start(NAMES.indexOf(name), await snapshots.get(name)?.());
     },
     crash: (name) => cluster.crash(NAMES.indexOf(name)),
@@ -134,7 +134,9 @@ export const createStage = (
     heal: () => cluster.network.heal(),
     pay(from, to, hours, memo) {
       const amount = BigInt(hours * HOUR);
-      desks.get(from)!.post({ to: placeOf(to).did, amount, ...(memo !== undefined && { memo }) });
+      orderQueues
+        .get(from)!
+        .post({ to: placeOf(to).did, amount, ...(memo !== undefined && { memo }) });
     },
     overdraw: (to, hours) => dan.overdraw(placeOf(to), hours * HOUR),
     forge: (author, hours) => dan.forge(placeOf(author), hours * HOUR),

@@ -17,7 +17,7 @@ const seenFrom = (base: string, folder: string, { file, ...where }: Where): Wher
 });
 
 /** The code as it is graded among those: a stack leads to the line of whichever lab it was. */
-export const among = ({ code, bundle, runner }: Loaded, others: readonly Bundled[]): Loaded => {
+const among = ({ code, bundle, runner }: Loaded, others: readonly Bundled[]): Loaded => {
   const { base } = code.subject;
   const labs = others.map(({ lab }) => lab.number);
   const locate = (stack: string): Where | undefined => {

@@ -11,7 +11,7 @@ import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type Terms } from './check.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
-import { beforeTurn, createPatience, type Patience } from './time-limit.ts';
+import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
 import type { CheckResult, LoadProblem, Result } from './result.ts';
 import { EditMismatch, hashOf, type Subject } from './subject.ts';
 import type { Runner } from './runner.ts';
@@ -88,8 +88,8 @@ const gradeAll = async (
       ? gradeCheck(child, check, terms)
       : gradeAmong(child, others, check, terms);
   };
-  const gradeWith = async (child: Loaded, check: Check, patience: Patience) => {
-    child.runner.wait(patience);
+  const gradeWith = async (child: Loaded, check: Check, timeLimit: CheckTimeLimit) => {
+    child.runner.wait(timeLimit);
     const attempt = () => gradeOne(child, check).catch((error: unknown) => unable(check, error));
     const result = await attempt();
     // Memory may be short for a moment only.
@@ -98,8 +98,8 @@ const gradeAll = async (
   /** undefined: it ran out of time, and only its turn decides how much time it has. */
   const gradeFirst = async (check: Check): Promise<CheckResult | undefined> => {
     let hasLooped = false;
-    const patience = beforeTurn(replyMs, () => (hasLooped = true));
-    const result = await gradeWith(children[0]!, check, patience);
+    const timeLimit = beforeTurn(replyMs, () => (hasLooped = true));
+    const result = await gradeWith(children[0]!, check, timeLimit);
     if (hasLooped) return undefined;
     terms.first?.onResult(result);
     return result;
@@ -110,13 +110,13 @@ const gradeAll = async (
   const results: CheckResult[] = [];
   // The last ones cost most: begun first, they do not leave one child waiting for the other.
   const queue = [...checks.entries()].reverse().values();
-  const nextPatience = createPatience(replyMs);
+  const nextTimeLimit = createTimeLimits(replyMs);
   const work = async (child: Loaded): Promise<void> => {
     for (const [place, check] of queue) {
       if (terms.signal?.aborted) return;
-      const patience = nextPatience();
-      const result = early?.id === check.id ? early : await gradeWith(child, check, patience);
-      patience.end();
+      const timeLimit = nextTimeLimit();
+      const result = early?.id === check.id ? early : await gradeWith(child, check, timeLimit);
+      timeLimit.end();
       results[place] = result;
       terms.onCheck?.(result);
     }

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import { type Cage, commandIn, ENVIRONMENT } from './sandbox.ts';
-import type { Limit } from './time-limit.ts';
+import { type Sandbox, commandIn, ENVIRONMENT } from './sandbox.ts';
+import type { TimeLimit } from './time-limit.ts';
 import { LOOK_MS, residentMB, startStopwatch } from './usage.ts';
 import type { Died, Limits, Line, Load, Question, Rehearsal } from './wire.ts';
 
@@ -16,7 +16,7 @@ export interface Child {
    *
    * @throws Error if the computer is the reason: no child could be started, or the system ended it.
    */
-  next(limit: Limit): Promise<Line | Died>;
+  next(limit: TimeLimit): Promise<Line | Died>;
   end(): void;
 }
 
@@ -26,7 +26,7 @@ export interface ChildOptions {
   readonly limits: Limits;
   /** Waits for a debugger, whose address node prints; nothing is limited in time. */
   readonly debug: boolean;
-  readonly cage?: Cage;
+  readonly sandbox?: Sandbox;
 }
 
 const MB = 1024 * 1024;
@@ -44,13 +44,13 @@ const NO_MEMORY_CODES = new Set([133, 134, 0x80000003, 0xc0000409]);
 const ENDED_BY_SYSTEM =
   'the system ended the process that runs the code, usually because memory is short: close other programs, then try again';
 
-const start = ({ kit, others, limits, debug, cage }: ChildOptions): ChildProcess => {
+const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProcess => {
   const options = [
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     debug ? '--inspect-brk=127.0.0.1:0' : `--max-old-space-size=${limits.memoryMB}`,
   ];
-  const [program, ...rest] = commandIn(cage, options, kit);
+  const [program, ...rest] = commandIn(sandbox, options, kit);
   return spawn(program!, [...rest, ...others], {
     cwd: ROOT,
     stdio: ['pipe', 'ignore', debug ? 'inherit' : 'ignore', 'pipe'],

@@ -3,16 +3,9 @@
  * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
  */
 import type { Finding, TraceLine, Verb } from '#checkpoint';
+import type { Verdict } from '../context/verdict.ts';
 
-/**
- *   pass         every input held
- *   fail         one did not, or the code threw, or ran out of time or memory
- *   unfinished   a body of the stub was reached
- *   blocked      a lab that this one stands on is not done (`with mine` alone)
- *   environment  this machine cannot run it
- *   defect       the kit is at fault
- */
-export type Verdict = 'pass' | 'fail' | 'unfinished' | 'blocked' | 'environment' | 'defect';
+export type { Verdict };
 
 /** A line of the learner's own. */
 export interface Where {

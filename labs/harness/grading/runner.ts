@@ -3,8 +3,8 @@
  * that dies takes one input with it; the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
-import type { Cage } from './sandbox.ts';
-import { always, createPatience, type Limit, type Patience } from './time-limit.ts';
+import type { Sandbox } from './sandbox.ts';
+import { always, createTimeLimits, type TimeLimit, type CheckTimeLimit } from './time-limit.ts';
 import { type Child, startChild } from './process.ts';
 import {
   type Died,
@@ -26,7 +26,7 @@ export interface RunnerOptions {
   readonly limits?: Partial<Limits>;
   /** Waits for a debugger and lifts the limits of time. */
   readonly debug?: boolean;
-  readonly cage?: Cage;
+  readonly sandbox?: Sandbox;
 }
 
 /** What is loaded: the parts under test, and other labs that may be in place beside them. */
@@ -57,7 +57,7 @@ export interface Runner {
     others?: readonly string[],
   ): AsyncGenerator<Reply, void>;
   /** How long the answers to the next requests may take. By default, only loops of this runner count. */
-  wait(patience: Patience): void;
+  wait(timeLimit: CheckTimeLimit): void;
   close(): void;
 }
 
@@ -69,9 +69,9 @@ const SLOW_START =
 
 /** Starts a child at once: it gets ready while the parts are bundled. */
 export const createRunner = (options: RunnerOptions): Runner => {
-  const { kit, others = [], trusted = false, debug = false, cage } = options;
+  const { kit, others = [], trusted = false, debug = false, sandbox } = options;
   const limits = { ...LIMITS, ...options.limits };
-  let patience = createPatience(limits.replyMs)();
+  let timeLimit = createTimeLimits(limits.replyMs)();
   let parts: Parts | undefined;
   let child: Child | undefined;
   let batch = 0;
@@ -85,9 +85,9 @@ export const createRunner = (options: RunnerOptions): Runner => {
     throw new Error(`the grading process did not start: it ${reason}`);
   };
   // The reference imports packages, and a debugger comes over the network.
-  const isCaged = cage !== undefined && !trusted && !debug;
+  const isSandboxed = sandbox !== undefined && !trusted && !debug;
   const launch = (): Promise<Child> =>
-    whenReady(startChild({ kit, others, limits, debug, ...(isCaged && { cage }) }));
+    whenReady(startChild({ kit, others, limits, debug, ...(isSandboxed && { sandbox }) }));
   let spare: Promise<Child> | undefined;
   const startSpare = () => {
     spare = launch();
@@ -116,7 +116,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
   };
 
   /** The next line of a child. One that the computer took away is replaced for the next request. */
-  const lineOf = async (asked: Child, limits: Limit) => {
+  const lineOf = async (asked: Child, limits: TimeLimit) => {
     try {
       return await asked.next(limits);
     } catch (error) {
@@ -141,7 +141,11 @@ export const createRunner = (options: RunnerOptions): Runner => {
   };
 
   /** The next line about this batch; what is left of earlier ones is dropped. */
-  const nextOf = async (asked: Child, number: number, limits: Limit): Promise<Answer | Died> => {
+  const nextOf = async (
+    asked: Child,
+    number: number,
+    limits: TimeLimit,
+  ): Promise<Answer | Died> => {
     for (;;) {
       const line = await lineOf(asked, limits);
       if (line.kind === 'died' || (line.kind !== 'ready' && line.batch === number)) return line;
@@ -173,7 +177,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
     endRehearsal,
     async load(script) {
       // A loop of the earlier parts does not shorten the time of these.
-      if (parts) patience = createPatience(limits.replyMs)();
+      if (parts) timeLimit = createTimeLimits(limits.replyMs)();
       parts = script;
       if (child) {
         child.say({ ...parts, trusted, limits });
@@ -192,9 +196,9 @@ export const createRunner = (options: RunnerOptions): Runner => {
       }
       const number = batch;
       for (const _ of inputs) {
-        const line = await nextOf(asked, number, patience);
+        const line = await nextOf(asked, number, timeLimit);
         if (line.kind === 'died') {
-          if (line.how === 'time') patience.looped();
+          if (line.how === 'time') timeLimit.looped();
           hasLooped ||= line.how === 'time';
           dismiss();
         }
@@ -204,7 +208,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
       }
     },
     wait(next) {
-      patience = next;
+      timeLimit = next;
     },
     close() {
       dismiss();

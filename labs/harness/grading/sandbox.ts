@@ -1,5 +1,5 @@
 /**
- * The cage keeps the code under test from files, the network and other programs, as far as the system offers that.
+ * The sandbox keeps the code under test from files, the network and other programs, as far as the system offers that.
  * Two walls stand on every system: the closed realm (`child/realm.ts`), and verdicts that another process makes.
  */
 import { execFile } from 'node:child_process';
@@ -7,7 +7,7 @@ import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-export interface Cage {
+export interface Sandbox {
   /** The limits of the code, as the rest of a sentence: `cannot reach files, programs or network`. */
   readonly words: string;
   /** A command that turns into Node.js in the same process, so time, memory and signals are those of the child. */
@@ -47,7 +47,7 @@ console.log(Object.keys(reached).filter((name) => !reached[name]).join(' '));`;
 
 const run = promisify(execFile);
 
-/** The words that a process of our own prints in that cage; undefined if it does not start there. */
+/** The words that a process of our own prints in that sandbox; undefined if it does not start there. */
 const tryOut = async (wrapper: readonly string[], ...options: readonly string[]) => {
   const [program, ...rest] = [...wrapper, process.execPath, ...options];
   try {
@@ -59,7 +59,7 @@ const tryOut = async (wrapper: readonly string[], ...options: readonly string[])
 };
 
 /** Tries out what there is. Once for each run is enough. */
-export const findCage = async (): Promise<Cage> => {
+export const findSandbox = async (): Promise<Sandbox> => {
   let wrapper: readonly string[] = [];
   for (const next of WRAPPERS) {
     const longer = [...wrapper, ...next];
@@ -81,9 +81,9 @@ const folderFor = (script: string): string => {
   return /^.*?[\\/]node_modules(?=[\\/])/.exec(folder)?.[0] ?? folder;
 };
 
-/** The command that starts a script in that cage, where it can read little more than its own folder. */
+/** The command that starts a script in that sandbox, where it can read little more than its own folder. */
 export const commandIn = (
-  { wrapper = [], permission }: Partial<Cage> = {},
+  { wrapper = [], permission }: Partial<Sandbox> = {},
   options: readonly string[],
   script: string,
 ): readonly string[] => {

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
-import { isOfClass } from '../class/class-file.ts';
+import { isOfClass } from '../context/class-file.ts';
 import type { Bundle, Bundler, Unloadable } from './bundle.ts';
-import type { Cage } from './sandbox.ts';
+import type { Sandbox } from './sandbox.ts';
 import { type Code, oneLine, wordsOfThrown } from './judge.ts';
 import { kitOf } from './kit.ts';
 import type { Bundled, Written } from './others.ts';
@@ -37,7 +37,7 @@ export type Target = Source & {
   /** Processes that share the checks; as many as this computer can use, if not said. */
   readonly children?: number;
   /** What keeps the code from files, the network and other programs; nothing, if not said. */
-  readonly cage?: Cage;
+  readonly sandbox?: Sandbox;
 };
 
 /** The seeds of a run. */
@@ -61,7 +61,7 @@ export const isProblem = (subject: Subject | LoadProblem): subject is LoadProble
 export const subjectOf = ({ lab, folder, edits }: Target): Subject | LoadProblem =>
   folder === undefined ? referenceSubject(lab, edits) : folderSubject(lab, folder, edits);
 
-/** 5a07bab put `questions.ts` into a learner's folder, and `answers.ts` imported it. No later kit does that. */
+/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
 const isEarlier = (folder: string): boolean => {
   const [questions, answers] = ['questions.ts', 'answers.ts'].map((name) =>
     path.join(folder, name),
@@ -106,7 +106,7 @@ export const openRunner = async (target: Target, { trusted }: Subject): Promise<
     lab,
     checkpoint = `labs/${lab.name}/checkpoint.ts`,
     limits,
-    cage,
+    sandbox,
     debug = false,
   } = target;
   const others = (target.others ?? []).map((other) => other.lab.number);
@@ -117,7 +117,7 @@ export const openRunner = async (target: Target, { trusted }: Subject): Promise<
     trusted,
     debug,
     ...(limits && { limits }),
-    ...(cage && { cage }),
+    ...(sandbox && { sandbox }),
   });
 };
 

@@ -4,16 +4,16 @@
  * computer decides about a verdict.
  */
 
-/** For one answer. */
-export interface Limit {
+/** The time limit of one answer. */
+export interface TimeLimit {
   /** The limit as far as it is known: it shrinks when an earlier check turns out to loop. */
   readonly limitMs: () => number;
   /** Whether an answer came too late. If earlier checks decide about that, it waits until they are over. */
   readonly isLate: (spentMs: number) => Promise<boolean>;
 }
 
-/** For every answer of one check. */
-export interface Patience extends Limit {
+/** The time limit that all answers of one check have. */
+export interface CheckTimeLimit extends TimeLimit {
   /** The code has run out of time. */
   readonly looped: () => void;
   /** The check is over. */
@@ -23,8 +23,8 @@ export interface Patience extends Limit {
 /** A quarter would end correct code: on a busy computer, a solution can need half a second for its first input. */
 const SHARE_AFTER_LOOP = 3 / 8;
 
-/** @returns gives the patience for the next check. */
-export const createPatience = (limitMs: number): (() => Patience) => {
+/** Returns a function that gives the time limit of the next check. */
+export const createTimeLimits = (limitMs: number): (() => CheckTimeLimit) => {
   let firstLoop = Number.POSITIVE_INFINITY;
   let begun = 0;
   let ended: Promise<unknown> = Promise.resolve();
@@ -57,7 +57,7 @@ export const createPatience = (limitMs: number): (() => Patience) => {
  * For a check that is graded before its turn: it gets the shortest limit that its turn could give it. If it keeps that
  * limit, its result is the same as in its turn.
  */
-export const beforeTurn = (limitMs: number, looped: () => void): Patience => {
+export const beforeTurn = (limitMs: number, looped: () => void): CheckTimeLimit => {
   const shortMs = limitMs * SHARE_AFTER_LOOP;
   return {
     limitMs: () => shortMs,
@@ -68,7 +68,7 @@ export const beforeTurn = (limitMs: number, looped: () => void): Patience => {
 };
 
 /** The same limit, whatever happens. */
-export const always = (limitMs: number): Limit => ({
+export const always = (limitMs: number): TimeLimit => ({
   limitMs: () => limitMs,
   isLate: () => Promise.resolve(false),
 });

@@ -43,8 +43,8 @@ import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts'
 
 const optionSpec: OptionSpec = { help: { summary: 'these lines' } };
 
-/** Nothing of a learner's node needs to be kept: whoever does not listen is ended. */
-const PATIENCE_MS = 500;
+/** A node that has not stopped after this time is killed: none of its data needs to be kept. */
+const STOP_TIMEOUT_MS = 500;
 
 /** Hierarchy is a layer of the course, and of no node. */
 const isOfNode = ({ layer }: Lab): boolean => Object.hasOwn(referenceLayers, layer);
@@ -257,7 +257,7 @@ export const playNodes = async <Value>(
   const say = (line: string): void => {
     if (!over) teller(line);
   };
-  let patienceMs: number | undefined = PATIENCE_MS;
+  let stopTimeoutMs: number | undefined = STOP_TIMEOUT_MS;
   try {
     cast = await rehearse(story, grafts, directory, say, logged, tally !== undefined);
     const { grafted } = cast;
@@ -268,16 +268,16 @@ export const playNodes = async <Value>(
     let ending = await Promise.race([told, interruption.told, misfortune.told]);
     if (ending.how === 'failed') {
       // What its last line said may be on its way, and so may its end.
-      const later = setTimeout(PATIENCE_MS, ending);
+      const later = setTimeout(STOP_TIMEOUT_MS, ending);
       ending = await Promise.race([interruption.told, misfortune.told, later]);
       const trouble = grafted.map(({ ended }) => troubleOfEnd(ended, NODE)).find((each) => each);
       if (ending.how === 'failed' && trouble) ending = { how: 'trouble', trouble };
     }
-    if (ending.how === 'told') patienceMs = undefined;
+    if (ending.how === 'told') stopTimeoutMs = undefined;
     over = true;
     return await conclude(ending, { ...cast, say: teller });
   } finally {
-    await Promise.all((cast?.actors ?? []).map((actor) => actor.stop(patienceMs)));
+    await Promise.all((cast?.actors ?? []).map((actor) => actor.stop(stopTimeoutMs)));
     await rm(directory, { recursive: true, force: true });
     process.off('exit', endNow);
     for (const signal of signals) process.off(signal, onSignal);

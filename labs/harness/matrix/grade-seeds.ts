@@ -39,7 +39,7 @@ export const createSharedChild = (): SharedChild => {
 };
 
 /** How a subject is graded. */
-export interface BenchTerms {
+export interface SeedTerms {
   readonly checks: readonly Check[];
   readonly seeds: readonly string[];
   /** Look no further, under a seed, than the first check that does not pass. */
@@ -58,7 +58,7 @@ const ownSeedOf = (seed: string): string => `own${seed}`;
  */
 export const gradeSeeds = async (
   target: Target,
-  { checks, seeds, untilFirst, child }: BenchTerms,
+  { checks, seeds, untilFirst, child }: SeedTerms,
 ): Promise<readonly SeedResult[]> => {
   const gradeAll = async (code: Loaded): Promise<readonly SeedResult[]> => {
     const graded: SeedResult[] = [];

@@ -13,7 +13,7 @@ const COUNTS = [
 ];
 
 /** How it stands, without a full stop: `two messages wait`. */
-export const standingOf = (recording: Recording): string => {
+export const situationOf = (recording: Recording): string => {
   const letters = lettersOf(recording);
   const waiting = letters.filter(({ fate }) => fate === 'waits').length;
   if (waiting === 0 && letters.length > 0) return 'a message is on its way';

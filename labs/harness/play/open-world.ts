@@ -11,7 +11,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 import type { FolderSubject } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
-import { whereText } from '../commands/verdict/feedback.ts';
+import { whereText } from '../naming.ts';
 import { writtenToken } from '../grading/check.ts';
 import { judgeReply, type Judgement } from '../grading/judge.ts';
 import type { Where } from '../grading/result.ts';
@@ -33,7 +33,7 @@ import { TRIO } from '../gossip-world/trio.ts';
 import { lastingCheck, playCheck, type Seen } from './checkpoint.ts';
 import { createPlayer, perform, smallest } from './player.ts';
 import { withDecisions } from './decisions.ts';
-import { createStandings } from './standing.ts';
+import { createCheckWatcher } from './check-watcher.ts';
 import type { Played, Problem, Whose, World } from './world.ts';
 
 export interface WorldOptions {
@@ -70,11 +70,11 @@ export const openWorld = (options: WorldOptions): World => {
   };
   // It gets ready while the browser opens; whoever plays first hears of a defect.
   players.mine.ready().catch(() => undefined);
-  const standings = createStandings(lab, subject);
+  const checkWatcher = createCheckWatcher(lab, subject);
   const listeners = new Set<() => void>();
   const saved = (): void => {
     players.mine.renew();
-    standings.renew();
+    checkWatcher.renew();
     for (const changed of listeners) changed();
   };
   const saves = watchFolder(subject.folder, saved, note);
@@ -196,14 +196,14 @@ export const openWorld = (options: WorldOptions): World => {
       await addLine(join(subject.folder, SCHEDULES_FILE), line);
       return { line, file: subject.pathOf(SCHEDULES_FILE) };
     },
-    standing: () => standings.now(),
+    standing: () => checkWatcher.now(),
     saved(changed) {
       listeners.add(changed);
       return () => void listeners.delete(changed);
     },
     async close() {
       saves.close();
-      await Promise.all([...Object.values(players), standings].map((each) => each.close()));
+      await Promise.all([...Object.values(players), checkWatcher].map((each) => each.close()));
     },
   };
 };

@@ -25,7 +25,7 @@ export const remoteLines = (address: string): readonly string[] => {
 };
 
 /** A page that goes on to this address. */
-export const redirectTo = (address: string): string => `<!doctype html>
+const redirectTo = (address: string): string => `<!doctype html>
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="0; url=${address}">
 <title>Play</title>

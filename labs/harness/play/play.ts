@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { bundlePage } from '#reference/picture/document.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Lab } from '#labs/catalog.ts';
-import type { Desk } from '../context/context.ts';
+import type { CommandContext } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { stop } from '../grading/bundle.ts';
 import type { Name } from '../gossip-world/step.ts';
@@ -16,7 +16,7 @@ import { startPlayServer } from './server.ts';
 export interface Playing {
   readonly lab: Lab;
   readonly subject: FolderSubject;
-  readonly desk: Pick<Desk, 'say' | 'note' | 'places'>;
+  readonly context: Pick<CommandContext, 'say' | 'note' | 'places'>;
   /** What is played at the beginning: an entry of ann's whose announcements wait, if nothing else is said. */
   readonly steps?: readonly string[];
   /** Who takes part in them. */
@@ -46,9 +46,9 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
  * @returns the exit code.
  */
 export const play = async (playing: Playing): Promise<number> => {
-  const { lab, subject, desk, steps = FIRST_STEPS, names = TRIO } = playing;
+  const { lab, subject, context, steps = FIRST_STEPS, names = TRIO } = playing;
   const page = await bundlePage(PAGE);
-  const world = openWorld({ lab, subject, names, note: desk.note });
+  const world = openWorld({ lab, subject, names, note: context.note });
   const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);
   let died = (_reason: Error): void => {};
   const broken = new Promise<Error>((resolve) => (died = resolve));
@@ -65,7 +65,7 @@ export const play = async (playing: Playing): Promise<number> => {
     const { address } = server;
     let forget: (() => Promise<void>) | undefined;
     try {
-      desk.say(
+      context.say(
         `play      ${address}`,
         '          Your code runs here, and the page shows it. Ctrl-C ends it.',
       );
@@ -73,8 +73,8 @@ export const play = async (playing: Playing): Promise<number> => {
       const ended = untilEnded(broken);
       ended.catch(() => undefined);
       if (hasDisplay(process.env, process.platform)) {
-        forget = await openPrivately(address, desk.places.state);
-      } else desk.say(...remoteLines(address));
+        forget = await openPrivately(address, context.places.state);
+      } else context.say(...remoteLines(address));
       await ended;
     } finally {
       await forget?.();

@@ -4,7 +4,7 @@
  */
 import type { Take } from '#reference/picture/recording.ts';
 import { act, begin, branch, choose, leaveOut, turnOf, type Turn, type Turns } from './turns.ts';
-import type { Played, Standing, Whose, World } from './world.ts';
+import type { Played, OpenChecks, Whose, World } from './world.ts';
 
 /** The server as the page has it. */
 export interface Server extends Pick<World, 'keep' | 'standing'> {
@@ -61,7 +61,7 @@ export interface View {
   /** What was written into the learner's schedules. */
   readonly kept?: { readonly line: string; readonly file: string };
   /** How the lab's checks stand in the terminal; empty until that is known. */
-  readonly standing: Standing;
+  readonly standing: OpenChecks;
   readonly canUndo: boolean;
   /** What is seen came of an undo. */
   readonly isUndone?: boolean;

@@ -27,7 +27,7 @@ export interface Played {
 }
 
 /** A check of the lab that does not pass. */
-export interface Open {
+export interface OpenCheck {
   /** `07.4` */
   readonly check: string;
   /** What is wrong, without a full stop. */
@@ -36,12 +36,12 @@ export interface Open {
   readonly where?: string;
 }
 
-/** How the lab's checks stand, in their order. */
-export interface Standing {
+/** The first checks of the lab that do not pass. */
+export interface OpenChecks {
   /** The first one that fails. */
-  readonly failing?: Open;
+  readonly failing?: OpenCheck;
   /** The first one whose task is not written. */
-  readonly unwritten?: Open;
+  readonly unwritten?: OpenCheck;
 }
 
 export type Whose = 'mine' | 'reference';
@@ -56,7 +56,7 @@ export interface World {
    */
   keep(steps: readonly string[]): Promise<{ readonly line: string; readonly file: string }>;
   /** What `npm run lab 07` says of the learner's code: it takes some seconds. */
-  standing(): Promise<Standing>;
+  standing(): Promise<OpenChecks>;
   /** Called after the learner saved a file; the same steps give something else now. */
   readonly saved: (changed: () => void) => () => void;
   close(): Promise<void>;

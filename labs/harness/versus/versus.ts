@@ -7,7 +7,7 @@ import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Comparison } from '#checkpoint';
-import { COLUMNS_MAX, counted, field, nextLine } from '../context/layout.ts';
+import { COLUMNS_MAX, counted, field, fieldLine, nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
@@ -16,7 +16,7 @@ import { lockstep, type Difference, type Equal, type Failure } from './lockstep.
 /** The last things that happened to yours, one line each. */
 const eventsText = ({ yours }: Difference): string[] =>
   (yours?.before ?? []).map(({ atMs, inMs = false, text }, index) => {
-    const lead = `     ${index === 0 ? 'yours' : ''}`.padEnd(15);
+    const lead = fieldLine(index === 0 ? 'yours' : '', '');
     const shown = inMs ? `${atMs} ms  ` : `${((atMs ?? 0) / 1_000).toFixed(1)} s  `;
     const time = atMs === undefined ? '' : shown;
     return `${lead}${time}${text}`.slice(0, COLUMNS_MAX);

@@ -10,7 +10,7 @@ import type { Counters, Entry, Run } from '../gossip-world/run.ts';
 import { type Name, readStep, type Step } from '../gossip-world/step.ts';
 import { clockText, linesOf } from '../gossip-world/words.ts';
 import { createWorld, type LayersOf } from '../gossip-world/world.ts';
-import { type Bout, drawBouts } from './schedules.ts';
+import { type Trial, drawTrials } from './schedules.ts';
 
 /** Shown of what led to a point. */
 const EVENTS_MAX = 8;
@@ -49,8 +49,8 @@ const PAUSE_SECONDS = 7;
 /** Until everybody has compared notes with everybody linked, over two hops as well. */
 const LATE_SECONDS = 400;
 
-/** The links of a calm bout, and how long after a step the contract says who holds what. */
-const createLinks = ({ names, apart = [] }: Bout) => {
+/** The links of a calm trial, and how long after a step the contract says who holds what. */
+const createLinks = ({ names, apart = [] }: Trial) => {
   const nameOf = (left: Name, right: Name): string => [left, right].sort().join(' ');
   const linked = new Set(pairsOf(names).map((pair) => nameOf(...pair)));
   for (const pair of apart) linked.delete(nameOf(...pair));
@@ -81,12 +81,12 @@ const AT_THE_END = {
   storm: '700 s after every link was healed',
 } as const;
 
-/** Plays a bout with these layers. */
-const look = (bout: Bout, layersOf: LayersOf): Sight => {
-  const { kind, steps, ending } = bout;
-  const world = createWorld({ ...bout, layersOf });
+/** Plays a trial with these layers. */
+const look = (trial: Trial, layersOf: LayersOf): Sight => {
+  const { kind, steps, ending } = trial;
+  const world = createWorld({ ...trial, layersOf });
   const points: Point[] = [];
-  const links = createLinks(bout);
+  const links = createLinks(trial);
   const playStep = (step: Step): boolean => {
     if (kind !== 'calm') return world.play(step);
     const seconds = links.secondsAfter(step);
@@ -100,7 +100,7 @@ const look = (bout: Bout, layersOf: LayersOf): Sight => {
   return { points, costs: { messages, copies } };
 };
 
-const scheduleText = ({ kind, steps, ending, apart = [] }: Bout): string => {
+const scheduleText = ({ kind, steps, ending, apart = [] }: Trial): string => {
   const strangers = apart.map(([left, right]) => `${left} and ${right} have not met`);
   const all = [...strangers, ...steps, ...(kind === 'hole' ? ending : [])];
   return all.join(', ') || 'nothing, and then every link is healed';
@@ -111,12 +111,12 @@ export const inWorlds = (adapter: Adapter, place: Place): Comparison =>
   comparison({
     noun: 'schedule',
     place,
-    inputs: ({ random }) => drawBouts(random),
-    observe(parts, bout: Bout, others) {
+    inputs: ({ random }) => drawTrials(random),
+    observe(parts, trial: Trial, others) {
       const layers = { ...others, ...adapter(parts, others) };
-      return look(bout, () => layers);
+      return look(trial, () => layers);
     },
-    smaller: (bout) => smallerSchedules(bout),
+    smaller: (trial) => smallerSchedules(trial),
     inputText: scheduleText,
     costWords: { copies: 'sent again to one node' },
   });

@@ -1,13 +1,13 @@
 /** The page on grading agrees with the code. */
 import { createHmac } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { questionsSeed, type ClassFile } from '#labs/harness/class/class-file.ts';
+import { questionsSeed, type ClassFile } from '#labs/harness/context/class-file.ts';
 import { gradeSchema } from '#labs/harness/class/document.ts';
 import { FORMATS } from '#labs/harness/class/formats/formats.ts';
 import { resultSchema } from '#labs/harness/class/result-schema.ts';
 import { student } from '#labs/harness/class/student-command.ts';
 import { TEACHERS } from '#labs/harness/class/teachers.ts';
-import { optionSpec } from '#labs/harness/commands/request.ts';
+import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { exitCodeOf, type Replay } from '#labs/harness/grading/result.ts';
 import { LIMITS } from '#labs/harness/grading/wire.ts';
 import { textOf } from '#test/support/text.ts';

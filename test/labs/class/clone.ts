@@ -29,13 +29,13 @@ export const write = (root: string, file: string, content: string | Buffer): voi
 /** Runs the command in a clone; what it said. */
 export const make = async (root: string, ...typed: string[]): Promise<string> => {
   const lines: string[] = [];
-  const desk = {
+  const context = {
     places: { ...placesFor({}), root, course: root, here: dirname(root) },
     paint: plain,
     say: (...said: string[]) => void lines.push(...said),
     note: (line: string) => void lines.push(line),
   };
   const { words, restMax } = handout;
-  await handout.run(readWords(typed, words, restMax), desk as never);
+  await handout.run(readWords(typed, words, restMax), context as never);
   return lines.join('\n');
 };

@@ -6,62 +6,68 @@ import { subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
 import { diff } from '#labs/harness/commands/diff.ts';
 import { reset, restoreMissing } from '#labs/harness/commands/files.ts';
 import { giveUp } from '#labs/harness/commands/hints.ts';
-import { LAB, openDesk, type TestDesk } from './desk.ts';
+import { LAB, openContext, type TestContext } from './context.ts';
 
-let desk: TestDesk;
-beforeEach(() => (desk = openDesk()));
-afterEach(() => desk.end());
+let context: TestContext;
+beforeEach(() => (context = openContext()));
+afterEach(() => context.end());
 
 /** The output of `diff`, or of `diff of PATH`. */
 const shown = async (of?: string): Promise<string> => {
-  desk.said();
-  expect(await diff(LAB, subjectOf(desk.places, LAB, of) as FolderSubject, desk)).toBe(0);
-  return desk.said();
+  context.said();
+  expect(await diff(LAB, subjectOf(context.places, LAB, of) as FolderSubject, context)).toBe(0);
+  return context.said();
 };
 
 it('of a folder above the files of the lab names the command for those', () => {
-  restoreMissing(desk.places, LAB);
-  expect(() => subjectOf(desk.places, LAB, '.')).toThrow(/not the folder of lab 07.*run lab 07$/);
-  expect(subjectOf(desk.places, LAB, 'mine').folder).toBe(desk.places.learners(LAB));
+  restoreMissing(context.places, LAB);
+  expect(() => subjectOf(context.places, LAB, '.')).toThrow(
+    /not the folder of lab 07.*run lab 07$/,
+  );
+  expect(subjectOf(context.places, LAB, 'mine').folder).toBe(context.places.learners(LAB));
 });
 
 describe('the stub', () => {
   it('is compared line by line, until the lab has passed', async () => {
-    desk.write('clock.ts', 'mine\n');
+    context.write('clock.ts', 'mine\n');
     expect(await shown()).toContain('-// stub clock.ts\n+mine');
-    desk.state.update(LAB.name, { passed: true });
+    context.state.update(LAB.name, { passed: true });
     expect(await shown()).toContain("+ the solution's lines");
-    reset(LAB, desk);
-    desk.write('clock.ts', 'second\n');
+    reset(LAB, context);
+    context.write('clock.ts', 'second\n');
     expect(await shown()).toContain('-// stub clock.ts\n+second');
   });
 
   it('is the same with the line ends of another system', async () => {
-    desk.write('clock.ts', '// stub clock.ts\r\n');
+    context.write('clock.ts', '// stub clock.ts\r\n');
     expect(await shown()).toContain('no difference');
-    reset(LAB, desk);
-    expect(desk.said()).toContain("are the stub's already");
+    reset(LAB, context);
+    expect(context.said()).toContain("are the stub's already");
   });
 
   it('is compared with a file in UTF-16 too', async () => {
-    desk.write('clock.ts', '');
-    const file = join(desk.places.learners(LAB), 'clock.ts');
+    context.write('clock.ts', '');
+    const file = join(context.places.learners(LAB), 'clock.ts');
     writeFileSync(file, '\uFEFFmine\n', 'utf16le');
     expect(await shown()).toMatch(/\+\+\+ b\S+clock\.ts\n.*\n-\/\/ stub clock\.ts\n\+mine/);
   });
 
   it('may be all that there is', async () => {
-    restoreMissing(desk.places, LAB);
+    restoreMissing(context.places, LAB);
     expect(await shown()).toMatch(/\nno difference\n {5}next {6}npm run lab 07$/);
   });
 
   it('cannot be compared without git: one line says so', async () => {
-    desk.write('clock.ts', 'mine\n');
+    context.write('clock.ts', 'mine\n');
     vi.stubEnv('PATH', '');
-    const code = await diff(LAB, subjectOf(desk.places, LAB, undefined) as FolderSubject, desk);
+    const code = await diff(
+      LAB,
+      subjectOf(context.places, LAB, undefined) as FolderSubject,
+      context,
+    );
     vi.unstubAllEnvs();
     expect(code).toBe(4);
-    expect(desk.said()).toMatch(/diff needs git.*install it/);
+    expect(context.said()).toMatch(/diff needs git.*install it/);
   });
 });
 
@@ -114,8 +120,8 @@ export const merge = (left, right) => {
 
 describe('the solution', () => {
   const solve = (): void => {
-    writeFileSync(join(desk.places.solution(LAB), 'clock.ts'), SOLUTION);
-    desk.state.update(LAB.name, { passed: true });
+    writeFileSync(join(context.places.solution(LAB), 'clock.ts'), SOLUTION);
+    context.state.update(LAB.name, { passed: true });
   };
   beforeEach(solve);
 
@@ -123,20 +129,20 @@ describe('the solution', () => {
     ['comments, order, types and layout', SAME],
     ['line ends and a byte-order mark', `\uFEFF${SOLUTION.replaceAll('\n', '\r\n')}`],
   ])('does not differ by %s', async (_, text) => {
-    desk.write('clock.ts', text);
+    context.write('clock.ts', text);
     expect(await shown()).toMatch(/\nno difference\n {5}next /);
   });
 
   it('does not differ by UTF-16', async () => {
-    desk.write('clock.ts', '');
-    const file = join(desk.places.learners(LAB), 'clock.ts');
+    context.write('clock.ts', '');
+    const file = join(context.places.learners(LAB), 'clock.ts');
     writeFileSync(file, `\uFEFF${SOLUTION}`, 'utf16le');
     expect(await shown()).toMatch(/\nno difference\n {5}next /);
   });
 
   it('shows the lines that differ, below their file and function', async () => {
     const text = SAME.replace('?? 0', '|| 1').replace('return true', 'return held.size');
-    desk.write('clock.ts', text);
+    context.write('clock.ts', text);
     const [, ...lines] = (await shown()).split('\n');
     expect(lines).toEqual([
       '',
@@ -161,29 +167,29 @@ describe('the solution', () => {
 
   it('finds functions that were moved to another file, or renamed', async () => {
     const [, merge, create] = SOLUTION.split(/(?=^export )/m);
-    desk.write('clock.ts', `export { merge } from './lib/merge.ts';\n${create}`);
-    mkdirSync(join(desk.places.learners(LAB), 'lib'));
+    context.write('clock.ts', `export { merge } from './lib/merge.ts';\n${create}`);
+    mkdirSync(join(context.places.learners(LAB), 'lib'));
     writeFileSync(
-      join(desk.places.learners(LAB), 'lib/merge.ts'),
+      join(context.places.learners(LAB), 'lib/merge.ts'),
       merge!.replace('merge =', 'larger ='),
     );
     expect(await shown()).toContain('\nno difference\n');
   });
 
   it('is compared with code that cannot be read, too', async () => {
-    desk.write('clock.ts', `${SOLUTION}\n}} const`);
+    context.write('clock.ts', `${SOLUTION}\n}} const`);
     expect(await shown()).toMatch(/ next {6}npm run lab 07$/);
   });
 
   it('is closed until the lab has passed or was given up, by whatever path', async () => {
-    desk.state.update(LAB.name, { passed: false });
-    restoreMissing(desk.places, LAB);
-    for (const of of ['solution', join(desk.places.root, 'solution')]) {
+    context.state.update(LAB.name, { passed: false });
+    restoreMissing(context.places, LAB);
+    for (const of of ['solution', join(context.places.root, 'solution')]) {
       await expect(shown(of)).rejects.toThrow(
         /^the solution opens when lab 07 has passed, or with /,
       );
     }
-    giveUp(LAB, desk);
+    giveUp(LAB, context);
     expect(await shown('solution')).toContain('+export const merge');
   });
 });

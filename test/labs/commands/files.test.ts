@@ -12,11 +12,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { seedIn } from '#labs/harness/context/seed.ts';
 import { reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
-import { LAB, openDesk, type TestDesk } from './desk.ts';
+import { LAB, openContext, type TestContext } from './context.ts';
 
-let desk: TestDesk;
-beforeEach(() => (desk = openDesk()));
-afterEach(() => desk.end());
+let context: TestContext;
+beforeEach(() => (context = openContext()));
+afterEach(() => context.end());
 
 const STUB = {
   'clock.ts': '// stub clock.ts\n',
@@ -25,31 +25,32 @@ const STUB = {
 /** No file of a text editor: bytes that a change of encoding or line ends would show. */
 const MINE = 'const mine = "é\u0000";\r\n\r\n';
 
-const atticNumbers = (): string[] => readdirSync(join(desk.places.state, 'attic', LAB.name)).sort();
+const atticNumbers = (): string[] =>
+  readdirSync(join(context.places.state, 'attic', LAB.name)).sort();
 
 describe('a missing file', () => {
   it('is restored from the stub, in one line; others are left alone', () => {
-    expect(restoreMissing(desk.places, LAB)).toMatch(/^mine begins with the stub: clock\.ts, /);
-    expect(desk.files()).toEqual(STUB);
-    desk.write('clock.ts', MINE);
-    desk.remove('log.ts');
-    expect(restoreMissing(desk.places, LAB)).toBe('mine had no log.ts: restored from the stub');
-    expect(desk.files()).toEqual({ ...STUB, 'clock.ts': MINE });
-    expect(restoreMissing(desk.places, LAB)).toBeUndefined();
+    expect(restoreMissing(context.places, LAB)).toMatch(/^mine begins with the stub: clock\.ts, /);
+    expect(context.files()).toEqual(STUB);
+    context.write('clock.ts', MINE);
+    context.remove('log.ts');
+    expect(restoreMissing(context.places, LAB)).toBe('mine had no log.ts: restored from the stub');
+    expect(context.files()).toEqual({ ...STUB, 'clock.ts': MINE });
+    expect(restoreMissing(context.places, LAB)).toBeUndefined();
   });
 });
 
 describe('reset and undo', () => {
   it('go there and back, and there again, byte for byte', () => {
-    desk.write('clock.ts', MINE);
-    reset(LAB, desk);
-    expect(desk.said()).toMatch(
+    context.write('clock.ts', MINE);
+    reset(LAB, context);
+    expect(context.said()).toMatch(
       /kept in \.state\/attic\/lab-07-gossip-sync\/1; .*\n.* lab 07 undo$/,
     );
-    expect(desk.files()).toEqual(STUB);
+    expect(context.files()).toEqual(STUB);
     for (const expected of [{ ...STUB, 'clock.ts': MINE }, STUB, { ...STUB, 'clock.ts': MINE }]) {
-      undo(LAB, desk);
-      expect(desk.files()).toEqual(expected);
+      undo(LAB, context);
+      expect(context.files()).toEqual(expected);
     }
     expect(atticNumbers()).toEqual(['1', '2', '3', '4']);
   });
@@ -57,109 +58,109 @@ describe('reset and undo', () => {
   it('take with them what the last grading found, and bring it back', () => {
     const known = { verdicts: { '07.1': 'pass' }, points: 4, passed: true } as const;
     const seen = () => {
-      const { verdicts, points, passed } = desk.state.progress(LAB.name);
+      const { verdicts, points, passed } = context.state.progress(LAB.name);
       return { verdicts, points, passed };
     };
-    desk.write('clock.ts', MINE);
-    desk.state.update(LAB.name, known);
-    reset(LAB, desk);
+    context.write('clock.ts', MINE);
+    context.state.update(LAB.name, known);
+    reset(LAB, context);
     expect(seen()).toEqual({ verdicts: {}, points: 0, passed: false });
-    undo(LAB, desk);
+    undo(LAB, context);
     expect(seen()).toEqual(known);
-    undo(LAB, desk);
+    undo(LAB, context);
     expect(seen()).toEqual({ verdicts: {}, points: 0, passed: false });
   });
 
   it('a second reset leaves the first to be undone', () => {
-    desk.write('clock.ts', MINE);
-    reset(LAB, desk);
-    desk.said();
-    reset(LAB, desk);
-    expect(desk.said()).toContain("are the stub's already");
-    undo(LAB, desk);
-    expect(desk.files()['clock.ts']).toBe(MINE);
+    context.write('clock.ts', MINE);
+    reset(LAB, context);
+    context.said();
+    reset(LAB, context);
+    expect(context.said()).toContain("are the stub's already");
+    undo(LAB, context);
+    expect(context.files()['clock.ts']).toBe(MINE);
   });
 
   it('keeps what was written after a reset', () => {
-    desk.write('clock.ts', MINE);
-    reset(LAB, desk);
-    desk.write('clock.ts', 'second');
-    undo(LAB, desk);
-    expect(desk.files()['clock.ts']).toBe(MINE);
-    undo(LAB, desk);
-    expect(desk.files()['clock.ts']).toBe('second');
+    context.write('clock.ts', MINE);
+    reset(LAB, context);
+    context.write('clock.ts', 'second');
+    undo(LAB, context);
+    expect(context.files()['clock.ts']).toBe(MINE);
+    undo(LAB, context);
+    expect(context.files()['clock.ts']).toBe('second');
   });
 
   it('never writes into a folder of the attic that is there, whatever the state says', () => {
-    desk.write('clock.ts', MINE);
-    reset(LAB, desk);
-    desk.state.update(LAB.name, { attic: 0 });
-    desk.write('clock.ts', 'second');
-    reset(LAB, desk);
-    const first = join(desk.places.state, 'attic', LAB.name, '1', 'clock.ts');
+    context.write('clock.ts', MINE);
+    reset(LAB, context);
+    context.state.update(LAB.name, { attic: 0 });
+    context.write('clock.ts', 'second');
+    reset(LAB, context);
+    const first = join(context.places.state, 'attic', LAB.name, '1', 'clock.ts');
     expect(readFileSync(first, 'utf8')).toBe(MINE);
     expect(atticNumbers()).toEqual(['1', '2']);
   });
 
   it('undo without a reset is refused', () => {
-    expect(() => undo(LAB, desk)).toThrow('nothing to undo in lab 07');
-    expect(existsSync(join(desk.places.state, 'attic'))).toBe(false);
+    expect(() => undo(LAB, context)).toThrow('nothing to undo in lab 07');
+    expect(existsSync(join(context.places.state, 'attic'))).toBe(false);
   });
 });
 
 describe("a learner's own files", () => {
-  const mine = (): string => desk.places.learners(LAB);
+  const mine = (): string => context.places.learners(LAB);
   const put = (name: string, text: string): void => {
     mkdirSync(dirname(join(mine(), name)), { recursive: true });
     writeFileSync(join(mine(), name), text);
   };
 
   it('leave with a reset, subfolders too, and come back with undo', () => {
-    desk.write('clock.ts', MINE);
+    context.write('clock.ts', MINE);
     put('lib/deep/queue.ts', MINE);
     put('notes.md', 'later\n');
     const all = filesIn(mine());
-    reset(LAB, desk);
+    reset(LAB, context);
     expect(filesIn(mine())).toEqual(LAB.files);
     expect(existsSync(join(mine(), 'lib'))).toBe(false);
     put('second.ts', 'second');
-    undo(LAB, desk);
+    undo(LAB, context);
     expect(filesIn(mine())).toEqual(all);
     expect(readFileSync(join(mine(), 'lib/deep/queue.ts'), 'utf8')).toBe(MINE);
-    undo(LAB, desk);
+    undo(LAB, context);
     expect(filesIn(mine())).toEqual([...LAB.files, 'second.ts'].sort());
   });
 
   it('are worth a reset when the files of the lab are still the stub', () => {
-    desk.write('clock.ts', STUB['clock.ts']);
+    context.write('clock.ts', STUB['clock.ts']);
     put('notes.md', 'later\n');
-    reset(LAB, desk);
-    expect(desk.said()).toContain('kept in');
-    undo(LAB, desk);
+    reset(LAB, context);
+    expect(context.said()).toContain('kept in');
+    undo(LAB, context);
     expect(readFileSync(join(mine(), 'notes.md'), 'utf8')).toBe('later\n');
   });
 
   it.skipIf(process.platform === 'win32')(
     'are not packages, a history, or what a link leads to elsewhere: these stay untouched',
     () => {
-      const elsewhere = join(desk.places.root, 'elsewhere');
+      const elsewhere = join(context.places.root, 'elsewhere');
       mkdirSync(elsewhere);
       writeFileSync(join(elsewhere, 'log.ts'), 'outside');
-      desk.write('clock.ts', MINE);
-      desk.remove('log.ts');
+      context.write('clock.ts', MINE);
+      context.remove('log.ts');
       symlinkSync(join(elsewhere, 'log.ts'), join(mine(), 'log.ts'));
       symlinkSync(elsewhere, join(mine(), 'lib'));
       symlinkSync('clock.ts', join(mine(), 'same.ts'));
       put('node_modules/large/index.js', 'large');
       put('.git/HEAD', 'ref: refs/heads/main');
       expect(filesIn(mine())).toEqual(['clock.ts', 'same.ts']);
-      reset(LAB, desk);
-      expect(filesIn(join(desk.places.state, 'attic', LAB.name, '1'))).toEqual([
+      reset(LAB, context);
+      expect(filesIn(join(context.places.state, 'attic', LAB.name, '1'))).toEqual([
         'clock.ts',
         'same.ts',
       ]);
-      expect(desk.files()).toEqual(STUB);
-      undo(LAB, desk);
+      expect(context.files()).toEqual(STUB);
+      undo(LAB, context);
       expect(readFileSync(join(mine(), 'same.ts'), 'utf8')).toBe(MINE);
       expect(readFileSync(join(elsewhere, 'log.ts'), 'utf8')).toBe('outside');
       expect(existsSync(join(mine(), 'node_modules/large/index.js'))).toBe(true);
@@ -168,13 +169,13 @@ describe("a learner's own files", () => {
   );
 
   it('include the seed of the questions, which survives a reset', () => {
-    desk.write('clock.ts', MINE);
+    context.write('clock.ts', MINE);
     put('seed.txt', 'abc is the seed\n');
-    reset(LAB, desk);
+    reset(LAB, context);
     expect(seedIn(mine())).toBe('abc');
-    reset(LAB, desk);
-    expect(desk.said()).toContain("are the stub's already");
-    undo(LAB, desk);
+    reset(LAB, context);
+    expect(context.said()).toContain("are the stub's already");
+    undo(LAB, context);
     expect(seedIn(mine())).toBe('abc');
   });
 });

@@ -6,16 +6,16 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
 import { giveUp } from '#labs/harness/commands/hints.ts';
-import { afterPass, map, standingOf } from '#labs/harness/commands/map.ts';
+import { afterPass, map, statusOf } from '#labs/harness/commands/map.ts';
 import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
 import { fitTerminal } from '#labs/harness/context/layout.ts';
 import { troubleOf } from '#labs/harness/context/trouble.ts';
 import { countBeats } from '#test/support/beats.ts';
-import { LAB, openDesk, type TestDesk } from './desk.ts';
+import { LAB, openContext, type TestContext } from './context.ts';
 
-let desk: TestDesk;
-beforeEach(() => (desk = openDesk()));
-afterEach(() => desk.end());
+let context: TestContext;
+beforeEach(() => (context = openContext()));
+afterEach(() => context.end());
 
 describe('the map', () => {
   it.each([
@@ -27,33 +27,33 @@ describe('the map', () => {
     [{ verdicts: { a: 'pass', b: 'pass' }, points: 8, gaveUp: true }, 'yours'],
     [{ verdicts: {}, points: 0, passed: true }, 'stub'],
   ] as const)('%j: %s', (progress, standing) => {
-    expect(standingOf(progress)).toBe(standing);
+    expect(statusOf(progress)).toBe(standing);
   });
 
   it('shows points, and one next command: the lab, the gate, the real node, the capstone', async () => {
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(
       /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}gossip {2}not begun, takes 3.5 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}next {6}npm run lab 07$/,
     );
-    desk.state.update(LAB.name, { verdicts: { a: 'pass', b: 'fail' }, points: 4, pointsMax: 9 });
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toContain('gossip  4 of 9 points');
-    giveUp(LAB, desk);
-    desk.said();
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(/gossip {2}gave up\n[^]*lab 07 diff$/);
-    desk.state.update(LAB.name, { verdicts: { a: 'pass', b: 'pass' } });
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab gate 3$/);
-    desk.state.update('gate-3', { passed: true });
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab 07 graft$/);
-    desk.state.update(LAB.name, { grafted: true });
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(/\n {5}next {6}npm run lab capstone$/);
-    desk.state.update('capstone', { passed: true });
-    await map(desk, false, [LAB]);
-    expect(desk.said()).toMatch(
+    context.state.update(LAB.name, { verdicts: { a: 'pass', b: 'fail' }, points: 4, pointsMax: 9 });
+    await map(context, false, [LAB]);
+    expect(context.said()).toContain('gossip  4 of 9 points');
+    giveUp(LAB, context);
+    context.said();
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(/gossip {2}gave up\n[^]*lab 07 diff$/);
+    context.state.update(LAB.name, { verdicts: { a: 'pass', b: 'pass' } });
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab gate 3$/);
+    context.state.update('gate-3', { passed: true });
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab 07 graft$/);
+    context.state.update(LAB.name, { grafted: true });
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(/\n {5}next {6}npm run lab capstone$/);
+    context.state.update('capstone', { passed: true });
+    await map(context, false, [LAB]);
+    expect(context.said()).toMatch(
       /\ncapstone {2}passed\n[^]*\n {5}done {6}every layer here is yours[^]*lab 07 diff$/,
     );
   });
@@ -75,11 +75,11 @@ describe('the map', () => {
       title: index === 12 ? 'Hierarchical swarm' : `Lab ${index + 1}`,
       layer: index === 12 ? 'reconciliation' : `layer ${index + 1}`,
     }));
-    desk.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
-    desk.state.update('lab-2', { verdicts: { a: 'fail' }, points: 95, pointsMax: 100 });
+    context.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
+    context.state.update('lab-2', { verdicts: { a: 'fail' }, points: 95, pointsMax: 100 });
     fitTerminal({ columns }, {});
-    await map(desk, false, labs).finally(() => fitTerminal({}, {}));
-    const text = desk.said();
+    await map(context, false, labs).finally(() => fitTerminal({}, {}));
+    const text = context.said();
     expect(text).toMatch(expected);
     expect(text).toMatch(/next {6}npm run lab 02$/);
     expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(columns);
@@ -90,17 +90,19 @@ describe('the map', () => {
       { ...LAB, name: 'lab-1', phase: 1 },
       { ...LAB, phase: 2 },
     ];
-    desk.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
-    await map(desk, false, labs);
-    expect(desk.said()).toMatch(/\n {5}gate 1: all of your layers[^]*next {6}npm run lab gate 1$/);
-    desk.state.update('gate-1', { passed: true });
-    await map(desk, false, labs);
-    expect(desk.said()).toMatch(/\n {5}gate 1: passed\n[^]*next {6}npm run lab 07$/);
+    context.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
+    await map(context, false, labs);
+    expect(context.said()).toMatch(
+      /\n {5}gate 1: all of your layers[^]*next {6}npm run lab gate 1$/,
+    );
+    context.state.update('gate-1', { passed: true });
+    await map(context, false, labs);
+    expect(context.said()).toMatch(/\n {5}gate 1: passed\n[^]*next {6}npm run lab 07$/);
     // What was begun comes first.
-    desk.state.update('gate-1', { passed: false });
-    desk.state.update(LAB.name, { verdicts: { a: 'fail' }, points: 4, pointsMax: 9 });
-    await map(desk, false, labs);
-    expect(desk.said()).toMatch(/next {6}npm run lab 07$/);
+    context.state.update('gate-1', { passed: false });
+    context.state.update(LAB.name, { verdicts: { a: 'fail' }, points: 4, pointsMax: 9 });
+    await map(context, false, labs);
+    expect(context.said()).toMatch(/next {6}npm run lab 07$/);
   });
 
   it('leads to the real node after the first pass, and to the map once that was seen', () => {
@@ -109,10 +111,10 @@ describe('the map', () => {
   });
 
   it('does not let a lab be given up that has passed', () => {
-    desk.state.update(LAB.name, { passed: true });
-    giveUp(LAB, desk);
-    expect(desk.said()).toContain('nothing to give up');
-    expect(desk.state.progress(LAB.name).gaveUp).toBeUndefined();
+    context.state.update(LAB.name, { passed: true });
+    giveUp(LAB, context);
+    expect(context.said()).toContain('nothing to give up');
+    expect(context.state.progress(LAB.name).gaveUp).toBeUndefined();
   });
 });
 
@@ -128,7 +130,7 @@ describe('the doctor', () => {
   });
 
   it('looks for everything, and has a fix for what is missing', async () => {
-    const findings = await examine(desk.places);
+    const findings = await examine(context.places);
     expect(findings.map(({ name }) => name.split(' ')[0])).toEqual([
       'Node',
       'git',
@@ -142,19 +144,19 @@ describe('the doctor', () => {
   it.skipIf(process.platform === 'win32')(
     'waits a fraction of a second for a program that does not answer, and does not call it missing',
     async () => {
-      const { root } = desk.places;
+      const { root } = context.places;
       writeFileSync(join(root, 'git'), '#!/bin/sh\nexec /bin/sleep 1000\n', { mode: 0o755 });
       vi.stubEnv('PATH', root);
       const beats = countBeats();
-      const findings = await examine(desk.places).finally(() => vi.unstubAllEnvs());
+      const findings = await examine(context.places).finally(() => vi.unstubAllEnvs());
       expect(beats()).toBeLessThan(1_000);
       expect(findings).toContainEqual({ name: 'git' });
     },
   );
 
   it('says where there is no git', async () => {
-    vi.stubEnv('PATH', desk.places.root);
-    const findings = await examine(desk.places).finally(() => vi.unstubAllEnvs());
+    vi.stubEnv('PATH', context.places.root);
+    const findings = await examine(context.places).finally(() => vi.unstubAllEnvs());
     expect(findings).toContainEqual({
       name: 'git',
       problem: expect.stringContaining('install it') as string,
@@ -172,10 +174,10 @@ describe('with mine', () => {
 
 describe('trouble', () => {
   it('of the kit is one line, with the stack in a file that names no place', () => {
-    const { root } = desk.places;
+    const { root } = context.places;
     const error = new Error('x is undefined\nand more');
     error.stack = `${error}\n at ${pathToFileURL(root).href}/labs/x.ts:1\n at ${root}/labs/y.ts:2`;
-    const trouble = troubleOf(error, desk.places, ['07']);
+    const trouble = troubleOf(error, context.places, ['07']);
     expect(trouble).toEqual({
       out: [],
       err: [
@@ -184,15 +186,15 @@ describe('trouble', () => {
       ],
       code: 5,
     });
-    const report = readFileSync(join(desk.places.state, 'defect.txt'), 'utf8');
+    const report = readFileSync(join(context.places.state, 'defect.txt'), 'utf8');
     expect(report).toMatch(/^npm run lab 07\nNode \d+\.\d+\.\d+\nError: x is undefined\n/);
     expect(report).toMatch(/\n at \.\/labs\/x\.ts:1\n at \.\/labs\/y\.ts:2\n$/);
   });
 
   it('of the person is one sentence, and leaves no file', () => {
-    const trouble = troubleOf(new Fault('usage', 'no such thing'), desk.places, ['x', 'json']);
+    const trouble = troubleOf(new Fault('usage', 'no such thing'), context.places, ['x', 'json']);
     const answer = { ok: false, status: 'usage', reason: 'no such thing' };
     expect(trouble).toEqual({ out: [JSON.stringify(answer)], err: [], code: 64 });
-    expect(existsSync(join(desk.places.state, 'defect.txt'))).toBe(false);
+    expect(existsSync(join(context.places.state, 'defect.txt'))).toBe(false);
   });
 });

@@ -2,15 +2,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { questionsSeed } from '#labs/harness/class/class-file.ts';
+import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { gradingOf, refuseOthersToken } from '#labs/harness/commands/asked.ts';
 import { questionsOf } from '#labs/harness/context/questions.ts';
 import { seedIn } from '#labs/harness/context/seed.ts';
 import { gradeOnce } from '#labs/harness/commands/grade-lab.ts';
 import { perform } from '#labs/harness/commands/perform.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
-import { seedFor } from '#labs/harness/commands/verdict/grader.ts';
-import { LAB, openDesk, type TestDesk } from './desk.ts';
+import { seedFor } from '#labs/harness/context/seed.ts';
+import { LAB, openContext, type TestContext } from './context.ts';
 import { results } from './results.ts';
 
 const CLASS = {
@@ -21,34 +21,34 @@ const CLASS = {
 };
 const ANNA = questionsSeed(CLASS, 'anna');
 
-let desk: TestDesk;
-beforeEach(() => void (desk = openDesk()));
-afterEach(() => desk.end());
+let context: TestContext;
+beforeEach(() => void (context = openContext()));
+afterEach(() => context.end());
 
 const hand = (text = JSON.stringify(CLASS)) =>
-  writeFileSync(join(desk.places.course, 'class.json'), text);
+  writeFileSync(join(context.places.course, 'class.json'), text);
 const request = (words: string) => readRequest(words.split(' '));
 const type = async (words: string): Promise<string> => {
-  await perform(request(words), desk);
-  return desk.said();
+  await perform(request(words), context);
+  return context.said();
 };
 /** The questions, without the paths below them. */
 const asked = async (words: string): Promise<string> =>
   (await type(words)).replaceAll(/^ {5}(?:answer|next|all that) .*\n?/gm, '');
 const grade = async (): Promise<string> => {
   const grader = { grade: async () => results['pass']!, prepare() {}, close: async () => {} };
-  await gradeOnce(grader, await gradingOf(LAB, request('07'), desk), desk);
-  return desk.said();
+  await gradeOnce(grader, gradingOf(LAB, request('07'), context), context);
+  return context.said();
 };
 
 describe('the name of a student', () => {
   it('is stored, and explained where there is no class', async () => {
     expect(await type('name Anna Kovács')).toContain('matters only in a class');
-    expect(desk.state.read().student).toBe('Anna Kovács');
+    expect(context.state.read().student).toBe('Anna Kovács');
     hand();
     expect(await type('name anna')).toContain('Your questions in icn-2027');
-    desk.state.update('lab', { points: 1 });
-    expect(desk.state.read().student).toBe('anna');
+    context.state.update('lab', { points: 1 });
+    expect(context.state.read().student).toBe('anna');
   });
 
   it('is asked for in one line, and the questions are there without it', async () => {
@@ -70,38 +70,38 @@ describe('the name of a student', () => {
       due: CLASS.due,
       student: 'anna',
     });
-    expect((await type('json')) && (await perform(readRequest([]), desk))).toBe(0);
-    expect(desk.said()).toMatch(/class +icn-2027; you are anna; due Mon, 1 Mar 2027/);
+    expect((await type('json')) && (await perform(readRequest([]), context))).toBe(0);
+    expect(context.said()).toMatch(/class +icn-2027; you are anna; due Mon, 1 Mar 2027/);
   });
 });
 
 describe('the questions of a student', () => {
   it('follow from class and name, whatever this computer or the folder had before', async () => {
-    desk.write('clock.ts', '');
+    context.write('clock.ts', '');
     await grade();
-    const own = seedIn(desk.places.learners(LAB));
-    writeFileSync(join(desk.places.learners(LAB), 'answers.ts'), 'export const trace = 1;');
+    const own = seedIn(context.places.learners(LAB));
+    writeFileSync(join(context.places.learners(LAB), 'answers.ts'), 'export const trace = 1;');
     hand();
     await type('name anna');
-    expect(questionsOf(desk, LAB)).toEqual({ ownSeed: ANNA, of: 'class' });
+    expect(questionsOf(context, LAB)).toEqual({ ownSeed: ANNA, of: 'class' });
     expect(await type('07 case 07.14')).toContain('the questions have changed');
     expect(await grade()).toContain('the questions have changed');
     expect(await grade()).toBe('');
-    expect(seedIn(desk.places.learners(LAB))).toBe(ANNA);
+    expect(seedIn(context.places.learners(LAB))).toBe(ANNA);
     expect(own).not.toBe(ANNA);
   });
 
   it('are the same in that folder elsewhere, also where it began with the earliest kit', async () => {
     hand();
     await type('name anna');
-    mkdirSync(desk.places.learners(LAB));
-    writeFileSync(join(desk.places.learners(LAB), 'questions.ts'), '');
+    mkdirSync(context.places.learners(LAB));
+    writeFileSync(join(context.places.learners(LAB), 'questions.ts'), '');
     await grade();
     const mine = await asked('07 case');
     expect(mine).toContain('Write at most 5 steps after which only');
-    writeFileSync(join(desk.places.state, 'labs.json'), '{"labs":{}}');
+    writeFileSync(join(context.places.state, 'labs.json'), '{"labs":{}}');
     hand('{');
-    expect(await asked(`07 case of ${desk.places.learners(LAB)}`)).toBe(mine);
+    expect(await asked(`07 case of ${context.places.learners(LAB)}`)).toBe(mine);
     hand();
     expect(await asked('07 case as ANNA')).toBe(mine);
     expect(await asked('07 case as ben')).not.toBe(mine);
@@ -112,7 +112,7 @@ describe('the questions of a student', () => {
     await type('name anna');
     await grade();
     hand('{');
-    expect(questionsOf(desk, LAB).ownSeed).toBe(ANNA);
+    expect(questionsOf(context, LAB).ownSeed).toBe(ANNA);
     expect(await type('07 case 07.14')).toMatch(/^class\.json: expected JSON.*\n?.*questions stay/);
     await expect(type('07 case as ben')).rejects.toThrow('class.json: expected JSON');
   });
@@ -124,7 +124,7 @@ describe('the questions of a student', () => {
 
 describe('a token', () => {
   const refusal = async (check: string, seed: string, words: string): Promise<void> =>
-    refuseOthersToken({ check, seed }, await gradingOf(LAB, request(words), desk));
+    refuseOthersToken({ check, seed }, gradingOf(LAB, request(words), context));
 
   it("is refused with another student's questions, and taken with its own", async () => {
     hand();

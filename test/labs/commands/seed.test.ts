@@ -8,24 +8,24 @@ import { perform } from '#labs/harness/commands/perform.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
 import type { Grading } from '#labs/harness/commands/verdict/grader.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
-import { LAB, openDesk, type TestDesk } from './desk.ts';
+import { LAB, openContext, type TestContext } from './context.ts';
 import { results } from './results.ts';
 
-let desk: TestDesk;
+let context: TestContext;
 let folder: string;
 beforeEach(() => {
-  desk = openDesk();
-  folder = desk.places.learners(LAB);
+  context = openContext();
+  folder = context.places.learners(LAB);
   mkdirSync(folder);
 });
-afterEach(() => desk.end());
+afterEach(() => context.end());
 
 const put = (text: string, encoding: BufferEncoding = 'utf8'): void =>
   writeFileSync(join(folder, SEED_FILE), text, encoding);
 /** The questions, without the paths below them. */
 const asked = async (words = ''): Promise<string> => {
-  await perform(readRequest(`07 case${words}`.split(' ')), desk);
-  return desk.said().replaceAll(/^ {5}(?:answer|next|all that) .*\n?/gm, '');
+  await perform(readRequest(`07 case${words}`.split(' ')), context);
+  return context.said().replaceAll(/^ {5}(?:answer|next|all that) .*\n?/gm, '');
 };
 const gradingOf = (name: string): Grading => ({
   lab: LAB,
@@ -37,8 +37,8 @@ const gradingOf = (name: string): Grading => ({
 
 describe('seed.txt', () => {
   it('begins with the seed, says what it is, and is written once', () => {
-    keepSeed(folder, '0123456789ab', desk.note);
-    keepSeed(folder, 'another', desk.note);
+    keepSeed(folder, '0123456789ab', context.note);
+    keepSeed(folder, 'another', context.note);
     const text = readFileSync(join(folder, SEED_FILE), 'utf8');
     expect(text).toMatch(/^0123456789ab is the seed .*Keep this file with your code.*\n$/);
     expect(seedIn(folder)).toBe('0123456789ab');
@@ -56,15 +56,15 @@ describe('seed.txt', () => {
 
   it('is written anew where it is empty', () => {
     put('\r\n');
-    keepSeed(folder, 'ab', desk.note);
+    keepSeed(folder, 'ab', context.note);
     expect(seedIn(folder)).toBe('ab');
   });
 
   it('is written when the folder is first graded', async () => {
     const grader = { grade: async () => results['pass']!, prepare() {}, close: async () => {} };
-    await gradeOnce(grader, gradingOf('../ann'), desk);
+    await gradeOnce(grader, gradingOf('../ann'), context);
     expect(seedIn(folder)).toBeUndefined();
-    await gradeOnce(grader, gradingOf('mine'), desk);
+    await gradeOnce(grader, gradingOf('mine'), context);
     expect(seedIn(folder)).toBe('0123456789ab');
   });
 });
@@ -72,9 +72,9 @@ describe('seed.txt', () => {
 describe('the questions', () => {
   it('are those of the folder, on a second computer and for a teacher', async () => {
     const first = await asked();
-    keepSeed(folder, desk.state.ownSeed(), desk.note);
+    keepSeed(folder, context.state.ownSeed(), context.note);
     expect(await asked()).toBe(first);
-    const state = join(desk.places.state, 'labs.json');
+    const state = join(context.places.state, 'labs.json');
     writeFileSync(state, JSON.stringify({ ownSeed: 'ffffffffffff', labs: {} }));
     expect(await asked()).toBe(first);
     expect(await asked(` of ${folder}`)).toBe(first);
@@ -88,13 +88,13 @@ describe('the questions', () => {
     checks: results['fails']!.checks.map((check) => ({ ...check, asks: true })),
   };
   const says = (name: string, result = wrong): number =>
-    linesOf(gradingOf(name), result, desk, false).filter((line) =>
+    linesOf(gradingOf(name), result, context, false).filter((line) =>
       line.includes("may be another learner's"),
     ).length;
 
   it("may be another learner's where a folder without a seed fails them: one line says so", () => {
     expect(says('../ann')).toBe(1);
-    expect(linesOf(gradingOf('../ann'), wrong, desk, false).at(-1)).toMatch(/^ {5}next /);
+    expect(linesOf(gradingOf('../ann'), wrong, context, false).at(-1)).toMatch(/^ {5}next /);
     expect([says('mine'), says('solution'), says('../ann', results['fails'])]).toEqual([0, 0, 0]);
     put('ab');
     expect(says('../ann')).toBe(0);

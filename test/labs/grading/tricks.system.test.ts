@@ -1,15 +1,15 @@
-/** Programs that do not do their work, in the cage that this computer offers: no points, and one line that says why. */
+/** Programs that do not do their work, in the sandbox that this computer offers: no points, and one line that says why. */
 import { expect, it } from 'vitest';
-import { findCage } from '#labs/harness/grading/sandbox.ts';
+import { findSandbox } from '#labs/harness/grading/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 import { TRICKS } from './fixture/tricks.ts';
 
-const cage = await findCage();
+const sandbox = await findSandbox();
 
 it.each(TRICKS)('a program that $what', async ({ sum, reason }) => {
   const folder = makeFolder({ 'sum.ts': sum });
-  const result = await grade({ ...targetOf(folder), ...TERMS, cage });
+  const result = await grade({ ...targetOf(folder), ...TERMS, sandbox });
   const check = checkOf(result, '01.1');
   const line = check.reason ?? check.finding?.headline;
   expect(check).toMatchObject({ verdict: 'fail', points: 0 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { momentsOf } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
-import { guideOf, newsOf, standingOf, stepRows } from '#labs/harness/play/guide.ts';
+import { guideOf, newsOf, situationOf, stepRows } from '#labs/harness/play/guide.ts';
 import { lettersOf, stepFor } from '#labs/harness/play/letters.ts';
 import { withDecisions } from '#labs/harness/play/decisions.ts';
 import { recordingOf } from '#labs/harness/gossip-world/recording.ts';
@@ -40,7 +40,7 @@ describe('messages that wait', () => {
   it('that come late are under way, and nothing can be decided about them', () => {
     const recording = recorded('hold', 'write ann', 'lose ann ben', 'late ann cleo');
     expect(lettersOf(recording).map(({ fate }) => fate)).toEqual(['comes late']);
-    expect(standingOf(recording)).toBe('a message is on its way');
+    expect(situationOf(recording)).toBe('a message is on its way');
     expect(guideOf(recording)).toContain('Let time pass');
     expect(lettersOf(recorded('hold', 'write ann', 'late ann ben', 'wait 1'))).toHaveLength(2);
   });
@@ -51,8 +51,8 @@ describe('sentences', () => {
     expect(guideOf(recorded('hold', 'write ann'))).toMatch(/^ann wrote ann#1 and announces it\./);
     expect(guideOf(recorded('hold', 'write ann', 'lose ann ben'))).toMatch(/deliver, lose/);
     expect(guideOf(recorded('hold'))).toBe('Let a node write an entry.');
-    expect(standingOf(recorded('hold', 'write ann'))).toBe('two messages wait');
-    expect(standingOf(recorded('write ann'))).toBe('no message waits');
+    expect(situationOf(recorded('hold', 'write ann'))).toBe('two messages wait');
+    expect(situationOf(recorded('write ann'))).toBe('no message waits');
   });
 
   it('say what followed from the last step, for those who do not see it', () => {

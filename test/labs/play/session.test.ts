@@ -1,7 +1,7 @@
 /** A session: what a person does, and what is shown then. The server is one that the test plays. */
 import { describe, expect, it } from 'vitest';
 import { createSession, Ended, type Server, type View } from '#labs/harness/play/session.ts';
-import type { Played, Standing } from '#labs/harness/play/world.ts';
+import type { Played, OpenChecks } from '#labs/harness/play/world.ts';
 import { later } from './later.ts';
 
 const playedOf = (steps: readonly string[], more: Partial<Played> = {}): Played => ({
@@ -140,11 +140,11 @@ describe('a saved file', () => {
 
 describe('the checks of the lab', () => {
   it('are shown when they are known, and only for the newest code', async () => {
-    const answers = [later<Standing>(), later<Standing>()];
+    const answers = [later<OpenChecks>(), later<OpenChecks>()];
     let count = 0;
     const { session } = await start({ standing: () => answers[count++]!.promise });
     await session.playAgain();
-    const open = (check: string): Standing => ({ failing: { check, headline: 'it fails' } });
+    const open = (check: string): OpenChecks => ({ failing: { check, headline: 'it fails' } });
     answers[1]!.resolve(open('07.5'));
     await answers[1]!.promise;
     answers[0]!.resolve(open('07.4'));

@@ -4,9 +4,9 @@ import { isEnvelopeOpen, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, hanging, listed } from '../../context/layout.ts';
-import type { Desk } from '../../context/context.ts';
+import type { CommandContext } from '../../context/context.ts';
 import { shown } from '../../context/places.ts';
-import { findCage } from '../../grading/sandbox.ts';
+import { findSandbox } from '../../grading/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { type Entrants, takeAll } from './entrants.ts';
@@ -17,7 +17,7 @@ import { gradeAll, type Progress } from './run.ts';
 
 /** What a teacher should know before the marks come. */
 const sayBeginning = (
-  { note }: Desk,
+  { note }: CommandContext,
   { classFile, list, labs: named }: Request,
   { strays }: Owners,
   { entrants, labs }: Entrants,
@@ -60,23 +60,23 @@ const marksOf = (out: string, graded: Awaited<ReturnType<typeof gradeAll>>) => (
   })),
 });
 
-const run: Command['run'] = async (args, desk) => {
-  const request = await readRequest(args, desk.places);
+const run: Command['run'] = async (args, context) => {
+  const request = await readRequest(args, context.places);
   const { submissions, out, classFile, withSemicolon } = request;
   const owners = await ownersIn(submissions, request.list);
   const entrants = await takeAll(owners.owners, request.labs, temporaryFolder());
-  sayBeginning(desk, request, owners, entrants);
+  sayBeginning(context, request, owners, entrants);
 
-  const cage = await findCage();
-  desk.note(`students' code ${cage.words}`);
+  const sandbox = await findSandbox();
+  context.note(`students' code ${sandbox.words}`);
   const students = await gradeAll(entrants, {
     classFile,
-    cage,
+    sandbox,
     out,
     onKept(count) {
-      if (count > 0) desk.note(`${counted(count, 'result')} of an earlier run did not change`);
+      if (count > 0) context.note(`${counted(count, 'result')} of an earlier run did not change`);
     },
-    onGraded: (progress) => desk.note(progressLine(progress)),
+    onGraded: (progress) => context.note(progressLine(progress)),
   });
   await writeReport(out, {
     ...(classFile && { class: classFile }),
@@ -86,8 +86,8 @@ const run: Command['run'] = async (args, desk) => {
     withSemicolon,
   });
   const result = marksOf(out, students);
-  if (request.json) printJson(isEnvelopeOpen() ? result : { ok: true, result }, desk.say, 2);
-  else desk.say('', `     open      ${shown(desk.places, path.join(out, 'index.html'))}`);
+  if (request.json) printJson(isEnvelopeOpen() ? result : { ok: true, result }, context.say, 2);
+  else context.say('', `     open      ${shown(context.places, path.join(out, 'index.html'))}`);
   return EXIT.ok;
 };
 

@@ -1,7 +1,7 @@
 /** A class after grading: what the pages and tables of a teacher are made of. */
 import { createHash } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
-import type { ClassFile } from '../class-file.ts';
+import type { ClassFile } from '#labs/harness/context/class-file.ts';
 import type { Grade } from '../document.ts';
 import type { Taken } from '../submissions/submission.ts';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/operations/read-input.ts';
-import { normalName } from '../class-file.ts';
+import { normalName } from '#labs/harness/context/class-file.ts';
 import { readDue } from '../handout/due.ts';
 import type { Student } from './graded.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { CLASS_FILE, normalName } from '../class-file.ts';
+import { CLASS_FILE, normalName } from '#labs/harness/context/class-file.ts';
 import { type Listed, LIST_FILE } from './list.ts';
 import { GRADESCOPE_FILE, readGradescope, sharedStart, undecorated } from './platforms.ts';
 

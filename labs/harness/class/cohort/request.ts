@@ -6,7 +6,7 @@ import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
-import { type ClassFile, classFileIn } from '../class-file.ts';
+import { type ClassFile, classFileIn } from '#labs/harness/context/class-file.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
 import { LIST_FILE, type Listed, readClassList } from './list.ts';
 

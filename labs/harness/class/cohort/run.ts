@@ -6,10 +6,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { seedFor } from '../../commands/verdict/grader.ts';
-import type { ClassFile } from '../class-file.ts';
+import { seedFor } from '../../context/seed.ts';
+import type { ClassFile } from '#labs/harness/context/class-file.ts';
 import { type Grade, readGrade, writtenGrade } from '../document.ts';
-import type { Cage } from '../../grading/sandbox.ts';
+import type { Sandbox } from '../../grading/sandbox.ts';
 import { gradeStudent, type StudentTerms } from '../grade-student.ts';
 import { kitHere } from '../kit.ts';
 import { writeWhole } from '../reports.ts';
@@ -67,7 +67,7 @@ export interface Progress {
 
 export interface RunTerms {
   readonly classFile: ClassFile | undefined;
-  readonly cage: Cage;
+  readonly sandbox: Sandbox;
   /** Each student gets a folder below `students` there. */
   readonly out: string;
   /** Students whose results an earlier run has stored. */
@@ -81,7 +81,7 @@ const LABS_KNOWN_MIN = 4;
 /** Everybody with a result, in the order of the entrants. */
 export const gradeAll = async (
   entrants: Entrants,
-  { classFile, cage, out, onKept, onGraded }: RunTerms,
+  { classFile, sandbox, out, onKept, onGraded }: RunTerms,
 ): Promise<readonly Graded[]> => {
   const kit = await kitHere();
   const jobs = entrants.entrants.map((entrant) => {
@@ -104,7 +104,7 @@ export const gradeAll = async (
   const queue = open.values();
   const work = async (): Promise<void> => {
     for (const { file, terms, labs } of queue) {
-      const text = writtenGrade(withoutProofs(await gradeStudent({ ...terms, cage })));
+      const text = writtenGrade(withoutProofs(await gradeStudent({ ...terms, sandbox })));
       writeWhole(file, text);
       // As a later run reads it.
       const grade = readGrade(text)!;

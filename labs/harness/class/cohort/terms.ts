@@ -1,6 +1,6 @@
 /** On which terms each student is graded: the questions, and when the work was handed in. */
 import type { Lab } from '#labs/catalog.ts';
-import { type ClassFile, NO_SEED, questionsSeed } from '../class-file.ts';
+import { type ClassFile, NO_SEED, questionsSeed } from '#labs/harness/context/class-file.ts';
 import type { Submission } from '../document.ts';
 import type { StudentTerms } from '../grade-student.ts';
 import type { Entrant, Entrants } from './entrants.ts';

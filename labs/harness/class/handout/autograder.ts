@@ -10,8 +10,8 @@ import path from 'node:path';
 import * as z from 'zod';
 import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import { findCage } from '../../grading/sandbox.ts';
-import { readClassFile } from '../class-file.ts';
+import { findSandbox } from '../../grading/sandbox.ts';
+import { readClassFile } from '#labs/harness/context/class-file.ts';
 import { LIST_FILE, readClassList, type Listed } from '../cohort/list.ts';
 import { ownerOf } from '../cohort/owners.ts';
 import { termsOf } from '../cohort/terms.ts';
@@ -63,7 +63,7 @@ try {
   await gradeStudent({
     ...terms,
     submission: { ...terms.submission, notes: [...notes, ...terms.submission.notes] },
-    cage: await findCage(),
+    sandbox: await findSandbox(),
     onChange: (grade) => writeWhole(results, gradescope(grade)),
   });
 } catch (error) {

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { CLASS_FILE, normalName, type ClassFile } from '../class-file.ts';
+import { CLASS_FILE, normalName, type ClassFile } from '#labs/harness/context/class-file.ts';
 import { readDue } from './due.ts';
 
 const SEED_BYTES = 16;

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { CLASS_FILE, readClassFile } from '../class-file.ts';
+import { CLASS_FILE, readClassFile } from '#labs/harness/context/class-file.ts';
 import type { Command } from '../command.ts';
 import { field, hanging } from '../../context/layout.ts';
 import { shown } from '../../context/places.ts';

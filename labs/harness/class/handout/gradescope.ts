@@ -8,7 +8,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS } from '#labs/catalog.ts';
 import { hanging, listed } from '../../context/layout.ts';
 import { shown } from '../../context/places.ts';
-import { CLASS_FILE, readClassFile } from '../class-file.ts';
+import { CLASS_FILE, readClassFile } from '#labs/harness/context/class-file.ts';
 import { LIST_FILE, readClassList } from '../cohort/list.ts';
 import type { Command } from '../command.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';

@@ -1,5 +1,5 @@
 /** `package.json` for students: the scripts that work without solutions, and the way to the compiled parts. */
-import { CLASS_FILE } from '../class-file.ts';
+import { CLASS_FILE } from '#labs/harness/context/class-file.ts';
 import { COMPILED } from './programs.ts';
 
 /** They need solutions or tests that students do not have. */

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { format, getFileInfo, resolveConfig } from 'prettier';
 import { listed } from '../../context/layout.ts';
-import { CLASS_FILE, type ClassFile } from '../class-file.ts';
+import { CLASS_FILE, type ClassFile } from '#labs/harness/context/class-file.ts';
 import { writtenClassFile } from './class-of.ts';
 import { dueInUtc } from './due.ts';
 import { manifestFor } from './manifest.ts';

@@ -1,7 +1,7 @@
 /** Who needs a look, and why: everything that a teacher should decide before marks are published. */
 import { counted, listed } from '../../context/layout.ts';
 import type { Verdict } from '../../grading/result.ts';
-import { isOfClass, questionsSeed } from '../class-file.ts';
+import { isOfClass, questionsSeed } from '#labs/harness/context/class-file.ts';
 import type { Cohort, Graded } from '../cohort/graded.ts';
 import { isUnbegun } from '../formats/told.ts';
 import { grouped } from './grouped.ts';
@@ -30,7 +30,7 @@ export const hasHandedIn = ({ grade }: Graded): boolean =>
   Object.keys(grade.submission.files).length > 0;
 
 /** `2 days 3 hours`, `25 minutes`. */
-export const durationOf = (minutes: number): string => {
+const durationOf = (minutes: number): string => {
   const [days, hours] = [Math.floor(minutes / 1440), Math.floor((minutes % 1440) / 60)];
   const parts = [
     days > 0 && counted(days, 'day'),

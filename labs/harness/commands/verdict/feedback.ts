@@ -9,19 +9,21 @@ import { asWritten } from '#reference/terminal/commands-here.ts';
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Lab } from '#labs/catalog.ts';
 import type { CheckResult, LoadProblem, Result, Verdict, Where } from '../../grading/result.ts';
+import { whereText } from '../../naming.ts';
 import {
   asWide,
   columnAfter,
   COLUMNS_MAX,
   counted,
   field,
+  fieldLine,
   hanging,
   nextLine,
   wrap,
   type Paint,
 } from '#labs/harness/context/layout.ts';
 
-/** What of the desk and the request the words depend on. */
+/** What the feedback depends on, besides the result. */
 export interface FeedbackContext {
   readonly lab: Lab;
   /** The words that name whose code it is in a command: ` of ../x`; '' for the learner's own. */
@@ -152,12 +154,9 @@ export const eventLines = (
   });
 };
 
-export const whereText = ({ file, line, symbol }: Where, pathOf: (file: string) => string) =>
-  `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
-
 /** A field whose text keeps its spacing: a path is never wrapped. */
 const whereLine = (where: Where, pathOf: (file: string) => string): string =>
-  `     ${'where'.padEnd(10)}${whereText(where, pathOf)}`;
+  fieldLine('where', whereText(where, pathOf));
 
 /** A step of a schedule; a line is not broken within one. */
 const STEP = /\b(?:write \w+|wait [\d.]+|(?:cut|mend|part|meet|lose|twice|late) \w+ \w+)(?=,|$)/g;
@@ -279,7 +278,7 @@ const block = (
   return builds.find(({ length }) => length <= asWide(BLOCK_MAX)) ?? builds.at(-1)!;
 };
 
-/** The check that is shown in full: ours to mend first, then what is written and wrong, then what is not written. */
+/** The check that is shown in full: ours to fix first, then what is written and wrong, then what is not written. */
 export const firstOpen = <Check extends { readonly verdict: Verdict }>(
   checks: readonly Check[],
 ): Check | undefined =>

@@ -1,5 +1,4 @@
 /** Grading as the commands need it: opened once, asked as often as somebody saves. */
-import { createHash } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
 import type { Terms } from '../../grading/check.ts';
 import type { Written } from '../../grading/others.ts';
@@ -35,9 +34,3 @@ export interface Grader {
 }
 
 export type OpenGrader = (grading: Grading) => Promise<Grader>;
-
-const SEED_DIGITS = 6;
-
-/** The seed of a lab for a learner: the same code gets the same verdict every time. */
-export const seedFor = (ownSeed: string, lab: Lab): string =>
-  createHash('sha256').update(`${ownSeed} ${lab.name}`).digest('hex').slice(0, SEED_DIGITS);

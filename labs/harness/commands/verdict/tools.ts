@@ -7,7 +7,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
 
-export const TOOLS = ['@types/node', 'prettier', 'typescript'] as const;
+const TOOLS = ['@types/node', 'prettier', 'typescript'] as const;
 export type Tool = (typeof TOOLS)[number];
 
 /** The versions that this kit was tried with, as package.json names them. */

@@ -11,7 +11,7 @@ import {
 } from '#reference/picture/page/view.tsx';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
-import { guideOf, newsOf, standingOf } from '../guide.ts';
+import { guideOf, newsOf, situationOf } from '../guide.ts';
 import { amendmentsOf } from '../amending.ts';
 import { messageOf } from '../decisions.ts';
 import { type Decision, lettersOf, stepFor } from '../letters.ts';
@@ -63,7 +63,7 @@ const Board = ({ view, session, beginning, played }: AppProps & { readonly playe
     () =>
       showsEnding && played.ending
         ? played.ending
-        : { ...played.recording, held: standingOf(played.recording) },
+        : { ...played.recording, held: situationOf(played.recording) },
     [played, showsEnding],
   );
   const { moments } = momentsOf(recording);
@@ -152,7 +152,7 @@ const Board = ({ view, session, beginning, played }: AppProps & { readonly playe
   const isBroken = played.problem !== undefined && played.problem.task === undefined;
   const standing = isBroken
     ? 'The run ended early'
-    : capital(standingOf(played.recording), beginning.names);
+    : capital(situationOf(played.recording), beginning.names);
   const guide = isBroken
     ? 'Mend the code and save it. The same steps are played again.'
     : guideOf(played.recording);

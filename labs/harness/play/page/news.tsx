@@ -1,7 +1,7 @@
 /** What is to be known beside the drawing: a bad outlook, a problem of the code, a saved file, the end of the command. */
 import { useEffect, useRef } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
-import type { Beginning, Open, Played, Problem } from '../world.ts';
+import type { Beginning, OpenCheck, Played, Problem } from '../world.ts';
 import type { Session, View } from '../session.ts';
 
 interface NewsProps {
@@ -85,12 +85,12 @@ const Found = (props: NewsProps & { readonly played: Played }) => {
 };
 
 /** The learner's own code is played, and a check of the lab fails at another place than this run. */
-const failingOf = ({ whose, standing: { failing }, played }: View): Open | undefined => {
+const failingOf = ({ whose, standing: { failing }, played }: View): OpenCheck | undefined => {
   const found = played?.recording.finding ?? played?.outlook;
   return whose === 'mine' && failing?.where !== found?.where ? failing : undefined;
 };
 
-const Failing = ({ check, headline, where }: Open) => (
+const Failing = ({ check, headline, where }: OpenCheck) => (
   <section class="news" data-tone="calm">
     <h2>Check {check} fails in the terminal: begin there</h2>
     <p>{headline}.</p>
@@ -106,7 +106,7 @@ const Broken = ({ reason, where }: Problem) => (
 );
 
 /** The first task in the order of the lab, as soon as it is known: nodes may need a later one first. */
-const Unwritten = ({ task }: { readonly task: Open | undefined }) => (
+const Unwritten = ({ task }: { readonly task: OpenCheck | undefined }) => (
   <section class="news" data-tone="calm">
     <h2>{task ? `Task ${task.check}` : 'A part of your code'} is not written yet</h2>
     <p>

@@ -1,6 +1,6 @@
 /** The server that `npm run lab 07 play` runs, as its page asks it. */
 import { Ended, type Server } from '../session.ts';
-import type { Standing } from '../world.ts';
+import type { OpenChecks } from '../world.ts';
 
 export interface Connection extends Server {
   /** Calls `saved` after each save of a code file, until the command in the terminal ends: then `ended`. */
@@ -32,7 +32,7 @@ export const connect = (token: string): Connection => {
     keep: (steps) => ask('/keep', { steps }) as ReturnType<Server['keep']>,
     async standing() {
       const response = await fetch('/standing', { headers });
-      return response.ok ? ((await response.json()) as Standing) : {};
+      return response.ok ? ((await response.json()) as OpenChecks) : {};
     },
     async follow(saved, ended) {
       try {

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { type Cohort, folderNameOf, type Graded } from '#labs/harness/class/cohort/graded.ts';
-import { questionsSeed } from '#labs/harness/class/class-file.ts';
+import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { writeReport } from '#labs/harness/class/cohort/report.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
 import { concernsOf } from '#labs/harness/class/report/concerns.ts';

@@ -3,30 +3,29 @@
  * where it is, and which task comes next.
  */
 import type { Lab } from '#labs/catalog.ts';
-import { seedIn } from '../context/seed.ts';
+import { seedFor, seedIn } from '../context/seed.ts';
 import type { FolderSubject } from '../context/places.ts';
-import { whereText } from '../commands/verdict/feedback.ts';
-import { seedFor } from '../commands/verdict/grader.ts';
+import { whereText } from '../naming.ts';
 import { grade } from '../grading/grade.ts';
 import type { Verdict } from '../grading/result.ts';
-import type { Open, Standing } from './world.ts';
+import type { OpenCheck, OpenChecks } from './world.ts';
 
-export interface Standings {
+export interface CheckWatcher {
   /** Of the code as it is now, which is graded once. Empty: every check passes, or nobody knows. */
-  now(): Promise<Standing>;
+  now(): Promise<OpenChecks>;
   /** The code has changed. */
   renew(): void;
   close(): Promise<void>;
 }
 
-export const createStandings = (lab: Lab, subject: FolderSubject): Standings => {
+export const createCheckWatcher = (lab: Lab, subject: FolderSubject): CheckWatcher => {
   const { name, folder, pathOf } = subject;
-  let known: Promise<Standing> | undefined;
+  let known: Promise<OpenChecks> | undefined;
   /** One grade at a time, and each to its end: a bundler that is stopped in the middle breaks this process. */
-  let last: Promise<Standing> = Promise.resolve({});
+  let last: Promise<OpenChecks> = Promise.resolve({});
   let isClosed = false;
 
-  const look = async (): Promise<Standing> => {
+  const look = async (): Promise<OpenChecks> => {
     if (isClosed) return {};
     const ownSeed = seedIn(folder) ?? name;
     const { checks } = await lab.checkpoint();
@@ -35,7 +34,7 @@ export const createStandings = (lab: Lab, subject: FolderSubject): Standings => 
     const result = await grade({ lab, subject: name, folder, ...terms });
     // Code that cannot be loaded cannot be played either: that is said already.
     if (result.problem) return {};
-    const first = (verdict: Verdict): Open | undefined => {
+    const first = (verdict: Verdict): OpenCheck | undefined => {
       const found = result.checks.find((check) => check.verdict === verdict);
       if (!found) return undefined;
       const { id, task = id, finding, reason, law, where } = found;

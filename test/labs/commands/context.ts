@@ -1,9 +1,9 @@
-/** A desk without a terminal: a lab with a stub and a solution in a folder of its own. */
+/** A context without a terminal: a lab with a stub and a solution in a folder of its own. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findLab, type Lab } from '#labs/catalog.ts';
-import type { Desk } from '#labs/harness/context/context.ts';
+import type { CommandContext } from '#labs/harness/context/context.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import { createStateFile } from '#labs/harness/context/state.ts';
 
@@ -12,7 +12,7 @@ export const LAB: Lab = {
   files: ['clock.ts', 'log.ts'],
 };
 
-export interface TestDesk extends Desk {
+export interface TestContext extends CommandContext {
   /** What was said since the last call. */
   said(): string;
   /** The learner's files, by name. */
@@ -23,8 +23,8 @@ export interface TestDesk extends Desk {
 }
 
 /** A learner who has nothing yet. */
-export const openDesk = (): TestDesk => {
-  const root = mkdtempSync(join(tmpdir(), 'murmuration-desk-'));
+export const openContext = (): TestContext => {
+  const root = mkdtempSync(join(tmpdir(), 'murmuration-context-'));
   const places = {
     root,
     course: root,

@@ -1,13 +1,13 @@
-/** The cage: what a child of the grader cannot reach, on a computer that offers it. */
+/** The sandbox: what a child of the grader cannot reach, on a computer that offers it. */
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { commandIn, findCage } from '#labs/harness/grading/sandbox.ts';
+import { commandIn, findSandbox } from '#labs/harness/grading/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { createRunner } from '#labs/harness/grading/runner.ts';
 import { makeEmptyFolder, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 
-const cage = await findCage();
+const sandbox = await findSandbox();
 
 /** A script in place of the kit's, which tells what it can reach. */
 const REACHES = `
@@ -40,13 +40,13 @@ it('lets a script of the npm package read the packages that it imports', () => {
 it('keeps a child from what its words say', async () => {
   const kit = path.join(makeEmptyFolder(), 'kit.cjs');
   writeFileSync(kit, REACHES);
-  const runner = createRunner({ kit, cage });
+  const runner = createRunner({ kit, sandbox });
   try {
     const reply = await runner.load({ script: '', filename: '' });
     expect(JSON.parse((reply as { message: string }).message)).toEqual({
       itself: true,
-      files: !cage.words.includes('files'),
-      network: !cage.words.includes('network'),
+      files: !sandbox.words.includes('files'),
+      network: !sandbox.words.includes('network'),
     });
   } finally {
     runner.close();
@@ -57,7 +57,7 @@ it('changes no result', async () => {
   const target = targetOf(makeFolder({ 'sum.ts': 'export const add = () => 3;\n' }));
   const [outside, inside] = [
     await grade({ ...target, ...TERMS }),
-    await grade({ ...target, ...TERMS, cage }),
+    await grade({ ...target, ...TERMS, sandbox }),
   ];
   expect(outside.points).toBe(8);
   expect(inside).toEqual(outside);

@@ -1,9 +1,9 @@
 /** Limits of time after an endless loop: the order of the checks decides, not the order of the answers. */
 import { expect, it } from 'vitest';
-import { createPatience } from '#labs/harness/grading/time-limit.ts';
+import { createTimeLimits } from '#labs/harness/grading/time-limit.ts';
 
 it('gives later checks less time after a loop, and earlier ones all of it', () => {
-  const next = createPatience(2_000);
+  const next = createTimeLimits(2_000);
   const [first, second, third] = [next(), next(), next()];
   second.looped();
   second.looped();
@@ -13,7 +13,7 @@ it('gives later checks less time after a loop, and earlier ones all of it', () =
 });
 
 it('judges a slow answer when the earlier checks are over', async () => {
-  const next = createPatience(2_000);
+  const next = createTimeLimits(2_000);
   const [first, second] = [next(), next()];
   expect(await second.isLate(700)).toBe(false);
   const [slow, slower] = [second.isLate(750), second.isLate(800)];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { filesOf } from '#labs/harness/course/folder.ts';
-import { addPrograms } from '#labs/harness/course/programs.ts';
+import { addPrograms } from '#labs/harness/commands/chapter-programs.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { isOfClass, questionsSeed, readClassFile } from '#labs/harness/class/class-file.ts';
+import { isOfClass, questionsSeed, readClassFile } from '#labs/harness/context/class-file.ts';
 
 const CLASS = {
   schema: 'murmuration/class/1',

@@ -1,0 +1,100 @@
+/** The grammar of `npm run lab` as two tables: all its words, and what each action takes. `request.ts` applies them. */
+import { envelope } from '#reference/terminal/envelope.ts';
+import type { OptionSpec } from '#reference/terminal/words.ts';
+
+/** Every word of the command. */
+export const optionSpec: OptionSpec = {
+  watch: { summary: 'grades again at every save, the red check first' },
+  hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
+  case: {
+    summary:
+      'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
+  },
+  diff: {
+    summary:
+      'compares your files with the stub; after a pass or give-up with the solution, if this kit has it',
+  },
+  reset: { summary: 'puts the stub back, and keeps a copy of your files for undo' },
+  undo: { summary: 'takes back the last reset, or the last undo' },
+  'give-up': {
+    summary: 'lets diff show the solution, if this kit has it; the map then shows "gave up"',
+  },
+  debug: { summary: 'grades under the Node.js inspector, without time limits' },
+  versus: { summary: 'runs your layer next to the reference, up to the first difference' },
+  graft: { summary: 'runs a real node with your layer in it, among reference nodes' },
+  gate: {
+    value: 'NUMBER',
+    summary: 'grades all labs up to the end of a phase, then one node with those layers',
+  },
+  capstone: {
+    summary: 'runs a node made of your layers among reference nodes: simulated, then over QUIC',
+  },
+  replay: { value: 'TOKEN', summary: 'shows a failing run again, step by step' },
+  play: {
+    summary:
+      'runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
+  },
+  html: { summary: 'shows the failing run as a picture in the browser; also with `replay TOKEN`' },
+  to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
+  text: { summary: 'prints the failing run as lines of text' },
+  mermaid: { summary: 'prints the failing run as a Mermaid diagram' },
+  of: { value: 'PATH', summary: 'grades that folder instead, or `solution`, or `reference`' },
+  as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
+  with: {
+    value: 'mine',
+    summary: 'also uses your other layers; `capstone with gossip,ledger`: exactly these layers',
+  },
+  without: { value: 'LAYERS', summary: 'with `capstone`: uses the reference for these layers' },
+  seed: {
+    value: 'TEXT',
+    summary: 'tries other random inputs; the questions for answers.ts stay the same',
+  },
+  name: { value: 'NAME', summary: 'sets your name in a class; your questions depend on it' },
+  json: { summary: 'prints the result as JSON' },
+  envelope,
+  help: { summary: 'these lines' },
+};
+
+/** The forms in which a run can be drawn: a page, lines of text, a Mermaid diagram. */
+export const FORMS = ['html', 'text', 'mermaid'] as const;
+export type Form = (typeof FORMS)[number];
+
+/** An operand is a typed word that `optionSpec` does not have: `07`, `07.4`, `ann`. A `?` marks it as optional. */
+type Operand = 'lab' | 'lab?' | 'check?' | 'node?';
+
+export interface ActionSpec {
+  readonly takes: readonly Operand[];
+  /** The words that go with the action. `envelope` goes wherever `json` does. */
+  readonly words: readonly string[];
+  /** Why the action takes no lab, for the message that refuses one. */
+  readonly whyNoLab?: string;
+  /** Raises the number of operands that are read before one is refused as an unknown word. */
+  readonly operandsMax?: number;
+}
+
+const SPECS = {
+  map: { takes: [], words: ['json'] },
+  grade: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'] },
+  watch: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed'] },
+  hint: { takes: ['lab', 'check?'], words: [] },
+  case: { takes: ['lab', 'check?', 'node?'], words: ['of', 'as', 'html', 'to'], operandsMax: 3 },
+  diff: { takes: ['lab'], words: ['of'] },
+  reset: { takes: ['lab'], words: [] },
+  undo: { takes: ['lab'], words: [] },
+  'give-up': { takes: ['lab'], words: [] },
+  debug: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed', 'json'] },
+  versus: { takes: ['lab'], words: ['of', 'seed'] },
+  graft: { takes: ['lab'], words: ['of', 'with'] },
+  gate: { takes: [], words: ['of', 'as', 'json'], whyNoLab: 'a gate is about all labs so far' },
+  // Its operands are read only to explain the mistake in `capstone with gossip, ledger, trust`.
+  capstone: { takes: [], words: ['of', 'with', 'without', 'seed', 'json'], operandsMax: 2 },
+  replay: { takes: ['lab?'], words: ['of', 'as', 'json', 'play', ...FORMS, 'to'] },
+  play: { takes: ['lab'], words: ['of'] },
+  name: { takes: [], words: [], whyNoLab: 'your name is the same in all labs' },
+  help: { takes: ['lab?'], words: Object.keys(optionSpec) },
+} satisfies { readonly [action: string]: ActionSpec };
+
+/** `grade` and `map` are not typed: without another action, the command grades the named lab, or shows the map. */
+export type Action = keyof typeof SPECS;
+
+export const ACTIONS: { readonly [Name in Action]: ActionSpec } = SPECS;
