@@ -7,7 +7,7 @@ import { optionSpec } from './harness/commands/grammar.ts';
 import { readRequest } from './harness/commands/request.ts';
 import { openContext } from './harness/context/open.ts';
 import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
-import { troubleOf } from './harness/context/trouble.ts';
+import { errorOutputOf } from './harness/context/trouble.ts';
 
 const typed = process.argv.slice(2);
 openEnvelope(typed, optionSpec);
@@ -31,7 +31,7 @@ const main = async (): Promise<number> => {
     return await perform(request, context);
   } catch (error) {
     await signalsHandled();
-    const { out, err, code } = troubleOf(error, context.places, typed);
+    const { out, err, code } = errorOutputOf(error, context.places, typed);
     for (const line of out) console.log(line);
     for (const line of err) console.error(line);
     return code;

@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LABS, PHASES, type Lab } from '#labs/catalog.ts';
-import { gate, labsOf, type Graded } from '#labs/harness/commands/gate.ts';
+import { gate, labsOf, type GradedLab } from '#labs/harness/commands/gate.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import { mineOf, placesFor } from '#labs/harness/context/places.ts';
 import { createStateFile } from '#labs/harness/context/state.ts';
@@ -61,7 +61,7 @@ const playGate = async (number: number, checks: readonly string[] = []) => {
   const phase = PHASES.find((each) => each.number === number)!;
   const places = placesFor({ MURMURATION_STATE: join(home, 'state'), MURMURATION_LABS: home });
   const lines: string[] = [];
-  const gradedOf = async (each: Lab): Promise<Graded> => {
+  const gradedOf = async (each: Lab): Promise<GradedLab> => {
     const subject = mineOf(places, each);
     const own = checks.filter((id) => id.startsWith(each.number));
     const target = { lab: each, subject: 'mine', folder: subject.folder };

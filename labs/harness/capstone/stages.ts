@@ -24,7 +24,7 @@ export interface Culprit {
   readonly where: string;
 }
 
-export interface Failure {
+export interface StageFailure {
   /** The last thing that happened before. */
   readonly after?: string;
   readonly saw: string;
@@ -34,10 +34,10 @@ export interface Failure {
 }
 
 /** How a stage ended. */
-export interface Outcome {
+export interface StageOutcome {
   /** In a few words. */
   readonly text: string;
-  readonly failure?: Failure;
+  readonly failure?: StageFailure;
   readonly calls?: Calls;
 }
 
@@ -53,7 +53,7 @@ const culpritOf = async (graft: Grafted, stack = ''): Promise<Culprit> => {
 
 // --- 1: roll call ---------------------------------------------------------------------------------------
 
-export interface RollCall extends Outcome {
+export interface RollCall extends StageOutcome {
   /** Layers that go into nodes. */
   readonly ready: readonly Grafted[];
   /** Layers that the reference fills, because a task is not written. */
@@ -87,7 +87,7 @@ const callAll = async (namings: readonly Naming[]) => {
 export const rollCall = async (namings: readonly Naming[]): Promise<RollCall> => {
   const ready: Grafted[] = [];
   const unfinished: { lab: Naming['lab']; task: string }[] = [];
-  const failures: Failure[] = [];
+  const failures: StageFailure[] = [];
   for (const [place, found] of (await callAll(namings)).entries()) {
     const naming = namings[place]!;
     if ('problem' in found) {
@@ -123,7 +123,7 @@ const LIMITS = { replyMs: 40_000, memoryMB: 512 };
 /** No simulated node has them. */
 const NOT_SIMULATED = ['mailbox', 'snapshot', 'discovery', 'hierarchy'];
 
-type Seen = Pick<Failure, 'saw' | 'because'> & { readonly stack?: string };
+type Seen = Pick<StageFailure, 'saw' | 'because'> & { readonly stack?: string };
 
 /** What a run shows, if it fails. */
 const judge = (week: Week, reply: Reply): Seen | undefined => {
@@ -166,7 +166,7 @@ export const badWeek = async (
   all: readonly Grafted[],
   seed: string,
   note: (line: string) => void,
-): Promise<Outcome> => {
+): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => !NOT_SIMULATED.includes(lab.layer));
   if (grafts.length === 0) return { text: 'no simulated node asks these layers' };
   note(`a bad week is simulated ${RUNS.among + RUNS.alone} times: about half a minute`);
@@ -178,7 +178,7 @@ export const badWeek = async (
     others: grafts,
     limits: LIMITS,
   };
-  const play = async (loaded: Loaded): Promise<Outcome> => {
+  const play = async (loaded: Loaded): Promise<StageOutcome> => {
     const weeks = weeksOf(seed, RUNS.among, RUNS.alone);
     const { payments, week, seen } = await playWeeks(loaded, weeks, grafts);
     if (!week || !seen) {
@@ -224,7 +224,7 @@ const isOfNode = ({ lab }: Grafted): boolean => lab.layer !== 'hierarchy';
 export const realDay = async (
   all: readonly Grafted[],
   note: (line: string) => void,
-): Promise<Outcome> => {
+): Promise<StageOutcome> => {
   const grafts = all.filter(isOfNode);
   if (grafts.length === 0) return { text: 'no node has these layers' };
   const tally = createTally();
@@ -259,7 +259,7 @@ export const realDay = async (
 // --- 4: the swarm ---------------------------------------------------------------------------------------------
 
 /** Many agents in one process, for the labs that have a story of them. */
-export const swarm = async (all: readonly Grafted[]): Promise<Outcome> => {
+export const swarm = async (all: readonly Grafted[]): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => lab.swarmStory);
   if (grafts.length === 0) return { text: 'none of these layers runs in a swarm' };
   const calls: { [layer: string]: Calls[string] } = {};

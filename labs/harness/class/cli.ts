@@ -8,7 +8,7 @@ import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { openContext } from '../context/open.ts';
 import { endOnSignals, signalsHandled } from '../context/signals.ts';
-import { troubleOf } from '../context/trouble.ts';
+import { errorOutputOf } from '../context/trouble.ts';
 import type { Command } from './command.ts';
 import { TEACHERS } from './teachers.ts';
 
@@ -59,7 +59,12 @@ const main = async (): Promise<number> => {
     await signalsHandled();
     const named = typed.slice(0, Object.hasOwn(TEACHERS, typed[0] ?? '') ? 1 : 0);
     const name = ['grade', ...named].join(' ');
-    const { out, err, code } = troubleOf(error, context.places, typed.slice(named.length), name);
+    const { out, err, code } = errorOutputOf(
+      error,
+      context.places,
+      typed.slice(named.length),
+      name,
+    );
     for (const line of out) console.log(line);
     for (const line of err) console.error(line);
     return code;

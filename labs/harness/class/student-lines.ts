@@ -44,7 +44,7 @@ const nextFor = ({ labs }: Grade): string => {
   return next ? `npm run lab ${next.lab}` : 'npm run lab';
 };
 
-export interface Told {
+export interface SummaryOptions {
   /** The folder or zip file that was graded; undefined: the learner's own files. */
   readonly of: string | undefined;
   /** The file to open, as the person can type it. */
@@ -52,7 +52,7 @@ export interface Told {
   readonly paint: Paint;
 }
 
-export const linesOf = (grade: Grade, { of, report, paint }: Told): readonly string[] => {
+export const linesOf = (grade: Grade, { of, report, paint }: SummaryOptions): readonly string[] => {
   const unbegun = grade.labs.filter(isUnbegun).map(({ lab }) => lab);
   const begun = grade.labs.filter((result) => !isUnbegun(result));
   const whose = of === undefined ? 'your code' : `the code in ${of}`;

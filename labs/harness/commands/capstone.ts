@@ -11,8 +11,8 @@ import {
   realDay,
   rollCall,
   swarm,
-  type Failure,
-  type Outcome,
+  type StageFailure,
+  type StageOutcome,
 } from '../capstone/stages.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Calls } from '../graft/calls.ts';
@@ -68,12 +68,12 @@ const leftOut = ({ of, only, without }: Request, { state }: CommandContext) =>
 
 const STAGES = ['roll call', 'a bad week', 'a real day', 'the swarm'] as const;
 
-const stageLine = (index: number, { text, failure }: Outcome, paint: Paint): string[] => {
+const stageLine = (index: number, { text, failure }: StageOutcome, paint: Paint): string[] => {
   const lead = `${failure ? 'FAIL' : 'PASS'}  ${index + 1} ${STAGES[index]!.padEnd(12)}`;
   return hanging(lead, text, 2).map(failure ? paint.bad : paint.good);
 };
 
-const faultText = ({ culprits, how }: Failure): string => {
+const faultText = ({ culprits, how }: StageFailure): string => {
   const names = listed(culprits.map(({ lab }) => `${lab.layer} (lab ${lab.number})`));
   if (how === 'unsure') return `not sure: it did not fail again. One of ${names}`;
   if (how === 'together') return `${names}: no layer fails without the others`;
@@ -83,7 +83,7 @@ const faultText = ({ culprits, how }: Failure): string => {
 /** More places than these are left out. */
 const PLACES_MAX = 3;
 
-const failureLines = (failure: Failure): string[] => {
+const failureLines = (failure: StageFailure): string[] => {
   const { after, saw, because, culprits } = failure;
   return [
     ...(after ? field('after', after, 2) : []),
@@ -116,11 +116,11 @@ interface Attempt {
   readonly seed: string;
 }
 
-const mergedCalls = (outcomes: readonly Outcome[]): Calls =>
+const mergedCalls = (outcomes: readonly StageOutcome[]): Calls =>
   Object.assign({}, ...outcomes.map(({ calls }) => calls ?? {})) as Calls;
 
 /** What to type after a failure: this very run with the layers at fault, or if this was it, one of them by itself. */
-const nextAfter = (failure: Failure, { stage, played, ofWords, seed }: Attempt): string => {
+const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Attempt): string => {
   const { culprits } = failure;
   const [first] = culprits;
   if (stage === 0) return `npm run lab ${first!.lab.number}`;
@@ -157,8 +157,8 @@ export const capstone = async (request: Request, context: CommandContext): Promi
     );
   }
 
-  const outcomes: Outcome[] = [];
-  const finish = (outcome: Outcome): boolean => {
+  const outcomes: StageOutcome[] = [];
+  const finish = (outcome: StageOutcome): boolean => {
     tell(...stageLine(outcomes.push(outcome) - 1, outcome, paint));
     return outcome.failure === undefined;
   };
@@ -168,7 +168,7 @@ export const capstone = async (request: Request, context: CommandContext): Promi
     tell(...field('reference', `${lab.layer}, because ${task} is not written yet`));
   }
   const stages = [
-    () => Promise.resolve<Outcome>(roll),
+    () => Promise.resolve<StageOutcome>(roll),
     () => badWeek(ready, seed, note),
     () => realDay(ready, note),
     () => swarm(ready),

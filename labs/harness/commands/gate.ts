@@ -17,7 +17,7 @@ import { whereText } from '../naming.ts';
 import { eventLines, findingLines, firstOpen } from './verdict/feedback.ts';
 
 /** One lab of the learner's, graded. */
-export interface Graded {
+export interface GradedLab {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly result: Result;
@@ -39,7 +39,7 @@ const LIMITS = { replyMs: 40_000 };
 /** Plays the scenario: as a lab without files of its own, among the layers of all others. */
 const playScenario = async (
   { number, gate }: Phase,
-  graded: readonly Graded[],
+  graded: readonly GradedLab[],
 ): Promise<CheckResult> => {
   const lab = { ...graded.at(-1)!.lab, files: [], checkpoint: gate! };
   const checkpoint = `labs/harness/gates/gate-${number}.ts`;
@@ -56,21 +56,21 @@ const playScenario = async (
 };
 
 /** Whether there is code for every task; questions can wait. */
-const isWritten = ({ result: { problem, checks } }: Graded): boolean =>
+const isWritten = ({ result: { problem, checks } }: GradedLab): boolean =>
   !problem && checks.every(({ verb, verdict }) => verb !== 'implement' || verdict !== 'unfinished');
 
 /** Layers that no simulated node has: their labs judge them. */
 const NOT_SIMULATED = ['discovery', 'hierarchy'];
-const isSimulated = ({ lab }: Graded): boolean => !NOT_SIMULATED.includes(lab.layer);
+const isSimulated = ({ lab }: GradedLab): boolean => !NOT_SIMULATED.includes(lab.layer);
 
 /** The layer that keeps the three nodes from agreeing. */
-const culpritOf = (scenario: CheckResult | undefined, graded: readonly Graded[]) =>
+const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab[]) =>
   graded.find(({ lab }) => lab.number === scenario?.blockedBy);
 
 // --- What is said of it -------------------------------------------------------------------------------
 
 /** What a lab has, and the first thing that it lacks. */
-const stateOf = ({ result }: Graded): string => {
+const stateOf = ({ result }: GradedLab): string => {
   const { problem, checks, points, pointsMax } = result;
   if (problem) return `cannot be loaded: ${problem.reason}`;
   const sum = `${points} of ${pointsMax} points`;
@@ -82,7 +82,7 @@ const stateOf = ({ result }: Graded): string => {
     : `${sum}; ${id} fails: ${finding?.headline ?? law}`;
 };
 
-const labLines = (graded: readonly Graded[], { good, open }: Paint): string[] =>
+const labLines = (graded: readonly GradedLab[], { good, open }: Paint): string[] =>
   graded.flatMap((each) => {
     const { number } = each.lab;
     const title = each.lab.title.padEnd(Math.max(...graded.map(({ lab }) => lab.title.length)));
@@ -98,7 +98,7 @@ const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): Where | und
   };
 
 /** What went wrong in the node, in whose layer, and the line of the check that sees it too. */
-const faultLines = (scenario: CheckResult, culprit: Graded, paint: Paint): string[] => {
+const faultLines = (scenario: CheckResult, culprit: GradedLab, paint: Paint): string[] => {
   const { finding, reason = '' } = scenario;
   const { lab, subject, result } = culprit;
   const said = finding?.headline ?? reason.replace(/^.* in place: /, '');
@@ -113,10 +113,11 @@ const faultLines = (scenario: CheckResult, culprit: Graded, paint: Paint): strin
 
 const scenarioLines = (
   scenario: CheckResult | undefined,
-  graded: readonly Graded[],
+  graded: readonly GradedLab[],
   paint: Paint,
 ): string[] => {
-  const layersOf = (which: readonly Graded[]): string => listed(which.map(({ lab }) => lab.layer));
+  const layersOf = (which: readonly GradedLab[]): string =>
+    listed(which.map(({ lab }) => lab.layer));
   const judgedByLab = graded.filter((each) => !isSimulated(each));
   const hasRule = graded.some(({ lab }) => lab.layer === 'quarantine');
   const shared = hasRule ? ', with your rule for forks' : '';
@@ -146,7 +147,7 @@ const scenarioLines = (
 /** Plays the scenario, prints what came of everything, and gives the exit code. */
 export const gate = async (
   phase: Phase,
-  graded: readonly Graded[],
+  graded: readonly GradedLab[],
   { say, paint, state }: CommandContext,
   json: boolean,
 ): Promise<number> => {

@@ -7,7 +7,7 @@ import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, refuseOthersToken, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
-import type { Graded } from './gate.ts';
+import type { GradedLab } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
@@ -150,7 +150,7 @@ const gate = async (phase: Phase, request: Request, context: CommandContext): Pr
   const { gate, labsOf, ofWord } = await import('./gate.ts');
   const { gradeOnce } = await import('./grade-lab.ts');
   const { openGrader } = await import('./verdict/open-grader.ts');
-  const graded: Graded[] = [];
+  const graded: GradedLab[] = [];
   for (const lab of labsOf(phase)) {
     const of = ofWord(request.of, lab);
     const grading = gradingOf(lab, { ...request, of }, context);

@@ -40,7 +40,7 @@ const defectSentence = (places: Places, typed: readonly string[], error: unknown
 };
 
 /** What is written where, and the exit code. */
-export interface Trouble {
+export interface ErrorOutput {
   readonly out: readonly string[];
   readonly err: readonly string[];
   readonly code: number;
@@ -51,12 +51,12 @@ export interface Trouble {
  *
  * @param name of the command: `lab`
  */
-export const troubleOf = (
+export const errorOutputOf = (
   thrown: unknown,
   places: Places,
   typed: readonly string[],
   name = 'lab',
-): Trouble => {
+): ErrorOutput => {
   const error = explained(thrown);
   const known = error instanceof Fault;
   const status = known ? error.code : 'defect';

@@ -11,7 +11,7 @@ import type { Parts } from '#checkpoint';
 import { describeThrown } from '../grading/child/thrown.ts';
 import { SCRIPT } from '../grading/wire.ts';
 import type { Watch } from './guard.ts';
-import { BEAT_MS, type Limits } from './limits.ts';
+import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report } from './trouble.ts';
 import { BEATS, CALL, NO_CALL, type Watched } from './watchdog.ts';
 
@@ -38,7 +38,7 @@ export const failed = (thrown: unknown): never => {
 };
 
 /** Begins to look whether this thread comes back from its calls; gives what is to be told of each. */
-const startWatchdog = async (limits: Limits): Promise<Omit<Watch, 'failed'>> => {
+const startWatchdog = async (limits: ProcessLimits): Promise<Omit<Watch, 'failed'>> => {
   const words = await wordsToRun('labs/harness/graft/watchdog.ts');
   const script = JSON.stringify(pathToFileURL(words.at(-1)!).href);
   // A thread has no loader of its own; what is kept as a script needs none, and starts a second sooner.
@@ -79,7 +79,7 @@ const startWatchdog = async (limits: Limits): Promise<Omit<Watch, 'failed'>> => 
 };
 
 /** Guards this process from now on; gives what is to be told of each call. */
-export const guardProcess = (limits: Limits): Promise<Omit<Watch, 'failed'>> => {
+export const guardProcess = (limits: ProcessLimits): Promise<Omit<Watch, 'failed'>> => {
   // The parent process reads the log, and nothing else.
   globalThis.console = new Console(process.stderr);
   Error.stackTraceLimit = 50;

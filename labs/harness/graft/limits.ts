@@ -3,7 +3,7 @@
 /** How often its thread shows that it comes back from its calls. */
 export const BEAT_MS = 100;
 
-export interface Limits {
+export interface ProcessLimits {
   /** Of its heap. */
   readonly heapMB: number;
   /** Of everything, buffers outside the heap included. */
@@ -13,7 +13,7 @@ export interface Limits {
 }
 
 /** A node: each call works on a message or an entry. */
-export const NODE: Limits = { heapMB: 256, residentMB: 768, missedMax: 20 };
+export const NODE: ProcessLimits = { heapMB: 256, residentMB: 768, missedMax: 20 };
 
 /** Many agents in one process: one call may work on a million of them. */
-export const SWARM: Limits = { heapMB: 1_024, residentMB: 1_536, missedMax: 200 };
+export const SWARM: ProcessLimits = { heapMB: 1_024, residentMB: 1_536, missedMax: 200 };

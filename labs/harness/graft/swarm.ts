@@ -8,7 +8,7 @@ import type { Graft } from './guarding.ts';
 import { SWARM } from './limits.ts';
 import { readTrouble, troubleOfEnd, type Grafted, type Trouble } from './trouble.ts';
 
-export interface Told {
+export interface SwarmReport {
   /** What the learner's code did wrong; undefined: the story was told to its end. */
   readonly trouble: Trouble | undefined;
   /** What the learner's code printed. */
@@ -27,7 +27,7 @@ const PRINTED_MAX = 12;
 export const tellSwarm = async (
   { lab, bundle: { script, filename } }: Grafted,
   say: (line: string) => void,
-): Promise<Told> => {
+): Promise<SwarmReport> => {
   const words = await wordsToRun('labs/harness/graft/agents.ts');
   const flags = [`--max-old-space-size=${SWARM.heapMB}`];
   const child = spawn(process.execPath, [...flags, ...words], { stdio: 'pipe' });

@@ -8,7 +8,7 @@ import { blame, type Bundled } from '../grading/others.ts';
 import type { describeThrown } from '../grading/child/thrown.ts';
 import { whereIs } from '../grading/where.ts';
 import { unfinishedWords } from '../naming.ts';
-import type { Limits } from './limits.ts';
+import type { ProcessLimits } from './limits.ts';
 
 /** What happened; a stack names lines of the bundle. */
 export type Trouble =
@@ -38,7 +38,10 @@ export const readTrouble = (line: string): Trouble | undefined => {
 };
 
 /** The trouble of a process that could not say anything: the memory of its heap was used up. */
-export const troubleOfEnd = (ended: string | undefined, { heapMB }: Limits): Trouble | undefined =>
+export const troubleOfEnd = (
+  ended: string | undefined,
+  { heapMB }: ProcessLimits,
+): Trouble | undefined =>
   ended === 'SIGABRT' || ended === 'exit code 134'
     ? { kind: 'memory', megabytes: heapMB }
     : undefined;

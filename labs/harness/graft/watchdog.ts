@@ -3,13 +3,13 @@
  * uses too much memory, says so and ends the process. It also ends it when nobody waits for it any more.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { BEAT_MS, type Limits } from './limits.ts';
+import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report, type Trouble } from './trouble.ts';
 
 /** What both threads see: how often the other one has shown itself, and the number of the function that it calls. */
 export interface Watched {
   readonly beats: Int32Array;
-  readonly limits: Limits;
+  readonly limits: ProcessLimits;
 }
 export const [BEATS, CALL] = [0, 1];
 /** In place of a number: none of the learner's functions is called. */

@@ -56,7 +56,7 @@ export const createPlayer = (given: Target): Player => {
 };
 
 /** What the code did, and what that means. */
-export interface Act {
+export interface JudgedRun {
   readonly reply: Reply;
   readonly judgement: Judgement;
 }
@@ -66,7 +66,7 @@ export const perform = async (
   { code, runner }: Loaded,
   check: Check,
   input: unknown,
-): Promise<Act> => {
+): Promise<JudgedRun> => {
   for await (const reply of runner.observe(check.id, [input])) {
     return { reply, judgement: judgeReply(code, check, input, reply) };
   }

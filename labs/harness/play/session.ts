@@ -27,13 +27,13 @@ export class Ended extends Error {
 }
 
 /** What came of a run. */
-export interface Outcome {
+export interface RunOutcome {
   readonly tone: 'good' | 'bad' | 'calm';
   /** Without its full stop. */
   readonly text: string;
 }
 
-const outcomeOf = ({ recording, outlook, problem }: Played): Outcome => {
+const outcomeOf = ({ recording, outlook, problem }: Played): RunOutcome => {
   const found = recording.finding ?? outlook;
   // An error stands in the way of everything else; a task that is not written does not.
   if (problem && problem.task === undefined) return { tone: 'bad', text: problem.reason };
@@ -43,7 +43,7 @@ const outcomeOf = ({ recording, outlook, problem }: Played): Outcome => {
 };
 
 /** What a saved file has changed. */
-const changeText = (before: Outcome, now: Outcome): Outcome => {
+const changeText = (before: RunOutcome, now: RunOutcome): RunOutcome => {
   const lead = 'Played again with your new code';
   if (before.text === now.text) return { tone: 'calm', text: `${lead}: the same comes of it` };
   return { tone: now.tone, text: `${lead}: ${now.text}` };
@@ -57,7 +57,7 @@ export interface View {
   /** What was seen before, if this is to be compared with it. */
   readonly beside?: Take & { readonly turn: Turn };
   /** What a saved file has changed, or what went wrong. */
-  readonly notice?: Outcome;
+  readonly notice?: RunOutcome;
   /** What was written into the learner's schedules. */
   readonly kept?: { readonly line: string; readonly file: string };
   /** How the lab's checks stand in the terminal; empty until that is known. */
@@ -137,7 +137,7 @@ export const createSession = (
   type Next = Pick<View, 'turns'> & Partial<Pick<View, 'whose' | 'beside' | 'isUndone'>>;
 
   /** Plays, and shows all of it at once when the answer is there. */
-  const play = (next: Next, noticeOf?: (played: Played) => Outcome | undefined): Promise<void> =>
+  const play = (next: Next, noticeOf?: (played: Played) => RunOutcome | undefined): Promise<void> =>
     asking(async () => {
       const { whose } = view;
       const played = await server.play(turnOf(next.turns), next.whose ?? whose);

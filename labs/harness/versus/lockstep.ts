@@ -13,7 +13,7 @@ export interface Difference {
 }
 
 /** The code threw, or did not come back; what was seen of it, nobody knows. */
-export interface Failure {
+export interface LockstepFailure {
   readonly kind: 'fails';
   readonly input: unknown;
   readonly judgement: Exclude<Judgement, { readonly verdict: 'pass' }>;
@@ -59,7 +59,7 @@ const asCheck = (comparison: Comparison): Check => ({
 });
 
 interface Compared {
-  readonly found: Difference | Failure | undefined;
+  readonly found: Difference | LockstepFailure | undefined;
   readonly reference: Sight;
   readonly yours?: Sight;
 }
@@ -112,7 +112,7 @@ export const lockstep = async (
   loaded: Loaded,
   match: Match,
   inputs: readonly unknown[],
-): Promise<Difference | Failure | Equal> => {
+): Promise<Difference | LockstepFailure | Equal> => {
   let points = 0;
   const costs = new Map<string, { readonly reference: number; readonly yours: number }>();
   for await (const { found, reference, yours } of compareAll(loaded, match, inputs)) {

@@ -11,7 +11,7 @@ import { COLUMNS_MAX, counted, field, fieldLine, nextLine } from '../context/lay
 import { endOnSignals } from '../context/signals.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
-import { lockstep, type Difference, type Equal, type Failure } from './lockstep.ts';
+import { lockstep, type Difference, type Equal, type LockstepFailure } from './lockstep.ts';
 
 /** The last things that happened to yours, one line each. */
 const eventsText = ({ yours }: Difference): string[] =>
@@ -38,7 +38,11 @@ const differs = (naming: Naming, comparison: Comparison, found: Difference): num
   return fail(naming, lines, EXIT.failed);
 };
 
-const fails = (naming: Naming, comparison: Comparison, { input, judgement }: Failure): number => {
+const fails = (
+  naming: Naming,
+  comparison: Comparison,
+  { input, judgement }: LockstepFailure,
+): number => {
   if (judgement.verdict === 'defect') throw new Error(judgement.reason);
   if (judgement.verdict === 'unfinished') {
     const { file, line } = judgement.where;

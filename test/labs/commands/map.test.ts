@@ -9,7 +9,7 @@ import { giveUp } from '#labs/harness/commands/hints.ts';
 import { afterPass, map, statusOf } from '#labs/harness/commands/map.ts';
 import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
 import { fitTerminal } from '#labs/harness/context/layout.ts';
-import { troubleOf } from '#labs/harness/context/trouble.ts';
+import { errorOutputOf } from '#labs/harness/context/trouble.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
@@ -177,7 +177,7 @@ describe('trouble', () => {
     const { root } = context.places;
     const error = new Error('x is undefined\nand more');
     error.stack = `${error}\n at ${pathToFileURL(root).href}/labs/x.ts:1\n at ${root}/labs/y.ts:2`;
-    const trouble = troubleOf(error, context.places, ['07']);
+    const trouble = errorOutputOf(error, context.places, ['07']);
     expect(trouble).toEqual({
       out: [],
       err: [
@@ -192,7 +192,10 @@ describe('trouble', () => {
   });
 
   it('of the person is one sentence, and leaves no file', () => {
-    const trouble = troubleOf(new Fault('usage', 'no such thing'), context.places, ['x', 'json']);
+    const trouble = errorOutputOf(new Fault('usage', 'no such thing'), context.places, [
+      'x',
+      'json',
+    ]);
     const answer = { ok: false, status: 'usage', reason: 'no such thing' };
     expect(trouble).toEqual({ out: [JSON.stringify(answer)], err: [], code: 64 });
     expect(existsSync(join(context.places.state, 'defect.txt'))).toBe(false);

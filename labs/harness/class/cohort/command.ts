@@ -12,13 +12,13 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { type Entrants, takeAll } from './entrants.ts';
 import { ownersIn, type Owners } from './owners.ts';
 import { writeReport } from './report.ts';
-import { readRequest, type Request, optionSpec } from './request.ts';
-import { gradeAll, type Progress } from './run.ts';
+import { readRequest, type CohortRequest, optionSpec } from './request.ts';
+import { gradeAll, type CohortProgress } from './run.ts';
 
 /** What a teacher should know before the marks come. */
 const sayBeginning = (
   { note }: CommandContext,
-  { classFile, list, labs: named }: Request,
+  { classFile, list, labs: named }: CohortRequest,
   { strays }: Owners,
   { entrants, labs }: Entrants,
 ): void => {
@@ -41,7 +41,7 @@ const sayBeginning = (
 const MINUTE_MS = 60_000;
 
 /** `12/40   95 of 100  Anna Kovács  about 2 minutes left`. */
-const progressLine = ({ grade, done, total, leftMs }: Progress): string => {
+const progressLine = ({ grade, done, total, leftMs }: CohortProgress): string => {
   const { student, points, pointsMax } = grade;
   const [count, sum] = [String(total).length, String(pointsMax).length];
   const head = `${String(done).padStart(count)}/${total}  ${String(points).padStart(sum)} of ${pointsMax}`;

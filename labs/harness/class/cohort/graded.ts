@@ -14,7 +14,7 @@ export interface Student {
   readonly handedIn?: string;
 }
 
-export interface Graded extends Pick<Taken, 'folderOf' | 'reported'> {
+export interface GradedStudent extends Pick<Taken, 'folderOf' | 'reported'> {
   readonly student: Student;
   readonly grade: Grade;
   /** The `seed.txt` that was handed in for a lab: which questions the kit drew for this learner. */
@@ -26,7 +26,7 @@ export interface Cohort {
   readonly class?: ClassFile;
   readonly labs: readonly Lab[];
   /** In the order of the names. */
-  readonly students: readonly Graded[];
+  readonly students: readonly GradedStudent[];
   /** Submissions that belong to nobody on the class list: names of files and folders. */
   readonly strays?: readonly string[];
   /** Tables with `;` between the columns, for spreadsheets in German, French and other languages. */

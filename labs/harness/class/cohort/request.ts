@@ -34,7 +34,7 @@ export const optionSpec: OptionSpec = {
   help: { summary: 'these lines' },
 };
 
-export interface Request {
+export interface CohortRequest {
   readonly submissions: string;
   readonly out: string;
   /** undefined: all that somebody worked on. */
@@ -85,7 +85,7 @@ const listAt = (named: string | undefined, places: readonly string[]) => {
 export const readRequest = async (
   { values, rest }: ParsedArgs,
   { here, course }: { readonly here: string; readonly course: string },
-): Promise<Request> => {
+): Promise<CohortRequest> => {
   const [from, to] = rest.map((word) => typedPath(word));
   if (from === undefined || to === undefined) {
     throw usage('name the folder of the submissions and a new folder: npm run grade cohort SUBMISSIONS OUT'); // prettier-ignore

@@ -14,7 +14,7 @@ import { gradeStudent, type StudentTerms } from '../grade-student.ts';
 import { kitHere } from '../kit.ts';
 import { writeWhole } from '../reports.ts';
 import type { Entrants } from './entrants.ts';
-import { folderNameOf, type Graded } from './graded.ts';
+import { folderNameOf, type GradedStudent } from './graded.ts';
 import { termsOf } from './terms.ts';
 
 /** More are not faster on two cores, because each student's code keeps one busy. */
@@ -56,7 +56,7 @@ const withoutProofs = (grade: Grade): Grade => ({
   })),
 });
 
-export interface Progress {
+export interface CohortProgress {
   readonly grade: Grade;
   /** Students with a result, this one included. */
   readonly done: number;
@@ -72,7 +72,7 @@ export interface RunTerms {
   readonly out: string;
   /** Students whose results an earlier run has stored. */
   readonly onKept: (count: number) => void;
-  readonly onGraded: (progress: Progress) => void;
+  readonly onGraded: (progress: CohortProgress) => void;
 }
 
 /** Labs that were graded before anybody can tell how long the others take. */
@@ -82,7 +82,7 @@ const LABS_KNOWN_MIN = 4;
 export const gradeAll = async (
   entrants: Entrants,
   { classFile, sandbox, out, onKept, onGraded }: RunTerms,
-): Promise<readonly Graded[]> => {
+): Promise<readonly GradedStudent[]> => {
   const kit = await kitHere();
   const jobs = entrants.entrants.map((entrant) => {
     const terms = termsOf(entrant, entrants, classFile);

@@ -2,7 +2,7 @@
 import { counted, listed } from '../../context/layout.ts';
 import type { Verdict } from '../../grading/result.ts';
 import { isOfClass, questionsSeed } from '#labs/harness/context/class-file.ts';
-import type { Cohort, Graded } from '../cohort/graded.ts';
+import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { isUnbegun } from '../formats/told.ts';
 import { grouped } from './grouped.ts';
 
@@ -10,8 +10,8 @@ import { grouped } from './grouped.ts';
 const NAMED_MAX = 3;
 
 /** One fact about one or several students. */
-export interface Fact {
-  readonly students: readonly Graded[];
+export interface StudentFact {
+  readonly students: readonly GradedStudent[];
   /** Empty if the title of the concern says everything. */
   readonly text: string;
 }
@@ -20,13 +20,13 @@ export interface Concern {
   readonly title: string;
   /** What to do, if that is not obvious. */
   readonly advice?: string;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly StudentFact[];
 }
 
 /** What to say of a student; nothing if there is no reason to look. */
-type Look = (graded: Graded) => readonly string[];
+type Look = (graded: GradedStudent) => readonly string[];
 
-export const hasHandedIn = ({ grade }: Graded): boolean =>
+export const hasHandedIn = ({ grade }: GradedStudent): boolean =>
   Object.keys(grade.submission.files).length > 0;
 
 /** `2 days 3 hours`, `25 minutes`. */
@@ -117,19 +117,20 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
 ];
 
 /** Each text once, with all students of whom it is true. */
-const factsOf = (students: readonly Graded[], look: Look): readonly Fact[] =>
+const factsOf = (students: readonly GradedStudent[], look: Look): readonly StudentFact[] =>
   [...grouped(students, look)].map(([text, students]) => ({ text, students }));
 
 /** Students who handed in the same `seed.txt`, in any lab. */
-const sameSeeds = ({ labs, students }: Cohort): readonly Fact[] => {
-  const seedsOf = (student: Graded) => new Set(labs.flatMap((lab) => student.seedOf?.(lab) ?? []));
+const sameSeeds = ({ labs, students }: Cohort): readonly StudentFact[] => {
+  const seedsOf = (student: GradedStudent) =>
+    new Set(labs.flatMap((lab) => student.seedOf?.(lab) ?? []));
   return [...grouped(students, (student) => [...seedsOf(student)]).values()]
     .filter((students) => students.length > 1)
     .map((students) => ({ students, text: '' }));
 };
 
 /** Students whose `seed.txt` is for another name than that on the list: they answered other questions. */
-const otherNames = ({ class: classFile, labs, students }: Cohort): readonly Fact[] => {
+const otherNames = ({ class: classFile, labs, students }: Cohort): readonly StudentFact[] => {
   if (!classFile) return [];
   const known = students.flatMap(({ student }) => [student.name, ...student.also]);
   const names = new Map(known.map((name) => [questionsSeed(classFile, name), name]));

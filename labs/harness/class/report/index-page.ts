@@ -4,7 +4,7 @@
  */
 import { counted } from '../../context/layout.ts';
 import type { Finding } from '#checkpoint';
-import { type Cohort, folderNameOf, type Graded } from '../cohort/graded.ts';
+import { type Cohort, folderNameOf, type GradedStudent } from '../cohort/graded.ts';
 import { escaped, pageOf } from '../page.ts';
 import { type CheckCount, isSuspicious } from './checks.ts';
 import { type Concern, hasHandedIn } from './concerns.ts';
@@ -26,7 +26,7 @@ const MISTAKES_MAX = 3;
 const SENTENCES_MAX = 2;
 
 /** @param part of the student's page: `#check-07.4` */
-const linksTo = (students: readonly Graded[], part = ''): string =>
+const linksTo = (students: readonly GradedStudent[], part = ''): string =>
   students
     .map(({ student: { name } }) => {
       const folder = encodeURIComponent(folderNameOf(name));

@@ -8,7 +8,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check, Finding } from '#checkpoint';
 import { mutantsOf, solutionOf } from '../../matrix/subjects.ts';
 import type { Mutant } from '../../matrix/mutant.ts';
-import type { Cohort, Graded } from '../cohort/graded.ts';
+import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { grouped } from './grouped.ts';
 
 export interface Misconception {
@@ -18,11 +18,11 @@ export interface Misconception {
   readonly finding: Finding;
   /** Mutants that fail in the same way. Without one, only the finding is known. */
   readonly mutants: readonly Mutant[];
-  readonly students: readonly Graded[];
+  readonly students: readonly GradedStudent[];
 }
 
 /** The first failed check of a lab, if it says what is wrong. */
-const firstFinding = ({ grade }: Graded, { number }: Lab) => {
+const firstFinding = ({ grade }: GradedStudent, { number }: Lab) => {
   const result = grade.labs.find(({ lab }) => lab === number);
   const first = result?.checks.find(({ verdict }) => verdict === 'fail');
   return first?.finding && { id: first.id, finding: first.finding };
@@ -33,7 +33,7 @@ export const hasMutants = (lab: Lab): boolean => existsSync(solutionOf(lab));
 
 const misconceptionsIn = async (
   lab: Lab,
-  students: readonly Graded[],
+  students: readonly GradedStudent[],
 ): Promise<readonly Misconception[]> => {
   const { checks } = await lab.checkpoint();
   const mutants = hasMutants(lab) ? await mutantsOf(lab) : [];

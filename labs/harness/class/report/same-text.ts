@@ -11,13 +11,13 @@ import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { readText } from '../../grading/source-text.ts';
 import { solutionOf, stubOf, wheatsOf } from '../../matrix/subjects.ts';
-import type { Cohort, Graded } from '../cohort/graded.ts';
+import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { type Piece, piecesOf } from './structure.ts';
 
 /** Students whose programs have the same structure. */
 export interface SameText {
   readonly lab: Lab;
-  readonly students: readonly Graded[];
+  readonly students: readonly GradedStudent[];
   /** The program of the kit that has this structure too: `solution`. */
   readonly kit?: string;
   /** The smallest share of a student's code that is the same: 0 to 1. Short pieces are not counted. */
@@ -32,14 +32,14 @@ const SAME_MIN = 150;
 const GROUPS_MAX = 8;
 
 interface Program {
-  readonly student?: Graded;
+  readonly student?: GradedStudent;
   readonly kit?: string;
   readonly pieces: readonly Piece[];
 }
 
 interface Group {
   readonly first: Program;
-  readonly students: Graded[];
+  readonly students: GradedStudent[];
   share: number;
 }
 

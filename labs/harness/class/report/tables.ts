@@ -1,13 +1,13 @@
 /** The tables of a class, for spreadsheets and for programs of the teacher. */
 import { MARK, sheetOf } from '#reference/terminal/sheet.ts';
 import type { CheckResult } from '../../grading/result.ts';
-import type { Cohort, Graded } from '../cohort/graded.ts';
+import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { hasMutants, type Misconception } from './misconceptions.ts';
 import type { SameText } from './same-text.ts';
 
 type Row = readonly string[];
 
-const namesOf = (students: readonly Graded[]): string =>
+const namesOf = (students: readonly GradedStudent[]): string =>
   students.map(({ student }) => student.name).join(', ');
 
 const marks = ({ labs, students }: Cohort): readonly Row[] => [

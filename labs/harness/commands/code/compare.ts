@@ -1,16 +1,16 @@
 /** A learner's functions next to the solution's: the lines that differ, and a few around them. */
 import { linesOf, partsOf, type Part, type SourceFile } from './functions.ts';
 
-export interface Row {
+export interface DiffRow {
   readonly sign: '-' | '+' | ' ';
   readonly text: string;
 }
 
-export interface Difference {
+export interface FunctionDiff {
   /** File and function of the solution. */
   readonly file: string;
   readonly name: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly DiffRow[];
 }
 
 /** Ways to recognise a function, the surest first: a learner may have moved or renamed it. */
@@ -35,7 +35,7 @@ const pairsOf = (mine: readonly Part[], solution: readonly Part[]): Map<Part, Pa
 };
 
 /** All lines of both: those that both have once, in the longest order that they share. */
-const beside = (mine: readonly string[], theirs: readonly string[]): Row[] => {
+const beside = (mine: readonly string[], theirs: readonly string[]): DiffRow[] => {
   // common[one][two]: how many lines the rest of both has in common, from these places on.
   const common = Array.from({ length: mine.length + 1 }, () =>
     Array.from({ length: theirs.length + 1 }, () => 0),
@@ -48,7 +48,7 @@ const beside = (mine: readonly string[], theirs: readonly string[]): Row[] => {
           : Math.max(common[one + 1]![two]!, common[one]![two + 1]!);
     }
   }
-  const rows: Row[] = [];
+  const rows: DiffRow[] = [];
   for (let one = 0, two = 0; one < mine.length || two < theirs.length;) {
     if (one < mine.length && mine[one] === theirs[two]) {
       rows.push({ sign: ' ', text: mine[one]! });
@@ -72,7 +72,7 @@ const beside = (mine: readonly string[], theirs: readonly string[]): Row[] => {
 const CONTEXT = 2;
 
 /** Without the lines that are far from a difference; dots stand for those between two others. */
-const closeUp = (rows: readonly Row[]): Row[] => {
+const closeUp = (rows: readonly DiffRow[]): DiffRow[] => {
   const near = [...rows.keys()].filter((place) =>
     rows.slice(Math.max(0, place - CONTEXT), place + CONTEXT + 1).some(({ sign }) => sign !== ' '),
   );
@@ -87,7 +87,7 @@ export const compare = async (
   mine: readonly SourceFile[],
   solution: readonly SourceFile[],
   widthMax: number,
-): Promise<readonly Difference[]> => {
+): Promise<readonly FunctionDiff[]> => {
   const [ours, theirs] = await Promise.all(
     [mine, solution].map(async (files) => (await Promise.all(files.map(partsOf))).flat()),
   );

@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { type Cohort, folderNameOf, type Graded } from '#labs/harness/class/cohort/graded.ts';
+import {
+  type Cohort,
+  folderNameOf,
+  type GradedStudent,
+} from '#labs/harness/class/cohort/graded.ts';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { writeReport } from '#labs/harness/class/cohort/report.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
@@ -29,7 +33,7 @@ const handedIn = (name: string, change = (text: string) => text): string => {
   return folder;
 };
 
-const gradedOf = async (name: string, folder?: string): Promise<Graded> => {
+const gradedOf = async (name: string, folder?: string): Promise<GradedStudent> => {
   const folderOf = () => folder;
   const files = folder === undefined ? {} : { 'content.ts': 'a hash' };
   const grade = await gradeStudent({
@@ -125,7 +129,7 @@ it('doubts a check that most students fail', async () => {
 it('names students who answered the questions of another name, or began nothing', async () => {
   const [ann] = cohort.students;
   const classFile = { schema: 'murmuration/class/1', class: 'icn', seed: 'a'.repeat(32) } as const;
-  const typed = (name: string, seed: string): Graded => ({
+  const typed = (name: string, seed: string): GradedStudent => ({
     ...ann!,
     student: { name, also: name === 'ben' ? ['benny'] : [] },
     seedOf: () => seed,

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LABS, type Lab } from '#labs/catalog.ts';
-import type { Graded } from '#labs/harness/class/cohort/graded.ts';
+import type { GradedStudent } from '#labs/harness/class/cohort/graded.ts';
 import { sameText } from '#labs/harness/class/report/same-text.ts';
 import { piecesOf } from '#labs/harness/class/report/structure.ts';
 import { solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
@@ -15,7 +15,10 @@ it('takes no correct program of the kit for a copy of another one', async () => 
       student: { name, also: [] },
       folderOf: () => path.join(solutionOf(lab), 'wheats', name),
     }));
-    const groups = await sameText({ labs: [lab], students: students as unknown as Graded[] });
+    const groups = await sameText({
+      labs: [lab],
+      students: students as unknown as GradedStudent[],
+    });
     return groups.map(({ students, kit }) => [kit, ...students.map(({ student }) => student.name)]);
   };
   const groups = (await Promise.all(LABS.map(groupsOf))).flat();
