@@ -1,6 +1,6 @@
 /**
- * A real day: three processes over QUIC on loopback. yours is cut off, a member lies, a steward settles payments, and yours
- * is killed while it saves.
+ * A real day: three processes over QUIC on loopback. yours is cut off, a member lies, a steward settles payments, and
+ * yours is killed while it saves.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';

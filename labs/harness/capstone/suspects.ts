@@ -16,8 +16,8 @@ const pairsOf = <Layer>(layers: readonly Layer[]): (readonly [Layer, Layer])[] =
   layers.flatMap((one, index) => layers.slice(index + 1).map((other) => [one, other] as const));
 
 /**
- * For runs that are quick and always the same. One layer at a time names both of two faults; to take one at a time out of
- * a failing node does not, because the other fault is still there.
+ * For runs that are quick and always the same. One layer at a time names both of two faults; to take one at a time out
+ * of a failing node does not, because the other fault is still there.
  */
 export const suspectsOneByOne = async <Layer>(
   layers: readonly Layer[],

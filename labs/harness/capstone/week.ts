@@ -1,6 +1,6 @@
 /**
- * A bad week in the simulator: four nodes pay each other while frames are lost, the network falls apart, nodes lose power
- * and a member lies. Laws that must always hold are judged.
+ * A bad week in the simulator: four nodes pay each other while frames are lost, the network falls apart, nodes lose
+ * power and a member lies. Laws that must always hold are judged.
  *
  * It is a check like those of a lab, so the learner's layers run in the process in which labs are graded.
  */
@@ -22,7 +22,8 @@ export interface Week {
 const NODES = 4;
 const PAYMENTS = 30;
 /**
- * Nobody signs more than two entries with one number. Of more, a node of the reference keeps two, and no lab asks for that.
+ * Nobody signs more than two entries with one number. Of more, a node of the reference keeps two, and no lab asks for
+ * that.
  */
 const LIES = ['forge', 'flood', 'replay', 'digest', 'unsolicited'];
 

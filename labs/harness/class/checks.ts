@@ -1,6 +1,6 @@
 /**
- * A hash over everything that decides about points. The npm package lacks these sources: there, a constant takes the place
- * of this module.
+ * A hash over everything that decides about points. The npm package lacks these sources: there, a constant takes the
+ * place of this module.
  */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

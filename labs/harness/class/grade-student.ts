@@ -69,8 +69,8 @@ const withCheck = (result: Result, check: CheckResult): Result => {
 };
 
 /**
- * Grades them in turn. A lab whose files are the stub's is not run: nothing of it is written. What goes wrong with one lab
- * stands in the result of that lab.
+ * Grades them in turn. A lab whose files are the stub's is not run: nothing of it is written. What goes wrong with one
+ * lab stands in the result of that lab.
  */
 export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
   const { labs, folderOf, ownSeedOf, children, sandbox, onChange, student, questions, submission } =

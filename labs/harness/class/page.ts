@@ -48,7 +48,8 @@ export interface Page {
 }
 
 /**
- * A whole page, which XML parsers can read too. A table that may be wide goes into a `<div class="table">`, which scrolls sideways.
+ * A whole page, which XML parsers can read too. A table that may be wide goes into a `<div class="table">`, which
+ * scrolls sideways.
  */
 export const pageOf = ({ title, body, style = '' }: Page): string => `<!DOCTYPE html>
 <html lang="en">

@@ -27,8 +27,8 @@ const asStudent = (subject: Subject, student: string, { places }: CommandContext
 });
 
 /**
- * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody else
- * is graded with this learner's, if there is any: nothing is recorded.
+ * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody
+ * else is graded with this learner's, if there is any: nothing is recorded.
  */
 export const gradingOf = (lab: Lab, request: Request, context: CommandContext): Grading => {
   const { as: student, action } = request;

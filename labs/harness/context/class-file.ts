@@ -1,6 +1,6 @@
 /**
- * `class.json`: what the members of a class share. Questions in `answers.ts` follow from its seed and a student's name, so
- * a student and a teacher see the same ones on different computers.
+ * `class.json`: what the members of a class share. Questions in `answers.ts` follow from its seed and a student's name,
+ * so a student and a teacher see the same ones on different computers.
  */
 import { createHmac } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Which questions `answers.ts` is asked. In a class they follow from the class file and the student's name, so they are the
- * same on every computer. Without a class they belong to the folder, or to the learner on this computer.
+ * Which questions `answers.ts` is asked. In a class they follow from the class file and the student's name, so they are
+ * the same on every computer. Without a class they belong to the folder, or to the learner on this computer.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,8 +27,8 @@ export const seedOfStudent = ({ places }: Pick<CommandContext, 'places'>, name: 
 };
 
 /**
- * The class of this learner; undefined without a class file. A damaged one counts as none: `classNotes` names the fault, and
- * until it is fixed the questions stay as they are.
+ * The class of this learner; undefined without a class file. A damaged one counts as none: `classNotes` names the
+ * fault, and until it is fixed the questions stay as they are.
  */
 export const classOf = ({ places }: Pick<CommandContext, 'places'>): ClassFile | undefined => {
   try {

@@ -28,8 +28,8 @@ export const seedIn = (folder: string): string | undefined => {
 };
 
 /**
- * Writes the seed where there is none, or says in one line that it cannot. The seed of a student in a class takes the place
- * of any other, which stays readable below.
+ * Writes the seed where there is none, or says in one line that it cannot. The seed of a student in a class takes the
+ * place of any other, which stays readable below.
  */
 export const keepSeed = (folder: string, seed: string, note: (line: string) => void): void => {
   const before = seedIn(folder);

@@ -1,6 +1,6 @@
 /**
- * `murmuration-kit`, the command of the package: the commands of a clone, `npm run lab` and others, and `new`, which makes
- * a folder for a learner.
+ * `murmuration-kit`, the command of the package: the commands of a clone, `npm run lab` and others, and `new`, which
+ * makes a folder for a learner.
  */
 import { Fault } from '#contracts/faults.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';

@@ -1,4 +1,6 @@
-/** The files of a new course folder: only what a learner owns. The first `npm run lab 07` adds the files of that lab. */
+/**
+ * The files of a new course folder: only what a learner owns. The first `npm run lab 07` adds the files of that lab.
+ */
 import { toolVersions } from '../commands/verdict/tools.ts';
 import { KIT } from '../context/manifest.ts';
 

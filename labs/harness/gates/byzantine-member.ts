@@ -24,8 +24,8 @@ export interface ByzantineMember {
     count: number,
   ): void;
   /**
-   * dan signs an entry to `first`, and after it a chain of `count` entries for each side, to another member. A side gets
-   * the first entry and its own chain.
+   * dan signs an entry to `first`, and after it a chain of `count` entries for each side, to another member. A side
+   * gets the first entry and its own chain.
    */
   split(
     first: Place,

@@ -1,4 +1,6 @@
-/** Gate 4: a node that its members can own. It settles forks, keeps its state, and accepts what enough stewards decided. */
+/**
+ * Gate 4: a node that its members can own. It settles forks, keeps its state, and accepts what enough stewards decided.
+ */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
 

@@ -3,7 +3,10 @@ import type { NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { searching } from './searching.ts';
 
-/** `own`: the learner's layers, and the reference fills the rest. `others`: the reference, with rules that a network must share. */
+/**
+ * `own`: the learner's layers, and the reference fills the rest. `others`: the reference, with rules that a network
+ * must share.
+ */
 export const nodesWith = (
   layers: Partial<NodeLayers>,
 ): { readonly own: NodeLayers; readonly others: NodeLayers } => {

@@ -175,7 +175,10 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
   };
 };
 
-/** The check of a gate that plays these acts. `stewards`: so many nodes decide about certificates; ann, ben and yours first. */
+/**
+ * The check of a gate that plays these acts. `stewards`: so many nodes decide about certificates; ann, ben and yours
+ * first.
+ */
 export const scenario = (
   id: string,
   law: string,

@@ -1,8 +1,8 @@
 /**
  * Completes the gossip of lab 07 for a node that also has the reconciliation of lab 08.
  *
- * Lab 07 asks for what clocks show. Clocks do not show a fork whose branches have the same length. If a digest says that
- * something is hidden in this way, the peer gets a second question, with a filter.
+ * Lab 07 asks for what clocks show. Clocks do not show a fork whose branches have the same length. If a digest says
+ * that something is hidden in this way, the peer gets a second question, with a filter.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';

@@ -43,8 +43,8 @@ export interface Stage {
   /** dan signs two chains of `count` entries, each of one hour to `to`. `name` gets one, the other nodes the other. */
   fork(name: Name, to: Name, count: number): void;
   /**
-   * dan signs that he owes ann an hour, and then two chains after this entry, each of `count` entries of one hour. `name`
-   * gets the chain that pays `name`; the other nodes get the one that pays `to`.
+   * dan signs that he owes ann an hour, and then two chains after this entry, each of `count` entries of one hour.
+   * `name` gets the chain that pays `name`; the other nodes get the one that pays `to`.
    */
   split(name: Name, to: Name, count: number): void;
   /** dan sends `to` his last message again and again, so many times in each second. */

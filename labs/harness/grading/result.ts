@@ -25,7 +25,10 @@ export interface CheckResult {
   readonly pointsMax: number;
   /** Inputs tried. */
   readonly tried: number;
-  /** A failed check: what is wrong, shown by the smallest input that fails. A blocked check: what the other lab does wrong. */
+  /**
+   * A failed check: what is wrong, shown by the smallest input that fails. A blocked check: what the other lab does
+   * wrong.
+   */
   readonly finding?: Finding;
   /** What the code itself did wrong, where no law was needed to see it: one line. */
   readonly reason?: string;

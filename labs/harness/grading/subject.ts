@@ -79,7 +79,10 @@ export const referenceSubject = (lab: Lab, edits: readonly Edit[] = []): Subject
   edits,
 });
 
-/** The file of a part, as the subject names it: `clock.ts` of the reference is `reference/layers/gossip/vector-clock.ts`. */
+/**
+ * The file of a part, as the subject names it: `clock.ts` of the reference is
+ * `reference/layers/gossip/vector-clock.ts`.
+ */
 export const fileOf = ({ parts }: Subject, file: string): string => parts[nameOf(file)] ?? file;
 
 /** Whether a file is under test; an absolute path. */

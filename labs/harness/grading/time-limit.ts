@@ -1,7 +1,7 @@
 /**
- * How long the code may work on one input. After an endless loop, later checks get less time, because they often meet the
- * same loop. "Later" means the order in which checks are begun. So neither the number of children nor other work on the
- * computer decides about a verdict.
+ * How long the code may work on one input. After an endless loop, later checks get less time, because they often meet
+ * the same loop. "Later" means the order in which checks are begun. So neither the number of children nor other work on
+ * the computer decides about a verdict.
  */
 
 /** The time limit of one answer. */

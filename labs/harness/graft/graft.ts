@@ -225,8 +225,8 @@ export interface Play {
 }
 
 /**
- * Plays a story to its end, whichever it is, and hands it to `conclude` while the nodes still run. However it ends, every
- * process is ended and the folder removed.
+ * Plays a story to its end, whichever it is, and hands it to `conclude` while the nodes still run. However it ends,
+ * every process is ended and the folder removed.
  */
 export const playNodes = async <Value>(
   { story, grafts, say: teller, tally }: Play,

@@ -43,8 +43,8 @@ export interface Story {
 }
 
 /**
- * What is played with the learner's functions in one process, with many agents and without a node. It is told before the
- * nodes start. If the lab's layer is no layer of a node, it is all there is.
+ * What is played with the learner's functions in one process, with many agents and without a node. It is told before
+ * the nodes start. If the lab's layer is no layer of a node, it is all there is.
  */
 export interface SwarmStory {
   /** Says what happens. Rejects with the Fault of whatever did not hold. */

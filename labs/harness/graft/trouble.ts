@@ -77,7 +77,9 @@ const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
   return found.at(-1);
 };
 
-/** In one line that begins with the learner's own file and line, where one is known. `whose`: the subject, if none is. */
+/**
+ * In one line that begins with the learner's own file and line, where one is known. `whose`: the subject, if none is.
+ */
 export const troubleWords = (
   trouble: Trouble,
   grafts: readonly Grafted[],

@@ -16,8 +16,8 @@ export interface SeedResult {
 }
 
 /**
- * Keeps one child for subjects of the same lab that are graded one after the other. Most of the time of a verdict goes to
- * starting the child and compiling the checks.
+ * Keeps one child for subjects of the same lab that are graded one after the other. Most of the time of a verdict goes
+ * to starting the child and compiling the checks.
  */
 export interface SharedChild {
   readonly open: typeof openRunner;

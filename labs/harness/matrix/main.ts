@@ -1,6 +1,6 @@
 /**
- * `npm run matrix`: proves that the checks of the labs are neither too strict nor too lax, and that the layers of two labs
- * fit together.
+ * `npm run matrix`: proves that the checks of the labs are neither too strict nor too lax, and that the layers of two
+ * labs fit together.
  *
  *   npm run matrix                 every lab, 2 seeds: about ten minutes on two cores
  *   npm run matrix lab 07          one lab

@@ -1,8 +1,8 @@
 /**
  * Pairs of layers: correct code of two labs together in one simulated node, among three nodes of the reference.
  *
- * A check looks at one layer between those of the reference. Two layers can be right there and still not fit together, if
- * one of them needs something that only the reference does.
+ * A check looks at one layer between those of the reference. Two layers can be right there and still not fit together,
+ * if one of them needs something that only the reference does.
  */
 import { Script } from 'node:vm';
 import type { LayerName, NodeLayers } from '#contracts/layers.ts';

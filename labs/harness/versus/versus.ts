@@ -76,7 +76,9 @@ const equal = (
   return EXIT.ok;
 };
 
-/** Runs the command on a folder laid out like the lab's; gives its exit code. `next` follows where they do not differ. */
+/**
+ * Runs the command on a folder laid out like the lab's; gives its exit code. `next` follows where they do not differ.
+ */
 export const versus = async (
   naming: Naming,
   seed = 'versus',

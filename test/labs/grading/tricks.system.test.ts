@@ -1,4 +1,6 @@
-/** Programs that do not do their work, in the sandbox that this computer offers: no points, and one line that says why. */
+/**
+ * Programs that do not do their work, in the sandbox that this computer offers: no points, and one line that says why.
+ */
 import { expect, it } from 'vitest';
 import { findSandbox } from '#labs/harness/grading/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';

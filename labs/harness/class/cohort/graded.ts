@@ -37,7 +37,9 @@ export interface Cohort {
 const ALLOWED = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} _.@+'-]{0,60}[\p{L}\p{M}\p{N}_])?$/u;
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
-/** The folder of a student under `students/`: the name itself, if a folder can have it. Other names get other folders. */
+/**
+ * The folder of a student under `students/`: the name itself, if a folder can have it. Other names get other folders.
+ */
 export const folderNameOf = (name: string): string => {
   const composed = name.normalize('NFC').trim();
   if (ALLOWED.test(composed) && !DEVICE.test(composed)) return composed;

@@ -6,14 +6,20 @@ import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/operations/read-input.ts';
 
-/** `Anna Kovács_12345_assignsubmission_file_` is a folder of Moodle, `kovacsanna_LATE_123_456_lab07.zip` a file of Canvas. */
+/**
+ * `Anna Kovács_12345_assignsubmission_file_` is a folder of Moodle, `kovacsanna_LATE_123_456_lab07.zip` a file of
+ * Canvas.
+ */
 const DECORATED = [/^(.+?)_\d+_assignsubmission_.*$/, /^(.+?)(?:_LATE)?_\d+_\d+_.+$/];
 
 /** The name of a submission without what Moodle and Canvas add. */
 export const undecorated = (name: string): string =>
   DECORATED.map((pattern) => pattern.exec(name)?.[1]).find((each) => each !== undefined) ?? name;
 
-/** What all names begin with, up to a hyphen: GitHub's clones are called `lab-annakovacs`. '' for fewer than three names. */
+/**
+ * What all names begin with, up to a hyphen: GitHub's clones are called `lab-annakovacs`. '' for fewer than three
+ * names.
+ */
 export const sharedStart = (names: readonly string[]): string => {
   const [first = ''] = names;
   const starts = [...first.matchAll(/-/g)].map(({ index }) => first.slice(0, index + 1));

@@ -38,7 +38,9 @@ const submissionOf = (
   };
 };
 
-/** The seed follows from the class file and the name on the list; without a class file it is the one that was handed in. */
+/**
+ * The seed follows from the class file and the name on the list; without a class file it is the one that was handed in.
+ */
 export const termsOf = (
   entrant: Entrant,
   entrants: Entrants,

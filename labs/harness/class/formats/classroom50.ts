@@ -1,4 +1,6 @@
-/** `result.json` of Classroom 50. What the platform knows about the submission comes from the variables that it sets. */
+/**
+ * `result.json` of Classroom 50. What the platform knows about the submission comes from the variables that it sets.
+ */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
 import { headlineOf, isPass, nameOf } from './told.ts';

@@ -1,4 +1,7 @@
-/** `results.json` of a test runner of Exercism, version 3. It has no points: the tests that pass are those of the document. */
+/**
+ * `results.json` of a test runner of Exercism, version 3. It has no points: the tests that pass are those of the
+ * document.
+ */
 import type { CheckResult } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';

@@ -1,7 +1,7 @@
 /**
- * JUnit XML in the form that Ant and Jenkins both accept: each attribute and element that one of them requires, and none
- * that the other forbids. So no test names its file and line. A check that is not written is a failure, because some
- * programs count what was skipped as good. The points are properties of each suite.
+ * JUnit XML in the form that Ant and Jenkins both accept: each attribute and element that one of them requires, and
+ * none that the other forbids. So no test names its file and line. A check that is not written is a failure, because
+ * some programs count what was skipped as good. The points are properties of each suite.
  */
 import { escaped } from '../page.ts';
 import type { Grade } from '../document.ts';

@@ -1,4 +1,7 @@
-/** Markdown, for the summary of a run on GitHub. What learners' code says stands in code spans, where nothing has a meaning. */
+/**
+ * Markdown, for the summary of a run on GitHub. What learners' code says stands in code spans, where nothing has a
+ * meaning.
+ */
 import { findLab } from '#labs/catalog.ts';
 import { listed } from '../../context/layout.ts';
 import type { CheckResult, Result } from '../../grading/result.ts';

@@ -6,7 +6,9 @@ const UNFIT = /[^\t\n\u0020-\u007E\u00A0-\uD7FF\uE000-\uFDCF\uFDF0-\uFFFD\u{1000
 const plainText = (text: string): string =>
   text.replaceAll(/\r\n?/g, '\n').replaceAll(UNFIT, '\uFFFD');
 
-/** The same value. Every text in it has LF at the end of lines, and a sign in place of each character that does not fit. */
+/**
+ * The same value. Every text in it has LF at the end of lines, and a sign in place of each character that does not fit.
+ */
 export const plain = <Value>(value: Value): Value => {
   if (typeof value === 'string') return plainText(value) as Value;
   if (typeof value !== 'object' || value === null) return value;

@@ -19,7 +19,8 @@ export interface Wanted {
 }
 
 /**
- * The class in the clone with another due date or other labs, if they were typed; or a new class with a seed of its own.
+ * The class in the clone with another due date or other labs, if they were typed; or a new class with a seed of its
+ * own.
  *
  * Throws Fault `usage` if the clone has the file of another class: without it, nobody could mark that class.
  */

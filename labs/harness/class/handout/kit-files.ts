@@ -26,7 +26,9 @@ const PARTS = [
   'vitest.config.ts',
 ];
 
-/** Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers. */
+/**
+ * Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers.
+ */
 const WITHOUT = [
   '.package/try-install.mjs',
   'labs/README.md',
@@ -65,8 +67,8 @@ export interface KitFiles {
 }
 
 /**
- * The files below these paths that git knows, as they lie in the clone, committed or not. So others get what the teacher
- * has tried.
+ * The files below these paths that git knows, as they lie in the clone, committed or not. So others get what the
+ * teacher has tried.
  *
  * Throws Fault `usage` if git does not know the files of this kit.
  */

@@ -21,7 +21,9 @@ const isWithin = (folder: string, path: string): boolean => {
 const above = (path: string): string =>
   existsSync(path) ? realpathSync(path) : above(dirname(path));
 
-/** Throws Fault `usage` for a folder in which somebody has something, and for one in the clone, where git would see it. */
+/**
+ * Throws Fault `usage` for a folder in which somebody has something, and for one in the clone, where git would see it.
+ */
 const refuse = (folder: string, typed: string, root: string): void => {
   if (isWithin(realpathSync(root), above(folder))) {
     throw new Fault(

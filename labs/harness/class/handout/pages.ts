@@ -22,8 +22,8 @@ export const replaceSection = (page: string, heading: string, text: string): str
   page.replace(sectionOf(page, heading), () => text);
 
 /**
- * The page as students get it. It leaves out the section for teachers, and each paragraph, list item and table row with a
- * link to what students do not have.
+ * The page as students get it. It leaves out the section for teachers, and each paragraph, list item and table row with
+ * a link to what students do not have.
  *
  * @param path from the root of the kit
  * @param isThere whether students have the file or folder of that path

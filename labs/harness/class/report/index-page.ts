@@ -1,6 +1,6 @@
 /**
- * The page that a teacher opens after grading a class. Its order is the order of work: what must be decided before marks
- * are published, what to talk about in class, which checks to doubt, and then every student.
+ * The page that a teacher opens after grading a class. Its order is the order of work: what must be decided before
+ * marks are published, what to talk about in class, which checks to doubt, and then every student.
  */
 import { counted } from '../../context/layout.ts';
 import type { Finding } from '#checkpoint';

@@ -1,7 +1,7 @@
 /**
- * Beliefs that may lead a student to a mistake. The kit has wrong programs, the mutants; each declares the first check that
- * it fails, the diagnosis of that check, and a misconception. Students whose first failure is the same may believe the
- * same.
+ * Beliefs that may lead a student to a mistake. The kit has wrong programs, the mutants; each declares the first check
+ * that it fails, the diagnosis of that check, and a misconception. Students whose first failure is the same may believe
+ * the same.
  */
 import { existsSync } from 'node:fs';
 import type { Lab } from '#labs/catalog.ts';

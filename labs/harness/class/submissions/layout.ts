@@ -23,7 +23,9 @@ export const isSameName = (left: string, right: string): boolean =>
 /** The folder from the root of a submission: '' for the root itself. */
 const folderOf = (file: string): string => (file.includes('/') ? path.posix.dirname(file) : '');
 
-/** Smaller is better: first the learner's folder of a whole kit, then folders with the name of the lab, then near ones. */
+/**
+ * Smaller is better: first the learner's folder of a whole kit, then folders with the name of the lab, then near ones.
+ */
 const rankOf = ({ name }: Lab, folder: string): string => {
   const isMine = /(?:^|\/)labs\/mine\//.test(folder);
   const isNamed = isSameName(path.posix.basename(folder), name);

@@ -1,6 +1,6 @@
 /**
- * The files of a zip file. Only its directory is read at first, and then the files that are graded. So neither the packages
- * of a project nor a zip bomb costs time or room.
+ * The files of a zip file. Only its directory is read at first, and then the files that are graded. So neither the
+ * packages of a project nor a zip bomb costs time or room.
  */
 import { crc32 } from 'node:zlib';
 import { type Entry, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';

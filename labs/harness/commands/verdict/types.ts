@@ -52,7 +52,9 @@ const stepBack = ({ pid }: ChildProcess): void => {
   }
 };
 
-/** Starts the compiler over the learner's files in that folder. After a failure, over the file that is shown with it. */
+/**
+ * Starts the compiler over the learner's files in that folder. After a failure, over the file that is shown with it.
+ */
 export const startTypes = (
   { files: all }: Lab,
   folder: string,

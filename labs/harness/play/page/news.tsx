@@ -1,4 +1,6 @@
-/** What is to be known beside the drawing: a bad outlook, a problem of the code, a saved file, the end of the command. */
+/**
+ * What is to be known beside the drawing: a bad outlook, a problem of the code, a saved file, the end of the command.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
 import type { Beginning, OpenCheck, Played, Problem } from '../world.ts';
