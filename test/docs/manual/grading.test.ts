@@ -102,9 +102,9 @@ it('lists every verdict with its exit code, in the order in which they decide', 
   );
 });
 
-it('has the limits of the cage', () => {
-  expect(sectionOf(PAGE, 'The cage')).toContain(`${LIMITS.memoryMB} MB`);
-  expect(sectionOf(PAGE, 'The cage')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
+it('has the limits of the sandbox', () => {
+  expect(sectionOf(PAGE, 'The sandbox')).toContain(`${LIMITS.memoryMB} MB`);
+  expect(sectionOf(PAGE, 'The sandbox')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
 });
 
 it('says how the seed of a student is made', () => {
