@@ -45,4 +45,27 @@ describe.each(LATER_RELEASES)('labs that were written for %s', (version) => {
     const { code, out } = await npm(kit, 'run', '-s', 'matrix', 'lab', '14', 'seeds', '1');
     expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('mutants 2/2') });
   });
+
+  it('may name moved files by a relative path, and in their row', async () => {
+    const edit = (file: string, change: (text: string) => string): void =>
+      writeFileSync(join(kit, file), change(readFileSync(join(kit, file), 'utf8')));
+    edit(
+      'labs/lab-14-g-counter/checkpoint.ts',
+      (text) => `${text}export * from '../world/answering.ts';\n`,
+    );
+    edit(
+      'labs/lab-14-g-counter/reference.ts',
+      (text) => `${text}export * from '../../reference/records/did.ts';\n`,
+    );
+    edit('labs/catalog.ts', (text) =>
+      text.replace(
+        "'labs/lab-14-g-counter/reference.ts'",
+        "$&, 'clock.ts': 'reference/gossip/vector-clock.ts'",
+      ),
+    );
+    // The matrix grades the reference too.
+    const { code, out } = await npm(kit, 'run', '-s', 'matrix', 'lab', '14', 'seeds', '1');
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('mutants 2/2') });
+    expect(await npm(kit, 'run', '-s', 'lab', '14', 'of', 'solution')).toMatchObject({ code: 0 });
+  });
 });

@@ -6,6 +6,8 @@ import { createRequire, SourceMap } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as esbuild from 'esbuild';
+import { ROOT } from '#start/built.mjs';
+import { oldPaths } from '#start/old-paths.mjs';
 import { createImports, type Reading } from './imports.ts';
 import type { LoadProblem, Where } from './result.ts';
 import { EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
@@ -141,7 +143,7 @@ const optionsOf = (subject: Subject, reading: Reading) => {
     legalComments: 'none',
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { target: 'es2023', alwaysStrict: true } },
-    plugins: [createImports(subject, reading)],
+    plugins: [createImports(subject, reading), ...(subject.trusted ? [oldPaths(ROOT)] : [])],
   } as const satisfies esbuild.BuildOptions;
 };
 

@@ -4,6 +4,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
+import { referenceFilesOf } from '../context/places.ts';
 import type { LoadProblem } from './result.ts';
 import { findExact, findSpelled } from './spelling.ts';
 
@@ -71,9 +72,9 @@ export const folderSubject = (
 export const referenceSubject = (lab: Lab, edits: readonly Edit[] = []): Subject => ({
   base: ROOT,
   parts: Object.fromEntries(
-    Object.entries(lab.reference).map(([file, place]) => [nameOf(file), place]),
+    Object.entries(referenceFilesOf(lab)).map(([file, place]) => [nameOf(file), place]),
   ),
-  folders: [...new Set(Object.values(lab.reference).map((place) => path.dirname(place)))],
+  folders: [...new Set(Object.values(referenceFilesOf(lab)).map((place) => path.dirname(place)))],
   given: {},
   trusted: true,
   edits,

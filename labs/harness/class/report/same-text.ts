@@ -9,6 +9,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
+import { referenceFilesOf } from '../../context/places.ts';
 import { readText } from '../../grading/source-text.ts';
 import { solutionOf, stubOf, wheatsOf } from '../../matrix/subjects.ts';
 import type { Cohort, GradedStudent } from '../cohort/graded.ts';
@@ -67,7 +68,7 @@ const kitPrograms = async (lab: Lab): Promise<readonly Program[]> => {
   });
   const programs = [
     { kit: 'solution', files: filesIn(solution, lab.files) },
-    { kit: 'reference', files: filesIn(ROOT, Object.values(lab.reference)) },
+    { kit: 'reference', files: filesIn(ROOT, Object.values(referenceFilesOf(lab))) },
     ...wheats,
   ];
   return Promise.all(
