@@ -1,8 +1,8 @@
-/** What can be wrong with a mailbox, and what is known of a message when that is judged. */
-import type { TraceLine } from '#checkpoint';
+/** What can be wrong with a mailbox, and the form in which a law reports it. */
+import type { Finding } from '#checkpoint';
 
-/** What can be wrong. Each check looks at some of these. */
-export type Breach =
+/** The kinds of breach. Each check looks at some of them, and reports the kind as its diagnosis. */
+export type BreachKind =
   | 'no-effects'
   | 'no-answer-to-a-post'
   | 'refuses-when-idle'
@@ -25,34 +25,19 @@ export type Breach =
   | 'drops-at-close'
   | 'silent-at-close';
 
-/** The functions of a mailbox. */
-export type Place = 'post' | 'done' | 'close' | 'next';
-
-/** One thing that is wrong, in words. */
-export interface Found {
-  readonly breach: Breach;
-  /** The event that breaks the law; after the last one, if something did not happen. */
-  readonly index: number;
-  readonly headline: string;
-  readonly saw: string;
-  readonly expected: string;
-  readonly because: string;
-  readonly at: Place;
-  /** What did not happen, and when it should have. */
-  readonly missing?: TraceLine;
+/** A broken law, in the words of a finding. */
+export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 'because'> {
+  readonly kind: BreachKind;
+  /** The function of the mailbox to look at. */
+  readonly symbol: 'post' | 'done' | 'close' | 'next';
+  /** What did not happen, and when it was due. */
+  readonly missing?: { readonly atMs: number; readonly text: string };
 }
 
-/** What became of an accepted message so far. */
-export interface Message {
-  readonly postedAtMs: number;
-  begunAtMs?: number;
-  doneAtMs?: number;
-  isFailed?: boolean;
-  end?: { readonly as: string; readonly atMs: number };
-  /** Another message began after it. */
-  isFollowed?: boolean;
-  /** It waited from this time on, and the handler was free. */
-  ignoredSinceMs?: number;
+/** A breach with its position in the list of events. */
+export interface LocatedBreach extends Breach {
+  /** The event that breaks the law. For something missing, it is the first event after the time when that was due. */
+  readonly index: number;
 }
 
 export const ms = (time: number): string => `${time} ms`;

@@ -1,231 +1,271 @@
-/** The laws of a mailbox, held against what happened: everything that breaks one, in words. */
+/**
+ * The safety laws of a mailbox, one function each. A law gets an event and the model as it was before that event.
+ * It returns its breach, or undefined if it holds. The laws about what never happened are in `absences.ts`.
+ */
 import { absencesIn } from './absences.ts';
-import { ms, type Breach, type Found, type Message, type Place } from './breach.ts';
+import { ms, type Breach, type BreachKind, type LocatedBreach } from './breach.ts';
+import { apply, createModel, waitingIn, type EventOf, type Message, type Model } from './model.ts';
 import type { Event, Story } from './play.ts';
 
-/** Everything that is wrong, in the order in which it shows. */
-export const breachesIn = (story: Story, events: readonly Event[]): readonly Found[] => {
-  const { placesMax, patienceMs } = story;
-  const found: Found[] = [];
-  const accepted = new Map<number, Message>();
-  /** Messages that wait, in the order of their posts. */
-  const waiting = (): number[] =>
-    [...accepted].filter(([, each]) => each.begunAtMs === undefined && !each.end).map(([id]) => id);
-  let busyWith: number | undefined;
-  let freeSinceMs = 0;
-  let closed: string | undefined;
+type Law<On extends Event['on']> = (event: EventOf<On>, model: Model) => Breach | undefined;
 
-  for (const [index, event] of events.entries()) {
-    const add = (
-      breach: Breach,
-      at: Place,
-      headline: string,
-      words: readonly [string, string, string],
-    ) => {
-      const [saw, expected, because] = words;
-      found.push({ breach, index, at, headline, saw, expected, because });
-    };
-    const { atMs } = event;
-    switch (event.on) {
-      case 'odd':
-        add('no-effects', 'next', 'next must return a list of effects', [
-          event.text,
-          'a list such as [{ begin: 1 }], or [] if nothing is to be done',
-          'the program around the mailbox does what is in the list',
-        ]);
-        return found;
-      case 'close':
-        closed = closed === 'give up' ? closed : event.how;
-        break;
-      case 'post': {
-        const { message, answer } = event;
-        const queue = waiting();
-        if (!['accepted', 'full', 'stopped'].includes(answer)) {
-          add('no-answer-to-a-post', 'post', 'post must return accepted, full or stopped', [
-            answer,
-            'one of the three words',
-            'a caller is told at once whether the message was taken',
-          ]);
-          return found;
-        }
-        if (closed !== undefined && answer !== 'stopped') {
-          add(
-            'accepts-after-close',
-            'post',
-            `Message ${message} came after close, and post says ${answer}`,
-            [answer, 'stopped', 'a closed mailbox takes no more messages'],
-          );
-        }
-        if (closed === undefined && answer !== 'accepted') {
-          if (queue.length === 0 && busyWith === undefined) {
-            add('refuses-when-idle', 'post', `An idle mailbox refuses message ${message}`, [
-              answer,
-              'accepted',
-              'nobody waits and the handler is free, so this message can begin at once',
-            ]);
-          } else if (queue.length < placesMax) {
-            add(
-              'full-with-room',
-              'post',
-              `Message ${message} is refused, and there is a free place`,
-              [
-                `${answer}, while ${queue.length} of ${placesMax} places are taken`,
-                'accepted',
-                'the handler was never slow, so this caller would be answered in time',
-              ],
-            );
-          }
-        }
-        if (answer === 'accepted') {
-          accepted.set(message, { postedAtMs: atMs });
-          if (queue.length >= placesMax) {
-            add(
-              'more-than-the-places',
-              'post',
-              `Message ${message} is accepted, and all places are taken`,
-              [
-                `${queue.length + 1} messages wait`,
-                `at most ${placesMax} wait, and the next caller is told full`,
-                'a queue without a limit grows until the memory is full',
-              ],
-            );
-          }
-        }
-        break;
-      }
-      case 'begin': {
-        const { message } = event;
-        const each = accepted.get(message);
-        if (!each) {
-          add('begins-unaccepted', 'next', `Message ${message} begins, and it was not accepted`, [
-            `begin ${message}`,
-            'only accepted messages begin',
-            'its caller was told that nothing happens',
-          ]);
-          break;
-        }
-        if (each.begunAtMs !== undefined) {
-          add('begins-twice', 'next', `Message ${message} begins a second time`, [
-            `begin ${message}, again`,
-            'each message begins once',
-            'a payment that is handled twice is paid twice',
-          ]);
-          return found;
-        }
-        if (closed === 'give up') {
-          add(
-            'begins-after-giving-up',
-            'close',
-            `Message ${message} begins after the mailbox gave up`,
-            [`begin ${message}`, 'nothing more begins', 'its caller is told that it was not done'],
-          );
-        }
-        if (each.end) {
-          add(
-            'begins-after-the-answer',
-            'next',
-            `Message ${message} begins after its caller got an answer`,
-            [
-              `begin ${message}, after ${each.end.as}`,
-              'a message whose caller got an answer does not begin',
-              'its caller has gone on, and others wait',
-            ],
-          );
-        }
-        if (busyWith !== undefined) {
-          add(
-            'begins-while-busy',
-            'next',
-            `Message ${message} begins while the handler has message ${busyWith}`,
-            [
-              `begin ${message}, before ${busyWith} is done`,
-              `message ${message} waits until done is called`,
-              'one message at a time: so a handler needs no locks',
-            ],
-          );
-        }
-        const [first] = waiting();
-        if (first !== undefined && first !== message && !each.end) {
-          add(
-            'out-of-order',
-            'next',
-            `Message ${message} begins before message ${first}, which came earlier`,
-            [`begin ${message}`, `begin ${first}`, 'messages begin in the order of their posts'],
-          );
-        }
-        for (const other of accepted.values()) other.isFollowed = other.begunAtMs !== undefined;
-        each.begunAtMs = atMs;
-        busyWith = message;
-        break;
-      }
-      case 'done': {
-        const each = accepted.get(event.message)!;
-        each.doneAtMs = atMs;
-        each.isFailed = event.as === 'failed';
-        if (busyWith === event.message) busyWith = undefined;
-        freeSinceMs = atMs;
-        break;
-      }
-      case 'end': {
-        const { message, as } = event;
-        const each = accepted.get(message);
-        if (!each || each.end) {
-          add('answers-twice', 'next', `The caller of message ${message} gets a second answer`, [
-            `${each?.end?.as ?? 'refused'}, then ${as}`,
-            'one answer',
-            'the caller has gone on after the first answer',
-          ]);
-          break;
-        }
-        each.end = { as, atMs };
-        const couldBeginAtMs = Math.max(freeSinceMs, each.postedAtMs);
-        if (each.begunAtMs === undefined && busyWith === undefined && couldBeginAtMs < atMs) {
-          each.ignoredSinceMs = couldBeginAtMs;
-        }
-        const { doneAtMs, isFailed = false, postedAtMs } = each;
-        const isLate = atMs >= postedAtMs + patienceMs;
-        const right =
-          doneAtMs !== undefined
-            ? isFailed
-              ? 'failed'
-              : 'handled'
-            : closed === 'give up' && !isLate
-              ? 'aborted'
-              : 'deadline_exceeded';
-        if (
-          as === right &&
-          right === 'deadline_exceeded' &&
-          !isLate &&
-          each.begunAtMs !== undefined
-        ) {
-          const waitedMs = atMs - postedAtMs;
-          const headline = `The caller of message ${message} is told ${as} after ${ms(waitedMs)}`;
-          add('gives-up-too-early', 'next', headline, [
-            `${as}, and the handler has the message`,
-            `this caller waits ${ms(patienceMs)}`,
-            'the handler may still be done in time',
-          ]);
-        }
-        if (as === right || (as === 'aborted' && closed === 'give up')) break;
-        const state =
-          doneAtMs !== undefined
-            ? `the handler ${isFailed ? 'threw' : 'returned'}`
-            : closed === 'give up'
-              ? 'the mailbox gave up'
-              : 'the handler is not done with it';
-        const at = doneAtMs !== undefined ? 'done' : closed === 'give up' ? 'close' : 'next';
-        add('another-answer', at, `The caller of message ${message} is told ${as}, and ${state}`, [
-          as,
-          right,
-          'a caller relies on the answer: after failed, for example, it may try again',
-        ]);
-        break;
-      }
-    }
+const noEffects = ({ text }: EventOf<'odd'>): Breach => ({
+  kind: 'no-effects',
+  symbol: 'next',
+  headline: 'next must return a list of effects',
+  saw: text,
+  expected: 'a list such as [{ begin: 1 }], or [] if nothing is to be done',
+  because: 'the program around the mailbox does what is in the list',
+});
+
+// The laws of a post.
+
+const noAnswer: Law<'post'> = ({ answer }) => {
+  if (['accepted', 'full', 'stopped'].includes(answer)) return undefined;
+  return {
+    kind: 'no-answer-to-a-post',
+    symbol: 'post',
+    headline: 'post must return accepted, full or stopped',
+    saw: answer,
+    expected: 'one of the three words',
+    because: 'a caller is told at once whether the message was taken',
+  };
+};
+
+const acceptsAfterClose: Law<'post'> = ({ message, answer }, { closed }) => {
+  if (closed === undefined || answer === 'stopped') return undefined;
+  return {
+    kind: 'accepts-after-close',
+    symbol: 'post',
+    headline: `Message ${message} came after close, and post says ${answer}`,
+    saw: answer,
+    expected: 'stopped',
+    because: 'a closed mailbox takes no more messages',
+  };
+};
+
+const refusesWhenIdle: Law<'post'> = ({ message, answer }, model) => {
+  const isIdle = model.busyWith === undefined && waitingIn(model).length === 0;
+  if (model.closed !== undefined || answer === 'accepted' || !isIdle) return undefined;
+  return {
+    kind: 'refuses-when-idle',
+    symbol: 'post',
+    headline: `An idle mailbox refuses message ${message}`,
+    saw: answer,
+    expected: 'accepted',
+    because: 'nobody waits and the handler is free, so this message can begin at once',
+  };
+};
+
+const fullWithRoom: Law<'post'> = ({ message, answer }, model) => {
+  const { closed, placesMax } = model;
+  const taken = waitingIn(model).length;
+  if (closed !== undefined || answer === 'accepted' || taken >= placesMax) return undefined;
+  return {
+    kind: 'full-with-room',
+    symbol: 'post',
+    headline: `Message ${message} is refused, and there is a free place`,
+    saw: `${answer}, while ${taken} of ${placesMax} places are taken`,
+    expected: 'accepted',
+    because: 'the handler was never slow, so this caller would be answered in time',
+  };
+};
+
+const acceptsWhenFull: Law<'post'> = ({ message, answer }, model) => {
+  const taken = waitingIn(model).length;
+  if (answer !== 'accepted' || taken < model.placesMax) return undefined;
+  return {
+    kind: 'more-than-the-places',
+    symbol: 'post',
+    headline: `Message ${message} is accepted, and all places are taken`,
+    saw: `${taken + 1} messages wait`,
+    expected: `at most ${model.placesMax} wait, and the next caller is told full`,
+    because: 'a queue without a limit grows until the memory is full',
+  };
+};
+
+// The laws of a begin.
+
+const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted }) => {
+  if (accepted.has(message)) return undefined;
+  return {
+    kind: 'begins-unaccepted',
+    symbol: 'next',
+    headline: `Message ${message} begins, and it was not accepted`,
+    saw: `begin ${message}`,
+    expected: 'only accepted messages begin',
+    because: 'its caller was told that nothing happens',
+  };
+};
+
+const beginsTwice: Law<'begin'> = ({ message }, { accepted }) => {
+  if (accepted.get(message)?.begunAtMs === undefined) return undefined;
+  return {
+    kind: 'begins-twice',
+    symbol: 'next',
+    headline: `Message ${message} begins a second time`,
+    saw: `begin ${message}, again`,
+    expected: 'each message begins once',
+    because: 'a payment that is handled twice is paid twice',
+  };
+};
+
+const beginsAfterGivingUp: Law<'begin'> = ({ message }, { closed }) => {
+  if (closed !== 'give up') return undefined;
+  return {
+    kind: 'begins-after-giving-up',
+    symbol: 'close',
+    headline: `Message ${message} begins after the mailbox gave up`,
+    saw: `begin ${message}`,
+    expected: 'nothing more begins',
+    because: 'its caller is told that it was not done',
+  };
+};
+
+const beginsAfterAnswer: Law<'begin'> = ({ message }, { accepted }) => {
+  const end = accepted.get(message)?.end;
+  if (!end) return undefined;
+  return {
+    kind: 'begins-after-the-answer',
+    symbol: 'next',
+    headline: `Message ${message} begins after its caller got an answer`,
+    saw: `begin ${message}, after ${end.as}`,
+    expected: 'a message whose caller got an answer does not begin',
+    because: 'its caller has gone on, and others wait',
+  };
+};
+
+const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
+  if (busyWith === undefined) return undefined;
+  return {
+    kind: 'begins-while-busy',
+    symbol: 'next',
+    headline: `Message ${message} begins while the handler has message ${busyWith}`,
+    saw: `begin ${message}, before ${busyWith} is done`,
+    expected: `message ${message} waits until done is called`,
+    because: 'one message at a time: so a handler needs no locks',
+  };
+};
+
+const beginsOutOfOrder: Law<'begin'> = ({ message }, model) => {
+  const [first, ...behind] = waitingIn(model);
+  if (!behind.includes(message)) return undefined;
+  return {
+    kind: 'out-of-order',
+    symbol: 'next',
+    headline: `Message ${message} begins before message ${first}, which came earlier`,
+    saw: `begin ${message}`,
+    expected: `begin ${first}`,
+    because: 'messages begin in the order of their posts',
+  };
+};
+
+// The laws of an answer. The last two are asked only about the first answer to an accepted message.
+
+const answersTwice: Law<'end'> = ({ message, as }, { accepted }) => {
+  const earlier = accepted.has(message) ? accepted.get(message)!.end?.as : 'refused';
+  if (earlier === undefined) return undefined;
+  return {
+    kind: 'answers-twice',
+    symbol: 'next',
+    headline: `The caller of message ${message} gets a second answer`,
+    saw: `${earlier}, then ${as}`,
+    expected: 'one answer',
+    because: 'the caller has gone on after the first answer',
+  };
+};
+
+/** The answer that is right at this time, the reason for it, and the function that decides it. */
+const rightAnswer = (
+  { postedAtMs, doneAtMs, isFailed }: Message,
+  atMs: number,
+  { closed, patienceMs }: Model,
+): { readonly as: string; readonly reason: string; readonly symbol: Breach['symbol'] } => {
+  if (doneAtMs !== undefined) {
+    return isFailed
+      ? { as: 'failed', reason: 'the handler threw', symbol: 'done' }
+      : { as: 'handled', reason: 'the handler returned', symbol: 'done' };
   }
+  if (closed === 'give up') {
+    const as = atMs < postedAtMs + patienceMs ? 'aborted' : 'deadline_exceeded';
+    return { as, reason: 'the mailbox gave up', symbol: 'close' };
+  }
+  return { as: 'deadline_exceeded', reason: 'the handler is not done with it', symbol: 'next' };
+};
 
-  found.push(
-    ...absencesIn(story, events, { accepted, freeSinceMs, isBusy: busyWith !== undefined, closed }),
-  );
+const wrongAnswer: Law<'end'> = ({ message, as, atMs }, model) => {
+  const right = rightAnswer(model.accepted.get(message)!, atMs, model);
+  if (as === right.as || (as === 'aborted' && model.closed === 'give up')) return undefined;
+  return {
+    kind: 'another-answer',
+    symbol: right.symbol,
+    headline: `The caller of message ${message} is told ${as}, and ${right.reason}`,
+    saw: as,
+    expected: right.as,
+    because: 'a caller relies on the answer: after failed, for example, it may try again',
+  };
+};
+
+const timesOutEarly: Law<'end'> = ({ message, as, atMs }, { accepted, patienceMs }) => {
+  const { postedAtMs, begunAtMs } = accepted.get(message)!;
+  const isEarly = atMs < postedAtMs + patienceMs;
+  if (as !== 'deadline_exceeded' || begunAtMs === undefined || !isEarly) return undefined;
+  return {
+    kind: 'gives-up-too-early',
+    symbol: 'next',
+    headline: `The caller of message ${message} is told ${as} after ${ms(atMs - postedAtMs)}`,
+    saw: `${as}, and the handler has the message`,
+    expected: `this caller waits ${ms(patienceMs)}`,
+    because: 'the handler may still be done in time',
+  };
+};
+
+/** Applies the laws of one event. The breach before a `??` hides the one after it. */
+const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[] => {
+  switch (event.on) {
+    case 'odd':
+      return [noEffects(event)];
+    case 'post':
+      return [
+        noAnswer(event, model) ??
+          acceptsAfterClose(event, model) ??
+          refusesWhenIdle(event, model) ??
+          fullWithRoom(event, model),
+        acceptsWhenFull(event, model),
+      ];
+    case 'begin': {
+      const impossible = beginsUnaccepted(event, model) ?? beginsTwice(event, model);
+      if (impossible) return [impossible];
+      return [
+        beginsAfterGivingUp(event, model),
+        beginsAfterAnswer(event, model),
+        beginsWhileBusy(event, model),
+        beginsOutOfOrder(event, model),
+      ];
+    }
+    case 'end':
+      return [
+        answersTwice(event, model) ?? wrongAnswer(event, model) ?? timesOutEarly(event, model),
+      ];
+    case 'done':
+    case 'close':
+      return [];
+  }
+};
+
+/** After one of these the model cannot follow the mailbox, so nothing more is judged. */
+const FATAL: readonly BreachKind[] = ['no-effects', 'no-answer-to-a-post', 'begins-twice'];
+
+/** Returns every breach in the events of a story, in the order in which they show. */
+export const breachesIn = (story: Story, events: readonly Event[]): readonly LocatedBreach[] => {
+  const model = createModel(story.placesMax, story.patienceMs);
+  const found: LocatedBreach[] = [];
+  for (const [index, event] of events.entries()) {
+    const breaches = judgeEvent(event, model).filter((breach) => breach !== undefined);
+    found.push(...breaches.map((breach) => ({ ...breach, index })));
+    if (breaches.some(({ kind }) => FATAL.includes(kind))) return found;
+    apply(model, event);
+  }
+  found.push(...absencesIn(story, events, model));
   return found.sort((left, right) => left.index - right.index);
 };

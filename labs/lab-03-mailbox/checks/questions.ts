@@ -126,8 +126,8 @@ const storyOf = (steps: readonly string[]): Story => {
 };
 
 const harmsIn = (story: Story, events: readonly Event[]): readonly string[] =>
-  breachesIn(story, events).flatMap(({ breach, headline }) =>
-    ['too-late', 'begins-while-busy'].includes(breach) ? [headline] : [],
+  breachesIn(story, events).flatMap(({ kind, headline }) =>
+    ['too-late', 'begins-while-busy'].includes(kind) ? [headline] : [],
   );
 
 /** How long the caller of a message waits for its answer. */

@@ -2,7 +2,7 @@
 import { check, type Check, type Draw } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { hints } from '../hints.ts';
-import type { Breach } from './breach.ts';
+import type { BreachKind } from './breach.ts';
 import { createOf, play, type Call, type Event, type Story } from './play.ts';
 import { judgeBy, storyText, timeLine } from './words.ts';
 
@@ -44,7 +44,7 @@ const smaller = (story: Story): readonly Story[] => {
 interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'hints'> {
   readonly symbol: string;
   readonly after?: readonly string[];
-  readonly breaches: readonly Breach[];
+  readonly breaches: readonly BreachKind[];
   readonly stories: (draw: Draw) => readonly Story[];
   readonly proves: (count: number) => string;
 }

@@ -1,6 +1,6 @@
 /** What a learner is told of a story: the story in a sentence, its time line, and the first breach of a law. */
 import { TOP, type Finding, type TraceLine } from '#checkpoint';
-import type { Breach } from './breach.ts';
+import type { BreachKind } from './breach.ts';
 import { breachesIn } from './laws.ts';
 import type { Event, Story, Work } from './play.ts';
 
@@ -67,20 +67,20 @@ const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
 
 /** What a learner is told of the first breach that this check looks at. */
 export const judgeBy =
-  (breaches: readonly Breach[]) =>
+  (kinds: readonly BreachKind[]) =>
   (story: Story, events: readonly Event[]): Finding | undefined => {
-    const found = breachesIn(story, events).find(({ breach }) => breaches.includes(breach));
+    const found = breachesIn(story, events).find(({ kind }) => kinds.includes(kind));
     if (!found) return undefined;
     if (story.beside !== undefined) return sharing(story, timeLine(events).slice(0, LINES_MAX));
-    const { breach, index, headline, saw, expected, because, at, missing } = found;
+    const { kind, index, headline, saw, expected, because, symbol, missing } = found;
     const lines = timeLine(events);
     const bad: TraceLine = missing
       ? { ...missing, inMs: true, bad: true, mark: 'missing here' }
       : { ...lines[index]!, bad: true };
     const trace = [...lines.slice(0, index), bad].slice(-LINES_MAX);
-    const place = { file: 'mailbox.ts', symbol: at };
+    const place = { file: 'mailbox.ts', symbol };
     return {
-      diagnosis: breach,
+      diagnosis: kind,
       headline,
       input: storyText(story),
       saw,
