@@ -217,9 +217,38 @@ export interface Checkpoint {
   readonly versus?: Comparison;
 }
 
+/** A check as its author writes it. */
+export interface CheckDefinition<Input, Observation> extends Omit<
+  Check<Input, Observation>,
+  'verb' | 'hints'
+> {
+  /** The default is `implement`. */
+  readonly verb?: Verb;
+  /** Without them, the checkpoint must add them with `withHints`. */
+  readonly hints?: Check['hints'];
+}
+
+const NO_HINTS: Check['hints'] = ['', '', ''];
+
 /** Declares a check: input and observation are inferred, and forgotten for the list. */
-export const check = <Input, Observation>(definition: Check<Input, Observation>): Check =>
-  definition;
+export const check = <Input, Observation>(
+  definition: CheckDefinition<Input, Observation>,
+): Check => ({
+  verb: 'implement',
+  hints: NO_HINTS,
+  ...definition,
+});
+
+/** The hints of a lab, by the id of their check. */
+export type Hints = { readonly [id: string]: Check['hints'] };
+
+/** Gives each check the hints under its id, unless it has its own. Throws if a check has neither. */
+export const withHints = (hints: Hints, checks: readonly Check[]): readonly Check[] =>
+  checks.map((each) => {
+    const found = each.hints === NO_HINTS ? hints[each.id] : each.hints;
+    if (!found) throw new Error(`check ${each.id} has no hints: add them under its id`);
+    return { ...each, hints: found };
+  });
 
 /** Declares a comparison: its input is inferred, and forgotten for the checkpoint. */
 export const comparison = <Input>(definition: Comparison<Input>): Comparison => definition;

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 01, content address: one text for a value, one name for a record, and what to refuse. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { canonicalChecks } from './checks/canonical.ts';
 import { explainCheck } from './checks/explain.ts';
 import { nameCheck } from './checks/names.ts';
@@ -7,10 +7,18 @@ import { readingCheck } from './checks/reading.ts';
 import { refusalCheck } from './checks/refusals.ts';
 import { traceCheck } from './checks/trace.ts';
 import { comparisonOfTexts } from './checks/versus.ts';
+import { hints } from './hints.ts';
 import * as reference from './reference.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [...canonicalChecks, refusalCheck, nameCheck, readingCheck, traceCheck, explainCheck],
+  checks: withHints(hints, [
+    ...canonicalChecks,
+    refusalCheck,
+    nameCheck,
+    readingCheck,
+    traceCheck,
+    explainCheck,
+  ]),
   notCovered:
     'numbers from 1e21 on, instances of your own classes, lists with holes, and how long or deep a text may be (the node checks that before it calls you)',
   reference: { content: { ...reference } },

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '01.1': [
     'Print JSON.stringify of both objects. What differs between the two texts?',
     'Both objects have the same keys. If you write them in an order that does not depend on the object, the texts are equal.',
@@ -47,4 +47,4 @@ export const hints = {
     'escapes-nothing: a string can hold the characters that end a string. sorts-the-top: what happens one level deeper?',
     'For escapes-nothing, one value has two keys. The other has one key, and its string looks like the end of a string and a second key. For sorts-the-top, put two keys into an inner object, in both orders.',
   ],
-} as const satisfies { readonly [check: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 02, frames: writing a frame, finding frames in any pieces, and two questions. */
-import { comparison, type Checkpoint } from '#checkpoint';
+import { comparison, withHints, type Checkpoint } from '#checkpoint';
 import { decodingChecks } from './checks/decoding.ts';
 import { endingCheck } from './checks/ending.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -9,12 +9,13 @@ import { refusingCheck } from './checks/refusing.ts';
 import { fedText, feedAll } from './checks/feeding.ts';
 import { drawStreams, smallerThan, streamText, type Stream } from './checks/streams.ts';
 import { traceCheck } from './checks/trace.ts';
+import { hints } from './hints.ts';
 import { createDecoder, frame } from './reference.ts';
 
 const { oneFrame, severalFrames, anyCuts, ownBytes } = decodingChecks;
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     oneFrame,
     framingCheck,
     severalFrames,
@@ -25,7 +26,7 @@ export const checkpoint: Checkpoint = {
     priceCheck,
     traceCheck,
     explainCheck,
-  ],
+  ]),
   notCovered:
     'what is in a body (lab 01), how many messages a peer may send (lab 04), who sends them (lab 06), compressed bodies, and messages of another version',
   reference: { frames: { createDecoder, frame } },

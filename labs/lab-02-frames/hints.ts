@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '02.1': [
     'The piece is one whole frame. Which of its bytes are the body?',
     'The first 4 bytes are the length. All others are the body.',
@@ -52,4 +52,4 @@ export const hints = {
     'One decoder fails if two frames share a piece. The other one fails if a cut lies inside a length. Each question wants one of the two, and not the other.',
     'For the first decoder, cut between frames as long as no frame may be lost, and then stop cutting. For the second one, give each frame pieces of its own, and cut one length.',
   ],
-} as const satisfies { readonly [check: string]: Check['hints'] };
+};

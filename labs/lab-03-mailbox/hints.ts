@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '03.1': [
     'post has put the message into a list. Who takes it out again, and when?',
     'next is called after a post. It returns what is to be done: here, that one message begins.',
@@ -47,4 +47,4 @@ export const hints = {
     'counts-from-the-begin: a caller waits in the queue first, and then again under the handler. begins-too-early: a message takes longer than its caller waits, and somebody is in the queue at this moment.',
     'counts-from-the-begin: several messages at once, each shorter than the patience, and together as long as the caller must wait. begins-too-early: one message that takes longer than the patience, then a pause, then a short one that is still in time when the first one is done.',
   ],
-} satisfies { readonly [id: string]: Check['hints'] };
+};

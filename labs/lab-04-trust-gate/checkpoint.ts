@@ -1,15 +1,22 @@
 /** The checkpoint of lab 04, trust gate: classes, topics, a limit for each key and for all keys, and two questions. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { classCheck } from './checks/classes.ts';
 import { crowdCheck } from './checks/crowd.ts';
 import { questionChecks } from './checks/questions.ts';
 import { rateChecks } from './checks/rates.ts';
 import { ruleChecks } from './checks/rules.ts';
 import { versus } from './checks/versus.ts';
+import { hints } from './hints.ts';
 import * as trust from './reference.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [...ruleChecks, ...rateChecks, classCheck, crowdCheck, ...questionChecks],
+  checks: withHints(hints, [
+    ...ruleChecks,
+    ...rateChecks,
+    classCheck,
+    crowdCheck,
+    ...questionChecks,
+  ]),
   notCovered: 'how trust is signed and spread, and what a peer does to lose it',
   reference: { trust },
   versus,

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '04.1': [
     'Three numbers cut the line from 0 to 1 into four parts. To which part does each of the three numbers belong?',
     'The class of a score is the highest one that begins at the score or below it.',
@@ -47,4 +47,4 @@ export const hints = {
     'new-class-new-burst: what happens to a peer that has sent all it may, and then gets another class? forgets-the-silent: two peers are remembered, so how many others must send something?',
     'new-class-new-burst: a peer sends its burst, changes its class, and sends the burst of the new class. Together that must be more than the better class allows. forgets-the-silent: a peer sends its burst, two others send one message each, and the first one sends again.',
   ],
-} satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 05, mini-ledger: balances as a sum of entries, verdicts by what an author knew, two questions. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { balanceCheck, theftCheck } from './checks/lines.ts';
 import { pastChecks } from './checks/past.ts';
 import { questionChecks } from './checks/questions.ts';
@@ -8,11 +8,12 @@ import { sumCheck } from './checks/sums.ts';
 import { verdictCheck } from './checks/verdicts.ts';
 import { versus } from './checks/versus.ts';
 import { waitingCheck } from './checks/waiting.ts';
+import { hints } from './hints.ts';
 import * as ledger from './reference/ledger.ts';
 import * as past from './reference/past.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     sumCheck,
     balanceCheck,
     theftCheck,
@@ -21,7 +22,7 @@ export const checkpoint: Checkpoint = {
     waitingCheck,
     sameCheck,
     ...questionChecks,
-  ],
+  ]),
   notCovered:
     'whether an entry is signed by its author (lab 06), two entries with one number (lab 09), and histories of more than 400 entries',
   reference: { ledger: { ...ledger }, past: { ...past } },

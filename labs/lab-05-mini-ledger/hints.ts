@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '05.1': [
     'ann signs that ben worked 5 hours for ann. Does ann or ben owe something after it?',
     'A debit raises the balance of its account, a credit lowers it. An account can be in many entries.',
@@ -52,4 +52,4 @@ export const hints = {
     'Somebody pays the author. On the node where this comes first, the author has enough.',
     'Three entries: the author pays 10 hours; somebody else pays the author; the author pays again. In the second order, the last two change places.',
   ],
-} satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 06, signed record: names that are keys, records that are signed, and a Hello. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { blankCheck } from './checks/blanks.ts';
 import { didChecks } from './checks/dids.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -8,12 +8,13 @@ import { recordChecks } from './checks/records.ts';
 import { signatureCheck } from './checks/signatures.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
+import { hints } from './hints.ts';
 import * as did from './reference/did.ts';
 import * as hello from './reference/hello.ts';
 import * as record from './reference/record.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     ...didChecks,
     signatureCheck,
     blankCheck,
@@ -21,7 +22,7 @@ export const checkpoint: Checkpoint = {
     helloCheck,
     traceCheck,
     explainCheck,
-  ],
+  ]),
   notCovered:
     'what a record may say (lab 05), who may write where (lab 04), two records with one number (lab 09), and how a key is kept secret',
   reference: { did: { ...did }, record: { ...record }, hello: { ...hello } },

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '06.1': [
     'A DID is the key itself. Nothing is hashed, and nothing gets lost.',
     'toBase58 takes a list of bytes. Which 34 bytes must it get?',
@@ -47,4 +47,4 @@ export const hints = {
     'Write down both texts, with names and nonces. Each place that cleo can fill must get the value that stands there in the other text.',
     'With two links, cleo says to each of them what the other one has said to her. With a signature of yesterday, she must say what ann said yesterday.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 07, gossip sync: vector clocks, a log, push, wait, pull, and three questions. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import * as clock from '#reference/layers/gossip/vector-clock.ts';
@@ -13,9 +13,10 @@ import { gossipChecks, own } from './checks/gossip.ts';
 import { liarChecks } from './checks/liars.ts';
 import { logChecks } from './checks/log.ts';
 import { traceCheck } from './checks/trace.ts';
+import { hints } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     ...clockChecks,
     ...logChecks,
     ...gossipChecks,
@@ -23,7 +24,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
     debugCheck,
-  ],
+  ]),
   own,
   notCovered:
     'how sparingly you speak (pace, asking twice, telling whoever lacks something), how long an answer is (maxBytes), which entries are dropped when too many wait, entries from a file, forks (lab 09), budgets and filters for large differences (lab 08), crashes and torn writes (lab 10)',

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '07.1': [
     'After the exchange, both nodes know what either of them knew. Look at one author: left knows 3 of its entries, right knows 5. How many do both know now?',
     'For each author, the larger of the two counters stays. An author can be missing in one of the clocks.',
@@ -97,4 +97,4 @@ export const hints = {
     'npm run lab 07 case 07.14 ann shows the lines about one node. Compare what each node announces, tells, asks and answers.',
     'After a lost push, look for a question by name. After each wait, look for a question about a range, and for the answer to it.',
   ],
-} as const satisfies { readonly [check: string]: Check['hints'] };
+};

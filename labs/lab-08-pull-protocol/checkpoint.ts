@@ -1,5 +1,5 @@
 /** The checkpoint of lab 08, pull protocol: runs by clock, filters, answers, and what all this costs. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { budgetCheck } from './checks/budget.ts';
 import { clockCheck } from './checks/clocks.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -9,12 +9,13 @@ import { sendingChecks } from './checks/sending.ts';
 import { shapeCheck } from './checks/shapes.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
+import { hints } from './hints.ts';
 import * as clocks from './reference/clocks.ts';
 import * as filter from './reference/filter.ts';
 import * as pull from './reference/pull.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     clockCheck,
     shapeCheck,
     ...fillingChecks,
@@ -23,7 +24,7 @@ export const checkpoint: Checkpoint = {
     roundsCheck,
     traceCheck,
     explainCheck,
-  ],
+  ]),
   notCovered:
     'whom to ask and when (lab 07), which branch of a fork counts (lab 09), and logs of more than 8 192 entries, which a node compares by ranges of ids',
   reference: { clocks: { ...clocks }, filter: { ...filter }, pull: { ...pull } },

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '08.1': [
     'Look at one author. You have 4 entries, and the peer claims 7. Which numbers do you lack?',
     'A counter is the number of the last entry. An author that is not in a clock has the counter 0.',
@@ -52,4 +52,4 @@ export const hints = {
     'Choose the entry that is missing first. Then look for one entry that shares its first place, and one that shares its second place, in the column of the first salt.',
     'Check your choice in the column of the second salt: at least one place of the missing entry must be free there. If it is not, begin with another entry.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

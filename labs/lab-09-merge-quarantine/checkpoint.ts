@@ -1,5 +1,5 @@
 /** The checkpoint of lab 09, merge-quarantine: forks, reports about batches, an inbox for the operator, two questions. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { explainCheck } from './checks/explain.ts';
 import { forkCheck } from './checks/forks.ts';
 import { inboxChecks } from './checks/inbox.ts';
@@ -8,12 +8,13 @@ import { orderCheck } from './checks/order.ts';
 import { standingChecks } from './checks/standing.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
+import { hints } from './hints.ts';
 import * as forks from './reference/forks.ts';
 import * as inbox from './reference/inbox.ts';
 import * as merge from './reference/merge.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     forkCheck,
     orderCheck,
     ...standingChecks,
@@ -21,7 +22,7 @@ export const checkpoint: Checkpoint = {
     ...inboxChecks,
     traceCheck,
     explainCheck,
-  ],
+  ]),
   notCovered:
     'entries that a council has settled (lab 12), disputes, and how much of an inbox one peer may fill',
   reference: { forks: { ...forks }, merge: { ...merge }, inbox: { ...inbox } },

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '09.1': [
     'An honest author signs one entry after another. How does a list of entries look if somebody did not?',
     'families puts the entries together that one author signed after the same entry. How many are together in an honest chain?',
@@ -52,4 +52,4 @@ export const hints = {
     'Give the asked node its entry first, and another node the other entry. Nodes that meet get what they lack after what they have.',
     'Two steps give each rival to one node. The third node must meet the one with the right order first. At the end, each node needs both entries, and two nodes may meet twice.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '10.1': [
     'A file contains bytes, and a state is a text. Which function of JavaScript makes bytes of a text?',
     'TextEncoder makes bytes of a text, and TextDecoder makes a text of bytes.',
@@ -42,4 +42,4 @@ export const hints = {
     'damaged: the file gets the name state too early. missing: the old state gets another name first.',
     'damaged: move the sync of the content behind the rename. missing: rename state before the new file gets this name. The new file can be new or spare, and both syncs can come last.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 11, discovery: a table of claims that expire, and two questions. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import * as table from '#reference/layers/discovery/table.ts';
 import { crowdChecks } from './checks/crowd.ts';
 import { currentCheck } from './checks/current.ts';
@@ -9,9 +9,10 @@ import { recordedCheck } from './checks/recorded.ts';
 import { sightingChecks } from './checks/sightings.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
+import { hints } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     currentCheck,
     ...sightingChecks,
     ...crowdChecks,
@@ -19,7 +20,7 @@ export const checkpoint: Checkpoint = {
     recordedCheck,
     traceCheck,
     explainCheck,
-  ],
+  ]),
   notCovered:
     'an address that leads to another key, which the handshake finds; fakes that fill the table before a true peer comes; and more liars than places',
   reference: { table: { ...table } },

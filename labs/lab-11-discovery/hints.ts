@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '11.1': [
     'A claim lasts from 0 ms until 1000 ms. Does it still count at 999 ms, and at 1000 ms?',
     'Compare now with untilMs. There are two ways to compare, and they differ in one millisecond.',
@@ -52,4 +52,4 @@ export const hints = {
     'The last announcement wins until the next one comes.',
     'Write down the seconds at which ann announces herself. Send a false claim directly after each of them.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '12.1': [
     'Ten members, and three of them lie. Draw two sets of voters that share only liars. How large can both sets be?',
     'Two sets of q among n members share at least 2 q - n of them. One more than the liars must be in both. And the honest members must be enough by themselves.',
@@ -52,4 +52,4 @@ export const hints = {
     'Look for one voter with votes for two states. The same vote from two agents proves nothing.',
     'Go through the voters, not through those who hand on. Note the state of each vote, until a voter has a second one. The answer is this voter, with both lines.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

@@ -1,5 +1,5 @@
 /** The checkpoint of lab 13, hierarchical swarm: groups, ambassadors, levels, and what a design costs. */
-import type { Checkpoint } from '#checkpoint';
+import { withHints, type Checkpoint } from '#checkpoint';
 import { ambassadorCheck } from './checks/ambassadors.ts';
 import { farCheck } from './checks/far.ts';
 import { groupCheck } from './checks/groups.ts';
@@ -9,10 +9,11 @@ import { silentCheck } from './checks/silent.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
 import { workCheck } from './checks/work.ts';
+import { hints } from './hints.ts';
 import * as overlay from './reference/overlay.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: [
+  checks: withHints(hints, [
     groupCheck,
     ambassadorCheck,
     levelCheck,
@@ -21,7 +22,7 @@ export const checkpoint: Checkpoint = {
     farCheck,
     workCheck,
     traceCheck,
-  ],
+  ]),
   notCovered:
     'who may write the news and who vouches for it (lab 12), and agents that join or leave during a run',
   reference: { overlay: { ...overlay } },

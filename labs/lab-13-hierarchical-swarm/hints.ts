@@ -1,7 +1,7 @@
 /** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
-import type { Check } from '#checkpoint';
+import type { Hints } from '#checkpoint';
 
-export const hints = {
+export const hints: Hints = {
   '13.1': [
     'Five members in groups of two: how many groups are needed, and who is in the last one?',
     'The list has neighbours together. A group is a piece of the list, and the last piece may be shorter.',
@@ -42,4 +42,4 @@ export const hints = {
     'A group without an ambassador that speaks is an island: nothing comes in, and nothing goes out.',
     'For each message, ask where it begins. If it begins on an island, it stays there. If not, it reaches all groups that are no islands.',
   ],
-} as const satisfies { readonly [id: string]: Check['hints'] };
+};

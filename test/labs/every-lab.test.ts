@@ -36,6 +36,10 @@ describe.each(LABS)('$name', async (lab) => {
   const solution = await partsIn(`solutions/${lab.name}`, lab);
   const stub = await partsIn(`labs/${lab.name}/stub`, lab);
 
+  it('has three hints for each check', () => {
+    expect(checks.filter(({ hints }) => hints.includes('')).map(({ id }) => id)).toEqual([]);
+  });
+
   it.each(checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id)))(
     '$id passes the solution, and finds the stub unfinished',
     async (check) => {

@@ -40,7 +40,8 @@ export interface Task {
   readonly id: string;
   readonly law: string;
   readonly points: number;
-  readonly hints: readonly [string, string, string];
+  /** Without them, the checkpoint must add them with `withHints`. */
+  readonly hints?: Check['hints'];
 }
 
 /** What is asked, without how an answer is judged. */

@@ -20,7 +20,8 @@ export interface Law {
   readonly points: number;
   readonly place: Place;
   readonly after?: readonly string[];
-  readonly hints: readonly [string, string, string];
+  /** Without them, the checkpoint must add them with `withHints`. */
+  readonly hints?: Check['hints'];
   readonly demands: Demands | ((schedule: Schedule) => Demands);
   readonly inputs: (random: Random) => readonly Schedule[];
   readonly written?: Kept<Schedule>;
@@ -61,7 +62,6 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
       typeof demands === 'function' ? demands(schedule) : demands;
     return check({
       ...law,
-      verb: 'implement',
       inputs: ({ random }) => inputs(random),
       observe(parts, schedule: Schedule, others, load): Run {
         const given = wholePlay(schedule);

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { contentOf, given, type Given } from '../parts.ts';
 import { judgeNoText, judgeText, shown, shownGiven, textOf } from './texts.ts';
 import {
@@ -53,11 +52,9 @@ const drawTwice = (random: Random): Pair => {
 
 const orderCheck = check({
   id: '01.1',
-  verb: 'implement',
   law: 'The order in which keys were written does not change the text',
   points: 10,
   place,
-  hints: hints['01.1'],
   inputs: ({ random }): readonly Pair[] => [
     ['{"to":"ben","hours":5}', '{"hours":5,"to":"ben"}'],
     ...Array.from({ length: 30 }, () => drawTwice(random)),
@@ -121,11 +118,9 @@ const drawDifferent = (random: Random): Pair => {
 
 const differenceCheck = check({
   id: '01.2',
-  verb: 'implement',
   law: 'Two values that differ have two texts, at every depth',
   points: 12,
   place,
-  hints: hints['01.2'],
   inputs: ({ random }) => [
     ...DIFFERENT,
     ...Array.from({ length: 40 }, () => drawDifferent(random)),
@@ -163,14 +158,13 @@ const valueOf = (typed: string): unknown => {
 
 /** A check of the text itself: it is the one that RFC 8785 prescribes. */
 const textCheck = (
-  asked: Pick<Check, 'id' | 'law' | 'points' | 'hints' | 'proves'> & {
+  asked: Pick<Check, 'id' | 'law' | 'points' | 'proves'> & {
     readonly typed: (random: Random) => readonly string[];
   },
 ): Check => {
   const { typed, ...rest } = asked;
   return check({
     ...rest,
-    verb: 'implement',
     place,
     inputs: ({ random }) => typed(random),
     observe: (parts, each: string) => canonicalOf(parts, valueOf(each)),
@@ -210,7 +204,6 @@ const keysCheck = textCheck({
   id: '01.3',
   law: 'Keys stand in the order of their UTF-16 code units, at every depth',
   points: 12,
-  hints: hints['01.3'],
   typed: (random) => [...KEY_ORDERS, ...Array.from({ length: 40 }, () => drawKeyOrder(random))],
   proves: (tried) =>
     `${tried} objects with keys such as "10" and "9", "Z" and "a", accents and emoji`,
@@ -278,7 +271,6 @@ const exactCheck = textCheck({
   id: '01.4',
   law: 'The reader of a text gets back the value that it was written for',
   points: 12,
-  hints: hints['01.4'],
   typed: (random) => [
     ...EXACT,
     ...Array.from({ length: 30 }, () => drawNumber(random)),

@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
-import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import { shown } from './texts.ts';
 
@@ -98,7 +97,6 @@ export const explainCheck: Check = comparing<Keys>({
   verb: 'explain',
   law: 'You can show with two values what a wrong text does',
   points: 10,
-  hints: hints['01.9'],
   symbol: 'explain',
   draw: ({ own }) => [own.shuffle(KEYS).slice(0, 2).sort() as unknown as Keys],
   argumentsOf: (keys) => [keys],

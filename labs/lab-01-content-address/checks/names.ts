@@ -1,7 +1,6 @@
 /** 01.6: what the name of a record covers. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { create } from '#reference/layers/content/content.ts';
-import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import { contentOf, given, type Given } from '../parts.ts';
 import { shown, shownGiven } from './texts.ts';
@@ -69,11 +68,9 @@ const wordsFor = (
 
 export const nameCheck: Check = check({
   id: '01.6',
-  verb: 'implement',
   law: "A name covers everything except the record's own id and signature",
   points: 12,
   place: { file: 'content.ts', symbol: 'nameOf' },
-  hints: hints['01.6'],
   inputs: ({ random }) => [
     ...RECORDS,
     ...Array.from({ length: 30 }, () => JSON.stringify(drawRecord(random))),

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { create } from '#reference/layers/content/content.ts';
-import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 import {
   drawWriting,
@@ -192,11 +191,9 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
 
 export const readingCheck: Check = check({
   id: '01.7',
-  verb: 'implement',
   law: 'No text is accepted that two readers understand differently',
   points: 14,
   place: { file: 'content.ts', symbol: 'read' },
-  hints: hints['01.7'],
   inputs: ({ random }) => [
     ...PLAIN,
     ...drawTexts(random),

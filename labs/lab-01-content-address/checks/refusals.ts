@@ -1,6 +1,5 @@
 /** 01.5: values that a reader would not get back. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { contentOf, given, type Given } from '../parts.ts';
 import { shownGiven } from './texts.ts';
 
@@ -72,11 +71,9 @@ const ALL = Object.keys(ODD) as Odd[];
 
 export const refusalCheck: Check = check({
   id: '01.5',
-  verb: 'implement',
   law: 'A value that its reader would not get back has no text',
   points: 12,
   place: { file: 'content.ts', symbol: 'canonical' },
-  hints: hints['01.5'],
   inputs: (): readonly Input[] => [
     { odds: ALL, place: 'member' },
     { odds: ALL, place: 'item' },

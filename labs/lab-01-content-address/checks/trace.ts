@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
-import { hints } from '../hints.ts';
 import * as reference from '../reference.ts';
 
 interface Pair {
@@ -63,7 +62,6 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
   verb: 'trace',
   law: 'You can say which records share a name',
   points: 6,
-  hints: hints['01.8'],
   symbol: 'trace',
   draw: ({ own }) => [drawPairs(own)],
   argumentsOf: (pairs) => [pairs],

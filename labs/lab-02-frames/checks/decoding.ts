@@ -1,7 +1,6 @@
 /** 02.1 and 02.3 to 02.5: the bodies that a decoder finds, however the stream is cut. */
 import { check, TOP, type Check, type Draw, type Finding } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { judgeWith, type Mistake, type Wrong } from './judging.ts';
 import { feedAll, linesOf, type Fed } from './feeding.ts';
 import {
@@ -19,10 +18,7 @@ import {
   type Stream,
 } from './streams.ts';
 
-interface Decoding extends Pick<
-  Check<Stream>,
-  'id' | 'law' | 'points' | 'hints' | 'after' | 'proves'
-> {
+interface Decoding extends Pick<Check<Stream>, 'id' | 'law' | 'points' | 'after' | 'proves'> {
   /** What else is judged, where all that was found is right. */
   readonly judgeLater?: (stream: Stream, fed: readonly Fed[]) => Finding | undefined;
   readonly streams: (random: Random) => readonly Stream[];
@@ -32,7 +28,6 @@ interface Decoding extends Pick<
 const decoding = ({ streams, mistakeOf, judgeLater, ...rest }: Decoding): Check =>
   check({
     ...rest,
-    verb: 'implement',
     place: { file: 'frames.ts', symbol: 'push' },
     inputs: ({ random }: Draw) => streams(random),
     observe: (parts, stream: Stream) => feedAll(parts, stream),
@@ -210,7 +205,6 @@ export const decodingChecks = {
     id: '02.1',
     law: 'A frame that arrives in one piece gives its body',
     points: 5,
-    hints: hints['02.1'],
     streams: (random) => [3, 1, 1 + random.integer(12)].map((length) => streamOf([length])),
     mistakeOf: oneFrame,
     proves: (count) => `${count} frames, each in one piece`,
@@ -220,7 +214,6 @@ export const decodingChecks = {
     after: ['02.2'],
     law: 'One piece may complete several frames',
     points: 12,
-    hints: hints['02.3'],
     streams: (random) => [
       streamOf([1, 2]),
       streamOf([1, 3, 2]),
@@ -236,7 +229,6 @@ export const decodingChecks = {
     after: ['02.2'],
     law: 'The frames do not depend on how the stream was cut',
     points: 18,
-    hints: hints['02.4'],
     streams: (random) => [
       streamOf([2], { memory: 'larger' }),
       ...cutEverywhere(random, {}),
@@ -251,7 +243,6 @@ export const decodingChecks = {
     after: ['02.2', '02.4'],
     law: 'After push has returned, the bytes belong to the caller again',
     points: 10,
-    hints: hints['02.5'],
     streams: (random) => cutEverywhere(random, { memory: 'same' }),
     mistakeOf: () => CHANGED,
     judgeLater: judgeChanged,

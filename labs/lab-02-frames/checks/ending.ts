@@ -1,6 +1,5 @@
 /** 02.7: where a stream may end. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { decoderOf } from './feeding.ts';
 import {
   byteByByte,
@@ -72,11 +71,9 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
 export const endingCheck: Check = check({
   id: '02.7',
   after: ['02.2', '02.4'],
-  verb: 'implement',
   law: 'A stream may end between frames, and nowhere else',
   points: 8,
   place: { file: 'frames.ts', symbol: 'end' },
-  hints: hints['02.7'],
   inputs({ random }): readonly Ending[] {
     const streams = [streamOf([2]), streamOf(drawLengths(random, 3, 5))];
     return streams.flatMap((stream) =>

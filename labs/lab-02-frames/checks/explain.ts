@@ -2,7 +2,6 @@
 import type { Check, Finding } from '#checkpoint';
 import { printed, witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import type { Cuts, Fault } from '../given.ts';
-import { hints } from '../hints.ts';
 import { createRight, FAULTS } from './specimens.ts';
 import { feed, linesOf } from './feeding.ts';
 import { bytesOf, cutAt, drawLengths, edgesOf, frameOf, streamOf, type Stream } from './streams.ts';
@@ -65,7 +64,6 @@ export const explainCheck: Check = witnessing<Asked, Cuts>({
   verb: 'explain',
   law: 'You can cut a stream so that a wrong decoder loses a frame',
   points: 8,
-  hints: hints['02.10'],
   symbol: 'explain',
   subjects: 'decoders',
   draw: ({ own }) =>

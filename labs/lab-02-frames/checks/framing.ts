@@ -1,6 +1,5 @@
 /** 02.2: a body gets 4 bytes in front that say how long it is. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { hexOf } from './feeding.ts';
 import { LENGTH_BYTES } from './streams.ts';
 
@@ -96,11 +95,9 @@ const judge = (bytes: number, framed: Framed): Finding | undefined => {
 
 export const framingCheck: Check = check({
   id: '02.2',
-  verb: 'implement',
   law: 'A frame says how many bytes its body has',
   points: 10,
   place: { file: 'frames.ts', symbol: 'frame' },
-  hints: hints['02.2'],
   inputs: ({ random }) => [
     1,
     3,

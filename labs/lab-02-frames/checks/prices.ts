@@ -8,7 +8,6 @@
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
-import { hints } from '../hints.ts';
 import type { Decoder, Found } from '../given.ts';
 import * as reference from '../reference.ts';
 import { allocatedBy, heldByEach } from '#labs/harness/checks/memory.ts';
@@ -162,11 +161,9 @@ const parts: Parts = { frames: { ...reference } };
 export const priceCheck: Check = check({
   id: '02.8',
   after: ['02.2', '02.4'],
-  verb: 'implement',
   law: 'What waits costs memory and copying in proportion to its bytes',
   points: 10,
   place: { file: 'frames.ts', symbol: 'push' },
-  hints: hints['02.8'],
   inputs({ random }): readonly Slow[] {
     const pieceBytes = 96 + random.integer(64);
     const waiting = 12_000 + random.integer(8_000);

@@ -1,7 +1,6 @@
 /** 02.6: lengths that no frame may have. */
 import { check, type Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { judgeWith, type Mistake, type Wrong } from './judging.ts';
 import { feedAll, linesOf, type Fed } from './feeding.ts';
 import {
@@ -115,11 +114,9 @@ const withWrongLengths = (random: Random): readonly Stream[] => {
 export const refusingCheck: Check = check({
   id: '02.6',
   after: ['02.2', '02.4'],
-  verb: 'implement',
   law: 'An impossible length ends the stream, and frames before it still count',
   points: 12,
   place: { file: 'frames.ts', symbol: 'push' },
-  hints: hints['02.6'],
   inputs: ({ random }) => withWrongLengths(random),
   observe(parts, stream: Stream): Attempt {
     try {

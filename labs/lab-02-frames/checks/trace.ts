@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
-import { hints } from '../hints.ts';
 import {
   bytesIn,
   completedIn,
@@ -124,7 +123,6 @@ export const traceCheck: Check = comparing({
   verb: 'trace',
   law: 'You can say what each piece completes',
   points: 7,
-  hints: hints['02.9'],
   symbol: 'trace',
   draw: ({ own }) => [drawStream(own)],
   argumentsOf: (stream: Stream) => [{ pieces: piecesIn(stream).map((piece) => piece.join(' ')) }],

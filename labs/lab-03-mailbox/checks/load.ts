@@ -4,7 +4,6 @@ import type { CreateQueue } from '#given/lab-03-mailbox';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
 import { timeLine } from './words.ts';
 
@@ -289,12 +288,10 @@ const servedByReference = remembering((load: Load) => serve(referenceCreate, loa
 
 export const loadCheck: Check = check({
   id: '03.7',
-  verb: 'implement',
   law: 'When too much comes, most callers are served in time; an idle mailbox always accepts',
   points: 18,
   place: { file: 'mailbox.ts', symbol: 'post' },
   after: ['03.2', '03.4', '03.5'],
-  hints: hints['03.7'],
   inputs: ({ random }): readonly Load[] =>
     [...LOADS, drawLoad(random), drawLoad(random)].map((load, index) => ({
       ...load,

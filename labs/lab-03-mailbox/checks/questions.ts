@@ -11,7 +11,6 @@ import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Ending } from '#given/lab-03-mailbox';
 import { create } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { breachesIn } from './laws.ts';
 import { play, type Call, type Event, type Story } from './play.ts';
 import { FAULTS, faulty, type Fault } from './specimens.ts';
@@ -60,7 +59,6 @@ const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say who gets which answer, and when, if a handler waits for its own mailbox',
   points: 7,
-  hints: hints['03.8'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
@@ -155,7 +153,6 @@ const explainCheck: Check = witnessing<Shown, readonly string[]>({
   verb: 'explain',
   law: 'You can show in five steps what a wrong mailbox gets wrong',
   points: 9,
-  hints: hints['03.9'],
   symbol: 'explain',
   subjects: 'mailboxes',
   draw: ({ own }) =>

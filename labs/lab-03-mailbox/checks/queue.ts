@@ -1,7 +1,6 @@
 /** 03.1 to 03.6: stories of a few messages, and the laws that each check looks at. */
 import { check, type Check, type Draw } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import type { BreachKind } from './breach.ts';
 import { createOf, play, type Call, type Event, type Story } from './play.ts';
 import { judgeBy, storyText, timeLine } from './words.ts';
@@ -41,7 +40,7 @@ const smaller = (story: Story): readonly Story[] => {
   ].filter((each) => each.calls.length > 0);
 };
 
-interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'hints'> {
+interface Task extends Pick<Check, 'id' | 'law' | 'points'> {
   readonly symbol: string;
   readonly after?: readonly string[];
   readonly breaches: readonly BreachKind[];
@@ -52,7 +51,6 @@ interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'hints'> {
 const telling = ({ symbol, breaches, stories, ...task }: Task): Check =>
   check({
     ...task,
-    verb: 'implement',
     place: { file: 'mailbox.ts', symbol },
     inputs: stories,
     observe: (parts, story: Story): readonly Event[] => play(createOf(parts), story),
@@ -68,7 +66,6 @@ export const queueChecks: readonly Check[] = [
     law: 'An accepted message is begun once, while its caller waits',
     points: 6,
     symbol: 'next',
-    hints: hints['03.1'],
     breaches: ['begins-unaccepted', 'begins-twice', 'never-begins', 'refuses-when-idle'],
     stories: ({ random }) => {
       const stories = [1, 2, 3, 3].map((count) => ({
@@ -93,7 +90,6 @@ export const queueChecks: readonly Check[] = [
     law: 'The handler has one message at a time, in the order of the posts',
     points: 14,
     symbol: 'next',
-    hints: hints['03.2'],
     breaches: ['begins-while-busy', 'out-of-order', 'begins-twice', 'never-begins'],
     stories: ({ random }) => [
       { placesMax: 8, patienceMs: LONG_MS, calls: [0, 5].map((atMs) => ({ atMs, workMs: 10 })) },
@@ -112,7 +108,6 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'post',
     after: ['03.2'],
-    hints: hints['03.3'],
     breaches: ['more-than-the-places', 'full-with-room', 'refuses-when-idle'],
     stories: ({ random }) =>
       many(10, (index) => {
@@ -134,7 +129,6 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'done',
     after: ['03.2'],
-    hints: hints['03.4'],
     breaches: [
       'no-answer-after-the-work',
       'another-answer',
@@ -170,7 +164,6 @@ export const queueChecks: readonly Check[] = [
     points: 16,
     symbol: 'next',
     after: ['03.2', '03.4'],
-    hints: hints['03.5'],
     breaches: [
       'too-late',
       'answers-twice',
@@ -245,7 +238,6 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'close',
     after: ['03.2', '03.4', '03.5'],
-    hints: hints['03.6'],
     breaches: [
       'accepts-after-close',
       'begins-after-giving-up',

@@ -1,7 +1,6 @@
 /** 04.6: one peer whose class changes. */
 import type { Check, Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type TrustClass } from '#given/lab-04-trust-gate';
-import { hints } from '../hints.ts';
 import { createAccount } from './accounts.ts';
 import type { Answers, Message, Story } from './story.ts';
 import { many, sends, storyOf, telling } from './telling.ts';
@@ -57,7 +56,6 @@ export const classCheck: Check = telling({
   law: 'A change of class brings no peer more than the better class, and silences none',
   points: 14,
   after: ['04.3'],
-  hints: hints['04.6'],
   stories: ({ random }) => [
     storyOf(
       sends(

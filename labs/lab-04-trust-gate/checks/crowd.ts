@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
 import { FLOOD_MS, floodText, judgeFlood, NEWCOMERS, playFlood } from './flood.ts';
 import type { Flood, Heard } from './flood.ts';
@@ -102,12 +101,10 @@ const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate
 
 export const crowdCheck: Check = check({
   id: '04.7',
-  verb: 'implement',
   law: 'However many keys come, memory is bounded, a crowd has a limit, and friends are heard',
   points: 22,
   place: { file: 'trust.ts', symbol: 'createLimiter' },
   after: ['04.3'],
-  hints: hints['04.7'],
   inputs: ({ random }) => drawCrowds(random),
   observe: (parts, crowd: Crowd) => observe(createOf(parts), crowd),
   judge(crowd, observed): Finding | undefined {

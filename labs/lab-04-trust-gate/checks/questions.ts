@@ -4,7 +4,6 @@ import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-
 import { comparing, printed, witnessing, type Part } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createAccount } from './accounts.ts';
 import { FAULTS, limiterWith, type Fault } from './specimens.ts';
 import { endOf, play, timeLine, type Message, type Story } from './story.ts';
@@ -51,7 +50,6 @@ const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say which of eight messages are heard',
   points: 8,
-  hints: hints['04.8'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
@@ -172,7 +170,6 @@ const witnessCheck: Check = witnessing<Shown, readonly string[]>({
   verb: 'explain',
   law: 'You can get more than your share out of a wrong limiter',
   points: 10,
-  hints: hints['04.9'],
   symbol: 'explain',
   subjects: 'limiters',
   draw: ({ own }) =>

@@ -2,7 +2,6 @@
 import { TOP, type Check, type Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createAccount, type Account } from './accounts.ts';
 import { clockAt, type Answers, type Story } from './story.ts';
 import { between, many, sends, storyOf, telling } from './telling.ts';
@@ -55,7 +54,6 @@ const rateCheck = telling({
   id: '04.3',
   law: 'A peer is heard as often as its class allows, and not more often',
   points: 16,
-  hints: hints['04.3'],
   stories: ({ random }) => {
     const atOnce = storyOf(sends('ann', 'Isolated', [0, 0, 0]));
     return [
@@ -103,7 +101,6 @@ const othersCheck = telling({
   law: 'The messages of one peer take nothing from another',
   points: 8,
   after: ['04.3'],
-  hints: hints['04.4'],
   stories: ({ random }) => [
     storyOf(sends('ann', 'Isolated', [0, 0, 0]), sends('ben', 'Isolated', [10])),
     // Thirty friends send a lot at one moment, and then a stranger sends one message.
@@ -163,7 +160,6 @@ const clockCheck = telling({
   law: 'If the clock is set, no peer is silenced, and none gets more than one burst',
   points: 10,
   after: ['04.3'],
-  hints: hints['04.5'],
   stories: ({ random }) => [
     ...[
       -HOUR_MS,

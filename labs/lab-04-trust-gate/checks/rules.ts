@@ -2,7 +2,6 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { TRUST_CLASSES, type Peer, type Rule, type TrustClass } from '#given/lab-04-trust-gate';
 import { classOf, mayEnter } from '../reference.ts';
-import { hints } from '../hints.ts';
 
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined').slice(0, 80);
@@ -11,11 +10,9 @@ const BORDERS = [0.1, 0.4, 0.7];
 
 const classCheck: Check = check({
   id: '04.1',
-  verb: 'implement',
   law: 'Each score has one class, and a border belongs to the class above it',
   points: 4,
   place: { file: 'trust.ts', symbol: 'classOf' },
-  hints: hints['04.1'],
   inputs: ({ random }): readonly number[] => [
     0,
     1,
@@ -96,11 +93,9 @@ const whyOf = ({ rule, peer }: Guest): readonly [diagnosis: string, because: str
 
 const topicCheck: Check = check({
   id: '04.2',
-  verb: 'implement',
   law: 'A peer that is not known to be allowed in a topic is refused',
   points: 8,
   place: { file: 'trust.ts', symbol: 'mayEnter' },
-  hints: hints['04.2'],
   inputs: (): readonly Guest[] =>
     RULES.flatMap((rule) =>
       ['ann', 'cleo'].flatMap((peer) =>

@@ -28,7 +28,7 @@ export const storyOf = (...messages: readonly (readonly Message[])[]): Story => 
   messages: messages.flat().sort((left, right) => left.atMs - right.atMs),
 });
 
-interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'hints' | 'after'> {
+interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
   readonly stories: (draw: Draw) => readonly Story[];
   readonly judge: (story: Story, answers: Answers) => Finding | undefined;
   readonly proves: (count: number) => string;
@@ -38,7 +38,6 @@ interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'hints' | 'after'> 
 export const telling = ({ stories, ...task }: Task): Check =>
   check({
     ...task,
-    verb: 'implement',
     place: { file: 'trust.ts', symbol: 'createLimiter' },
     inputs: stories,
     observe: (parts, story: Story): Answers => play(createOf(parts), story),

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import type { Entry, Objection } from '#given/lab-05-mini-ledger';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { hoursText, NAMES } from './history.ts';
 import {
   accountsOf,
@@ -84,11 +83,9 @@ const EQUAL: readonly Signed[] = [
 
 export const balanceCheck: Check = check({
   id: '05.2',
-  verb: 'implement',
   law: 'The debits and the credits of an entry are equal',
   points: 6,
   place: { file: 'ledger.ts', symbol: 'objection' },
-  hints: hints['05.2'],
   inputs: ({ random }) => [
     ...EQUAL,
     ...Array.from({ length: 12 }, (_, index) => drawPayment(random, index % 2 === 0)),
@@ -166,11 +163,9 @@ const BOTH: Signed = by('ann', 'debit ann 5', 'credit ben 4');
 
 export const theftCheck: Check = check({
   id: '05.3',
-  verb: 'implement',
   law: 'Only the author can lose by an entry',
   points: 10,
   place: { file: 'ledger.ts', symbol: 'objection' },
-  hints: hints['05.3'],
   inputs: ({ random }) => [
     ...THEFTS,
     BOTH,

@@ -2,7 +2,6 @@
 import { check, TOP, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import type { Line, Past } from '#given/lab-05-mini-ledger';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createPast as createReference } from '../reference/past.ts';
 import {
   clipped,
@@ -208,11 +207,9 @@ const LADDER: Asked = {
 
 const reachCheck: Check = check({
   id: '05.4',
-  verb: 'implement',
   law: 'The past of an entry is all that its links lead to, each entry once',
   points: 14,
   place: { file: 'past.ts', symbol: 'balance' },
-  hints: hints['05.4'],
   inputs: ({ random: draw }): readonly Asked[] => [
     { moves: digits([paysDora('ann'), paysDora('ann'), paysDora('ann')]) },
     { moves: digits([paysDora('ann'), paysDora('ben'), paysDora('ann')]) },
@@ -248,12 +245,10 @@ const reachCheck: Check = check({
 
 const refusedCheck: Check = check({
   id: '05.5',
-  verb: 'implement',
   law: 'A refused entry belongs to the past and moves nothing',
   points: 8,
   place: { file: 'past.ts', symbol: 'balance' },
   after: ['05.4'],
-  hints: hints['05.5'],
   inputs: ({ random: draw }): readonly Asked[] => [
     { moves: digits([paysDora('ann', [], { isRefused: true }), paysDora('ann')]) },
     {

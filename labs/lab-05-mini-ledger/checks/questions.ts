@@ -9,7 +9,6 @@ import {
   type Part,
 } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { balancesOf, create } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
 import { drawMoves, entriesOf, entryText, LIMIT, pays, verdictsOf, type Move } from './history.ts';
@@ -60,7 +59,6 @@ const traceCheck: Check = comparing<readonly Move[]>({
   verb: 'trace',
   law: 'You can say which entries are accepted, and who has how many hours after them',
   points: 7,
-  hints: hints['05.9'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (moves) => [paymentsOf(moves)],
@@ -173,7 +171,6 @@ const witnessCheck: Check = witnessing<Asked, Witness>({
   verb: 'explain',
   law: 'You can show two nodes that disagree, because they judge by what they have',
   points: 7,
-  hints: hints['05.10'],
   symbol: 'explain',
   subjects: 'ledgers',
   draw: ({ own }) => {

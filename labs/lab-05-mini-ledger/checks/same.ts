@@ -1,6 +1,5 @@
 /** 05.8: nodes get the same entries in other orders, some of them twice. */
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { entriesOf, pays, smallerMoves, verdictsOf, type Move } from './history.ts';
 import { createPast } from '../reference/past.ts';
@@ -156,12 +155,10 @@ const observeNode = (parts: Parts, node: Node, load?: () => Parts): Observed => 
 
 export const sameCheck: Check = check({
   id: '05.8',
-  verb: 'implement',
   law: 'Same entries, same verdicts, same balances',
   points: 10,
   place: { file: 'ledger.ts', symbol: 'balances' },
   after: ['05.4', '05.5', '05.6', '05.7'],
-  hints: hints['05.8'],
   inputs: ({ random }): readonly Node[] => {
     const histories = Array.from({ length: 5 }, () => draw(random, 30));
     return [

@@ -1,7 +1,6 @@
 /** 05.1: the balances that some entries come to. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Entry } from '#given/lab-05-mini-ledger';
-import { hints } from '../hints.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { hoursText } from './history.ts';
 import { by, drawSigned, entryOf, LARGE, sideOf, signedText, type Signed } from './signed.ts';
@@ -52,11 +51,9 @@ const judgeBalances = (all: readonly Signed[], rows: Rows): Finding | undefined 
 
 export const sumCheck: Check = check({
   id: '05.1',
-  verb: 'implement',
   law: 'A debit raises a balance, a credit lowers it, and nothing is lost',
   points: 8,
   place: { file: 'ledger.ts', symbol: 'balancesOf' },
-  hints: hints['05.1'],
   inputs: ({ random }): readonly (readonly Signed[])[] => [
     [paid('ann', 'ben', 5)],
     [paid('ann', 'yours', 10), paid('ben', 'ann', 5), paid('yours', 'ben', 3)],

@@ -1,6 +1,5 @@
 /** 05.6: an entry that comes after all that it links to gets the verdict that its past gives it. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { createPast } from '../reference/past.ts';
 import {
   drawMoves,
@@ -134,12 +133,10 @@ const PLAIN: readonly (readonly Move[])[] = [
 
 export const verdictCheck: Check = check({
   id: '05.6',
-  verb: 'implement',
   law: 'A verdict depends on what the author could know, and on nothing else',
   points: 16,
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
   after: ['05.1', '05.2', '05.3'],
-  hints: hints['05.6'],
   inputs: ({ random }): readonly History[] => {
     const drawHistory = () => ({
       moves: drawMoves(random, 40, () => ({

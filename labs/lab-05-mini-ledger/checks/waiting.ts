@@ -1,7 +1,6 @@
 /** 05.7: entries come in any order. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { createPast } from '../reference/past.ts';
 import {
   arrivalsOf,
@@ -219,12 +218,10 @@ const PAIR: readonly Move[] = [
 
 export const waitingCheck: Check = check({
   id: '05.7',
-  verb: 'implement',
   law: 'An entry waits until all that it links to has a verdict, and no longer',
   points: 14,
   place: { file: 'ledger.ts', symbol: 'add' },
   after: ['05.6'],
-  hints: hints['05.7'],
   inputs: ({ random }): readonly Arrivals[] => {
     const drawn = Array.from({ length: 10 }, (_, index) =>
       shuffled(random, draw(random, index < 5 ? 6 : 30), 0),

@@ -4,7 +4,6 @@ import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import type { Tools } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf } from '../reference/did.ts';
 import { tools } from '../tools.ts';
@@ -65,12 +64,10 @@ const FIRST = '01'.padEnd(64, '0');
 
 export const blankCheck: Check = check({
   id: '06.4',
-  verb: 'implement',
   law: 'A signature that fits every text proves nothing',
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.3'],
-  hints: hints['06.4'],
   inputs({ random }): readonly Blank[] {
     const blanks = SMALL_ORDER.map((key): Blank => {
       // n * B in front, and n behind: the equation holds wherever the key adds nothing.

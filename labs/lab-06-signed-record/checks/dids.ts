@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { decodeBase58, encodeBase58 } from '#reference/layers/records/base58.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { fromBase58 } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import * as reference from '../reference/did.ts';
 
@@ -66,11 +65,9 @@ const wordsFor = (text: string): Words => {
 
 const didCheck: Check = check({
   id: '06.1',
-  verb: 'implement',
   law: 'A DID is the key itself, written as a text',
   points: 8,
   place: { file: 'did.ts', symbol: 'didOf' },
-  hints: hints['06.1'],
   inputs: ({ random }) => [
     ...VECTORS,
     ...Array.from({ length: 10 }, () => hexOf(random.bytes(32))),
@@ -188,11 +185,9 @@ const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
 
 const keyCheck: Check = check({
   id: '06.2',
-  verb: 'implement',
   law: 'Each key has exactly one DID, and any other text is refused',
   points: 12,
   place: { file: 'did.ts', symbol: 'keyOf' },
-  hints: hints['06.2'],
   inputs({ random }): readonly Text[] {
     const keys = Array.from({ length: 6 }, () => random.bytes(32));
     return [

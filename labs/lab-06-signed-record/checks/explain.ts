@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 
 interface Asked {
   readonly 'no-binding': { readonly ann: string; readonly ben: string };
@@ -101,7 +100,6 @@ export const explainCheck: Check = comparing<Asked>({
   verb: 'explain',
   law: 'You can fool a Hello that forgets a fact',
   points: 13,
-  hints: hints['06.9'],
   symbol: 'explain',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],

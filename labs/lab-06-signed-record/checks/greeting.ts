@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import type { Facts } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { helloText } from '../reference/hello.ts';
 import { drawAttacks, type Attack, type Meeting } from './meetings.ts';
@@ -61,11 +60,9 @@ const REFERENCE = ({ signer, peer, binding }: Meeting): string =>
 
 export const helloCheck: Check = check({
   id: '06.7',
-  verb: 'implement',
   law: 'The signature of a Hello convinces one peer, on one link, once',
   points: 14,
   place: { file: 'hello.ts', symbol: 'helloText' },
-  hints: hints['06.7'],
   inputs: ({ random }) =>
     [0.5, 0, 1, random.next(), random.next()].flatMap((place) => drawAttacks(random, place)),
   observe(parts, { signed, checked }: Attack): Seen {

@@ -3,7 +3,6 @@ import { check, type Check, type Finding, TOP } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Verdict } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { tools } from '../tools.ts';
 import { recordText } from './people.ts';
@@ -72,9 +71,7 @@ const remembers = (finding: Pick<Finding, 'input' | 'saw' | 'expected' | 'becaus
 export const opening = ({ draw, isRight, ...task }: Task): Check =>
   check({
     ...task,
-    verb: 'implement',
     place: { file: 'record.ts', symbol: 'open' },
-    hints: hints[task.id],
     inputs: ({ random }) =>
       Array.from({ length: 6 }, (_, index) => draw(random, index % 2 === 1)).flat(),
     observe(parts, { record, forged = [] }: Claim): Opened {

@@ -1,7 +1,6 @@
 /** 06.3: a signature fits one text of one author. */
 import { check, type Check, type Finding, TOP } from '#checkpoint';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf } from '../reference/did.ts';
 import { drawPeople, signed } from './people.ts';
@@ -52,12 +51,10 @@ const SPACES: readonly (readonly [deed: string, change: (text: string) => string
 
 export const signatureCheck: Check = check({
   id: '06.3',
-  verb: 'implement',
   law: 'A signature fits one text of one author',
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.2'],
-  hints: hints['06.3'],
   inputs({ random }): readonly Case[] {
     const drawn = Array.from({ length: 6 }, (_, index): readonly Case[] => {
       const { ann, ben } = drawPeople(random);

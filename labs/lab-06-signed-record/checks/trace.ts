@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Deed, Verdict } from '../given.ts';
-import { hints } from '../hints.ts';
 import { open } from '../reference/record.ts';
 import { tools } from '../tools.ts';
 import { drawDraft, drawPeople, idOf, recordText, sealed, signed } from './people.ts';
@@ -73,7 +72,6 @@ export const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say how a record is judged that somebody has changed on its way',
   points: 7,
-  hints: hints['06.8'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],

@@ -4,7 +4,6 @@ import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { clockText } from '#labs/harness/gossip-world/words.ts';
-import { hints } from '../hints.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 
@@ -235,11 +234,9 @@ const judgeRecord = (input: OneRecord, { clock: saw, after }: Dated): Finding | 
 export const clockChecks: readonly Check[] = [
   check({
     id: '07.1',
-    verb: 'implement',
     law: 'A merged clock is never behind either input',
     points: 4,
     place: at('merge'),
-    hints: hints['07.1'],
     inputs: ({ random }) => drawTwo(random),
     observe(parts, input: Two): Merged {
       const [left, right] = [toClock(input.left), toClock(input.right)];
@@ -252,11 +249,9 @@ export const clockChecks: readonly Check[] = [
   }),
   check({
     id: '07.2',
-    verb: 'implement',
     law: 'Two clocks are equal, one is before the other, or neither knew of the other',
     points: 5,
     place: at('compare'),
-    hints: hints['07.2'],
     inputs: ({ random }) => drawTwo(random),
     observe(parts, input: Two): Compared {
       const [left, right] = [toClock(input.left), toClock(input.right)];
@@ -269,11 +264,9 @@ export const clockChecks: readonly Check[] = [
   }),
   check({
     id: '07.3',
-    verb: 'implement',
     law: 'The clock of an entry covers what its author had seen, and the entry itself',
     points: 4,
     place: at('ofRecord'),
-    hints: hints['07.3'],
     inputs: ({ random }) => [
       record('ann', 1),
       record('ann', 2, 'ann 1'),

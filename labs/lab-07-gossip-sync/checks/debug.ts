@@ -4,7 +4,6 @@ import { debugging } from '#labs/harness/gossip-world/debugging.ts';
 import type { Step } from '#labs/harness/gossip-world/step.ts';
 import { TRIO } from '#labs/harness/gossip-world/trio.ts';
 import { FAULTS } from './specimens.ts';
-import { hints } from '../hints.ts';
 
 /** After each lost push a round of digests; then another node misses one of two pushes. */
 const STEPS: readonly Step[] = [
@@ -28,7 +27,6 @@ export const debugCheck: Check = debugging({
   id: '07.14',
   law: 'You can tell from outside which node is at fault, and how',
   points: 7,
-  hints: hints['07.14'],
   faults: FAULTS,
   steps: STEPS,
   story:

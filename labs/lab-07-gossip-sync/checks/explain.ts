@@ -2,13 +2,11 @@
 import type { Check } from '#checkpoint';
 import { explaining } from '#labs/harness/gossip-world/explaining.ts';
 import { FAULTS } from './specimens.ts';
-import { hints } from '../hints.ts';
 
 export const explainCheck: Check = explaining({
   id: '07.13',
   law: 'You can show in five steps what a wrong node gets wrong',
   points: 7,
-  hints: hints['07.13'],
   faults: {
     'counts-over-holes': FAULTS['counts-over-holes'],
     'drops-what-waits': FAULTS['drops-what-waits'],

@@ -4,7 +4,6 @@ import { ownSchedules } from '#labs/harness/gossip-world/own.ts';
 import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
-import { hints } from '../hints.ts';
 import {
   cuts,
   holes,
@@ -49,7 +48,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'A new entry is stored, delivered, announced; whoever lacked it passes it on',
     points: 9,
     place: at('settle'),
-    hints: hints['07.5'],
     demands: { everywhere: true },
     inputs: pushes,
     sharpen: notPushed,
@@ -61,7 +59,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'An entry above a hole waits; what is missing is asked for until it comes',
     points: 9,
     place: at('ask'),
-    hints: hints['07.6'],
     demands: { everywhere: true },
     inputs: holes,
     isFair: lastPushArrives,
@@ -74,7 +71,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'What a push lost, a digest finds and a pull brings',
     points: 9,
     place: at('compare'),
-    hints: hints['07.7'],
     demands: { everywhere: true },
     inputs: cuts,
     proves: (count) => `${count} silent cuts between 2 nodes, with entries on both sides`,
@@ -85,7 +81,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'When a partition heals, both sides are told at once and converge',
     points: 7,
     place: at('joined'),
-    hints: hints['07.8'],
     demands: { everywhere: true },
     inputs: partitions,
     sharpen: notGreeted,
@@ -97,7 +92,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'Three nodes converge and fall silent, whatever the network did before',
     points: 13,
     place: at('giveUp'),
-    hints: hints['07.9'],
     demands: { everywhere: true, quiet: true },
     inputs: storms,
     proves: (count) => `${count} schedules of 3 nodes: loss, copies, reordering, cuts, partitions`,
@@ -109,7 +103,6 @@ export const gossipChecks: readonly Check[] = [
     law: 'A node that joins late gets everything, however many answers that takes',
     points: 6,
     place: at('pulled'),
-    hints: hints['07.10'],
     demands: { everywhere: true },
     inputs: lateJoiners,
     sharpen: notGreeted,

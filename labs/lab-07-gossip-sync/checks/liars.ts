@@ -12,7 +12,6 @@ import { linesOf } from '#labs/harness/gossip-world/words.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
-import { hints } from '../hints.ts';
 
 const MORE = 'a digest, then in each answer that there is more, and no entry';
 const ALTERED =
@@ -209,11 +208,9 @@ export const liarChecks: readonly Check[] = [
   check({
     id: '07.11',
     after: ['07.5', '07.6', '07.7', '07.8'],
-    verb: 'implement',
     law: 'A lie is at most a reason to ask: nothing forged enters, no clock moves',
     points: 8,
     place: { file: 'gossip.ts', symbol: 'settle' },
-    hints: hints['07.11'],
     // The solution of 5a07bab went on asking for what it had refused.
     inputs: ({ isEarlier = false }) =>
       (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),

@@ -13,7 +13,6 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/words.ts';
-import { hints } from '../hints.ts';
 import {
   clockOf,
   drawHistories,
@@ -273,11 +272,9 @@ const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer 
 export const logChecks: readonly Check[] = [
   check({
     id: '07.4',
-    verb: 'implement',
     law: 'An entry is held when all it names is; a hole does not advance the clock',
     points: 7,
     place: at('add'),
-    hints: hints['07.4'],
     inputs: ({ random }) => drawHistories(random),
     observe: observeLog,
     judge,

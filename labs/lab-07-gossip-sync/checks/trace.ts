@@ -6,7 +6,6 @@ import type { Counters, Run } from '#labs/harness/gossip-world/run.ts';
 import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
 import { TRIO, playTrio } from '#labs/harness/gossip-world/trio.ts';
 import { clockText } from '#labs/harness/gossip-world/words.ts';
-import { hints } from '../hints.ts';
 
 interface TraceQuestion {
   readonly steps: readonly Step[];
@@ -75,7 +74,6 @@ export const traceCheck: Check = comparing({
   verb: 'trace',
   law: 'You can say who holds what at the end, and which of two entries was first',
   points: 5,
-  hints: hints['07.12'],
   symbol: 'trace',
   draw: ({ own }) => [drawTrace(own)],
   argumentsOf: (question) => [question],

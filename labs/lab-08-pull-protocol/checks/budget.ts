@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 
 /** A chain of one author. */
@@ -69,11 +68,9 @@ const whyWrong = ({ sizes, bytesMax }: Chain, sent: readonly number[], right: nu
 
 export const budgetCheck: Check = check({
   id: '08.7',
-  verb: 'implement',
   law: 'An answer keeps to its budget, and brings something as long as something is left',
   points: 10,
   place: { file: 'pull.ts', symbol: 'portion' },
-  hints: hints['08.7'],
   inputs: ({ random }): readonly Chain[] => [
     { sizes: [40, 40, 40], bytesMax: 100 },
     { sizes: [40, 40], bytesMax: 80 },

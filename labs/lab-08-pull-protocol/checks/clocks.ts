@@ -2,7 +2,6 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Clock, Run } from '#given/lab-08-pull-protocol';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 
 /** Your clock, and the one that a peer claims. */
@@ -92,11 +91,9 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
 
 export const clockCheck: Check = check({
   id: '08.1',
-  verb: 'implement',
   law: 'A higher claim names exactly the entries that you lack',
   points: 8,
   place: { file: 'clocks.ts', symbol: 'lacking' },
-  hints: hints['08.1'],
   inputs: ({ random }): readonly Pair[] => [
     { held: { ann: 4 }, claimed: { ann: 7 } },
     { held: { ann: 7 }, claimed: { ann: 4 } },

@@ -3,7 +3,6 @@ import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { Name, Places, Tables } from '#given/lab-08-pull-protocol';
 import { fields, printed, witnessing } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'eve', 'finn'] as const satisfies readonly Name[];
 const BITS = 8;
@@ -88,7 +87,6 @@ const harming = witnessing<Tables, Witness>({
   verb: 'explain',
   law: 'You can show an entry that never comes if each filter has the same salt',
   points: 8,
-  hints: hints['08.10'],
   symbol: 'explain',
   subjects: 'nodes',
   draw: ({ own }) => [drawTables(own)],

@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { places } from '#given/lab-08-pull-protocol';
 import { has, shape } from '../reference/filter.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { drawIds, drawSalt, filterOf, short, thousands } from './ids.ts';
 
@@ -88,12 +87,10 @@ const judgeHas = ({ denies, believes }: Seen) =>
 
 const fillingCheck: Check = check({
   id: '08.3',
-  verb: 'implement',
   law: 'A filter has every id that was put in, and few others',
   points: 14,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.2'],
-  hints: hints['08.3'],
   inputs: ({ random }): readonly Ids[] =>
     [1, 0, 10, 100, 1_000, random.integer(500), random.integer(2_000), MANY].map((count) => {
       return { seed: drawSalt(random), count };
@@ -147,12 +144,10 @@ interface Hidden {
 
 const saltCheck: Check = check({
   id: '08.4',
-  verb: 'implement',
   law: 'An id that one filter hides, another salt shows',
   points: 8,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.3'],
-  hints: hints['08.4'],
   inputs: ({ random }): readonly Ids[] => [{ seed: drawSalt(random), count: MANY }],
   observe(parts, { seed, count }: Ids): Hidden {
     const { fill } = functionsOf(parts);

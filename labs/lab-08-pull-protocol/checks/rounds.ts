@@ -3,7 +3,6 @@ import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { FILTER_BITS_MAX } from '#contracts/messages.ts';
 import type { Entry, Filter } from '#given/lab-08-pull-protocol';
 import { createRandom, type Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { inMessage } from '../message.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import * as filter from '../reference/filter.ts';
@@ -193,12 +192,10 @@ const pricesText = (yours: readonly Seen[]): string => {
 
 export const roundsCheck: Check = check({
   id: '08.8',
-  verb: 'implement',
   law: 'A node gets 1 000 missing entries in at most 10 rounds, for less than 32 bytes each',
   points: 10,
   place: { file: 'filter.ts', symbol: 'shape' },
   after: ['08.3', '08.4', '08.6', '08.7'],
-  hints: hints['08.8'],
   inputs: () => SCENES,
   observe: (parts, scene: Scene) => play(functionsOf(parts), scene),
   judge(scene, seen): Finding | undefined {

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { short, thousands } from './ids.ts';
 import {
   askedWith,
@@ -150,7 +149,6 @@ const judge = (asked: Asked, { sent, isEndless }: Seen): Finding | undefined => 
 };
 
 const common = {
-  verb: 'implement',
   place: { file: 'pull.ts', symbol: 'unseen' },
   observe,
   judge,
@@ -193,7 +191,6 @@ const missingCheck: Check = check({
   law: 'An answer has what the peer lacks, and causes come first',
   points: 12,
   after: ['08.3'],
-  hints: hints['08.5'],
   inputs: ({ random }): readonly Asked[] =>
     [
       drawChain(random, 3, 1),
@@ -210,7 +207,6 @@ const holeCheck: Check = check({
   law: 'If an entry is missing, everything that rests on it is missing too',
   points: 12,
   after: ['08.5'],
-  hints: hints['08.6'],
   inputs({ random }): readonly Asked[] {
     const logs = [10, 20, 30].map((length) => drawWanted(random, length));
     return [

@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { bestHashes, HASHES, thousands, wrongShare } from './ids.ts';
 
@@ -37,11 +36,9 @@ const judgeSize = ({ bits }: Shape): Pick<Finding, 'diagnosis' | 'headline'> | u
 
 export const shapeCheck: Check = check({
   id: '08.2',
-  verb: 'implement',
   law: 'Peers accept every filter, and for its size it is wrong as seldom as possible',
   points: 12,
   place: { file: 'filter.ts', symbol: 'shape' },
-  hints: hints['08.2'],
   inputs: ({ random }): readonly number[] => {
     const drawn = Array.from({ length: 20 }, () => random.integer(2 ** (4 + random.integer(12))));
     return [100, 1_000, 0, 1, 3, 12, 140, 150, 3_000, 8_192, 20_000, 100_000, ...drawn];

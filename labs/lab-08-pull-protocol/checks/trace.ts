@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import type { Clock, Digest } from '#given/lab-08-pull-protocol';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { lacking } from '../reference/clocks.ts';
 import { runsText } from './clocks.ts';
 
@@ -63,7 +62,6 @@ export const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say what a node asks for after a digest',
   points: 6,
-  hints: hints['08.9'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],

@@ -4,7 +4,6 @@ import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Split } from '#given/lab-09-merge-quarantine';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 
 const NODES = ['ann', 'ben', 'cleo'] as const;
 const RIVALS = ['a', 'b'] as const;
@@ -47,7 +46,6 @@ const witnessCheck: Check = witnessing<Split, readonly string[]>({
   verb: 'explain',
   law: 'You can make nodes disagree for which the first rival counts',
   points: 6,
-  hints: hints['09.10'],
   symbol: 'explain',
   subjects: 'nodes',
   draw: ({ own }: { readonly own: Random }) => {

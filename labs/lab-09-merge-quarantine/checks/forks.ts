@@ -1,7 +1,6 @@
 /** 09.1: which entries are rivals. */
 import { check, type Check } from '#checkpoint';
 import { families, type Entry } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
   drawHistory,
@@ -29,11 +28,9 @@ const HISTORIES = 12;
 
 export const forkCheck: Check = check({
   id: '09.1',
-  verb: 'implement',
   law: 'Two entries of one author after the same entry are a fork',
   points: 4,
   place: { file: 'forks.ts', symbol: 'forksIn' },
-  hints: hints['09.1'],
   inputs: ({ random }): readonly (readonly Entry[])[] => [
     [signs('ann#1'), signs('ann#2a', 'ann#1'), signs('ann#2b', 'ann#1')],
     [signs('ann#1a'), signs('ann#1b')],

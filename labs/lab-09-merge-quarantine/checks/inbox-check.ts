@@ -1,7 +1,6 @@
 /** How a check of the inbox is made: plays are tried, and the first list that is wrong is explained. */
 import { check, TOP, type Check, type Finding, type Place } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import {
   linesUpTo,
   listText,
@@ -49,9 +48,7 @@ export const inboxCheck = ({
   check({
     ...rest,
     id,
-    verb: 'implement',
     place: id === '09.7' ? LIST : ADD,
-    hints: hints[id],
     inputs: ({ random }) => inputs(random),
     observe: (parts, play: Play, _, load): Lists => playInbox(load?.() ?? parts, play),
     judge(play, lists) {

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Entry, Report, Rule } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
   drawHistory,
@@ -159,11 +158,9 @@ const FORK = [signs('ann#1'), signs('ann#2b', 'ann#1'), signs('ann#2a', 'ann#1')
 
 export const mergeCheck: Check = check({
   id: '09.5',
-  verb: 'implement',
   law: 'A report has each entry of its batch once, and each displaced entry',
   points: 12,
   place: { file: 'merge.ts', symbol: 'merge' },
-  hints: hints['09.5'],
   inputs: ({ random }): readonly Delivery[] => [
     { rule: 'the smallest id counts', batches: [[FORK[0]]] },
     { rule: 'the smallest id counts', batches: [[FORK[0]], [FORK[0], signs('ann#2', 'ann#1')]] },

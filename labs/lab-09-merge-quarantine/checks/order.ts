@@ -2,7 +2,6 @@
 import { check, type Check } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Entry } from '../given.ts';
-import { hints } from '../hints.ts';
 import {
   asHistories,
   countingIn,
@@ -41,11 +40,9 @@ const orderLine = (node: string, order: readonly Entry[], id: string, counts: bo
 
 export const orderCheck: Check = check({
   id: '09.2',
-  verb: 'implement',
   law: 'The entries that count depend on the set of entries, not on their order',
   points: 16,
   place: { file: 'forks.ts', symbol: 'standing' },
-  hints: hints['09.2'],
   inputs: ({ random }): readonly History[] => [
     ...asHistories(
       [signs('ann#1'), signs('ann#2', 'ann#1'), signs('ben#1', null, ['ann#1'])],

@@ -1,7 +1,6 @@
 /** 09.3 and 09.4: which entries count. Which of the rivals do is the decision of the learner. */
 import { check, type Check } from '#checkpoint';
 import type { Entry, Rule } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import {
   asHistories,
@@ -26,11 +25,9 @@ const authorOf = (entries: readonly Entry[], id: string): string =>
 
 const costCheck: Check = check({
   id: '09.3',
-  verb: 'implement',
   law: 'A fork costs nobody else an entry',
   points: 12,
   place: PLACE,
-  hints: hints['09.3'],
   inputs: ({ random }): readonly History[] => [
     ...asHistories(
       [signs('ann#1a'), signs('ann#1b'), signs('ben#1')],
@@ -93,11 +90,9 @@ interface Answered {
 
 const stopCheck: Check = check({
   id: '09.4',
-  verb: 'implement',
   law: 'After a fork, nothing more of its author counts',
   points: 14,
   place: PLACE,
-  hints: hints['09.4'],
   inputs: ({ random }): readonly Asked[] => [
     ...asHistories(
       [signs('ann#1a'), signs('ann#1b'), signs('ann#2', 'ann#1a')],

@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Entry, Payment } from '../given.ts';
-import { hints } from '../hints.ts';
 import { smallest } from './histories.ts';
 
 const PEOPLE = ['mallory', 'ben', 'cleo'] as const;
@@ -79,7 +78,6 @@ export const traceCheck: Check = comparing<readonly Payment[]>({
   verb: 'trace',
   law: 'You can say which balances two nodes show, before and after they meet',
   points: 6,
-  hints: hints['09.9'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (payments) => [payments],

@@ -1,7 +1,6 @@
 /** 10.6: a power cut or SIGKILL in the middle of a save, or several in a row, then a new start, and another save. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { settled, type Start } from './cuts.ts';
 import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next.ts';
@@ -55,12 +54,10 @@ const faultOf = ({ text, wrong, isKilled }: Bad, old: string): Partial<Finding> 
 
 export const againCheck: Check = check({
   id: '10.6',
-  verb: 'implement',
   law: 'After an interrupted save, the next save works',
   points: 12,
   place: { file: 'store.ts', symbol: 'save' },
   after: ['10.1'],
-  hints: hints['10.6'],
   inputs: ({ random }): readonly States[] =>
     [
       [2, 8, 1],

@@ -1,6 +1,5 @@
 /** 10.1 and 10.2: a text becomes bytes, and damaged bytes become no text. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { drawState, inAscii, shown } from './states.ts';
 
@@ -34,11 +33,9 @@ const difference = (text: string, came: string): string => {
 
 const roundCheck = check({
   id: '10.1',
-  verb: 'implement',
   law: 'unseal gives the text that was sealed',
   points: 10,
   place: { file: 'bytes.ts', symbol: 'seal' },
-  hints: hints['10.1'],
   inputs: ({ random }): readonly string[] => [
     drawState(random, 2),
     ...ODD,
@@ -145,12 +142,10 @@ interface Unnoticed {
 
 const damageCheck = check({
   id: '10.2',
-  verb: 'implement',
   law: 'Damaged bytes never become another text',
   points: 14,
   place: { file: 'bytes.ts', symbol: 'unseal' },
   after: ['10.1'],
-  hints: hints['10.2'],
   inputs: ({ random }): readonly Texts[] => [
     ...[1, 2, 3].map((count) => ({
       text: drawState(random, count),

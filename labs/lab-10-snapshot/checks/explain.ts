@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Ends, Step } from '../given.ts';
-import { hints } from '../hints.ts';
 import { cutsOf } from '../programs.ts';
 
 const STEPS_MAX = 5;
@@ -101,7 +100,6 @@ export const explainCheck: Check = comparing<Asked>({
   verb: 'explain',
   law: 'You can lose both states with a program that looks careful',
   points: 12,
-  hints: hints['10.8'],
   symbol: 'explain',
   draw: ({ own }) => {
     const endsOf = (loss: Loss): Ends => ({ first: own.pick(FIRST[loss]), last: own.pick(LAST) });

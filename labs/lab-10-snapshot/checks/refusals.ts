@@ -1,7 +1,6 @@
 /** 10.5: the disk refuses a call of one save, or of several in a row, and the state is saved again. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { foundWords, isOurs, look, traceOf, type Sight, type Start } from './cuts.ts';
 import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next.ts';
@@ -128,12 +127,10 @@ const saveInVain = (image: DiskImage, failing: number, program: Program): NextTr
 
 export const refusalCheck: Check = check({
   id: '10.5',
-  verb: 'implement',
   law: 'If the disk refuses a call, save throws, and no state is lost',
   points: 14,
   place: { file: 'store.ts', symbol: 'save' },
   after: ['10.1'],
-  hints: hints['10.5'],
   inputs: ({ random }): readonly States[] =>
     [2, 1, 4].map((size, index) => ({
       old: drawState(random, 2),

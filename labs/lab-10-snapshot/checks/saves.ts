@@ -2,7 +2,6 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { createDisk } from '../disk.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import * as bytes from '../reference/bytes.ts';
 import * as store from '../reference/store.ts';
@@ -67,12 +66,10 @@ const startOf = (parts: Parts, load?: () => Parts): Start => load ?? (() => part
 
 const durableCheck = check({
   id: '10.3',
-  verb: 'implement',
   law: 'After save has returned, a power cut changes nothing',
   points: 14,
   place,
   after,
-  hints: hints['10.3'],
   inputs: ({ random }) => drawSaves(random),
   observe(
     parts,
@@ -143,12 +140,10 @@ const pricesText = ({ syncs, generations }: Price): string =>
 
 const betweenCheck = check({
   id: '10.4',
-  verb: 'implement',
   law: 'During a save, a power cut leaves the old state or the new one',
   points: 16,
   place,
   after,
-  hints: hints['10.4'],
   inputs: ({ random }) => drawSaves(random),
   observe(parts, saves: Saves, _others, load): Seen {
     const start = startOf(parts, load);

@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Step } from '../given.ts';
-import { hints } from '../hints.ts';
 import { cutsOf } from '../programs.ts';
 
 /** One of each group is asked about. None of them is an answer to 10.4. */
@@ -71,7 +70,6 @@ export const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say what a file can contain after a power cut',
   points: 8,
-  hints: hints['10.7'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],

@@ -1,7 +1,6 @@
 /** 11.5 and 11.6: a thousand peers that do not exist. */
 import { check, type Check, type TraceLine } from '#checkpoint';
 import { PEERS_MAX, type Claim, type Sighting, type Table } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { LONG_SECONDS } from './plays.ts';
 
@@ -46,12 +45,10 @@ const crowdText = ({ before, isDoubled }: Crowd): string =>
 
 const crowdCheck: Check = check({
   id: '11.5',
-  verb: 'implement',
   law: `A table has room for ${PEERS_MAX} peers, and fakes take the place of no peer`,
   points: 12,
   place: PLACE,
   after: ['11.2'],
-  hints: hints['11.5'],
   inputs: ({ random }): readonly Crowd[] => [
     { before: 0, isDoubled: false },
     { before: random.integer(PEERS_MAX), isDoubled: false },
@@ -162,12 +159,10 @@ const expiredText = ({ afterMs, ttlSeconds }: Expired): string =>
 
 const roomCheck: Check = check({
   id: '11.6',
-  verb: 'implement',
   law: 'A claim that is over takes no place',
   points: 10,
   place: PLACE,
   after: ['11.2'],
-  hints: hints['11.6'],
   inputs: ({ random }): readonly Expired[] => [
     { afterMs: 0, ttlSeconds: 10 },
     ...Array.from({ length: 5 }, () => ({

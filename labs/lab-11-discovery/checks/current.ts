@@ -1,7 +1,6 @@
 /** 11.1: a claim is over at the moment that it names. */
 import { check, type Check } from '#checkpoint';
 import type { Claim, Table } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 
 interface Asked {
@@ -24,11 +23,9 @@ const inputText = ({ table, now }: Asked): string => {
 
 export const currentCheck: Check = check({
   id: '11.1',
-  verb: 'implement',
   law: 'A claim is over at the moment that it names',
   points: 8,
   place: { file: 'table.ts', symbol: 'current' },
-  hints: hints['11.1'],
   inputs: ({ random }): readonly Asked[] => [
     { table: [claimOf(0, 11_000)], now: 10_999 },
     { table: [claimOf(0, 11_000)], now: 11_000 },

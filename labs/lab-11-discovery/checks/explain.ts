@@ -2,7 +2,6 @@
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { take } from '#reference/layers/discovery/table.ts';
-import { hints } from '../hints.ts';
 
 const SECONDS = 200;
 const CLAIMS_MAX = 5;
@@ -60,7 +59,6 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
   verb: 'explain',
   law: 'You can hide ann from a node that believes the newest address',
   points: 5,
-  hints: hints['11.10'],
   symbol: 'explain',
   subjects: 'nodes',
   // With a period near 60 s, a claim every 30 s would follow each announcement by chance.

@@ -3,7 +3,6 @@ import { check, type Check } from '#checkpoint';
 import { take as referenceTake } from '#reference/layers/discovery/table.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Claim, Table } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { DAY_SECONDS } from './plays.ts';
 import {
@@ -108,12 +107,10 @@ const reasonOf = (fromSecond: number, lies: Lies): string =>
 
 export const placesCheck: Check = check({
   id: '11.7',
-  verb: 'implement',
   law: 'A move and one liar on another host hide ann for at most 120 s',
   points: 18,
   place: { file: 'table.ts', symbol: 'places' },
   after: ['11.2'],
-  hints: hints['11.7'],
   inputs: ({ random }): readonly Asked[] => [
     ...PRICED.map(({ world, isJudged }) => ({ ...world, isJudged })),
     ...drawWorlds(random),

@@ -2,7 +2,6 @@
 import { check, type Check } from '#checkpoint';
 import { sightingsIn } from '#reference/host/mdns/service.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { hints } from '../hints.ts';
 import { recording } from '../recording/recording.ts';
 import { judgeSteps } from './laws.ts';
 import { playSteps, shorter, sightingText, type Step } from './plays.ts';
@@ -40,12 +39,10 @@ const samePort: readonly Step[] = [
 
 export const recordedCheck: Check = check({
   id: '11.8',
-  verb: 'implement',
   law: 'Two nodes on one computer are two peers',
   points: 6,
   place: { file: 'table.ts', symbol: 'take' },
   after: ['11.2', '11.3'],
-  hints: hints['11.8'],
   inputs: ({ random }): readonly (readonly Step[])[] => [
     samePort,
     recorded,

@@ -2,7 +2,6 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Sighting } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { judgeSteps } from './laws.ts';
 import {
@@ -50,12 +49,10 @@ interface Answered {
 
 const announceCheck: Check = check({
   id: '11.2',
-  verb: 'implement',
   law: 'An announced peer is in the table, with each address once',
   points: 12,
   place: PLACE,
   after: ['11.1'],
-  hints: hints['11.2'],
   inputs: ({ random }): readonly (readonly Step[])[] => [
     inTime([announces('ann')]),
     inTime([announces('ann'), announces('ann')]),
@@ -95,12 +92,10 @@ const drawGoodbyes = (random: Random): readonly Step[] => {
 
 const goodbyeCheck: Check = check({
   id: '11.3',
-  verb: 'implement',
   law: 'A goodbye ends its address at once, and no other',
   points: 14,
   place: PLACE,
   after: ['11.2'],
-  hints: hints['11.3'],
   inputs: ({ random }): readonly (readonly Step[])[] => [
     inTime([announces('ann'), leaves('ann')]),
     inTime([announces('ann'), leaves('ann', '10.0.0.66:7001')]),
@@ -120,12 +115,10 @@ type Ttls = readonly [number, number];
 
 const ttlCheck: Check = check({
   id: '11.4',
-  verb: 'implement',
   law: 'A claim lasts as many seconds as it says, and at most a day',
   points: 10,
   place: PLACE,
   after: ['11.2'],
-  hints: hints['11.4'],
   inputs: ({ random }): readonly Ttls[] => [
     [120, 120],
     [DAY_SECONDS, DAY_SECONDS],

@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Packet } from '../given.ts';
-import { hints } from '../hints.ts';
 
 const NAMES = ['ann', 'ben', 'cleo'] as const;
 
@@ -66,7 +65,6 @@ export const traceCheck: Check = comparing<Asked>({
   verb: 'trace',
   law: 'You can say when each peer leaves the table',
   points: 5,
-  hints: hints['11.9'],
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: ({ packets }) => [packets],

@@ -4,7 +4,6 @@ import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { drawStates, votesByState, votesText } from './states.ts';
 
@@ -64,11 +63,9 @@ const textOf = ({ members, states, votes, isVoter }: Count): string => {
 
 export const acceptCheck: Check = check({
   id: '12.3',
-  verb: 'implement',
   law: 'A state is accepted as soon as it has enough votes, and not before',
   points: 12,
   place: { file: 'agent.ts', symbol: 'accepts' },
-  hints: hints['12.3'],
   inputs: ({ random }): readonly Count[] => [
     drawCount(random, 4, 'silent'),
     drawCount(random, 4, 'split'),

@@ -4,7 +4,6 @@ import { certificateBytes } from '#reference/swarm/certificate.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { unsafeChance } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { committee } from '../reference/quorum.ts';
 
@@ -48,11 +47,9 @@ export const priceText = ({ agents, liars }: Swarm, voters: number): string =>
 
 export const committeeCheck: Check = check({
   id: '12.7',
-  verb: 'implement',
   law: 'At most 500 agents vote, and too many of them lie in at most one draw of 10 000',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'committee' },
-  hints: hints['12.7'],
   inputs: ({ random }): readonly Swarm[] => [
     PRICED,
     { agents: 500, liars: 0 },

@@ -3,7 +3,6 @@ import type { Check } from '#checkpoint';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Heard } from '../given.ts';
-import { hints } from '../hints.ts';
 
 const AGENTS = ['ben', 'cleo', 'dan', 'eve', 'finn', 'gina', 'hugo', 'ida', 'jon'] as const;
 
@@ -47,7 +46,6 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
   verb: 'debug',
   law: 'You can tell from the votes which agent breaks its word',
   points: 5,
-  hints: hints['12.10'],
   symbol: 'debug',
   draw: ({ own }) => [drawHeard(own)],
   argumentsOf: (heard) => [heard],

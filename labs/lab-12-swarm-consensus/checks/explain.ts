@@ -3,7 +3,6 @@ import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
-import { hints } from '../hints.ts';
 
 const AGENTS = ['ann', 'ben', 'cleo', 'dan'] as const;
 const LIAR = 'mallory';
@@ -77,7 +76,6 @@ const witnessCheck: Check = witnessing<Asked, readonly string[]>({
   verb: 'explain',
   law: 'You can make agents disagree for which a majority decides',
   points: 6,
-  hints: hints['12.9'],
   symbol: 'explain',
   subjects: 'agents',
   draw: ({ own }) => {

@@ -4,7 +4,6 @@ import { counted } from '#labs/harness/context/layout.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Vote } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { drawStates } from './states.ts';
 
@@ -23,11 +22,9 @@ const rangeText = (from: number, to: number): string => {
 
 const quorumCheck: Check = check({
   id: '12.1',
-  verb: 'implement',
   law: 'Two quorums share a member that does not lie, and the honest members make one',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'votesMin' },
-  hints: hints['12.1'],
   inputs: ({ random }): readonly number[] => [
     ...SIZES,
     ...Array.from({ length: DRAWN }, () => 1 + random.integer(MEMBERS_MAX)),
@@ -167,12 +164,10 @@ const certificateText = ({ members, votes, flaw, extra }: Certificate): string =
 
 const strangerCheck: Check = check({
   id: '12.4',
-  verb: 'implement',
   law: 'Votes convince a stranger if enough different members voted for this state',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'convinces' },
   after: ['12.1'],
-  hints: hints['12.4'],
   inputs({ random }): readonly Certificate[] {
     const flaws = (Object.keys(FLAWS) as Flaw[]).map((flaw): Wish => ({ flaw }));
     const extras = (Object.keys(EXTRAS) as Extra[]).map((extra): Wish => ({ extra }));

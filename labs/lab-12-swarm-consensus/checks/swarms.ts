@@ -5,7 +5,6 @@ import { remembering } from '#labs/harness/checks/remembering.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, type Mind } from '../parts.ts';
 import * as agent from '../reference/agent.ts';
 import * as quorum from '../reference/quorum.ts';
@@ -40,11 +39,9 @@ const costOfReference = remembering((setting: Setting) =>
 
 const silenceCheck: Check = check({
   id: '12.5',
-  verb: 'implement',
   law: `With as many silent agents as allowed, all others decide within ${ROUNDS_MAX} rounds`,
   points: 12,
   place: { file: 'agent.ts', symbol: 'tells' },
-  hints: hints['12.5'],
   inputs: ({ random }): readonly Setting[] => [
     drawSetting(random, 'silent', 100),
     drawSetting(random, 'silent', 10),
@@ -229,12 +226,10 @@ const SWARMS = 12;
 
 const splitCheck: Check = check({
   id: '12.6',
-  verb: 'implement',
   law: 'With as many liars that sign twice, all honest agents accept the same state, or none',
   points: 12,
   place: { file: 'agent.ts', symbol: 'accepts' },
   after: ['12.1', '12.2', '12.3', '12.5'],
-  hints: hints['12.6'],
   inputs: ({ random }): readonly Setting[] => [
     ...Array.from({ length: SWARMS }, () => drawSetting(random, 'equivocate', 10)),
     drawSetting(random, 'equivocate', 100),

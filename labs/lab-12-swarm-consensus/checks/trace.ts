@@ -4,7 +4,6 @@ import { comparing, fields, printed, type Part } from '#labs/harness/checks/answ
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { OUTCOMES, type Outcome, type Swarm } from '../given.ts';
-import { hints } from '../hints.ts';
 
 const NAMES = ['w', 'x', 'y', 'z'] as const;
 const MEMBERS_MAX = 16;
@@ -38,7 +37,6 @@ const swarmsCheck: Check = comparing<readonly Swarm[]>({
   verb: 'trace',
   law: 'You can say when liars stop a decision, and when they split it',
   points: 5,
-  hints: hints['12.8'],
   symbol: 'trace',
   draw: ({ own }) => {
     const outcomes = own.shuffle([...OUTCOMES, own.pick(OUTCOMES)]);

@@ -3,7 +3,6 @@ import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { drawStates } from './states.ts';
 
@@ -53,11 +52,9 @@ const drawNews = (random: Random): readonly News[] => {
 
 export const vouchCheck: Check = check({
   id: '12.2',
-  verb: 'implement',
   law: 'An agent signs for one state of a version, whatever it hears later',
   points: 12,
   place: { file: 'agent.ts', symbol: 'vouch' },
-  hints: hints['12.2'],
   inputs({ random }): readonly (readonly News[])[] {
     const [small, large] = drawStates(random).toSorted() as [string, string];
     return [

@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group, Rank } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { rankBy } from '../swarm.ts';
 
@@ -104,11 +103,9 @@ const changeIn = ({ group }: Asked, changed: Group | null): Mistake | undefined 
 
 export const ambassadorCheck: Check = check({
   id: '13.2',
-  verb: 'implement',
   law: 'Ambassadors are members of their group, and nobody knows them before the seed',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'ambassadors' },
-  hints: hints['13.2'],
   inputs: ({ random }): readonly Asked[] => [
     { group: [0, 1, 2, 3], count: 1, ranks: RANKS },
     { group: [0, 1, 2, 3, 4, 5], count: 2, ranks: RANKS },

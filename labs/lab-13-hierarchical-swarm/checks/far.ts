@@ -14,7 +14,6 @@ import {
   type Curve,
   type Row,
 } from '../curve.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import * as reference from '../reference/overlay.ts';
 import { farIn, SITE_AGENTS } from '../swarm.ts';
@@ -63,11 +62,9 @@ const why = ({ own, areStrangers, isFarBelow }: Seen): Omit<Finding, 'trace'> =>
 
 export const farCheck: Check = check({
   id: '13.6',
-  verb: 'implement',
   law: `On average, an agent makes at most ${FAR_MAX} contacts that leave its site`,
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
-  hints: hints['13.6'],
   // The world does not change: a design that has passed passes again.
   inputs: () => [null],
   observe(parts): Seen {

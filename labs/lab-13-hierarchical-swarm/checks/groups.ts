@@ -3,7 +3,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 
 interface Asked {
@@ -75,11 +74,9 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
 
 export const groupCheck: Check = check({
   id: '13.1',
-  verb: 'implement',
   law: 'Each member is in exactly one group, and no group is too large',
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
-  hints: hints['13.1'],
   inputs: ({ random }): readonly Asked[] => [
     { members: [0, 1, 2, 3], size: 2 },
     { members: [0, 1, 2, 3, 4], size: 2 },

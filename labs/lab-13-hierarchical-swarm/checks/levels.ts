@@ -4,7 +4,6 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Design, Group } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { rankBy, type Levels } from '../swarm.ts';
 
@@ -113,11 +112,9 @@ const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => {
 
 export const levelCheck: Check = check({
   id: '13.3',
-  verb: 'implement',
   law: 'Each level has the ambassadors of all groups below it, and nobody else',
   points: 16,
   place: { file: 'overlay.ts', symbol: 'levels' },
-  hints: hints['13.3'],
   inputs: ({ random }): readonly Asked[] => [
     { agents: 4, size: 5, ambassadors: 1, seed: 1 },
     { agents: 8, size: 4, ambassadors: 2, seed: 1 },

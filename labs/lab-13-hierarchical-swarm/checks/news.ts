@@ -1,6 +1,5 @@
 /** 13.4: the news reaches everybody. The learner's levels are played, and no agent is silent. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { overlayOf, rankBy, spread } from '../swarm.ts';
 import { askedText, drawAsked, levelsText, type Asked } from './levels.ts';
@@ -35,11 +34,9 @@ const linesOf = (informed: readonly number[], agents: number): readonly TraceLin
 
 export const newsCheck: Check = check({
   id: '13.4',
-  verb: 'implement',
   law: 'Everybody hears the news, wherever it begins',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'levels' },
-  hints: hints['13.4'],
   inputs: ({ random }): readonly Begun[] => [
     { agents: 12, size: 4, ambassadors: 1, seed: 1, source: 0 },
     { agents: 200, size: 5, ambassadors: 2, seed: 1, source: 199 },

@@ -4,7 +4,6 @@ import { grouped } from '#reference/commands/swarm/chart.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import { AGENTS, CUT_OFF_MAX, designText } from '../curve.ts';
 import type { Design, Group } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf } from '../parts.ts';
 import { cutOffShare, rankBy, SILENT_SHARE, type Levels } from '../swarm.ts';
 
@@ -46,11 +45,9 @@ const darkLine = ({ group, ambassadors }: Seen['dark'][number]): TraceLine => {
 
 export const silentCheck: Check = check({
   id: '13.5',
-  verb: 'implement',
   law: 'If one agent in ten is silent, at most 1 in 2 000 is cut off',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
-  hints: hints['13.5'],
   inputs: ({ random }): readonly number[] => [random.integer(1_000_000)],
   observe(parts, seed): Seen {
     const functions = functionsOf(parts);

@@ -4,7 +4,6 @@ import type { Letter, Swarm } from '#given/lab-13-hierarchical-swarm';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
-import { hints } from '../hints.ts';
 import { overlayOf, spread } from '../swarm.ts';
 
 const LETTERS: readonly Letter[] = ['a', 'b', 'c', 'd', 'e'];
@@ -73,7 +72,6 @@ export const traceCheck: Check = comparing<Swarm>({
   verb: 'trace',
   law: 'You can say which groups never hear the news',
   points: 8,
-  hints: hints['13.8'],
   symbol: 'trace',
   draw: ({ own }) => [drawSwarm(own)],
   argumentsOf: (swarm) => [swarm],

@@ -7,7 +7,6 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
-import { hints } from '../hints.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 
 const SIZE = 10;
@@ -44,11 +43,9 @@ const agentsUpTo = (count: number): Group => Array.from({ length: count }, (_, a
 
 export const workCheck: Check = check({
   id: '13.7',
-  verb: 'implement',
   law: 'For ten times as many members, groups costs about ten times as much work',
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
-  hints: hints['13.7'],
   inputs: () => [null],
   observe(parts): Seen {
     const readsFor = (count: number): number => {
