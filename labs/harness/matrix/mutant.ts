@@ -20,3 +20,8 @@ export interface Mutant {
   /** The function that it must show, if that is declared. */
   readonly place?: Place;
 }
+
+/** Makes edits of one file of the solution: `inFile('clock.ts')(find, replace)`. Spread several into one list. */
+export const inFile =
+  (file: string) =>
+  (find: string, replace: string): readonly Edit[] => [{ file, find, replace }];

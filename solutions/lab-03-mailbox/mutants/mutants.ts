@@ -1,11 +1,11 @@
 /** Mutants of lab 03: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inMailbox = inFile('mailbox.ts');
+const inAnswers = inFile('answers.ts');
 
 const REFUSAL =
   "if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';";
-
-const inMailbox = (find: string, replace: string) => [{ file: 'mailbox.ts', find, replace }];
-const inAnswers = (find: string, replace: string) => [{ file: 'answers.ts', find, replace }];
 
 export const mutants: readonly Mutant[] = [
   {
@@ -19,12 +19,8 @@ export const mutants: readonly Mutant[] = [
     name: 'list-outside-create',
     misconception: 'The list of messages belongs to the file.',
     edits: [
-      { file: 'mailbox.ts', find: '  let waiting: Waiting[] = [];\n', replace: '' },
-      {
-        file: 'mailbox.ts',
-        find: 'export const create',
-        replace: 'let waiting: Waiting[] = [];\n\nexport const create',
-      },
+      ...inMailbox('  let waiting: Waiting[] = [];\n', ''),
+      ...inMailbox('export const create', 'let waiting: Waiting[] = [];\n\nexport const create'),
     ],
     killedBy: '03.1',
     diagnosis: 'state-outside-create',
@@ -193,13 +189,11 @@ export const mutants: readonly Mutant[] = [
     name: 'ends-what-may-be-late',
     misconception: 'If the last message took too long, the next one takes too long as well.',
     edits: [
-      { file: 'mailbox.ts', find: REFUSAL, replace: '' },
-      {
-        file: 'mailbox.ts',
-        find: 'if (!current) {',
-        replace:
-          "if (!current) {\n        while (waiting[0] && now + workMs >= waiting[0].until) end(waiting.shift()!, 'deadline_exceeded');",
-      },
+      ...inMailbox(REFUSAL, ''),
+      ...inMailbox(
+        'if (!current) {',
+        "if (!current) {\n        while (waiting[0] && now + workMs >= waiting[0].until) end(waiting.shift()!, 'deadline_exceeded');",
+      ),
     ],
     killedBy: '03.7',
     diagnosis: 'drops-when-free',

@@ -1,104 +1,74 @@
 /** Mutants of 07.1 to 07.3: vector clocks. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inClock = inFile('clock.ts');
 
 export const clocks: readonly Mutant[] = [
   {
     name: 'merge-overwrites',
     misconception: 'What I am told is newer than what I know, so I take it over.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'merged.set(author, Math.max(count, merged.get(author) ?? 0))',
-        replace: 'merged.set(author, count)',
-      },
-    ],
+    edits: inClock(
+      'merged.set(author, Math.max(count, merged.get(author) ?? 0))',
+      'merged.set(author, count)',
+    ),
     killedBy: '07.1',
     diagnosis: 'merge-overwrites',
   },
   {
     name: 'merge-forgets-authors',
     misconception: 'I go through the authors that I know, and take the larger number of each.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'for (const [author, count] of right) merged',
-        replace: 'for (const [author, count] of right) if (left.has(author)) merged',
-      },
-    ],
+    edits: inClock(
+      'for (const [author, count] of right) merged',
+      'for (const [author, count] of right) if (left.has(author)) merged',
+    ),
     killedBy: '07.1',
     diagnosis: 'merge-forgets-author',
   },
   {
     name: 'merge-adds',
     misconception: 'Both sides have counted something, so together they have counted the sum.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'Math.max(count, merged.get(author) ?? 0)',
-        replace: 'count + (merged.get(author) ?? 0)',
-      },
-    ],
+    edits: inClock('Math.max(count, merged.get(author) ?? 0)', 'count + (merged.get(author) ?? 0)'),
     killedBy: '07.1',
     diagnosis: 'merge-invents',
   },
   {
     name: 'merge-in-place',
     misconception: 'Merging brings the left clock up to date, so I change that one.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'const merged = new Map(left);',
-        replace:
-          'const merged = left as Map<(typeof left extends Map<infer A, number> ? A : never), number>;',
-      },
-    ],
+    edits: inClock(
+      'const merged = new Map(left);',
+      'const merged = left as Map<(typeof left extends Map<infer A, number> ? A : never), number>;',
+    ),
     killedBy: '07.1',
     diagnosis: 'merge-changes-its-input',
   },
   {
     name: 'equal-is-before',
     misconception: 'If nothing is larger on the left, the left is before the right.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: "return isWithin(right, left) ? 'equal' : 'before';",
-        replace: "return 'before';",
-      },
-    ],
+    edits: inClock("return isWithin(right, left) ? 'equal' : 'before';", "return 'before';"),
     killedBy: '07.2',
     diagnosis: 'equal-taken-for-before',
   },
   {
     name: 'concurrent-is-equal',
     misconception: 'Neither is before the other, so they are the same.',
-    edits: [{ file: 'clock.ts', find: "'concurrent'", replace: "'equal'" }],
+    edits: inClock("'concurrent'", "'equal'"),
     killedBy: '07.2',
     diagnosis: 'concurrent-taken-for-equal',
   },
   {
     name: 'compares-the-sums',
     misconception: 'Whoever has counted less in all is the earlier one.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: '[...left].every(([author, count]) => count <= (right.get(author) ?? 0));',
-        replace:
-          '[...left.values()].reduce((a, b) => a + b, 0) <= [...right.values()].reduce((a, b) => a + b, 0);',
-      },
-    ],
+    edits: inClock(
+      '[...left].every(([author, count]) => count <= (right.get(author) ?? 0));',
+      '[...left.values()].reduce((a, b) => a + b, 0) <= [...right.values()].reduce((a, b) => a + b, 0);',
+    ),
     killedBy: '07.2',
     diagnosis: 'concurrent-taken-for-equal',
   },
   {
     name: 'absent-is-not-compared',
     misconception: 'What the other clock does not mention cannot be compared, so I leave it out.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'count <= (right.get(author) ?? 0)',
-        replace: 'count <= (right.get(author) ?? count)',
-      },
-    ],
+    edits: inClock('count <= (right.get(author) ?? 0)', 'count <= (right.get(author) ?? count)'),
     killedBy: '07.2',
     diagnosis: 'concurrent-taken-for-equal',
   },
@@ -106,8 +76,8 @@ export const clocks: readonly Mutant[] = [
     name: 'compare-inverted',
     misconception: 'If the left is within the right, the right is before the left.',
     edits: [
-      { file: 'clock.ts', find: "'equal' : 'before'", replace: "'equal' : 'after'" },
-      { file: 'clock.ts', find: "'after' : 'concurrent'", replace: "'before' : 'concurrent'" },
+      ...inClock("'equal' : 'before'", "'equal' : 'after'"),
+      ...inClock("'after' : 'concurrent'", "'before' : 'concurrent'"),
     ],
     killedBy: '07.2',
     diagnosis: 'before-taken-for-after',
@@ -115,28 +85,24 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'leaves-itself-out',
     misconception: 'The clock of an entry is what its author had seen before.',
-    edits: [{ file: 'clock.ts', find: 'new Map([[author, sequence]])', replace: 'new Map()' }],
+    edits: inClock('new Map([[author, sequence]])', 'new Map()'),
     killedBy: '07.3',
     diagnosis: 'record-leaves-itself-out',
   },
   {
     name: 'follows-one-link',
     misconception: 'The record before it knows all that came earlier, so its clock is enough.',
-    edits: [{ file: 'clock.ts', find: 'links.reduce(', replace: 'links.slice(0, 1).reduce(' }],
+    edits: inClock('links.reduce(', 'links.slice(0, 1).reduce('),
     killedBy: '07.3',
     diagnosis: 'record-forgets-its-past',
   },
   {
     name: 'merge-takes-the-later-clock',
     misconception: 'One of the two clocks is newer, and the newer one is the merged one.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'const merged = new Map(left);',
-        replace:
-          "if (compare(left, right) !== 'before') return left;\n  const merged = new Map(left);",
-      },
-    ],
+    edits: inClock(
+      'const merged = new Map(left);',
+      "if (compare(left, right) !== 'before') return left;\n  const merged = new Map(left);",
+    ),
     killedBy: '07.1',
     diagnosis: 'merge-forgets-author',
     place: { file: 'clock.ts', symbol: 'merge' },
@@ -144,13 +110,10 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'compares-as-text',
     misconception: 'Both counters become text, for one may be missing; text can be compared too.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'count <= (right.get(author) ?? 0)',
-        replace: 'String(count) <= String(right.get(author) ?? 0)',
-      },
-    ],
+    edits: inClock(
+      'count <= (right.get(author) ?? 0)',
+      'String(count) <= String(right.get(author) ?? 0)',
+    ),
     killedBy: '07.2',
     diagnosis: 'before-taken-for-after',
     place: { file: 'clock.ts', symbol: 'compare' },
@@ -158,14 +121,10 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'equal-if-printed-alike',
     misconception: 'Two clocks are equal if they look the same when I print them.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
-        replace:
-          "  if (JSON.stringify([...left]) === JSON.stringify([...right])) return 'equal';\n  if (isWithin(left, right)) return 'before';",
-      },
-    ],
+    edits: inClock(
+      "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
+      "  if (JSON.stringify([...left]) === JSON.stringify([...right])) return 'equal';\n  if (isWithin(left, right)) return 'before';",
+    ),
     killedBy: '07.2',
     diagnosis: 'equal-taken-for-before',
     place: { file: 'clock.ts', symbol: 'compare' },
@@ -173,17 +132,14 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'stops-at-the-first-difference',
     misconception: 'Clocks are compared like words: the first counter that differs decides.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
-        replace: `  for (const author of new Set([...left.keys(), ...right.keys()])) {
+    edits: inClock(
+      "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
+      `  for (const author of new Set([...left.keys(), ...right.keys()])) {
     const ahead = (left.get(author) ?? 0) - (right.get(author) ?? 0);
     if (ahead !== 0) return ahead < 0 ? 'before' : 'after';
   }
   if (isWithin(left, right)) return 'equal';`,
-      },
-    ],
+    ),
     killedBy: '07.2',
     diagnosis: 'concurrent-taken-for-after',
     place: { file: 'clock.ts', symbol: 'compare' },
@@ -191,16 +147,13 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'fills-in-zeros',
     misconception: 'A counter that is not there is 0, so I write that down before I compare.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
-        replace: `  for (const author of right.keys()) {
+    edits: inClock(
+      "  if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';",
+      `  for (const author of right.keys()) {
     if (!left.has(author)) (left as Map<typeof author, number>).set(author, 0);
   }
   if (isWithin(left, right)) return isWithin(right, left) ? 'equal' : 'before';`,
-      },
-    ],
+    ),
     killedBy: '07.2',
     diagnosis: 'compare-changes-its-input',
     place: { file: 'clock.ts', symbol: 'compare' },
@@ -208,15 +161,12 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'counts-on',
     misconception: 'An entry is one more than all that its author had counted of itself.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'links.reduce(merge, new Map([[author, sequence]]));',
-        replace: `[new Map(links.reduce(merge, new Map()))]
+    edits: inClock(
+      'links.reduce(merge, new Map([[author, sequence]]));',
+      `[new Map(links.reduce(merge, new Map()))]
     .map((clock) => clock.set(author, (clock.get(author) ?? 0) + 1))
     .reduce(merge);`,
-      },
-    ],
+    ),
     killedBy: '07.3',
     diagnosis: 'record-forgets-its-past',
     place: { file: 'clock.ts', symbol: 'ofRecord' },
@@ -224,18 +174,15 @@ export const clocks: readonly Mutant[] = [
   {
     name: 'collects-in-the-first-link',
     misconception: 'The first link has a clock already, so I add the others to that one.',
-    edits: [
-      {
-        file: 'clock.ts',
-        find: 'links.reduce(merge, new Map([[author, sequence]]));',
-        replace: `[...links, new Map([[author, sequence]])].reduce((clock, link) => {
+    edits: inClock(
+      'links.reduce(merge, new Map([[author, sequence]]));',
+      `[...links, new Map([[author, sequence]])].reduce((clock, link) => {
     for (const [name, count] of merge(clock, link)) {
       (clock as Map<typeof name, number>).set(name, count);
     }
     return clock;
   });`,
-      },
-    ],
+    ),
     killedBy: '07.3',
     diagnosis: 'record-changes-its-input',
     place: { file: 'clock.ts', symbol: 'ofRecord' },

@@ -1,19 +1,18 @@
 /** Mutants of 07.11: what is believed. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inGossip = inFile('gossip.ts');
 
 export const liars: readonly Mutant[] = [
   {
     name: 'opens-nothing',
     misconception: 'It has the shape of a record, and the sender has checked it.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: `const opened = records.open(claim);
+    edits: inGossip(
+      `const opened = records.open(claim);
     if (!opened.ok) return \`record_\${opened.status}\`;`,
-        replace: `const opened = { value: claim as unknown as SignedRecord };
+      `const opened = { value: claim as unknown as SignedRecord };
     if (id === undefined) return 'record_malformed';`,
-      },
-    ],
+    ),
     killedBy: '07.11',
     diagnosis: 'took-what-is-not-genuine',
   },
@@ -21,23 +20,20 @@ export const liars: readonly Mutant[] = [
     name: 'trusts-answers',
     misconception: 'I have asked for this one by its id, so the answer is what I asked for.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const take = (claims: readonly Json[], from: Did) => {',
-        replace: 'const take = (claims: readonly Json[], from: Did, asked = false) => {',
-      },
-      { file: 'gossip.ts', find: 'const asked = missing();', replace: 'const before = missing();' },
-      { file: 'gossip.ts', find: '!asked.includes(id)', replace: '!before.includes(id)' },
-      {
-        file: 'gossip.ts',
-        find: 'const opened = open(claim);',
-        replace: 'const opened = asked ? (claim as unknown as SignedRecord) : open(claim);',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'return take(message.records, peer).effects;',
-        replace: 'return take(message.records, peer, true).effects;',
-      },
+      ...inGossip(
+        'const take = (claims: readonly Json[], from: Did) => {',
+        'const take = (claims: readonly Json[], from: Did, asked = false) => {',
+      ),
+      ...inGossip('const asked = missing();', 'const before = missing();'),
+      ...inGossip('!asked.includes(id)', '!before.includes(id)'),
+      ...inGossip(
+        'const opened = open(claim);',
+        'const opened = asked ? (claim as unknown as SignedRecord) : open(claim);',
+      ),
+      ...inGossip(
+        'return take(message.records, peer).effects;',
+        'return take(message.records, peer, true).effects;',
+      ),
     ],
     killedBy: '07.11',
     diagnosis: 'took-what-is-not-genuine',
@@ -46,22 +42,18 @@ export const liars: readonly Mutant[] = [
     name: 'remembers-refusals',
     misconception: 'What I have refused once I need not look at again.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'if (id !== undefined && isHere(id)) return',
-        replace: 'if (id !== undefined && (isHere(id) || refused.has(id))) return',
-      },
-      {
-        file: 'gossip.ts',
-        find: '    if (!opened.ok) return `record_${opened.status}`;',
-        replace:
-          '    if (!opened.ok && id !== undefined) refused.add(id);\n    if (!opened.ok) return `record_${opened.status}`;',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'const listeners = new Set<Did>();',
-        replace: 'const listeners = new Set<Did>();\n  const refused = new Set<RecordId>();',
-      },
+      ...inGossip(
+        'if (id !== undefined && isHere(id)) return',
+        'if (id !== undefined && (isHere(id) || refused.has(id))) return',
+      ),
+      ...inGossip(
+        '    if (!opened.ok) return `record_${opened.status}`;',
+        '    if (!opened.ok && id !== undefined) refused.add(id);\n    if (!opened.ok) return `record_${opened.status}`;',
+      ),
+      ...inGossip(
+        'const listeners = new Set<Did>();',
+        'const listeners = new Set<Did>();\n  const refused = new Set<RecordId>();',
+      ),
     ],
     killedBy: '07.11',
     diagnosis: 'refuses-what-is-genuine',
@@ -70,33 +62,21 @@ export const liars: readonly Mutant[] = [
   {
     name: 'topic-unchecked',
     misconception: 'The message is about this topic, so the entry in it is as well.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: "    if (opened.value.topic !== topic) return 'record_topic_unknown';\n",
-        replace: '',
-      },
-    ],
+    edits: inGossip("    if (opened.value.topic !== topic) return 'record_topic_unknown';\n", ''),
     killedBy: '07.11',
     diagnosis: 'took-what-is-not-genuine',
   },
   {
     name: 'waits-without-bound',
     misconception: 'What waits is genuine, so there can never be much of it.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '    waiting = waiting.slice(-settings.waitingMax);\n',
-        replace: '',
-      },
-    ],
+    edits: inGossip('    waiting = waiting.slice(-settings.waitingMax);\n', ''),
     killedBy: '07.11',
     diagnosis: 'waits-without-bound',
   },
   {
     name: 'never-gives-up',
     misconception: 'What an entry names must exist somewhere, so I keep asking.',
-    edits: [{ file: 'gossip.ts', find: '          giveUp(message.missing);\n', replace: '' }],
+    edits: inGossip('          giveUp(message.missing);\n', ''),
     killedBy: '07.9',
     diagnosis: 'asks-in-vain',
     place: { file: 'gossip.ts', symbol: 'giveUp' },
@@ -104,13 +84,10 @@ export const liars: readonly Mutant[] = [
   {
     name: 'waits-for-the-refused',
     misconception: 'I have refused the entry, so it is done.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(claim)!]);\n',
-        replace: '',
-      },
-    ],
+    edits: inGossip(
+      '      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(claim)!]);\n',
+      '',
+    ),
     killedBy: '07.11',
     diagnosis: 'waits-for-the-refused',
     place: { file: 'gossip.ts', symbol: 'take' },
@@ -118,7 +95,7 @@ export const liars: readonly Mutant[] = [
   {
     name: 'waits-for-what-does-not-fit',
     misconception: 'What the log refuses is gone, and nothing else changes.',
-    edits: [{ file: 'gossip.ts', find: '      else giveUp([record.id]);\n', replace: '' }],
+    edits: inGossip('      else giveUp([record.id]);\n', ''),
     killedBy: '07.11',
     diagnosis: 'waits-for-the-unfit',
     place: { file: 'gossip.ts', symbol: 'settle' },
@@ -126,13 +103,10 @@ export const liars: readonly Mutant[] = [
   {
     name: 'ignores-what-the-log-says',
     misconception: 'Nothing that it names is missing, so it is in the log now.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '      if (log.add(record)) entered.push(record);\n      else giveUp([record.id]);\n',
-        replace: '      log.add(record);\n      entered.push(record);\n',
-      },
-    ],
+    edits: inGossip(
+      '      if (log.add(record)) entered.push(record);\n      else giveUp([record.id]);\n',
+      '      log.add(record);\n      entered.push(record);\n',
+    ),
     killedBy: '07.11',
     diagnosis: 'stored-what-does-not-fit',
     place: { file: 'gossip.ts', symbol: 'settle' },
@@ -140,13 +114,10 @@ export const liars: readonly Mutant[] = [
   {
     name: 'asks-for-what-came',
     misconception: 'After each message I ask its sender for all that is still missing.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const lacking = missing().filter((id) => !asked.includes(id));',
-        replace: 'const lacking = missing();',
-      },
-    ],
+    edits: inGossip(
+      'const lacking = missing().filter((id) => !asked.includes(id));',
+      'const lacking = missing();',
+    ),
     killedBy: '07.11',
     diagnosis: 'asks-for-what-came',
     place: { file: 'gossip.ts', symbol: 'take' },
@@ -154,14 +125,10 @@ export const liars: readonly Mutant[] = [
   {
     name: 'one-bad-spoils-all',
     misconception: 'One bad claim shows that the peer lies, so I take nothing of that message.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '    const asked = missing();\n',
-        replace:
-          "    const asked = missing();\n    if (claims.some((claim) => !records.open(claim).ok)) {\n      return { fresh: [], effects: [note('record_malformed', from)] };\n    }\n",
-      },
-    ],
+    edits: inGossip(
+      '    const asked = missing();\n',
+      "    const asked = missing();\n    if (claims.some((claim) => !records.open(claim).ok)) {\n      return { fresh: [], effects: [note('record_malformed', from)] };\n    }\n",
+    ),
     killedBy: '07.11',
     diagnosis: 'one-refusal-spoils-all',
     place: { file: 'gossip.ts', symbol: 'take' },
@@ -169,13 +136,10 @@ export const liars: readonly Mutant[] = [
   {
     name: 'believes-that-there-is-more',
     misconception: 'The peer says itself that there is more, so I ask on.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'return fresh.length > 0 ? [',
-        replace: 'return fresh.length > 0 || response.truncated ? [',
-      },
-    ],
+    edits: inGossip(
+      'return fresh.length > 0 ? [',
+      'return fresh.length > 0 || response.truncated ? [',
+    ),
     killedBy: '07.11',
     diagnosis: 'pulls-without-end',
     place: { file: 'gossip.ts', symbol: 'pulled' },
@@ -184,16 +148,11 @@ export const liars: readonly Mutant[] = [
     name: 'asks-on-without-end',
     misconception: 'The peer claims more than it sent, so I ask on.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const { fresh, effects } = take(',
-        replace: 'const { effects } = take(',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;',
-        replace: 'return [...effects, ...pull(peer, question.claim)];',
-      },
+      ...inGossip('const { fresh, effects } = take(', 'const { effects } = take('),
+      ...inGossip(
+        'return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;',
+        'return [...effects, ...pull(peer, question.claim)];',
+      ),
     ],
     killedBy: '07.11',
     diagnosis: 'pulls-without-end',

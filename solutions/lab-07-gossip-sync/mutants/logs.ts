@@ -1,5 +1,7 @@
 /** Mutants of 07.4: the log. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inLog = inFile('log.ts');
 
 /** The clock of the solution's log. */
 const CLOCK = `all().reduce<VectorClock>(
@@ -11,13 +13,10 @@ export const logs: readonly Mutant[] = [
   {
     name: 'takes-over-a-hole',
     misconception: 'Entry 5 is genuine, so I take it; 3 and 4 will come.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: 'if (held.has(record.id) || missing(record).length > 0 || !fits(record)) return false;',
-        replace: 'if (held.has(record.id)) return false;',
-      },
-    ],
+    edits: inLog(
+      'if (held.has(record.id) || missing(record).length > 0 || !fits(record)) return false;',
+      'if (held.has(record.id)) return false;',
+    ),
     killedBy: '07.4',
     diagnosis: 'takes-over-a-hole',
   },
@@ -25,22 +24,15 @@ export const logs: readonly Mutant[] = [
     name: 'counts-over-a-hole',
     misconception: 'I have seen entry 5 of ann, so I know of ann up to 5.',
     edits: [
-      {
-        file: 'log.ts',
-        find: '  return {\n    ...createView',
-        replace: '  let seen: VectorClock = new Map();\n  return {\n    ...createView',
-      },
-      {
-        file: 'log.ts',
-        find: '    add(record) {\n',
-        replace:
-          '    add(record) {\n      seen = ofRecord(record.author, record.sequence, [seen]);\n',
-      },
-      {
-        file: 'log.ts',
-        find: CLOCK,
-        replace: 'seen,',
-      },
+      ...inLog(
+        '  return {\n    ...createView',
+        '  let seen: VectorClock = new Map();\n  return {\n    ...createView',
+      ),
+      ...inLog(
+        '    add(record) {\n',
+        '    add(record) {\n      seen = ofRecord(record.author, record.sequence, [seen]);\n',
+      ),
+      ...inLog(CLOCK, 'seen,'),
     ],
     killedBy: '07.4',
     diagnosis: 'clock-over-a-hole',
@@ -48,64 +40,48 @@ export const logs: readonly Mutant[] = [
   {
     name: 'clock-of-the-newest',
     misconception: 'The newest entry has seen all others, so its clock is the clock of the log.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: CLOCK,
-        replace: `[
+    edits: inLog(
+      CLOCK,
+      `[
         ...fold<VectorClock>(all(), ({ author, sequence }, below) =>
           ofRecord(author, sequence, below),
         ).values(),
       ].at(-1) ?? new Map(),`,
-      },
-    ],
+    ),
     killedBy: '07.4',
     diagnosis: 'clock-behind',
   },
   {
     name: 'number-unchecked',
     misconception: 'The record names the one before it, so its number is right.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: 'return others && sequence === (before?.sequence ?? 0) + 1;',
-        replace: 'return others && sequence > 0;',
-      },
-    ],
+    edits: inLog(
+      'return others && sequence === (before?.sequence ?? 0) + 1;',
+      'return others && sequence > 0;',
+    ),
     killedBy: '07.4',
     diagnosis: 'takes-what-does-not-follow',
   },
   {
     name: 'missing-is-the-one-before',
     misconception: 'An entry rests on the one before it.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: '    missing,\n',
-        replace:
-          '    missing: ({ previous }) => (previous === null || held.has(previous) ? [] : [previous]),\n',
-      },
-    ],
+    edits: inLog(
+      '    missing,\n',
+      '    missing: ({ previous }) => (previous === null || held.has(previous) ? [] : [previous]),\n',
+    ),
     killedBy: '07.4',
     diagnosis: 'missing-is-wrong',
   },
   {
     name: 'takes-copies',
     misconception: 'Storing the same entry again does no harm.',
-    edits: [{ file: 'log.ts', find: 'held.has(record.id) || missing', replace: 'missing' }],
+    edits: inLog('held.has(record.id) || missing', 'missing'),
     killedBy: '07.4',
     diagnosis: 'takes-twice',
   },
   {
     name: 'follows-anybody',
     misconception: 'The entry that is named exists and has the number before, so this one follows.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: '    if (before && before.author !== author) return false;\n',
-        replace: '',
-      },
-    ],
+    edits: inLog('    if (before && before.author !== author) return false;\n', ''),
     killedBy: '07.4',
     diagnosis: 'takes-what-does-not-follow',
     place: { file: 'log.ts', symbol: 'add' },
@@ -113,13 +89,7 @@ export const logs: readonly Mutant[] = [
   {
     name: 'parents-by-anybody',
     misconception: 'Parents are what an author had seen, and it had seen its own entries too.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: 'return others && sequence',
-        replace: 'return (others || true) && sequence',
-      },
-    ],
+    edits: inLog('return others && sequence', 'return (others || true) && sequence'),
     killedBy: '07.4',
     diagnosis: 'takes-what-does-not-follow',
     place: { file: 'log.ts', symbol: 'add' },
@@ -127,13 +97,10 @@ export const logs: readonly Mutant[] = [
   {
     name: 'begins-anywhere',
     misconception: 'Without an entry before it there is no number to compare with.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: 'return others && sequence === (before?.sequence ?? 0) + 1;',
-        replace: 'return others && (!before || sequence === before.sequence + 1);',
-      },
-    ],
+    edits: inLog(
+      'return others && sequence === (before?.sequence ?? 0) + 1;',
+      'return others && (!before || sequence === before.sequence + 1);',
+    ),
     killedBy: '07.4',
     diagnosis: 'takes-what-does-not-follow',
     place: { file: 'log.ts', symbol: 'add' },
@@ -141,14 +108,10 @@ export const logs: readonly Mutant[] = [
   {
     name: 'follows-the-clock',
     misconception: 'The next entry of an author has the number after the largest that I hold.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: 'return others && sequence === (before?.sequence ?? 0) + 1;',
-        replace:
-          'return others && sequence === all().filter((each) => each.author === author).length + 1;',
-      },
-    ],
+    edits: inLog(
+      'return others && sequence === (before?.sequence ?? 0) + 1;',
+      'return others && sequence === all().filter((each) => each.author === author).length + 1;',
+    ),
     killedBy: '07.4',
     diagnosis: 'refuses-the-next',
     place: { file: 'log.ts', symbol: 'add' },
@@ -156,15 +119,12 @@ export const logs: readonly Mutant[] = [
   {
     name: 'counts-entries',
     misconception: 'The counter of an author is how many of its entries I hold.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: CLOCK,
-        replace: `new Map(
+    edits: inLog(
+      CLOCK,
+      `new Map(
         all().map(({ author }) => [author, all().filter((each) => each.author === author).length]),
       ),`,
-      },
-    ],
+    ),
     killedBy: '07.4',
     diagnosis: 'clock-over-a-hole',
     place: { file: 'log.ts', symbol: 'clock' },
@@ -172,13 +132,7 @@ export const logs: readonly Mutant[] = [
   {
     name: 'last-one-counts',
     misconception: 'The entry that came last has the largest number of its author.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: CLOCK,
-        replace: 'new Map(all().map(({ author, sequence }) => [author, sequence])),',
-      },
-    ],
+    edits: inLog(CLOCK, 'new Map(all().map(({ author, sequence }) => [author, sequence])),'),
     killedBy: '07.4',
     diagnosis: 'clock-behind',
     place: { file: 'log.ts', symbol: 'clock' },
@@ -186,18 +140,15 @@ export const logs: readonly Mutant[] = [
   {
     name: 'sorts-numbers-as-text',
     misconception: 'The last one after sort() is the largest.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: CLOCK,
-        replace: `new Map(
+    edits: inLog(
+      CLOCK,
+      `new Map(
         all().map(({ author }) => {
           const chain = all().filter((each) => each.author === author);
           return [author, chain.map(({ sequence }) => sequence).sort().at(-1)!];
         }),
       ),`,
-      },
-    ],
+    ),
     killedBy: '07.4',
     diagnosis: 'clock-behind',
     place: { file: 'log.ts', symbol: 'clock' },
@@ -205,20 +156,17 @@ export const logs: readonly Mutant[] = [
   {
     name: 'missing-changes-the-entry',
     misconception: 'parents is a list already, so I push the one before it onto that list.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: `  const missing = (record: SignedRecord) =>
+    edits: inLog(
+      `  const missing = (record: SignedRecord) =>
     [...new Set(linksOf(record))].filter`,
-        replace: `  const missing = (record: SignedRecord) => {
+      `  const missing = (record: SignedRecord) => {
     const links = record.parents as RecordId[];
     if (record.previous !== null) links.push(record.previous);
     return lacking(links);
   };
   const lacking = (links: readonly RecordId[]) =>
     [...new Set(links)].filter`,
-      },
-    ],
+    ),
     killedBy: '07.4',
     diagnosis: 'changes-the-entry',
     place: { file: 'log.ts', symbol: 'missing' },
@@ -226,13 +174,7 @@ export const logs: readonly Mutant[] = [
   {
     name: 'missing-gives-a-set',
     misconception: 'Each id once: that is a Set.',
-    edits: [
-      {
-        file: 'log.ts',
-        find: '    missing,\n',
-        replace: '    missing: (record) => new Set(missing(record)) as never,\n',
-      },
-    ],
+    edits: inLog('    missing,\n', '    missing: (record) => new Set(missing(record)) as never,\n'),
     killedBy: '07.4',
     diagnosis: 'missing-no-list',
     place: { file: 'log.ts', symbol: 'missing' },

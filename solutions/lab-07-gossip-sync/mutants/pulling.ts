@@ -1,20 +1,19 @@
 /** Mutants of 07.7 and 07.8: digests, pulls, and partitions that heal. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inGossip = inFile('gossip.ts');
 
 export const pulling: readonly Mutant[] = [
   {
     name: 'announces-to-a-digest',
     misconception: 'The peer says what it holds, so I announce what I hold.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const effects = ahead ? [tell(peer)] : [];',
-        replace: `const held = log.ordered().flatMap((id) => read(id) ?? []).map(asJson);
+    edits: inGossip(
+      'const effects = ahead ? [tell(peer)] : [];',
+      `const held = log.ordered().flatMap((id) => read(id) ?? []).map(asJson);
     const effects = held.length > 0
       ? [send(peer, { type: 'announce', topic, records: held, ids: [] })]
       : [];`,
-      },
-    ],
+    ),
     killedBy: '07.7',
     diagnosis: 'announces-to-a-digest',
     place: { file: 'gossip.ts', symbol: 'compare' },
@@ -22,26 +21,17 @@ export const pulling: readonly Mutant[] = [
   {
     name: 'digest-only-at-start',
     misconception: 'Notes are compared once; from then on everything is announced.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: "...askAgain(), later(pace.next(), 'digest')];",
-        replace: '...askAgain()];',
-      },
-    ],
+    edits: inGossip("...askAgain(), later(pace.next(), 'digest')];", '...askAgain()];'),
     killedBy: '07.7',
     diagnosis: 'never-compares-notes',
   },
   {
     name: 'answers-every-digest',
     misconception: 'It is polite to answer a digest with mine: then both of us know.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const effects = ahead ? [tell(peer)] : [];',
-        replace: 'const effects = ahead || log.count > 0 ? [tell(peer)] : [];',
-      },
-    ],
+    edits: inGossip(
+      'const effects = ahead ? [tell(peer)] : [];',
+      'const effects = ahead || log.count > 0 ? [tell(peer)] : [];',
+    ),
     killedBy: '07.7',
     diagnosis: 'endless-talk',
     place: { file: 'gossip.ts', symbol: 'compare' },
@@ -49,26 +39,17 @@ export const pulling: readonly Mutant[] = [
   {
     name: 'behind-and-ahead-swapped',
     misconception: 'Behind says that the other one is behind me.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const { behind, ahead, offer }',
-        replace: 'const { behind: ahead, ahead: behind, offer }',
-      },
-    ],
+    edits: inGossip(
+      'const { behind, ahead, offer }',
+      'const { behind: ahead, ahead: behind, offer }',
+    ),
     killedBy: '07.7',
     diagnosis: 'behind-and-silent',
   },
   {
     name: 'pull-not-taken',
     misconception: 'The answer to a pull is a receipt; the entries come as announcements.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'take(response.records, peer);',
-        replace: 'take([], peer);',
-      },
-    ],
+    edits: inGossip('take(response.records, peer);', 'take([], peer);'),
     killedBy: '07.7',
     diagnosis: 'answer-not-taken',
     place: { file: 'gossip.ts', symbol: 'pulled' },
@@ -76,7 +57,7 @@ export const pulling: readonly Mutant[] = [
   {
     name: 'serves-nobody',
     misconception: 'I ask for what I lack; that others ask me is their affair.',
-    edits: [{ file: 'gossip.ts', find: 'return serve(peer, message);', replace: 'return [];' }],
+    edits: inGossip('return serve(peer, message);', 'return [];'),
     killedBy: '07.7',
     diagnosis: 'pull-unanswered',
     place: { file: 'gossip.ts', symbol: 'serve' },
@@ -85,10 +66,9 @@ export const pulling: readonly Mutant[] = [
     name: 'believes-digests',
     misconception: 'The other one holds it, so now I know of it: I merge its clock into mine.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const log = createLog(topic);',
-        replace: `const own = createLog(topic);
+      ...inGossip(
+        'const log = createLog(topic);',
+        `const own = createLog(topic);
   let heard: VectorClock = new Map();
   const log: TopicLog = {
     ...own,
@@ -97,21 +77,18 @@ export const pulling: readonly Mutant[] = [
     },
     clock: () => merge(own.clock(), heard),
   };`,
-      },
-      {
-        file: 'gossip.ts',
-        find: "import { create as createLog } from './log.ts';",
-        replace: `import { create as createLog } from './log.ts';
+      ),
+      ...inGossip(
+        "import { create as createLog } from './log.ts';",
+        `import { create as createLog } from './log.ts';
 import { merge } from './clock.ts';
 import type { VectorClock } from '#contracts/clock.ts';
 import type { TopicLog } from '#contracts/knowledge.ts';`,
-      },
-      {
-        file: 'gossip.ts',
-        find: 'reconciliation.compare(log, claim);\n',
-        replace:
-          'reconciliation.compare(log, claim);\n    heard = merge(heard, new Map(Object.entries(claim.clock) as [Did, number][]));\n',
-      },
+      ),
+      ...inGossip(
+        'reconciliation.compare(log, claim);\n',
+        'reconciliation.compare(log, claim);\n    heard = merge(heard, new Map(Object.entries(claim.clock) as [Did, number][]));\n',
+      ),
     ],
     killedBy: '07.7',
     diagnosis: 'believes-digests',
@@ -120,28 +97,22 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     name: 'shares-its-memory',
     misconception: 'What one node has taken stands in a variable, so the others can look there.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'export const create: CreateGossip',
-        replace:
-          'const everything = new Map<RecordId, SignedRecord>();\n\nexport const create: CreateGossip',
-      },
-      {
-        file: 'gossip.ts',
-        find: "start: () => [later(pace.next(), 'digest')],",
-        replace:
-          "start: () => {\n      everything.clear();\n      return [later(pace.next(), 'digest')];\n    },",
-      },
-      {
-        file: 'gossip.ts',
-        find: '    for (const record of fresh) {\n',
-        replace: '    for (const record of fresh) {\n      everything.set(record.id, record);\n',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'if (behind) return pull(peer, claim);',
-        replace: 'if (behind) return take([...everything.values()].map(asJson), peer).effects;',
-      },
+      ...inGossip(
+        'export const create: CreateGossip',
+        'const everything = new Map<RecordId, SignedRecord>();\n\nexport const create: CreateGossip',
+      ),
+      ...inGossip(
+        "start: () => [later(pace.next(), 'digest')],",
+        "start: () => {\n      everything.clear();\n      return [later(pace.next(), 'digest')];\n    },",
+      ),
+      ...inGossip(
+        '    for (const record of fresh) {\n',
+        '    for (const record of fresh) {\n      everything.set(record.id, record);\n',
+      ),
+      ...inGossip(
+        'if (behind) return pull(peer, claim);',
+        'if (behind) return take([...everything.values()].map(asJson), peer).effects;',
+      ),
     ],
     killedBy: '07.7',
     diagnosis: 'shares-between-nodes',
@@ -149,7 +120,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
   {
     name: 'joins-in-silence',
     misconception: 'A peer that joins hears the next digest like everybody else.',
-    edits: [{ file: 'gossip.ts', find: 'return [tell(peer)];', replace: 'return [];' }],
+    edits: inGossip('return [tell(peer)];', 'return [];'),
     killedBy: '07.8',
     diagnosis: 'heals-in-silence',
   },
@@ -157,17 +128,14 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     name: 'greets-strangers-alone',
     misconception: 'We have compared notes before, so there is nothing to say when it comes back.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: '      listeners.add(peer);\n      return [tell(peer)];',
-        replace:
-          '      listeners.add(peer);\n      if (known.has(peer)) return [];\n      known.add(peer);\n      return [tell(peer)];',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'const listeners = new Set<Did>();',
-        replace: 'const listeners = new Set<Did>();\n  const known = new Set<Did>();',
-      },
+      ...inGossip(
+        '      listeners.add(peer);\n      return [tell(peer)];',
+        '      listeners.add(peer);\n      if (known.has(peer)) return [];\n      known.add(peer);\n      return [tell(peer)];',
+      ),
+      ...inGossip(
+        'const listeners = new Set<Did>();',
+        'const listeners = new Set<Did>();\n  const known = new Set<Did>();',
+      ),
     ],
     killedBy: '07.8',
     diagnosis: 'heals-in-silence',
@@ -175,14 +143,10 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
   {
     name: 'timer-dies-alone',
     misconception: 'If nobody listens, there is nobody to tell, and nothing to do.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '      const told = few(listeners, random).map(tell);',
-        replace:
-          '      if (listeners.size === 0) return [];\n      const told = few(listeners, random).map(tell);',
-      },
-    ],
+    edits: inGossip(
+      '      const told = few(listeners, random).map(tell);',
+      '      if (listeners.size === 0) return [];\n      const told = few(listeners, random).map(tell);',
+    ),
     killedBy: '07.7',
     diagnosis: 'never-compares-notes',
     place: { file: 'gossip.ts', symbol: 'elapsed' },
@@ -190,13 +154,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
   {
     name: 'new-nonce-in-the-answer',
     misconception: 'Every message gets a nonce of its own.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'done: true, nonce: wish.nonce }',
-        replace: 'done: true, nonce: nonce(random) }',
-      },
-    ],
+    edits: inGossip('done: true, nonce: wish.nonce }', 'done: true, nonce: nonce(random) }'),
     killedBy: '07.7',
     diagnosis: 'answers-no-question',
     place: { file: 'gossip.ts', symbol: 'serve' },
@@ -204,13 +162,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
   {
     name: 'forgets-its-question',
     misconception: 'I know the nonce of an answer when I see it.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '    pulls.set(peer, { nonce: question.nonce, claim });\n',
-        replace: '',
-      },
-    ],
+    edits: inGossip('    pulls.set(peer, { nonce: question.nonce, claim });\n', ''),
     killedBy: '07.7',
     diagnosis: 'forgets-its-question',
     place: { file: 'gossip.ts', symbol: 'pull' },

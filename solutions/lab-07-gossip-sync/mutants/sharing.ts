@@ -1,16 +1,17 @@
 /** Mutants of what nodes share, and of peers that leave. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inGossip = inFile('gossip.ts');
 
 const at = (symbol: string) => ({ file: 'gossip.ts', symbol });
 
 /** Moves a line out of `create`. */
 const outside = (find: string, replace = find): Mutant['edits'] => [
-  {
-    file: 'gossip.ts',
-    find: 'export const create: CreateGossip',
-    replace: `${replace.trim()}\n\nexport const create: CreateGossip`,
-  },
-  { file: 'gossip.ts', find, replace: '' },
+  ...inGossip(
+    'export const create: CreateGossip',
+    `${replace.trim()}\n\nexport const create: CreateGossip`,
+  ),
+  ...inGossip(find, ''),
 ];
 
 export const sharing: readonly Mutant[] = [
@@ -26,17 +27,11 @@ export const sharing: readonly Mutant[] = [
     name: 'log-outside-create',
     misconception: 'There is one log of the topic, so one is made for all.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'export const create: CreateGossip',
-        replace:
-          'let shared: ReturnType<typeof createLog> | undefined;\n\nexport const create: CreateGossip',
-      },
-      {
-        file: 'gossip.ts',
-        find: 'const log = createLog(topic);',
-        replace: 'const log = (shared ??= createLog(topic));',
-      },
+      ...inGossip(
+        'export const create: CreateGossip',
+        'let shared: ReturnType<typeof createLog> | undefined;\n\nexport const create: CreateGossip',
+      ),
+      ...inGossip('const log = createLog(topic);', 'const log = (shared ??= createLog(topic));'),
     ],
     killedBy: '07.5',
     diagnosis: 'shares-between-nodes',
@@ -53,7 +48,7 @@ export const sharing: readonly Mutant[] = [
   {
     name: 'left-forgets-everybody',
     misconception: 'A link has ended, so I begin anew.',
-    edits: [{ file: 'gossip.ts', find: 'listeners.delete(peer);', replace: 'listeners.clear();' }],
+    edits: inGossip('listeners.delete(peer);', 'listeners.clear();'),
     killedBy: '07.6',
     diagnosis: 'forgets-who-stays',
     place: at('left'),
@@ -61,13 +56,7 @@ export const sharing: readonly Mutant[] = [
   {
     name: 'leaving-empties-the-room',
     misconception: 'What waits came from a peer, and that peer is gone.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'listeners.delete(peer);',
-        replace: 'listeners.delete(peer);\n      waiting = [];',
-      },
-    ],
+    edits: inGossip('listeners.delete(peer);', 'listeners.delete(peer);\n      waiting = [];'),
     killedBy: '07.6',
     diagnosis: 'leaving-empties-the-room',
     place: at('left'),

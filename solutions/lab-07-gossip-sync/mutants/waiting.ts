@@ -1,17 +1,16 @@
 /** Mutants of 07.6: what waits, and questions by name. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inGossip = inFile('gossip.ts');
 
 export const waiting: readonly Mutant[] = [
   {
     name: 'drops-what-waits',
     misconception: 'It does not fit yet, so I drop it; it will come again.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'else waiting = [...waiting, opened];',
-        replace: 'else if (log.missing(opened).length === 0) waiting = [...waiting, opened];',
-      },
-    ],
+    edits: inGossip(
+      'else waiting = [...waiting, opened];',
+      'else if (log.missing(opened).length === 0) waiting = [...waiting, opened];',
+    ),
     killedBy: '07.6',
     diagnosis: 'drops-what-waits',
   },
@@ -19,13 +18,7 @@ export const waiting: readonly Mutant[] = [
     name: 'room-for-one',
     misconception:
       'The newest entry names all that came before it, so it is enough that this one waits.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'else waiting = [...waiting, opened];',
-        replace: 'else waiting = [opened];',
-      },
-    ],
+    edits: inGossip('else waiting = [...waiting, opened];', 'else waiting = [opened];'),
     killedBy: '07.6',
     diagnosis: 'dropped-on-arrival',
     place: { file: 'gossip.ts', symbol: 'take' },
@@ -33,13 +26,10 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'never-asks-by-name',
     misconception: 'What is missing is on its way; I only have to wait.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: '...announce(fresh, from), ...ask(lacking, from)] };',
-        replace: '...announce(fresh, from)] };',
-      },
-    ],
+    edits: inGossip(
+      '...announce(fresh, from), ...ask(lacking, from)] };',
+      '...announce(fresh, from)] };',
+    ),
     killedBy: '07.6',
     diagnosis: 'waits-without-asking',
     place: { file: 'gossip.ts', symbol: 'take' },
@@ -48,16 +38,11 @@ export const waiting: readonly Mutant[] = [
     name: 'asks-once',
     misconception: 'I have asked for it, so it will come.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: "return peer === self ? [again] : [send(peer, { type: 'request', topic, ids }), again];",
-        replace: "return peer === self ? [] : [send(peer, { type: 'request', topic, ids })];",
-      },
-      {
-        file: 'gossip.ts',
-        find: "    const again = later(settings.requestRetryMs, 'ask');\n",
-        replace: '',
-      },
+      ...inGossip(
+        "return peer === self ? [again] : [send(peer, { type: 'request', topic, ids }), again];",
+        "return peer === self ? [] : [send(peer, { type: 'request', topic, ids })];",
+      ),
+      ...inGossip("    const again = later(settings.requestRetryMs, 'ask');\n", ''),
     ],
     killedBy: '07.6',
     diagnosis: 'asks-once',
@@ -65,9 +50,7 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'answers-no-request',
     misconception: 'A request is a kind of message that I send; nothing has to be done on receipt.',
-    edits: [
-      { file: 'gossip.ts', find: 'return answer(peer, message.ids);', replace: 'return [];' },
-    ],
+    edits: inGossip('return answer(peer, message.ids);', 'return [];'),
     killedBy: '07.6',
     diagnosis: 'request-unanswered',
     place: { file: 'gossip.ts', symbol: 'answer' },
@@ -75,26 +58,17 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'ignores-answers',
     misconception: 'An answer tells me who has it; then I wait for it to be announced.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'return take(message.records, peer).effects;',
-        replace: 'return [];',
-      },
-    ],
+    edits: inGossip('return take(message.records, peer).effects;', 'return [];'),
     killedBy: '07.6',
     diagnosis: 'dropped-on-arrival',
   },
   {
     name: 'settles-once',
     misconception: 'I go through what waits once, and let in whatever is ready.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'for (let record = ready(); record; record = ready()) {',
-        replace: 'for (const record of waiting.filter((each) => log.missing(each).length === 0)) {',
-      },
-    ],
+    edits: inGossip(
+      'for (let record = ready(); record; record = ready()) {',
+      'for (const record of waiting.filter((each) => log.missing(each).length === 0)) {',
+    ),
     killedBy: '07.6',
     diagnosis: 'left-waiting',
     place: { file: 'gossip.ts', symbol: 'settle' },
@@ -102,13 +76,10 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'rings-without-asking',
     misconception: 'The timer reminds me that I have asked; the answer is on its way.',
-    edits: [
-      {
-        file: 'gossip.ts',
-        find: 'return peer === undefined ? [] : ask(missing(), peer);',
-        replace: 'return peer === undefined || missing().length > 0 ? [] : ask(missing(), peer);',
-      },
-    ],
+    edits: inGossip(
+      'return peer === undefined ? [] : ask(missing(), peer);',
+      'return peer === undefined || missing().length > 0 ? [] : ask(missing(), peer);',
+    ),
     killedBy: '07.6',
     diagnosis: 'rings-without-asking',
     place: { file: 'gossip.ts', symbol: 'askAgain' },
@@ -116,7 +87,7 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'denies-what-it-sends',
     misconception: 'The answer repeats the ids that I was asked for.',
-    edits: [{ file: 'gossip.ts', find: 'missing: absent }', replace: 'missing: ids }' }],
+    edits: inGossip('missing: absent }', 'missing: ids }'),
     killedBy: '07.6',
     diagnosis: 'denies-what-it-holds',
     place: { file: 'gossip.ts', symbol: 'answer' },
@@ -124,7 +95,7 @@ export const waiting: readonly Mutant[] = [
   {
     name: 'never-says-what-it-lacks',
     misconception: 'I answer with what I have; what is not in the answer I do not have.',
-    edits: [{ file: 'gossip.ts', find: 'missing: absent }', replace: 'missing: [] }' }],
+    edits: inGossip('missing: absent }', 'missing: [] }'),
     killedBy: '07.6',
     diagnosis: 'answers-without-a-word',
     place: { file: 'gossip.ts', symbol: 'answer' },
@@ -133,12 +104,11 @@ export const waiting: readonly Mutant[] = [
     name: 'sends-what-it-lacks',
     misconception: 'I read every entry that I am asked for; there is always one.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const held = ids.map(read).filter((record) => record !== undefined);',
-        replace: 'const held = ids.map((id) => read(id)!);',
-      },
-      { file: 'gossip.ts', find: 'missing: absent }', replace: 'missing: [] }' },
+      ...inGossip(
+        'const held = ids.map(read).filter((record) => record !== undefined);',
+        'const held = ids.map((id) => read(id)!);',
+      ),
+      ...inGossip('missing: absent }', 'missing: [] }'),
     ],
     killedBy: '07.6',
     diagnosis: 'answers-without-a-word',
@@ -148,13 +118,12 @@ export const waiting: readonly Mutant[] = [
     name: 'asks-itself',
     misconception: 'Whoever brought the last entry can be asked for what is missing.',
     edits: [
-      {
-        file: 'gossip.ts',
-        find: 'const lacking = missing().filter((id) => !asked.includes(id));',
-        replace: 'const lacking = missing();',
-      },
-      { file: 'gossip.ts', find: 'return peer === self ? [again] : [', replace: 'return [' },
-      { file: 'gossip.ts', find: '    const asked = missing();\n', replace: '' },
+      ...inGossip(
+        'const lacking = missing().filter((id) => !asked.includes(id));',
+        'const lacking = missing();',
+      ),
+      ...inGossip('return peer === self ? [again] : [', 'return ['),
+      ...inGossip('    const asked = missing();\n', ''),
     ],
     killedBy: '07.6',
     diagnosis: 'request-to-itself',

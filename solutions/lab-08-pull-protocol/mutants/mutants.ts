@@ -1,8 +1,297 @@
 /** Mutants of lab 08: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
-import { answering } from './answering.ts';
-import { answers } from './answers.ts';
-import { clocks } from './clocks.ts';
-import { filters } from './filters.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
-export const mutants: readonly Mutant[] = [...clocks, ...filters, ...answering, ...answers];
+const inClocks = inFile('clocks.ts');
+const inFilter = inFile('filter.ts');
+const inPull = inFile('pull.ts');
+const inAnswers = inFile('answers.ts');
+
+const POWER = 'const bits = 2 ** Math.ceil(Math.log2(wanted));';
+
+const CLOSED = 'if (has(filter, id) && !links.some((link) => missing.has(link))) return false;';
+const SUM = 'return index === 0 || bytes <= bytesMax;';
+
+export const mutants: readonly Mutant[] = [
+  // Wrong comparisons of clocks: 08.1.
+  {
+    name: 'begins-at-the-counter',
+    misconception: 'The counter 4 means that entry 4 is the next one.',
+    edits: inClocks('(held[author] ?? 0) + 1', 'held[author] ?? 1'),
+    killedBy: '08.1',
+    diagnosis: 'asks-for-what-it-has',
+  },
+  {
+    name: 'different-is-missing',
+    misconception: 'If two counters differ, something is missing.',
+    edits: inClocks(
+      '.filter(({ from, to }) => from <= to)',
+      '.filter(({ from, to }) => from !== to + 1)',
+    ),
+    killedBy: '08.1',
+    diagnosis: 'asks-for-no-entry',
+  },
+  {
+    name: 'known-authors-only',
+    misconception: 'An author that is not in my clock has nothing for me.',
+    edits: inClocks('from <= to)', 'from > 1 && from <= to)'),
+    killedBy: '08.1',
+    diagnosis: 'leaves-a-run-out',
+  },
+  {
+    name: 'newest-only',
+    misconception: 'The counter names the entry that is new.',
+    edits: inClocks('from: (held[author] ?? 0) + 1', 'from: Math.max(to, (held[author] ?? 0) + 1)'),
+    killedBy: '08.1',
+    diagnosis: 'leaves-a-run-out',
+  },
+  {
+    name: 'one-run-for-each-entry',
+    misconception: 'Each missing entry is a question of its own.',
+    edits: inClocks(
+      '.filter(({ from, to }) => from <= to)',
+      '.flatMap(({ author, from, to }) =>\n      Array.from({ length: Math.max(0, to - from + 1) }, (_, index) => ({ author, from: from + index, to: from + index })),\n    )',
+    ),
+    killedBy: '08.1',
+    diagnosis: 'several-runs',
+  },
+
+  // Wrong filters: 08.2 to 08.4, and 08.8.
+  {
+    name: 'exact-size',
+    misconception: 'Each bit that I save is good.',
+    edits: inFilter(POWER, 'const bits = 8 * Math.ceil(wanted / 8);'),
+    killedBy: '08.2',
+    diagnosis: 'no-power-of-two',
+  },
+  {
+    name: 'no-upper-limit',
+    misconception: 'A large log needs a large filter.',
+    edits: inFilter(
+      'Math.min(65_536, Math.max(64, BITS_PER_ID * count))',
+      'Math.max(64, BITS_PER_ID * count)',
+    ),
+    killedBy: '08.2',
+    diagnosis: 'no-size-of-a-filter',
+  },
+  {
+    name: 'one-hash',
+    misconception: 'One bit is enough to recognise an id.',
+    edits: inFilter('Math.min(16, Math.max(1, hashes))', 'Math.min(1, hashes + 1)'),
+    killedBy: '08.2',
+    diagnosis: 'too-few-hashes',
+  },
+  {
+    name: 'always-16-hashes',
+    misconception: 'The more places are checked, the fewer mistakes there are.',
+    edits: inFilter('Math.min(16, Math.max(1, hashes))', 'hashes < 0 ? 1 : 16'),
+    killedBy: '08.2',
+    diagnosis: 'too-many-hashes',
+  },
+  {
+    name: 'nobody-asks-with-nothing',
+    misconception: 'There is always at least one id.',
+    edits: inFilter('bits / Math.max(1, count)) * Math.LN2', 'bits / count) * Math.LN2').concat(
+      inFilter(
+        'Math.min(16, Math.max(1, hashes))',
+        'Math.max(1, count < 9 ? hashes : Math.min(16, hashes))',
+      ),
+    ),
+    killedBy: '08.2',
+    diagnosis: 'no-number-of-hashes',
+  },
+  {
+    name: 'half-of-the-bits',
+    misconception: 'Half of the bits are 1 if the places of all ids together are half of the bits.',
+    edits: inFilter('* Math.LN2)', '/ 2)'),
+    killedBy: '08.2',
+    diagnosis: 'too-few-hashes',
+  },
+  {
+    name: 'first-5000-ids',
+    misconception: 'A filter has room for so many ids, and the others must wait.',
+    edits: inFilter('for (const id of ids) {', 'for (const id of ids.slice(0, 5_000)) {'),
+    killedBy: '08.3',
+    diagnosis: 'place-not-set',
+  },
+  {
+    name: 'adds-in-place-of-or',
+    misconception: 'To set a bit, I add its value to the byte.',
+    edits: inFilter('|= 1 << (place & 7)', '+= 1 << (place & 7)'),
+    killedBy: '08.3',
+    diagnosis: 'place-not-set',
+  },
+  {
+    name: 'bits-from-the-left',
+    misconception: 'The first bit of a byte is the highest one.',
+    edits: inFilter('|= 1 << (place & 7)', '|= 128 >> (place & 7)').concat(
+      inFilter('& (1 << (place & 7))', '& (128 >> (place & 7))'),
+    ),
+    killedBy: '08.3',
+    diagnosis: 'place-not-set',
+  },
+  {
+    name: 'one-place-is-proof',
+    misconception: 'If one place of an id is 1, the id is there.',
+    edits: inFilter('places(filter, id).every(', 'places(filter, id).some('),
+    killedBy: '08.3',
+    diagnosis: 'believes-too-much',
+    place: { file: 'filter.ts', symbol: 'has' },
+  },
+  {
+    name: 'one-salt-for-all',
+    misconception: 'A hash function is fixed, so its salt can be too.',
+    edits: inFilter('{ ...size, salt,', "{ ...size, salt: salt && 'murmuration',"),
+    killedBy: '08.4',
+    diagnosis: 'salt-changes-nothing',
+  },
+  {
+    name: 'short-salt',
+    misconception: 'Any salt will do, so a short one is enough.',
+    edits: inFilter('{ ...size, salt,', '{ ...size, salt: salt.slice(0, 2),'),
+    killedBy: '08.4',
+    diagnosis: 'another-salt',
+  },
+  {
+    name: 'smallest-filter',
+    misconception: 'The cheapest filter is the smallest one.',
+    edits: inFilter('const BITS_PER_ID = 8;', 'const BITS_PER_ID = 0;'),
+    killedBy: '08.8',
+    diagnosis: 'too-many-rounds',
+    place: { file: 'filter.ts', symbol: 'shape' },
+  },
+  {
+    name: 'largest-filter',
+    misconception: 'The largest filter hides least, so I always take it.',
+    edits: inFilter('Math.max(64, BITS_PER_ID * count)', 'Math.max(65_536, BITS_PER_ID * count)'),
+    killedBy: '08.8',
+    diagnosis: 'dearer-than-a-list',
+    place: { file: 'filter.ts', symbol: 'shape' },
+  },
+
+  // Wrong answers to a peer: 08.5 to 08.7.
+  {
+    name: 'sends-what-is-in-the-filter',
+    misconception: 'The filter lists what the peer wishes to have.',
+    edits: inPull(CLOSED, 'if (!has(filter, id) || links.length > 99) return false;'),
+    killedBy: '08.5',
+    diagnosis: 'sends-what-the-peer-has',
+  },
+  {
+    name: 'sends-the-whole-log',
+    misconception: 'The peer can leave out what it has already.',
+    edits: inPull(CLOSED, 'if (has(filter, id) && links.length > 99) return false;'),
+    killedBy: '08.5',
+    diagnosis: 'sends-what-the-peer-has',
+  },
+  {
+    name: 'sorts-by-id',
+    misconception: 'The order of an answer has no meaning.',
+    edits: inPull(
+      'return log.filter(({ id, links }) => {',
+      'return [...log].sort((left, right) => (left.id < right.id ? -1 : 1)).filter(({ id, links }) => {',
+    ),
+    killedBy: '08.5',
+    diagnosis: 'effect-before-cause',
+  },
+  {
+    name: 'newest-first',
+    misconception: 'The newest entries are the most important ones.',
+    edits: inPull('return log.filter(', 'return log.toReversed().filter('),
+    killedBy: '08.5',
+    diagnosis: 'effect-before-cause',
+  },
+  {
+    name: 'believes-each-yes',
+    misconception: 'Each entry is in the filter or not, whatever the others are.',
+    edits: inPull(' && !links.some((link) => missing.has(link))', ''),
+    killedBy: '08.6',
+    diagnosis: 'leaves-a-hole',
+  },
+  {
+    name: 'looks-one-link-back',
+    misconception: 'An entry is missing if the filter does not have one of its links.',
+    edits: inPull('missing.has(link)', '!has(filter, link)'),
+    killedBy: '08.6',
+    diagnosis: 'leaves-a-hole',
+  },
+  {
+    name: 'looks-at-the-first-link',
+    misconception: 'An entry rests on the one before it, and on nothing else.',
+    edits: inPull('!links.some((link) => missing.has(link))', "!missing.has(links[0] ?? '')"),
+    killedBy: '08.6',
+    diagnosis: 'leaves-a-hole',
+  },
+  {
+    name: 'walks-every-way',
+    misconception: 'Recursion needs no memory.',
+    edits: inPull(
+      'const missing = new Set<string>();\n  return log.filter(({ id, links }) => {',
+      'const entries = new Map(log.map((entry) => [entry.id, entry]));\n  const isMissing = (id: string): boolean =>\n    !has(filter, id) || (entries.get(id)?.links ?? []).some(isMissing);\n  return log.filter(({ id }) => {',
+    ).concat(
+      inPull(CLOSED, 'return isMissing(id);'),
+      inPull('    missing.add(id);\n    return true;\n', ''),
+    ),
+    killedBy: '08.6',
+    diagnosis: 'looks-again-and-again',
+  },
+  {
+    name: 'one-entry-more',
+    misconception: 'A budget is roughly right.',
+    edits: inPull(
+      'bytes += entry.bytes;\n    return index === 0 || bytes <= bytesMax;',
+      'bytes += entry.bytes;\n    return index === 0 || bytes - entry.bytes < bytesMax;',
+    ),
+    killedBy: '08.7',
+    diagnosis: 'above-the-budget',
+  },
+  {
+    name: 'never-above-the-budget',
+    misconception: 'A limit has no exception.',
+    edits: inPull(SUM, 'return index >= 0 && bytes <= bytesMax;'),
+    killedBy: '08.7',
+    diagnosis: 'sends-nothing',
+  },
+  {
+    name: 'fills-up-with-small-ones',
+    misconception: 'If one entry does not fit, a smaller one may fit.',
+    edits: inPull(
+      SUM,
+      'if (index === 0 || bytes <= bytesMax) return true;\n    bytes -= entry.bytes;\n    return false;',
+    ),
+    killedBy: '08.7',
+    diagnosis: 'leaves-a-gap',
+  },
+
+  // Wrong answers to the questions: 08.9 and 08.10.
+  {
+    name: 'filter-for-every-difference',
+    misconception: 'If fingerprints differ, a filter is needed.',
+    edits: inAnswers(' && higher(held, claimed).length === 0', ''),
+    killedBy: '08.9',
+    diagnosis: 'trace-nothing',
+  },
+  {
+    name: 'counters-say-all',
+    misconception: 'If all counters are equal, both have the same entries.',
+    edits: inAnswers("isHidden ? 'filter' : 'nothing'", "isHidden ? 'nothing' : 'nothing'"),
+    killedBy: '08.9',
+    diagnosis: 'trace-filter',
+  },
+  {
+    name: 'any-missing-entry',
+    misconception: 'An entry that is not in the log never comes.',
+    edits: inAnswers('if (isHidden(first) && !isHidden(second))', 'if (!isHidden(first))'),
+    killedBy: '08.10',
+    diagnosis: 'witness-too-weak',
+  },
+  {
+    name: 'asks-for-an-entry-that-it-has',
+    misconception: 'An entry hides itself.',
+    edits: inAnswers(
+      'return { has: [one, other], lacks };',
+      'return { has: [one, lacks], lacks };',
+    ),
+    killedBy: '08.10',
+    diagnosis: 'witness-no-log',
+  },
+];

@@ -1,7 +1,390 @@
 /** Mutants of lab 10: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
-import { answers } from './answers.ts';
-import { bytes } from './bytes.ts';
-import { store } from './store.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
-export const mutants: readonly Mutant[] = [...bytes, ...store, ...answers];
+const inBytes = inFile('bytes.ts');
+const inStore = inFile('store.ts');
+const inAnswers = inFile('answers.ts');
+
+/** An edit of the four steps in which the solution saves. */
+const saving = (...lines: readonly string[]): readonly Edit[] =>
+  inStore(
+    `disk.write('new', seal(text));
+  disk.sync('new');
+  disk.rename('new', 'state');
+  disk.syncFolder();`,
+    lines.join('\n  '),
+  );
+
+/** A store that writes over these files in turn. Each has a number, and `isNewer` compares it with `found[0]`. */
+const inTurn = (isNewer: string, names: readonly string[] = ['even', 'odd']): readonly Edit[] => [
+  ...inStore(
+    'export const save',
+    `const NAMES = ${JSON.stringify(names)};
+
+const newest = (disk: Disk): readonly string[] => {
+  let found = ['0'];
+  for (const name of NAMES) {
+    const bytes = disk.read(name);
+    const [number = '0', text = ''] = (bytes && unseal(bytes))?.split(/ (.*)/s) ?? [];
+    if (${isNewer}) found = [number, text];
+  }
+  return found;
+};
+
+export const save`,
+  ),
+  ...saving(
+    'const number = Number(newest(disk)[0]) + 1;',
+    'const name = NAMES[number % NAMES.length]!;',
+    'disk.write(name, seal(`${number} ${text}`));',
+    'disk.sync(name);',
+    'disk.syncFolder();',
+  ),
+  ...inStore(
+    "const bytes = disk.read('state');\n  return bytes && unseal(bytes);",
+    'return newest(disk)[1];',
+  ),
+];
+
+const CHECKED = 'return hash(text) === all.slice(0, HASH) ? text : undefined;';
+
+/** Eight digits, also for an empty text. */
+const SUM =
+  "const sumOf = (text: string): string =>\n  String(new TextEncoder().encode(text).reduce((sum, byte) => sum + byte, 1)).padStart(HASH, '0');";
+
+const [WRITE, SYNC, RENAME, FOLDER] = [
+  "disk.write('new', seal(text));",
+  "disk.sync('new');",
+  "disk.rename('new', 'state');",
+  'disk.syncFolder();',
+] as const;
+
+export const mutants: readonly Mutant[] = [
+  // Wrong bytes: 10.1, 10.2 and 10.6.
+  {
+    name: 'counts-letters',
+    misconception: 'A letter is a byte.',
+    edits: inBytes('new TextDecoder().decode(bytes)', 'String.fromCharCode(...bytes)'),
+    killedBy: '10.1',
+    diagnosis: 'loses-the-text',
+  },
+  {
+    name: 'trims-the-text',
+    misconception: 'Spaces at the end mean nothing.',
+    edits: inBytes('\\n${text}`', '\\n${text.trim()}`'),
+    killedBy: '10.1',
+    diagnosis: 'loses-the-text',
+  },
+  {
+    name: 'loads-what-is-there',
+    misconception: 'A part of a state is better than none.',
+    edits: inBytes(CHECKED, 'return text;'),
+    killedBy: '10.2',
+    diagnosis: 'believes-cut',
+  },
+  {
+    name: 'length-is-enough',
+    misconception: 'The length fits, so the content is right.',
+    edits: inBytes(
+      CHECKED,
+      'return start > 0 && text.length === Number(all.slice(HASH, start)) ? text : undefined;',
+    ),
+    killedBy: '10.2',
+    diagnosis: 'believes-zeros',
+  },
+  {
+    name: 'hashes-the-length',
+    misconception: 'The hash covers the header.',
+    edits: [
+      ...inBytes('`${hash(text)}', '`${hash(String(text.length))}'),
+      ...inBytes(
+        CHECKED,
+        'return hash(String(text.length)) === all.slice(0, HASH) ? text : undefined;',
+      ),
+    ],
+    killedBy: '10.2',
+    diagnosis: 'believes-zeros',
+  },
+  {
+    name: 'adds-up-the-bytes',
+    misconception: 'If a byte changes, the sum of all bytes changes.',
+    edits: [
+      ...inBytes('const HASH = 64;', `const HASH = 8;\n\n${SUM}`),
+      ...inBytes('`${hash(text)}', '`${sumOf(text)}'),
+      ...inBytes(CHECKED, CHECKED.replace('hash(', 'sumOf(')),
+    ],
+    killedBy: '10.2',
+    diagnosis: 'believes-torn',
+  },
+  {
+    name: 'throws-on-damage',
+    misconception: 'Damage is an error, and errors are thrown.',
+    edits: inBytes(
+      CHECKED,
+      "if (hash(text) === all.slice(0, HASH)) return text;\n  throw new Error('damaged');",
+    ),
+    killedBy: '10.2',
+    diagnosis: 'throws-on-damage',
+  },
+  {
+    name: 'reads-to-the-end',
+    misconception: 'A file ends where my text ends.',
+    edits: inBytes('start + Number(all.slice(HASH, start))', 'all.length'),
+    killedBy: '10.6',
+    diagnosis: 'next-save-is-lost',
+  },
+
+  // Wrong orders of write, sync and rename: 10.3 to 10.6.
+  {
+    name: 'never-syncs',
+    misconception: 'rename is atomic, so nothing else is needed.',
+    edits: saving(WRITE, RENAME),
+    killedBy: '10.3',
+    diagnosis: 'name-not-synced',
+  },
+  {
+    name: 'syncs-the-file-only',
+    misconception: 'I have synced the file, so its name is there too.',
+    edits: saving(WRITE, SYNC, RENAME),
+    killedBy: '10.3',
+    diagnosis: 'name-not-synced',
+  },
+  {
+    name: 'syncs-the-folder-only',
+    misconception: 'The file is in the folder, so a sync of the folder covers it.',
+    edits: saving(WRITE, RENAME, FOLDER),
+    killedBy: '10.3',
+    diagnosis: 'content-not-synced',
+  },
+  {
+    name: 'syncs-the-folder-first',
+    misconception: 'First everything is synced, and then the file gets its name.',
+    edits: saving(WRITE, SYNC, FOLDER, RENAME),
+    killedBy: '10.3',
+    diagnosis: 'name-not-synced',
+  },
+  {
+    name: 'syncs-the-folder-once',
+    misconception: 'The disk knows the name state already.',
+    edits: [
+      ...saving(WRITE, SYNC, RENAME, `if (isNew) ${FOLDER}`, 'isNew = false;'),
+      ...inStore('export const save', 'let isNew = true;\n\nexport const save'),
+    ],
+    killedBy: '10.3',
+    diagnosis: 'name-not-synced',
+  },
+  {
+    name: 'saves-later',
+    misconception: 'Whatever writes to a disk is async.',
+    edits: [
+      ...saving(WRITE, SYNC, 'await Promise.resolve();', RENAME, FOLDER),
+      ...inStore('= (disk: Disk, text: string): void =>', '= async (disk: Disk, text: string) =>'),
+    ],
+    killedBy: '10.3',
+    diagnosis: 'saves-later',
+  },
+  {
+    name: 'compares-numbers-as-texts',
+    misconception: 'The larger number is the larger text.',
+    edits: inTurn('number > found[0]!'),
+    killedBy: '10.3',
+    diagnosis: 'saves-nothing',
+  },
+  {
+    name: 'writes-over-the-state',
+    misconception: 'If I sync at once, I can write over the old state.',
+    edits: saving("disk.write('state', seal(text));", "disk.sync('state');", FOLDER),
+    killedBy: '10.4',
+    diagnosis: 'half-written',
+  },
+  {
+    name: 'syncs-after-the-rename',
+    misconception: 'A sync counts wherever it stands.',
+    edits: saving(WRITE, RENAME, "disk.sync('state');", FOLDER),
+    killedBy: '10.4',
+    diagnosis: 'half-written',
+  },
+  {
+    name: 'moves-the-old-state-away',
+    misconception: 'The old state is kept, so nothing can be lost.',
+    edits: saving(
+      WRITE,
+      SYNC,
+      "if (disk.read('state')) disk.rename('state', 'old');",
+      RENAME,
+      FOLDER,
+    ),
+    killedBy: '10.4',
+    diagnosis: 'no-name',
+  },
+  {
+    name: 'hash-in-a-second-file',
+    misconception: 'Two files that are renamed together are there together.',
+    edits: [
+      ...saving(
+        WRITE,
+        SYNC,
+        "disk.write('new.sum', seal(String(text.length)));",
+        "disk.sync('new.sum');",
+        RENAME,
+        "disk.rename('new.sum', 'sum');",
+        FOLDER,
+      ),
+      ...inStore(
+        'return bytes && unseal(bytes);',
+        "const text = bytes && unseal(bytes);\n  const sum = disk.read('sum');\n  return sum && unseal(sum) === String(text?.length) ? text : undefined;",
+      ),
+    ],
+    killedBy: '10.4',
+    diagnosis: 'no-name',
+  },
+  {
+    name: 'forgets-errors',
+    misconception: 'A save that fails must not disturb the node.',
+    edits: saving('try {', WRITE, SYNC, RENAME, FOLDER, '} catch {}'),
+    killedBy: '10.5',
+    diagnosis: 'returns-after-a-refusal',
+  },
+  {
+    name: 'syncs-again',
+    misconception: 'If a sync fails, I try it again until it works.',
+    edits: saving(WRITE, `try { ${SYNC} } catch { ${SYNC} }`, RENAME, FOLDER),
+    killedBy: '10.5',
+    diagnosis: 'returns-after-a-refusal',
+  },
+  {
+    name: 'saves-only-changes',
+    misconception: 'If load finds this state already, there is nothing to save.',
+    edits: saving('if (load(disk) === text) return;', WRITE, SYNC, RENAME, FOLDER),
+    killedBy: '10.5',
+    diagnosis: 'second-try-saves-nothing',
+  },
+  {
+    name: 'trusts-the-newest-file',
+    misconception: 'The state that load finds is on the disk, so I can write over the other one.',
+    edits: inTurn('Number(number) > Number(found[0])'),
+    killedBy: '10.5',
+    diagnosis: 'second-try-loses-both',
+  },
+  {
+    name: 'forgets-kills',
+    misconception: 'If no call has failed, everything that load finds is on the disk.',
+    edits: [
+      ...inTurn('Number(number) > Number(found[0])', ['one', 'two', 'three']),
+      ...inStore('disk.write(name,', 'try {\n  disk.write(name,'),
+      ...inStore(
+        FOLDER,
+        `${FOLDER}\n  } catch (error) {\n    disk.write(name, new Uint8Array(1));\n    throw error;\n  }`,
+      ),
+    ],
+    killedBy: '10.6',
+    diagnosis: 'next-save-loses-both',
+  },
+  {
+    name: 'three-files-in-turn',
+    misconception: 'With a third file, a save that fails can never touch the durable state.',
+    edits: inTurn('Number(number) > Number(found[0])', ['one', 'two', 'three']),
+    killedBy: '10.5',
+    diagnosis: 'second-try-loses-both',
+  },
+  {
+    name: 'number-outside-the-hash',
+    misconception: 'Only the state needs a hash. A number is too short to be damaged.',
+    edits: [
+      ...inTurn('text !== undefined && Number(number) > Number(found[0])'),
+      ...inStore(
+        "const [number = '0', text = ''] = (bytes && unseal(bytes))?.split(/ (.*)/s) ?? [];",
+        'const number = new TextDecoder().decode(bytes?.slice(0, 8));\n    const text = bytes && unseal(bytes.slice(8));',
+      ),
+      ...inStore(
+        'seal(`${number} ${text}`)',
+        "Buffer.concat([Buffer.from(String(number).padStart(8, '0')), seal(text)])",
+      ),
+    ],
+    killedBy: '10.4',
+    diagnosis: 'wrong-state',
+  },
+  {
+    name: 'copies-the-old-state',
+    misconception: 'With a copy of the old state, I can write over the file.',
+    edits: [
+      ...saving(
+        "const old = disk.read('state');",
+        "if (old) disk.write('copy', old);",
+        "if (old) disk.sync('copy');",
+        FOLDER,
+        "disk.write('state', seal(text));",
+        "disk.sync('state');",
+        FOLDER,
+      ),
+      ...inStore(
+        'return bytes && unseal(bytes);',
+        "const copy = disk.read('copy');\n  return (bytes && unseal(bytes)) ?? (copy && unseal(copy));",
+      ),
+    ],
+    killedBy: '10.5',
+    diagnosis: 'second-try-loses-both',
+  },
+  {
+    name: 'goes-back-one-more',
+    misconception:
+      'A file new is left, so the last save has failed. I go back to the generation before.',
+    edits: [
+      ...saving(
+        "if (disk.read('new') && disk.read('previous')) disk.rename('previous', 'state');",
+        WRITE,
+        SYNC,
+        "if (disk.read('state')) disk.rename('state', 'previous');",
+        RENAME,
+        FOLDER,
+      ),
+      ...inStore(
+        "const bytes = disk.read('state');",
+        "const bytes = disk.read('state') ?? disk.read('previous');",
+      ),
+    ],
+    killedBy: '10.6',
+    diagnosis: 'next-save-loses-both',
+  },
+  {
+    name: 'loads-the-new-file-first',
+    misconception: 'If the file new is whole, it is the newest state.',
+    edits: inStore(
+      'return bytes && unseal(bytes);',
+      "const newer = disk.read('new');\n  return (newer && unseal(newer)) ?? (bytes && unseal(bytes));",
+    ),
+    killedBy: '10.6',
+    diagnosis: 'next-save-loses-both',
+  },
+
+  // Wrong answers: 10.7 and 10.8.
+  {
+    name: 'rename-is-durable',
+    misconception: 'rename is atomic, so the new name is on the disk.',
+    edits: inAnswers('if (!isRenamed || !isNamed)', 'if (!isRenamed)'),
+    killedBy: '10.7',
+    diagnosis: 'trace-forgets',
+  },
+  {
+    name: 'old-is-always-possible',
+    misconception: 'After a power cut, the old state can always come back.',
+    edits: inAnswers('if (!isRenamed || !isNamed) contents', 'contents'),
+    killedBy: '10.7',
+    diagnosis: 'trace-invents',
+  },
+  {
+    name: 'syncs-in-time',
+    misconception: 'A sync of the content is enough, in any program.',
+    edits: inAnswers('damaged: [`write ${file}`,', 'damaged: [`write ${file}`, `sync ${file}`,'),
+    killedBy: '10.8',
+    diagnosis: 'explain-damaged',
+  },
+  {
+    name: 'forgets-the-end',
+    misconception: 'A program that loses the state must have no sync.',
+    edits: inAnswers('`rename ${file} state`, ...syncs(damaged.last)', '`rename ${file} state`'),
+    killedBy: '10.8',
+    diagnosis: 'explain-not-durable',
+  },
+];

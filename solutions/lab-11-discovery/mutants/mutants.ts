@@ -1,6 +1,278 @@
 /** Mutants of lab 11: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
-import { answers } from './answers.ts';
-import { tables } from './tables.ts';
+import type { Edit } from '#labs/harness/grading/subject.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
-export const mutants: readonly Mutant[] = [...tables, ...answers];
+const inTable = inFile('table.ts');
+const inAnswers = inFile('answers.ts');
+
+/** Another rule of `places`, before the one of the solution. */
+const rule = (text: string): readonly Edit[] =>
+  inTable('  if (known.length < 2) return [...known, fresh];\n', `  ${text}\n`);
+const IN_PLACES = { file: 'table.ts', symbol: 'places' };
+const IN_TAKE = { file: 'table.ts', symbol: 'take' };
+const GOODBYE = '[...others, ...known.filter((claim) => claim.address !== address)]';
+
+export const mutants: readonly Mutant[] = [
+  // Wrong tables: 11.1 to 11.8.
+  {
+    name: 'last-moment-counts',
+    misconception: 'A claim that lasts until 11 000 ms still counts at 11 000 ms.',
+    edits: inTable('now < untilMs', 'now <= untilMs'),
+    killedBy: '11.1',
+    diagnosis: 'believed-too-long',
+  },
+  {
+    name: 'one-line-a-packet',
+    misconception: 'A list of packets is a list of peers.',
+    edits: inTable(
+      'known.map((claim) => (claim.address === address ? fresh : claim))',
+      '[...known, fresh]',
+    ),
+    killedBy: '11.2',
+    diagnosis: 'address-twice',
+  },
+  {
+    name: 'ends-when-it-said-first',
+    misconception: 'A peer has a TTL, and it begins when the peer comes.',
+    edits: inTable('known.map((claim) => (claim.address === address ? fresh : claim))', 'known'),
+    killedBy: '11.2',
+    diagnosis: 'keeps-its-first-end',
+  },
+  {
+    name: 'waits-for-a-second-packet',
+    misconception: 'places is about second addresses, so the first one needs no place.',
+    edits: rule('if (known.length === 0) return [];'),
+    killedBy: '11.2',
+    diagnosis: 'not-listed',
+    place: IN_PLACES,
+  },
+  {
+    name: 'pushes-into-the-table',
+    misconception: 'The table is mine, so I can change it.',
+    edits: inTable(
+      'return [...others, ...kept];',
+      'const own = table as Claim[];\n  own.splice(0, own.length, ...others, ...kept);\n  return own;',
+    ),
+    killedBy: '11.2',
+    diagnosis: 'changes-the-old-table',
+  },
+  {
+    name: 'peers-end-by-silence',
+    misconception: 'A peer that has gone sends nothing more, and that is enough.',
+    edits: inTable(GOODBYE, 'claims'),
+    killedBy: '11.3',
+    diagnosis: 'goodbye-ignored',
+  },
+  {
+    name: 'goodbye-by-the-name',
+    misconception: 'The DID in a packet is its sender.',
+    edits: inTable(GOODBYE, 'others'),
+    killedBy: '11.3',
+    diagnosis: 'goodbye-ends-another-address',
+  },
+  {
+    name: 'goodbye-by-the-host',
+    misconception: 'A peer that leaves an address leaves the whole computer.',
+    edits: inTable(
+      GOODBYE,
+      '[...others, ...known.filter((claim) => hostOf(claim.address) !== hostOf(address))]',
+    ),
+    killedBy: '11.3',
+    diagnosis: 'goodbye-ends-another-address',
+  },
+  {
+    name: 'all-times-alike',
+    misconception: 'All times have one unit.',
+    edits: inTable(
+      'Math.min(ttlSeconds, DAY_SECONDS) * 1_000',
+      'Math.min(ttlSeconds, DAY_SECONDS)',
+    ),
+    killedBy: '11.4',
+    diagnosis: 'ttl-in-milliseconds',
+  },
+  {
+    name: 'believes-136-years',
+    misconception: 'Nobody would claim a time that makes no sense.',
+    edits: inTable('Math.min(ttlSeconds, DAY_SECONDS)', 'ttlSeconds'),
+    killedBy: '11.4',
+    diagnosis: 'longer-than-a-day',
+  },
+  {
+    name: 'longest-claim-counts',
+    misconception: 'An announcement can only prolong a claim.',
+    edits: inTable(
+      '(claim.address === address ? fresh : claim)',
+      '(claim.address === address && claim.untilMs < fresh.untilMs ? fresh : claim)',
+    ),
+    killedBy: '11.4',
+    diagnosis: 'other-end',
+  },
+  {
+    name: 'a-local-network-is-small',
+    misconception: 'There are never many nodes on a local network.',
+    edits: inTable('  if (known.length === 0 && peers.size >= PEERS_MAX) return claims;\n', ''),
+    killedBy: '11.5',
+    diagnosis: 'no-bound',
+  },
+  {
+    name: 'new-is-better-than-old',
+    misconception: 'If the table is full, the oldest peer has to go.',
+    edits: inTable(
+      'peers.size >= PEERS_MAX) return claims;',
+      'peers.size >= PEERS_MAX) others.shift();',
+    ),
+    killedBy: '11.5',
+    diagnosis: 'pushed-out',
+  },
+  {
+    name: 'full-is-full',
+    misconception: 'A full table takes nothing more, whoever sends it.',
+    edits: inTable('known.length === 0 && peers.size', 'peers.size + known.length'),
+    killedBy: '11.5',
+    diagnosis: 'full-for-everybody',
+  },
+  {
+    name: 'counts-lines',
+    misconception: 'A line of the table is a peer.',
+    edits: inTable('peers.size >= PEERS_MAX', 'others.length >= PEERS_MAX'),
+    killedBy: '11.5',
+    diagnosis: 'places-left-free',
+  },
+  {
+    name: 'somebody-cleans-up',
+    misconception: 'Claims that are over have been removed before take is called.',
+    edits: inTable('const claims = current(table, now);', 'const claims = table;'),
+    killedBy: '11.6',
+    diagnosis: 'refused-by-ghosts',
+  },
+  {
+    name: 'refuses-and-forgets-to-clean',
+    misconception: 'If a packet is refused, the table stays exactly as it was.',
+    edits: inTable(
+      'peers.size >= PEERS_MAX) return claims;',
+      'peers.size >= PEERS_MAX) return table;',
+    ),
+    killedBy: '11.6',
+    diagnosis: 'returns-ghosts',
+  },
+  {
+    name: 'newest-wins',
+    misconception: 'A peer has one address, and the newest packet has it.',
+    edits: rule('if (known.length < 9) return [fresh];'),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'first-stays',
+    misconception: 'The first address is the true one, until it is over.',
+    edits: rule('if (known.length < 9) return known.length > 0 ? known : [fresh];'),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'four-oldest',
+    misconception: 'Nobody needs more than four addresses, so a liar cannot fill four places.',
+    edits: rule('if (known.length < 9) return [...known, fresh].slice(0, 4);'),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'four-newest',
+    misconception: 'A liar has one address, so four places are enough for both.',
+    edits: rule('if (known.length < 9) return [...known, fresh].slice(-4);'),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'oldest-and-newest',
+    misconception: 'A liar can have only one of the two: the oldest address or the newest one.',
+    edits: rule('if (known.length < 9) return [...known.slice(0, 1), fresh];'),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'shortest-claims',
+    misconception: 'Liars claim long times, so the claims that end first are true.',
+    edits: rule(
+      'if (known.length < 9) return [...known, fresh].sort((one, other) => one.untilMs - other.untilMs).slice(0, 2);',
+    ),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'keeps-all-addresses',
+    misconception: 'The more addresses a node tries, the better.',
+    edits: rule('if (known.length < 9) return [...known, fresh];'),
+    killedBy: '11.7',
+    diagnosis: 'keeps-everything',
+    place: IN_PLACES,
+  },
+  {
+    name: 'she-is-still-there',
+    misconception: 'Each announcement shows that ann is alive, so her old address lasts longer.',
+    edits: rule(
+      'if (known.length > 0) return known.map((claim) => ({ ...claim, untilMs: fresh.untilMs }));\n  if (known.length === 0) return [fresh];',
+    ),
+    killedBy: '11.7',
+    diagnosis: 'not-found-after-a-move',
+    place: IN_PLACES,
+  },
+  {
+    name: 'one-peer-an-address',
+    misconception: 'An address belongs to one peer, so the newest one takes it over.',
+    edits: inTable(
+      '(claim) => claim.did !== did);',
+      '(claim) => claim.did !== did && (claim.address !== address || ttlSeconds === 0));',
+    ),
+    killedBy: '11.8',
+    diagnosis: 'loses-another-peer',
+    place: IN_TAKE,
+  },
+  {
+    name: 'goodbye-by-the-address',
+    misconception: 'An address belongs to one peer, so a goodbye needs no name.',
+    edits: inTable(GOODBYE, 'claims.filter((claim) => claim.address !== address)'),
+    killedBy: '11.8',
+    diagnosis: 'goodbye-ends-a-neighbour',
+    place: IN_TAKE,
+  },
+
+  // Wrong answers: 11.9 and 11.10.
+  {
+    name: 'trusts-each-goodbye',
+    misconception: 'If a packet says goodbye for ann, ann has sent it.',
+    edits: inAnswers('if (addresses[did] === address) leaves', 'leaves'),
+    killedBy: '11.9',
+    diagnosis: 'trace-stranger',
+  },
+  {
+    name: 'adds-up-the-seconds',
+    misconception: 'A second announcement adds its seconds to the first.',
+    edits: inAnswers(
+      'leaves[did] = second + ttlSeconds;',
+      'leaves[did] = ttlSeconds && (leaves[did] ?? second) + ttlSeconds;',
+    ),
+    killedBy: '11.9',
+    diagnosis: 'trace-repeated',
+  },
+  {
+    name: 'speaks-once',
+    misconception: 'A claim lasts for 120 s, so one false claim hides ann for 120 s.',
+    edits: inAnswers('[0, 1, 2, 3, 4]', '[0]'),
+    killedBy: '11.10',
+    diagnosis: 'witness-of-another-harm',
+  },
+  {
+    name: 'speaks-every-half-minute',
+    misconception: 'It is enough to speak more often than ann.',
+    edits: inAnswers('firstSecond + count * everySeconds + 1', 'firstSecond + count * 30 + 1'),
+    killedBy: '11.10',
+    diagnosis: 'witness-of-another-harm',
+  },
+];

@@ -1,8 +1,286 @@
 /** Mutants of lab 13: what people write who have misunderstood something, as edits of the solution. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
-import { answers } from './answers.ts';
-import { designs } from './designs.ts';
-import { groups } from './groups.ts';
-import { levels } from './levels.ts';
+import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
-export const mutants: readonly Mutant[] = [...groups, ...levels, ...designs, ...answers];
+const inOverlay = inFile('overlay.ts');
+const inAnswers = inFile('answers.ts');
+
+/** The loop of `groups`, and its one line. */
+export const GROUPS_LOOP = `for (let start = 0; start < members.length; start += size) {
+    all.push(members.slice(start, start + size));
+  }`;
+/** The choice of `ambassadors`. */
+const CHOICE = 'group.toSorted((one, other) => rank(one) - rank(other)).slice(0, count)';
+/** When `levels` goes on, and what it adds. */
+const MORE = 'all.at(-1)!.length > 1';
+const NEXT_LEVEL = 'all.length === 2 ? [members] : groups(members, size)';
+
+const DESIGN = '{ size: 100, ambassadors: 5 }';
+
+export const mutants: readonly Mutant[] = [
+  // Wrong groups and ambassadors: 13.1, 13.2 and 13.7.
+  {
+    name: 'the-rest-is-left-out',
+    misconception: 'The members fill all groups.',
+    edits: inOverlay('start < members.length', 'start + size <= members.length'),
+    killedBy: '13.1',
+    diagnosis: 'in-no-group',
+  },
+  {
+    name: 'groups-share-a-member',
+    misconception: 'News goes from one group to the next only if they have a member in common.',
+    edits: inOverlay('start + size)', 'start + size + 1)'),
+    killedBy: '13.1',
+    diagnosis: 'in-two-groups',
+  },
+  {
+    name: 'members-are-0-1-2',
+    misconception: 'The number of an agent is its place in the list.',
+    edits: inOverlay('members.slice', 'members.map((_, place) => place).slice'),
+    killedBy: '13.1',
+    diagnosis: 'stranger-in-a-group',
+  },
+  {
+    name: 'as-many-groups-as-the-size',
+    misconception: 'The size says how many groups there are.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `const step = Math.ceil(members.length / size);
+  for (let start = 0; start < members.length; start += step) {
+    all.push(members.slice(start, start + step));
+  }`,
+    ),
+    killedBy: '13.1',
+    diagnosis: 'group-too-large',
+  },
+  {
+    name: 'the-first-ones-speak',
+    misconception: 'Any members will do.',
+    edits: inOverlay(CHOICE, 'group.slice(0, count)'),
+    killedBy: '13.2',
+    diagnosis: 'known-before-the-seed',
+  },
+  {
+    name: 'a-rank-has-one-agent',
+    misconception: 'No two agents have the same rank.',
+    edits: inOverlay(
+      CHOICE,
+      `[...new Map(group.map((agent) => [rank(agent), agent]))]
+    .sort(([one], [other]) => one - other)
+    .slice(0, count)
+    .map(([, agent]) => agent)`,
+    ),
+    killedBy: '13.2',
+    diagnosis: 'wrong-number-of-ambassadors',
+  },
+  {
+    name: 'each-throws-a-die',
+    misconception: 'If each member is chosen with the right chance, the number is right too.',
+    edits: inOverlay(
+      CHOICE,
+      'group.filter((agent) => rank(agent) / 2 ** 32 < count / group.length)',
+    ),
+    killedBy: '13.2',
+    diagnosis: 'wrong-number-of-ambassadors',
+  },
+  {
+    name: 'drawn-again',
+    misconception: 'Each ambassador is drawn from all members.',
+    edits: inOverlay(
+      CHOICE,
+      'group.slice(0, count).map((agent) => group[rank(agent) % group.length]!)',
+    ),
+    killedBy: '13.2',
+    diagnosis: 'ambassador-twice',
+  },
+  {
+    name: 'sorts-in-place',
+    misconception: 'sort makes a new list.',
+    edits: inOverlay(
+      CHOICE,
+      '(group as number[]).sort((one, other) => rank(one) - rank(other)).slice(0, count)',
+    ),
+    killedBy: '13.2',
+    diagnosis: 'changes-the-group',
+  },
+  {
+    name: 'each-group-searches-the-list',
+    misconception: 'A million is only a large thousand.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `for (let start = 0; start < members.length; start += size) {
+    all.push(members.filter((_, place) => start <= place && place < start + size));
+  }`,
+    ),
+    killedBy: '13.7',
+    diagnosis: 'work-grows-too-fast',
+  },
+  {
+    name: 'the-rest-is-copied',
+    misconception: 'To cut a piece off a list costs as much as the piece.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `let rest = members;
+  while (rest.length > 0) {
+    all.push(rest.slice(0, size));
+    rest = rest.slice(size);
+  }`,
+    ),
+    killedBy: '13.7',
+    diagnosis: 'work-grows-too-fast',
+  },
+  {
+    name: 'pieces-are-spliced-off',
+    misconception: 'splice takes a piece away, and the others stay where they are.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `const rest = members.slice();
+  while (rest.length > 0) {
+    all.push(rest.splice(0, size));
+  }`,
+    ),
+    killedBy: '13.7',
+    diagnosis: 'work-grows-too-fast',
+  },
+  {
+    name: 'each-member-is-searched',
+    misconception: 'indexOf costs nothing.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `for (const agent of members) {
+    const group = Math.floor(members.indexOf(agent) / size);
+    all[group] = [...(all[group] ?? []), agent];
+  }`,
+    ),
+    killedBy: '13.7',
+    diagnosis: 'work-grows-too-fast',
+  },
+
+  // Wrong levels: 13.3 and 13.4.
+  {
+    name: 'ambassadors-leave-home',
+    misconception: 'An agent that speaks one level up does not listen below.',
+    edits: inOverlay(
+      '  }\n  return all;\n};\n\n/** A group is a site.',
+      `  }
+  const away = new Set(all[1]?.flat());
+  return [all[0]!.map((group) => group.filter((agent) => !away.has(agent))), ...all.slice(1)];
+};
+
+/** A group is a site.`,
+    ),
+    killedBy: '13.3',
+    diagnosis: 'missing-in-the-lowest-level',
+  },
+  {
+    name: 'as-many-levels-as-it-takes',
+    misconception: 'Another level costs nothing.',
+    edits: inOverlay(NEXT_LEVEL, 'groups(members, size)'),
+    killedBy: '13.3',
+    diagnosis: 'too-many-levels',
+  },
+  {
+    name: 'everybody-goes-up',
+    misconception: 'A higher level has everybody, in larger groups.',
+    edits: inOverlay('flatMap((group) => ambassadors(group, count, rank))', 'flat()'),
+    killedBy: '13.3',
+    diagnosis: 'not-the-ambassadors',
+  },
+  {
+    name: 'always-from-the-lowest-level',
+    misconception: 'An ambassador speaks in all levels above.',
+    edits: inOverlay('all.at(-1)!.flatMap', 'all[0]!.flatMap'),
+    killedBy: '13.3',
+    diagnosis: 'not-the-ambassadors',
+  },
+  {
+    name: 'several-groups-at-the-top',
+    misconception: 'The groups of the highest level are connected by themselves.',
+    edits: [
+      ...inOverlay(MORE, `${MORE} && all.length < 3`),
+      ...inOverlay(NEXT_LEVEL, 'groups(members, size)'),
+    ],
+    killedBy: '13.4',
+    diagnosis: 'never-hears-it',
+  },
+  {
+    name: 'ambassadors-among-themselves',
+    misconception: 'The ambassadors of a group are a group one level up.',
+    edits: [
+      ...inOverlay(MORE, `${MORE} && all.length < 2`),
+      ...inOverlay(NEXT_LEVEL, 'groups(members, count)'),
+    ],
+    killedBy: '13.4',
+    diagnosis: 'never-hears-it',
+  },
+
+  // Designs that cost too much: 13.5 and 13.6.
+  {
+    name: 'one-ambassador',
+    misconception: 'Nine of ten agents are not silent, so one ambassador is enough.',
+    edits: inOverlay(DESIGN, '{ size: 100, ambassadors: 1 }'),
+    killedBy: '13.5',
+    diagnosis: 'cut-off-by-silence',
+  },
+  {
+    name: 'one-and-a-deputy',
+    misconception: 'A deputy makes a group safe.',
+    edits: inOverlay(DESIGN, '{ size: 100, ambassadors: 2 }'),
+    killedBy: '13.5',
+    diagnosis: 'cut-off-by-silence',
+  },
+  {
+    name: 'large-groups',
+    misconception: 'Larger groups need fewer ambassadors, so less news leaves a site.',
+    edits: inOverlay(DESIGN, '{ size: 1_000, ambassadors: 5 }'),
+    killedBy: '13.6',
+    diagnosis: 'groups-across-sites',
+  },
+  {
+    name: 'nearly-a-site',
+    misconception: 'A group that is smaller than a site lies inside one.',
+    edits: inOverlay(DESIGN, '{ size: 80, ambassadors: 5 }'),
+    killedBy: '13.6',
+    diagnosis: 'groups-across-sites',
+  },
+  {
+    name: 'half-of-them-speak',
+    misconception: 'The more ambassadors, the better.',
+    edits: inOverlay(DESIGN, '{ size: 100, ambassadors: 50 }'),
+    killedBy: '13.6',
+    diagnosis: 'too-many-ambassadors',
+  },
+  {
+    name: 'any-hundred-will-do',
+    misconception: 'It does not matter who is in a group with whom.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `const count = Math.ceil(members.length / size);
+  for (let first = 0; first < count; first++) {
+    all.push([]);
+  }
+  const lists = all as number[][];
+  for (const [place, agent] of members.entries()) lists[place % count]!.push(agent);`,
+    ),
+    killedBy: '13.6',
+    diagnosis: 'groups-of-strangers',
+  },
+
+  // Wrong answers: 13.8.
+  {
+    name: 'half-silent-is-silent',
+    misconception: 'A group needs all its ambassadors.',
+    edits: inAnswers('ambassadors[letter].every', 'ambassadors[letter].some'),
+    killedBy: '13.8',
+    diagnosis: 'trace-first',
+  },
+  {
+    name: 'silence-goes-one-way',
+    misconception: 'A silent ambassador keeps news out, but not in.',
+    edits: inAnswers(
+      'islands.includes(start) ? LETTERS.filter((letter) => letter !== start) : islands',
+      'islands.filter((letter) => letter !== start)',
+    ),
+    killedBy: '13.8',
+    diagnosis: 'trace-second',
+  },
+];

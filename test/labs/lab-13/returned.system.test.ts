@@ -3,9 +3,10 @@ import { expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import type { Check } from '#labs/checkpoint.ts';
 import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
+import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { GROUPS_LOOP, inOverlay } from '#solutions/lab-13-hierarchical-swarm/mutants/edits.ts';
+import { GROUPS_LOOP } from '#solutions/lab-13-hierarchical-swarm/mutants/mutants.ts';
 import * as solution from '#solutions/lab-13-hierarchical-swarm/overlay.ts';
 
 const lab = findLab('13')!;
@@ -65,7 +66,7 @@ it.each(Object.entries(LOOKING))('finds fault with strange results of %s', (name
 });
 
 const firstFailure = async (groups: string) => {
-  const edits = inOverlay(GROUPS_LOOP, groups);
+  const edits = inFile('overlay.ts')(GROUPS_LOOP, groups);
   const target = { lab, subject: 'mutant', folder: solutionOf(lab), edits };
   const [result] = await gradeSeeds(target, { checks, seeds: ['1'], untilFirst: false });
   return result!.checks.find(({ verdict }) => verdict !== 'pass');

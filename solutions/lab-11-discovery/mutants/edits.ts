@@ -1,8 +1,0 @@
-/** Edits of the solution, by file. */
-import type { Edit } from '#labs/harness/grading/subject.ts';
-
-const inFile =
-  (file: string) =>
-  (find: string, replace: string): readonly Edit[] => [{ file, find, replace }];
-
-export const [inTable, inAnswers] = [inFile('table.ts'), inFile('answers.ts')] as const;
