@@ -9,6 +9,7 @@ import type { Finding, TraceLine } from '#checkpoint';
 import type { About } from '#reference/picture/recording.ts';
 import { whyMissing } from './absence.ts';
 import { hasCome } from './arrival.ts';
+import { judgeWaiting } from './holdings.ts';
 import { reachable } from './links.ts';
 import { judgeEvent } from './moments.ts';
 import { createPast, remember, type Past } from './past.ts';
@@ -17,7 +18,6 @@ import { withPrints } from './prints.ts';
 import { endOf } from './recording.ts';
 import { saying, type Entry, type Event, type Play, type Run } from './run.ts';
 import { TRACE_MAX, chainTo, concerns, entriesOf, traceOf } from './trace.ts';
-import { judgeWaiting } from './waiting.ts';
 import { linesOf } from './words.ts';
 
 /** What is asked of a run beyond the laws that hold at every moment. */

@@ -1,13 +1,14 @@
 /** 04.7: one person with many keys. The learner decides whom the limiter forgets. */
+import { Buffer } from 'node:buffer';
 import { check, type Check, type Finding } from '#checkpoint';
 import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
+import { heldBytes } from '#labs/harness/checks/memory.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
 import { FLOOD_MS, floodText, judgeFlood, NEWCOMERS, playFlood } from './flood.ts';
 import type { Flood, Heard } from './flood.ts';
 import { friendsText, judgeFriends, playFriends, type Friends } from './friends.ts';
-import { keptAfter } from './memory.ts';
 import { judgeRing, playRing, ringText, type Ring } from './ring.ts';
 import { createOf, type Answers } from './story.ts';
 
@@ -20,6 +21,32 @@ interface Memory {
 }
 
 type Crowd = Memory | Ring | Friends | Flood;
+
+/** Names so long that the memory of each key is seen among everything else. */
+const NAME_LENGTH = 1_000;
+
+/**
+ * Counts the names that a limiter keeps after so many keys have sent one message each, to the nearest thousand.
+ * The memory is measured, because what a limiter reports of itself proves nothing.
+ */
+const keptAfter = (
+  create: CreateLimiter,
+  peersMax: number,
+  keys: number,
+  trust: TrustClass,
+): number => {
+  const isHeard = create(peersMax);
+  const before = heldBytes();
+  for (let key = 0; key < keys; key++) {
+    // A string of its own: one that is put together would share its memory with the others.
+    const name = Buffer.from(String(key).padStart(NAME_LENGTH, 'k')).toString('latin1');
+    isHeard(0, name, trust);
+  }
+  const kept = Math.round((heldBytes() - before) / NAME_LENGTH / 1_000) * 1_000;
+  // The limiter is still in use, so its memory is.
+  isHeard(0, 'ann', trust);
+  return Math.min(keys, Math.max(0, kept));
+};
 
 const memoryText = ({ peersMax, keys, trust }: Memory): string =>
   `memory for ${peersMax} peers; ${keys} ${trust} peers send one message each`;

@@ -1,21 +1,63 @@
 /** 08.5 and 08.6: the entries that an answer must have, and their order. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
+import type { Entry } from '#given/lab-08-pull-protocol';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { functionsOf } from '../parts.ts';
 import { short, thousands } from './ids.ts';
 import {
-  askedWith,
-  drawChain,
-  drawJoint,
-  drawLadder,
-  drawLog,
-  hasDeepHole,
-  hiddenIn,
-  missingIn,
-  type Asked,
-  type Item,
+askedWith,
+drawChain,
+drawJoint,
+drawLadder,
+drawLog,
+entriesIn,
+filterIn,
+hasDeepHole,
+hiddenIn,
+missingIn,
+type Asked,
+type Item
 } from './logs.ts';
-import { LOOKS_MAX, observe, type Seen } from './looking.ts';
+
+interface Seen {
+  /** Ids. */
+  readonly sent: readonly string[];
+  /** It was stopped, because it looked at links too often. */
+  readonly isEndless: boolean;
+}
+
+/** Many times what a slow way through the longest log takes. */
+const LOOKS_MAX = 300_000;
+const ENDLESS = new Error('unseen looks at links too often');
+
+/** A log that cannot be changed, and that counts the looks at its links. */
+const watched = (log: readonly Entry[]): readonly Entry[] => {
+  let looks = 0;
+  const entries = log.map(({ id, links, bytes }): Entry => {
+    return {
+      id,
+      bytes,
+      get links() {
+        looks += 1;
+        if (looks > LOOKS_MAX) throw ENDLESS;
+        return links;
+      },
+    };
+  });
+  return Object.freeze(entries);
+};
+
+/** Calls `unseen`, and stops it if it looks at the same entries without end. */
+const observe = (parts: Parts, asked: Asked): Seen => {
+  try {
+    const entries = functionsOf(parts).unseen(watched(entriesIn(asked)), filterIn(asked));
+    return { sent: entries.map(({ id }) => id), isEndless: false };
+  } catch (error) {
+    if (error !== ENDLESS) throw error;
+    return { sent: [], isEndless: true };
+  }
+};
 
 const askedText = ({ items }: Asked): string => {
   const held = items.filter(({ isHeld }) => isHeld).length;
