@@ -1,9 +1,9 @@
 /** The checkpoint of lab 06, signed record: names that are keys, records that are signed, and a Hello. */
 import { withHints, type Checkpoint } from '#checkpoint';
-import { blankCheck } from './checks/blanks.ts';
+import { weakKeyCheck } from './checks/weak-keys.ts';
 import { didChecks } from './checks/dids.ts';
 import { explainCheck } from './checks/explain.ts';
-import { helloCheck } from './checks/greeting.ts';
+import { helloCheck } from './checks/hello.ts';
 import { recordChecks } from './checks/records.ts';
 import { signatureCheck } from './checks/signatures.ts';
 import { traceCheck } from './checks/trace.ts';
@@ -17,7 +17,7 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     ...didChecks,
     signatureCheck,
-    blankCheck,
+    weakKeyCheck,
     ...recordChecks,
     helloCheck,
     traceCheck,

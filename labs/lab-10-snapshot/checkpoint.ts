@@ -1,6 +1,6 @@
 /** The checkpoint of lab 10, snapshot: bytes that show damage, and saves that survive a power cut. */
 import { withHints, type Checkpoint } from '#checkpoint';
-import { againCheck } from './checks/again.ts';
+import { restartCheck } from './checks/restarts.ts';
 import { byteChecks } from './checks/bytes.ts';
 import { explainCheck } from './checks/explain.ts';
 import { refusalCheck } from './checks/refusals.ts';
@@ -16,7 +16,7 @@ export const checkpoint: Checkpoint = {
     ...byteChecks,
     ...saveChecks,
     refusalCheck,
-    againCheck,
+    restartCheck,
     traceCheck,
     explainCheck,
   ]),

@@ -9,14 +9,14 @@ const isVote: Returns = (value) =>
 const isVotes: Returns = (value) => Array.isArray(value) && value.every(isVote);
 
 /** What an agent does with its memory. */
-export interface Mind {
+export interface AgentRules {
   readonly votesMin: (members: number) => number;
   readonly vouch: (memory: Memory) => StateId | undefined;
   readonly accepts: (memory: Memory, votesMin: number) => StateId | undefined;
   readonly tells: (memory: Memory, self: AgentNumber) => readonly Vote[];
 }
 
-interface Functions extends Mind {
+interface Functions extends AgentRules {
   readonly convinces: (state: StateId, votes: readonly Vote[], members: number) => boolean;
   readonly committee: (agents: number, liarsMax: number) => number;
 }

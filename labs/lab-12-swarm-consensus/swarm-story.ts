@@ -8,7 +8,7 @@ import { committeeOf } from '#reference/swarm/sizing/committee.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { SwarmStory } from '../harness/graft/story.ts';
 import { costOf, costText, playSwarm, type Setting } from './checks/swarm.ts';
-import { functionsOf, type Mind } from './parts.ts';
+import { functionsOf, type AgentRules } from './parts.ts';
 
 const SIZES = [10, 100, 1_000] as const;
 /** More than three times as many as 1 000 agents need. */
@@ -30,8 +30,8 @@ interface Played {
   readonly isDecided: boolean;
 }
 
-const play = (mind: Mind, setting: Setting): Played => {
-  const run = playSwarm(setting, mind);
+const play = (rules: AgentRules, setting: Setting): Played => {
+  const run = playSwarm(setting, rules);
   const accepted = [...run.accepted.values()];
   const deciding = accepted.reduce((sum, each) => sum + each, 0);
   const words = (): string => {
@@ -49,14 +49,14 @@ const play = (mind: Mind, setting: Setting): Played => {
 
 export const swarmStory: SwarmStory = {
   async tell(parts, say) {
-    const { committee, ...mind } = functionsOf(parts);
+    const { committee, ...rules } = functionsOf(parts);
     for (const agents of SIZES) {
       const { faultsMax } = quorumOf(agents);
       for (const liars of [faultsMax, faultsMax + 1]) {
         for (const lie of ['silent', 'equivocate'] as const) {
           const isTooMany = liars > faultsMax;
           const roundsMax = isTooMany ? ROUNDS_FOR_NOTHING : ROUNDS_MAX;
-          const { text, isSafe, isDecided } = play(mind, { agents, liars, lie, seed: SEED, roundsMax });
+          const { text, isSafe, isDecided } = play(rules, { agents, liars, lie, seed: SEED, roundsMax });
           say(isTooMany ? `${text} (one liar too many)` : text);
           if (isTooMany) continue;
           if (!isSafe) throw new Fault('usage', 'your agents accept two states of one version');
@@ -69,7 +69,7 @@ export const swarmStory: SwarmStory = {
     const setting = { agents, liars: SILENT, lie: 'silent', seed: SEED, roundsMax: ROUNDS_MAX } as const;
     const drawn = committeeOf(agents, voters, { seed: SEED, epoch: 0 });
     for (const [who, members] of [['everybody votes', undefined], [`${voters} vote for all`, drawn]] as const) {
-      const run = playSwarm({ ...setting, ...(members && { committee: members }) }, mind);
+      const run = playSwarm({ ...setting, ...(members && { committee: members }) }, rules);
       say(`${agents} agents, ${SILENT} are silent, ${who}: ${costText(costOf(run, agents))}`);
       if (!run.isLive) throw new Fault('usage', UNDECIDED);
     }

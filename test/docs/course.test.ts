@@ -20,7 +20,7 @@ import type { Verb } from '#labs/checkpoint.ts';
 import { FORMATS } from '#labs/harness/class/formats/formats.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
 import { readStep, type Name, type Step } from '#labs/harness/gossip-world/step.ts';
-import { linesOf } from '#labs/harness/gossip-world/words.ts';
+import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { play } from '#labs/harness/gossip-world/world.ts';
 import { textOf } from '#test/support/text.ts';
 import { MANUAL_PAGES } from './pages.ts';

@@ -1,15 +1,15 @@
 /**
- * What never happened: why an entry did not reach a node that could have had it. Read off what was said,
- * heard and counted, from the entry backwards; each reason has a name of its own, because each is the work
- * of another function.
+ * What never happened: why an entry did not reach a node that could have had it. The search goes backwards
+ * from the entry, through what was sent, received and logged. Each reason has its own diagnosis, because each leads
+ * to another function.
  */
 import type { Diagnosed } from './diagnosis.ts';
 import { arrivalsAt, hasCome, whyNotOnArrival, type Why } from './arrival.ts';
-import { saying, type Entry, type Run } from './run.ts';
-import { listText } from './words.ts';
+import { sendOf, type Entry, type WorldRun } from './run.ts';
+import { listText } from './describe-event.ts';
 
-/** Why a node did not get by name what something that it heard rests on. */
-const whyNotByName = (run: Run, node: string, entry: Entry): Why => {
+/** Why a node did not get by request an entry that a received one depends on. */
+const whyNotByName = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written, end } = run;
   const asked = events.flatMap((event, index) => {
     const isRequest = event.on === 'say' && event.node === node && event.said.type === 'request';
@@ -34,14 +34,14 @@ const whyNotByName = (run: Run, node: string, entry: Entry): Why => {
             because: `another peer left ${node}, and after that ${node} asked nobody for it`,
           };
     }
-    const hasRung = events.some(
+    const hasFired = events.some(
       (event, index) =>
         index > asked.at(-1)!.index &&
         event.on === 'timer' &&
         event.node === node &&
         event.timer === 'ask',
     );
-    return hasRung
+    return hasFired
       ? {
           diagnosis: 'rings-without-asking',
           because: `the question for it was lost; the timer \`ask\` ran out at ${node}, and nobody was asked again`,
@@ -73,8 +73,8 @@ const whyNotByName = (run: Run, node: string, entry: Entry): Why => {
   };
 };
 
-/** Who had an entry, stayed linked with a node, and told it nothing after a third one had left. */
-const whyNotTold = ({ events, names }: Run, node: string, entry: Entry): Why => {
+/** Finds a peer that had the entry and stayed linked with the node, but did not send it after a third one had left. */
+const whyNotSent = ({ events, names }: WorldRun, node: string, entry: Entry): Why => {
   const forgetful = names.find((name) => {
     const since = events.findIndex(
       (event) => event.on === 'store' && event.node === name && event.entry === entry,
@@ -84,10 +84,10 @@ const whyNotTold = ({ events, names }: Run, node: string, entry: Entry): Why => 
     );
     const isPart = ([verb, ...pair]: string[]) => verb === 'part' && pair.includes(name);
     const isLinked = !steps.some((step) => isPart(step) && step.includes(node));
-    const isTold = events.some(
+    const isSent = events.some(
       (event) => event.on === 'say' && event.node === name && event.said.entries.includes(entry),
     );
-    return since >= 0 && name !== node && isLinked && !isTold && steps.some(isPart);
+    return since >= 0 && name !== node && isLinked && !isSent && steps.some(isPart);
   });
   return forgetful === undefined
     ? undefined
@@ -97,8 +97,8 @@ const whyNotTold = ({ events, names }: Run, node: string, entry: Entry): Why => 
       };
 };
 
-/** Why no digest, question and answer brought it. */
-const whyNotByPull = (run: Run, node: string, entry: Entry): Why => {
+/** Why no pull brought it. */
+const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written } = run;
   const { author, sequence } = written[entry]!;
   const covers = (range: string): boolean => {
@@ -107,12 +107,12 @@ const whyNotByPull = (run: Run, node: string, entry: Entry): Why => {
   };
   const claimed = events.findLastIndex((event) => {
     if (event.on !== 'hear' || event.node !== node) return false;
-    const { type, clock } = saying(events, event).said;
+    const { type, clock } = sendOf(events, event).said;
     return type === 'digest' && (clock?.[author] ?? 0) >= sequence;
   });
   if (claimed < 0) {
     return (
-      whyNotTold(run, node, entry) ?? {
+      whyNotSent(run, node, entry) ?? {
         diagnosis: 'never-compares-notes',
         because: `nobody told ${node} in a digest what they hold; what a push lost stays lost`,
       }
@@ -178,7 +178,7 @@ const whyNotByPull = (run: Run, node: string, entry: Entry): Why => {
   const wasHeld = events
     .slice(0, last.index)
     .some((event) => event.on === 'deliver' && event.node === node && event.entry === first);
-  // The same nonce once more is the old question, sent by whoever got the answer.
+  // The same nonce once more is the old request, repeated by the node that got the response.
   const isNew = asked.filter(({ nonce }) => nonce === last.nonce).length === 1;
   if (wasHeld && isNew) {
     return {
@@ -193,7 +193,7 @@ const whyNotByPull = (run: Run, node: string, entry: Entry): Why => {
 };
 
 /** Why an entry did not come to a node that everybody could reach in the end. */
-export const whyMissing = (run: Run, node: string, entry: Entry): Diagnosed => {
+export const whyMissing = (run: WorldRun, node: string, entry: Entry): Diagnosed => {
   const why =
     whyNotOnArrival(run, node, entry) ??
     whyNotByName(run, node, entry) ??

@@ -1,10 +1,10 @@
 /** What came to a node, and why an entry that came is not held there. */
 import type { Diagnosed } from './diagnosis.ts';
 import { nonceText } from './trace.ts';
-import { saying, type Entry, type Event, type Run } from './run.ts';
+import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 
 export type Why = Pick<Diagnosed, 'diagnosis' | 'because'> | undefined;
-type Say = Extract<Event, { on: 'say' }>;
+type SendEvent = Extract<Event, { on: 'say' }>;
 
 /** An entry comes to a node: written there, or in a message. */
 interface Arrival {
@@ -12,13 +12,13 @@ interface Arrival {
   readonly index: number;
   /** Everything that came together. */
   readonly entries: readonly Entry[];
-  readonly say?: Say;
-  /** What the node counted about it: `record_duplicate`. */
+  readonly send?: SendEvent;
+  /** What the node logged about it: `record_duplicate`. */
   readonly notes: readonly string[];
 }
 
-/** What a node counts between an event and the next thing that it is given. */
-const notesAfter = ({ events }: Run, node: string, index: number): readonly string[] => {
+/** What a node logs between an event and its next input. */
+const notesAfter = ({ events }: WorldRun, node: string, index: number): readonly string[] => {
   const notes: string[] = [];
   for (const event of events.slice(index + 1)) {
     if (event.on === 'hear' || event.on === 'timer' || event.on === 'step') break;
@@ -27,25 +27,25 @@ const notesAfter = ({ events }: Run, node: string, index: number): readonly stri
   return notes;
 };
 
-export const arrivalsAt = (run: Run, node: string): readonly Arrival[] =>
+export const arrivalsAt = (run: WorldRun, node: string): readonly Arrival[] =>
   run.events.flatMap((event, index): readonly Arrival[] => {
     if (!('node' in event) || event.node !== node) return [];
     if (event.on === 'write') {
       return [{ index, entries: [event.entry], notes: notesAfter(run, node, index) }];
     }
     if (event.on !== 'hear') return [];
-    const say = saying(run.events, event);
-    if (say.said.entries.length === 0) return [];
-    return [{ index, say, entries: say.said.entries, notes: notesAfter(run, node, index) }];
+    const send = sendOf(run.events, event);
+    if (send.said.entries.length === 0) return [];
+    return [{ index, send, entries: send.said.entries, notes: notesAfter(run, node, index) }];
   });
 
 /** Whether an entry was written at a node, or arrived there whole. */
-export const hasCome = (run: Run, node: string, entry: Entry): boolean =>
+export const hasCome = (run: WorldRun, node: string, entry: Entry): boolean =>
   arrivalsAt(run, node).some(({ entries }) => entries.includes(entry));
 
 /** Why the answer to a pull, which alone brought an entry, changed nothing. */
-const whyNotPulled = ({ events }: Run, node: string, { index, say, notes }: Arrival): Why => {
-  const { node: peer, said } = say!;
+const whyNotPulled = ({ events }: WorldRun, node: string, { index, send, notes }: Arrival): Why => {
+  const { node: peer, said } = send!;
   const asked = events.flatMap((event) => {
     const isPull = event.on === 'say' && event.node === node && event.said.type === 'pull-request';
     return isPull && event.to === peer ? [event.said.nonce] : [];
@@ -58,7 +58,7 @@ const whyNotPulled = ({ events }: Run, node: string, { index, say, notes }: Arri
   }
   const isLaterPiece = events.some((event, at) => {
     if (at >= index || event.on !== 'hear' || event.node !== node) return false;
-    const earlier = saying(events, event).said;
+    const earlier = sendOf(events, event).said;
     return earlier.nonce === said.nonce && earlier.done === false;
   });
   if (isLaterPiece) {
@@ -80,7 +80,7 @@ const whyNotPulled = ({ events }: Run, node: string, { index, say, notes }: Arri
 };
 
 /** Why an entry that waited for another is gone from the waiting room. */
-const whyNotWaiting = (run: Run, node: string, { index }: Arrival): Why => {
+const whyNotWaiting = (run: WorldRun, node: string, { index }: Arrival): Why => {
   const rooms = run.events.flatMap((event, at) =>
     at > index && event.on === 'state' && event.node === node
       ? [{ at, waiting: event.state.waiting }]
@@ -99,9 +99,9 @@ const whyNotWaiting = (run: Run, node: string, { index }: Arrival): Why => {
       at > index &&
       event.on === 'hear' &&
       event.node === node &&
-      saying(run.events, event).said.type === 'response' &&
+      sendOf(run.events, event).said.type === 'response' &&
       // Only what somebody lacks is a reason to give up.
-      saying(run.events, event).said.ids.length > 0,
+      sendOf(run.events, event).said.ids.length > 0,
   );
   return isAnswered
     ? {
@@ -112,7 +112,7 @@ const whyNotWaiting = (run: Run, node: string, { index }: Arrival): Why => {
 };
 
 /** Why a node does not hold what it wrote, or was sent. */
-export const whyNotOnArrival = (run: Run, node: string, entry: Entry): Why => {
+export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why => {
   const arrivals = arrivalsAt(run, node);
   const last = arrivals.findLast(({ entries }) => entries.includes(entry));
   if (!last) return undefined;
@@ -134,12 +134,12 @@ export const whyNotOnArrival = (run: Run, node: string, entry: Entry): Why => {
       because: `it did arrive and still waits, although nothing that it names is missing any more`,
     };
   }
-  const { say, entries, notes } = last;
+  const { send, entries, notes } = last;
   const refusals = notes.filter((note) => note.startsWith('record_'));
   if (refusals.length >= entries.length) {
     return {
       diagnosis: 'refuses-what-is-genuine',
-      because: `${say ? `${say.node} sent it` : `${node} wrote it`}, and ${node} called it ${refusals[0]}`,
+      because: `${send ? `${send.node} sent it` : `${node} wrote it`}, and ${node} called it ${refusals[0]}`,
     };
   }
   if (refusals.length > 0) {
@@ -148,7 +148,7 @@ export const whyNotOnArrival = (run: Run, node: string, entry: Entry): Why => {
       because: `it came together with what ${node} refused, and was lost with it`,
     };
   }
-  const ways = arrivals.filter((each) => each.entries.includes(entry)).map((each) => each.say);
+  const ways = arrivals.filter((each) => each.entries.includes(entry)).map((each) => each.send);
   if (ways.every((way) => way?.said.type === 'pull-response')) return whyNotPulled(run, node, last);
   const asked = run.events.some(
     (event) =>
@@ -160,7 +160,7 @@ export const whyNotOnArrival = (run: Run, node: string, entry: Entry): Why => {
   return (
     gone ?? {
       diagnosis: 'dropped-on-arrival',
-      because: say
+      because: send
         ? `it did arrive, and was neither taken nor kept until it could be`
         : `${node} wrote it, and neither took nor kept it`,
     }

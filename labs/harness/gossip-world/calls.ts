@@ -81,12 +81,12 @@ const NOTHING = { count: 0, has: () => false, clock: () => new Map() } as unknow
 
 export const watchCalls = (create: () => Gossip, notes: Notes): Gossip => {
   const { named } = notes;
-  const hear = (values: readonly unknown[]): string => {
+  const onPrint = (values: readonly unknown[]): string => {
     const line = named(textOf(values, Number.POSITIVE_INFINITY));
     const text = line.length <= ONE_LINE_MAX ? line : named(textOf(values, ONE_LINE_MAX));
     return notes.printed(text);
   };
-  const gossip = whileHearing<Gossip | undefined>(hear, create);
+  const gossip = whileHearing<Gossip | undefined>(onPrint, create);
   if (gossip?.knowledge === undefined) {
     const what = gossip === undefined ? 'nothing' : 'a gossip without `knowledge`';
     notes.unusable('create', `${what}; it must return what \`Gossip\` lists`);
@@ -112,7 +112,7 @@ export const watchCalls = (create: () => Gossip, notes: Notes): Gossip => {
 
   const watched = (call: (typeof CALLS)[number]) =>
     ((...given: never[]) =>
-      whileHearing(hear, () => {
+      whileHearing(onPrint, () => {
         const act = gossip?.[call] as unknown as (...given: never[]) => unknown;
         if (typeof act === 'function') return usable(call, act.apply(gossip, given));
         notes.unusable('create', `a gossip without the function \`${call}\``);

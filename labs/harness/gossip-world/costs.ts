@@ -1,5 +1,5 @@
 /** What it took a world to agree: for comparison, and not for judgement. */
-import type { Run } from './run.ts';
+import type { WorldRun } from './run.ts';
 
 export interface Costs {
   readonly messages: number;
@@ -9,14 +9,14 @@ export interface Costs {
   readonly seconds: number;
 }
 
-export const costsOf = ({ events }: Run): Costs => {
+export const costsOf = ({ events }: WorldRun): Costs => {
   const sent = new Set<string>();
   let messages = 0;
   let copies = 0;
   for (const event of events) {
     if (event.on !== 'say') continue;
     messages += 1;
-    // A question names entries and sends none.
+    // A request names entries and sends none.
     if (event.said.type === 'request') continue;
     for (const entry of event.said.entries) {
       const copy = `${event.to} ${entry}`;
@@ -33,7 +33,7 @@ export const costsOf = ({ events }: Run): Costs => {
 const isWait = (event: object): boolean => 'step' in event && String(event.step).startsWith('wait');
 
 /** The costs of several runs: messages and copies of all, and the longest time. */
-export const sumOf = (runs: readonly Run[]): Costs =>
+export const sumOf = (runs: readonly WorldRun[]): Costs =>
   runs.map(costsOf).reduce(
     (left, right) => ({
       messages: left.messages + right.messages,
@@ -44,7 +44,7 @@ export const sumOf = (runs: readonly Run[]): Costs =>
   );
 
 /** `last 3 schedules, this code: 412 messages, 31 entries sent again, agreed after 9 s` */
-const lineOf = (whose: string, runs: readonly Run[]): string => {
+const lineOf = (whose: string, runs: readonly WorldRun[]): string => {
   const { messages, copies, seconds } = sumOf(runs);
   const again = `${copies} ${copies === 1 ? 'entry' : 'entries'} sent again`;
   const when = seconds < 0.5 ? 'at once' : `after ${Math.round(seconds)} s`;
@@ -52,5 +52,5 @@ const lineOf = (whose: string, runs: readonly Run[]): string => {
 };
 
 /** What the last schedules cost, and what the same ones cost the reference: a line each. */
-export const besideReference = (own: readonly Run[], reference: readonly Run[]): string =>
+export const besideReference = (own: readonly WorldRun[], reference: readonly WorldRun[]): string =>
   `${lineOf('this code', own)}\n${lineOf('reference', reference)}`;

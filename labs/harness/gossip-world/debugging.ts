@@ -6,11 +6,11 @@
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed, type Task } from '../checks/answering.ts';
-import type { Event, Run } from './run.ts';
+import type { Event, WorldRun } from './run.ts';
 import { recordingOf } from './recording.ts';
 import type { Name, Step } from './step.ts';
-import { TRIO, playTrio, type Specimens } from './trio.ts';
-import { clockText, linesOf } from './words.ts';
+import { THREE_NODES, playThreeNodes, type PlantedFaults } from './three-nodes.ts';
+import { clockText, linesOf } from './describe-event.ts';
 
 const CLUSTERS = ['first', 'second'] as const;
 
@@ -21,7 +21,7 @@ interface Case {
 }
 
 interface Debugging extends Task {
-  readonly faults: Specimens;
+  readonly faults: PlantedFaults;
   /** What happens in each cluster. Every fault must show in the events, at every node. */
   readonly steps: readonly Step[];
   /** The same in one sentence. */
@@ -30,12 +30,12 @@ interface Debugging extends Task {
   readonly parts: string;
 }
 
-/** The first cluster has the fault that 5a07bab drew for the same learner. */
+/** The first cluster has the fault that the first release drew for the same learner. */
 const drawCases = (random: Random, faults: readonly string[]): readonly Case[] => {
   const drawn: Case[] = [];
   for (const cluster of CLUSTERS) {
     const others = faults.filter((fault) => drawn.every((each) => each.fault !== fault));
-    drawn.push({ cluster, node: random.pick(TRIO), fault: random.pick(others) });
+    drawn.push({ cluster, node: random.pick(THREE_NODES), fault: random.pick(others) });
   }
   return drawn;
 };
@@ -51,8 +51,8 @@ const nodesOf = (event: Event): readonly string[] => {
 
 /** Makes a check in which the learner finds the node with a fault, and names the fault. */
 export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): Check => {
-  const run = ({ node, fault }: Case): Run =>
-    playTrio(steps, (name) => (name === node ? faults[fault]!.layers : {}));
+  const run = ({ node, fault }: Case): WorldRun =>
+    playThreeNodes(steps, (name) => (name === node ? faults[fault]!.layers : {}));
   const partNames = [...new Set(Object.values(faults).map(({ part }) => part))].join(', ');
   return comparing<Case>({
     ...task,
@@ -75,11 +75,11 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
       const expected = 'what every line of the case agrees with';
       return [
         {
-          isRight: TRIO.some((name) => name === node),
+          isRight: THREE_NODES.some((name) => name === node),
           diagnosis: 'debug-no-node',
           headline: `The answer for the ${planted.cluster} cluster names no node`,
           saw: `node: ${printed(node)}`,
-          expected: `node: ${TRIO.join(' or ')}`,
+          expected: `node: ${THREE_NODES.join(' or ')}`,
           because: 'an answer for a cluster has three fields: node, part and fault',
         },
         {
@@ -111,9 +111,9 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
     },
     question(planted) {
       const { cluster } = planted;
-      const past = run(planted);
-      const begin = past.events.findIndex(({ on }) => on === 'step');
-      const states = TRIO.map((name) => `${name} ${clockText(past.end[name]!.clock)}`);
+      const played = run(planted);
+      const begin = played.events.findIndex(({ on }) => on === 'step');
+      const states = THREE_NODES.map((name) => `${name} ${clockText(played.end[name]!.clock)}`);
       const asks = [
         `ann, ben and cleo are linked. ${story}`,
         `One of the three has a fault: which node, which part (${partNames}), which fault? The faults:`,
@@ -129,14 +129,14 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
         ],
         events: [
           { text: `The ${cluster} cluster of ann, ben and cleo` },
-          ...past.events
+          ...played.events
             .slice(begin)
             .flatMap((event) =>
               linesOf([event]).map((line) => ({ ...line, nodes: nodesOf(event) })),
             ),
         ],
         recording: {
-          ...recordingOf(past),
+          ...recordingOf(played),
           title: `Lab ${task.id.slice(0, 2)}, the ${cluster} cluster`,
         },
       };

@@ -1,4 +1,4 @@
-/** Messages in words and numbers. */
+/** Describes messages for the events of a run, with the names of nodes and entries in place of DIDs and ids. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import { nameOf } from './entries.ts';
@@ -19,8 +19,8 @@ export const piecesOf = (message: TopicMessage, pieceMax: number): readonly Topi
   });
 };
 
-/** A message in words. */
-export const saidIn = (message: TopicMessage, entryOf: (id: unknown) => Entry): Said => {
+/** Returns the content of a message as plain JSON. */
+export const describeMessage = (message: TopicMessage, entryOf: (id: unknown) => Entry): Said => {
   const { type } = message;
   const named = (ids: readonly RecordId[]) => ids.map((id) => entryOf(id));
   const whole = (claims: readonly unknown[]) =>

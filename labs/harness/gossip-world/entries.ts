@@ -64,8 +64,8 @@ export const nameOf = (did: unknown): string => {
 /** Nodes, a liar from outside, and somebody whom nobody lets publish. */
 export type Author = Name | 'mallory' | 'outlaw';
 
-/** What is said of an entry; the rest is filled in. */
-export interface Wish {
+/** The fields of an entry that its author chooses; `write` fills in the rest. */
+export interface EntryDraft {
   readonly sequence: number;
   readonly previous: RecordId | null;
   readonly parents?: readonly RecordId[];
@@ -76,19 +76,19 @@ export interface Wish {
 }
 
 /** Signs an entry. Gossip carries one without lines like any other; a ledger counts nothing in it. */
-export const write = (author: Author, wish: Wish): SignedRecord => {
+export const write = (author: Author, draft: EntryDraft): SignedRecord => {
   const signer = signerOf(author);
   return records.sign(
     {
       kind: 'icn/entry/1',
       network: NETWORK,
-      topic: wish.topic ?? TOPIC,
+      topic: draft.topic ?? TOPIC,
       author: signer.did,
-      sequence: wish.sequence,
-      previous: wish.previous,
-      parents: [...(wish.parents ?? [])].sort(),
-      timestamp: wish.sequence,
-      body: { accounts: wish.lines ?? [], memo: wish.memo ?? '' },
+      sequence: draft.sequence,
+      previous: draft.previous,
+      parents: [...(draft.parents ?? [])].sort(),
+      timestamp: draft.sequence,
+      body: { accounts: draft.lines ?? [], memo: draft.memo ?? '' },
     },
     signer,
   );

@@ -5,12 +5,12 @@
  */
 import type { Check } from '#checkpoint';
 import { witnessing, type Played, type Task } from '../checks/answering.ts';
-import type { Run } from './run.ts';
+import type { WorldRun } from './run.ts';
 import { keptSchedules, readSchedule } from './schedules.ts';
 import type { Name, Step } from './step.ts';
 import { concerns, traceOf } from './trace.ts';
-import { TRIO, playTrio, type Specimens } from './trio.ts';
-import { linesOf, listText } from './words.ts';
+import { THREE_NODES, playThreeNodes, type PlantedFaults } from './three-nodes.ts';
+import { linesOf, listText } from './describe-event.ts';
 
 interface Asked {
   readonly fault: string;
@@ -18,18 +18,18 @@ interface Asked {
   readonly lacks: Name;
   /** The node that writes nothing. */
   readonly silent: Name;
-  /** As 5a07bab asked: any node may lack an entry, also one with the other fault. */
+  /** As the first release asked: any node may lack an entry, also one with the other fault. */
   readonly isAnyHarm: boolean;
 }
 
 interface Explaining extends Task {
   /** Two faults, each with a schedule that only this one does not stand. */
-  readonly faults: Specimens;
+  readonly faults: PlantedFaults;
   readonly stepsMax: number;
 }
 
 /** What each node lacks in the end. */
-const lackingIn = ({ names, written, end }: Run) =>
+const lackingIn = ({ names, written, end }: WorldRun) =>
   names.flatMap((node) =>
     Object.keys(written)
       .filter((entry) => !end[node]!.held.includes(entry))
@@ -37,7 +37,7 @@ const lackingIn = ({ names, written, end }: Run) =>
   );
 
 /** How entries reached one node: up to the first that came after all, or to the end if it lacks some. */
-const traceAbout = (run: Run, node: string, lacking: readonly string[]) => {
+const traceAbout = (run: WorldRun, node: string, lacking: readonly string[]) => {
   // The steps themselves stand above the trace.
   const begun = run.events.slice(run.events.findIndex(({ on }) => on === 'step'));
   const events = begun.filter(({ on }) => on !== 'step');
@@ -56,7 +56,7 @@ const traceAbout = (run: Run, node: string, lacking: readonly string[]) => {
   return lines.map((line) => (line.bad ? { ...line, mark } : line));
 };
 
-const playedIn = (run: Run, lacks: Name): Played => {
+const playedIn = (run: WorldRun, lacks: Name): Played => {
   const lacking = lackingIn(run);
   const node = lacking[0]?.node ?? lacks;
   const entries = lacking.filter((each) => each.node === node).map(({ entry }) => entry);
@@ -79,17 +79,17 @@ export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => 
     subjects: 'nodes',
     draw: ({ own, isEarlier = false }) =>
       names.map((fault) => {
-        const [lacks, silent] = own.shuffle(TRIO) as [Name, Name];
+        const [lacks, silent] = own.shuffle(THREE_NODES) as [Name, Name];
         return { fault, lacks, silent, isAnyHarm: isEarlier };
       }),
     argumentsOf: ({ fault, lacks, silent }) => [fault, { lacks, silent }],
     nameOf: ({ fault }) => fault,
-    read: ({ fault }, answer) => readSchedule(answer, TRIO, stepsMax, fault),
-    kept: keptSchedules(TRIO),
+    read: ({ fault }, answer) => readSchedule(answer, THREE_NODES, stepsMax, fault),
+    kept: keptSchedules(THREE_NODES),
     faultsOf: ({ fault, isAnyHarm }) => ({ shown: fault, hidden: isAnyHarm ? [] : others(fault) }),
     play: ({ lacks }, steps, fault) =>
       playedIn(
-        playTrio(steps, () => (fault === undefined ? {} : faults[fault]!.layers)),
+        playThreeNodes(steps, () => (fault === undefined ? {} : faults[fault]!.layers)),
         lacks,
       ),
     wish: ({ lacks, silent, isAnyHarm }) =>

@@ -1,11 +1,11 @@
-/** What a node says it holds, held against what was stored and delivered there. */
+/** Compares the state that a node reports with what was stored and delivered there. */
 import type { Diagnosed } from './diagnosis.ts';
-import type { Past } from './past.ts';
-import type { Counters, Entry, Event, Run } from './run.ts';
-import { clockText, listText } from './words.ts';
+import type { NodeHistory } from './history.ts';
+import type { Counters, Entry, Event, WorldRun } from './run.ts';
+import { clockText, listText } from './describe-event.ts';
 
 /** The longest run of numbers from 1 that was delivered, per author. */
-const clockOf = (run: Run, delivered: ReadonlySet<Entry>): { [author: string]: number } => {
+const clockOf = (run: WorldRun, delivered: ReadonlySet<Entry>): { [author: string]: number } => {
   const numbers = new Map<string, Set<number>>();
   for (const entry of delivered) {
     const facts = run.written[entry];
@@ -21,26 +21,26 @@ const clockOf = (run: Run, delivered: ReadonlySet<Entry>): { [author: string]: n
   return clock;
 };
 
-/** Why a node knows what nobody told it. */
+/** Why a node has an entry that nobody sent to it. */
 export const OUTSIDE =
   'nodes share messages and nothing else: a variable outside create is one for all of them';
 
 /** An entry that a node's log has, and that it neither stored nor delivered: by the way in which it came. */
 export const whyUnnoticed = (
-  run: Run,
+  run: WorldRun,
   event: Extract<Event, { on: 'say' | 'state' }>,
   entry: Entry,
-  past: Past,
+  history: NodeHistory,
 ): Diagnosed | undefined => {
   const { node } = event;
-  if (past.delivered.has(entry) || !past.given.has(entry)) return undefined;
+  if (history.delivered.has(entry) || !history.given.has(entry)) return undefined;
   // What its log had when it was asked next.
   const asked = run.events
     .slice(run.events.indexOf(event))
     .find((each) => each.on === 'state' && each.node === node);
   const { held } = asked?.on === 'state' ? asked.state : run.end[node]!;
   if (!held.includes(entry)) return undefined;
-  if (past.foreseen.has(entry)) {
+  if (history.falseDuplicates.has(entry)) {
     return {
       diagnosis: 'took-from-nowhere',
       headline: `The log of ${node} had ${entry} before anybody sent it there`,
@@ -54,10 +54,10 @@ export const whyUnnoticed = (
     expected: `${node} stores ${entry} and delivers it as soon as its log has it`,
     because: 'an entry that only the log has is in no balance, and gone after a restart',
   };
-  const isStored = past.stored.has(entry);
+  const isStored = history.stored.has(entry);
   const saw = `${entry} in the log; ${isStored ? 'stored, not delivered' : 'neither stored nor delivered'}`;
   if (isStored) return { ...common, saw, diagnosis: 'stored-and-not-delivered' };
-  if (past.given.get(entry) === 'pull-response') {
+  if (history.given.get(entry) === 'pull-response') {
     return {
       ...common,
       saw: `${saw}; an answer to a pull brought it`,
@@ -67,27 +67,27 @@ export const whyUnnoticed = (
   return { ...common, saw, diagnosis: 'entered-unnoticed' };
 };
 
-/** A clock may not say more than was delivered. */
+/** A clock may not claim more than was delivered. */
 export const judgeClaim = (
-  run: Run,
+  run: WorldRun,
   event: Extract<Event, { on: 'say' | 'state' }>,
   clock: Counters,
-  past: Past,
+  history: NodeHistory,
   what: string,
 ): Diagnosed | undefined => {
   const { node } = event;
-  const held = clockOf(run, past.delivered);
+  const held = clockOf(run, history.delivered);
   const author = Object.keys(clock).find((name) => clock[name]! > (held[name] ?? 0));
   if (author === undefined) return undefined;
   const first = `${author}#${(held[author] ?? 0) + 1}`;
-  const unnoticed = whyUnnoticed(run, event, first, past);
+  const unnoticed = whyUnnoticed(run, event, first, history);
   if (unnoticed) return unnoticed;
   const common = {
     headline: `${node} claims ${author} ${clock[author]} and does not hold all of it`,
     saw: `${what} ${clockText(clock)}`,
     expected: `${clockText(held)}: that much was delivered at ${node} without a hole`,
   };
-  if (!past.given.has(`${author}#${clock[author]}`)) {
+  if (!history.given.has(`${author}#${clock[author]}`)) {
     return {
       ...common,
       diagnosis: 'believes-digests',
@@ -102,14 +102,14 @@ export const judgeClaim = (
 };
 
 export const judgeState = (
-  run: Run,
+  run: WorldRun,
   event: Extract<Event, { on: 'state' }>,
-  past: Past,
+  history: NodeHistory,
 ): Diagnosed | undefined => {
   const { node, state } = event;
-  const held = clockOf(run, past.delivered);
+  const held = clockOf(run, history.delivered);
   const authors = [...new Set([...Object.keys(held), ...Object.keys(state.clock)])];
-  const over = judgeClaim(run, event, state.clock, past, `the clock of ${node} says`);
+  const over = judgeClaim(run, event, state.clock, history, `the clock of ${node} says`);
   if (over) return over;
   const under = authors.find((author) => (state.clock[author] ?? 0) < (held[author] ?? 0));
   if (under !== undefined) {
@@ -121,7 +121,7 @@ export const judgeState = (
       because: 'what a clock leaves out is sent again and again',
     };
   }
-  const undelivered = [...past.given.keys()].some((entry) => !past.delivered.has(entry));
+  const undelivered = [...history.given.keys()].some((entry) => !history.delivered.has(entry));
   if (state.waiting > 0 && !undelivered) {
     return {
       diagnosis: 'took-from-nowhere',
@@ -131,9 +131,9 @@ export const judgeState = (
       because: OUTSIDE,
     };
   }
-  const unnoticed = state.held.flatMap((entry) => whyUnnoticed(run, event, entry, past) ?? []);
+  const unnoticed = state.held.flatMap((entry) => whyUnnoticed(run, event, entry, history) ?? []);
   if (unnoticed[0]) return unnoticed[0];
-  const delivered = [...past.delivered].sort();
+  const delivered = [...history.delivered].sort();
   if (state.held.join(' ') === delivered.join(' ') && state.count === delivered.length)
     return undefined;
   return {
@@ -146,13 +146,17 @@ export const judgeState = (
 };
 
 /** Finds an entry that waits although it lacks nothing. A node reports only how many wait, so counts are compared. */
-export const judgeWaiting = (run: Run, event: Event, past: Past): Diagnosed | undefined => {
+export const judgeWaiting = (
+  run: WorldRun,
+  event: Event,
+  history: NodeHistory,
+): Diagnosed | undefined => {
   if (event.on !== 'state') return undefined;
-  const came = [...past.given.keys()].filter(
-    (entry) => run.written[entry]?.bad === false && !past.delivered.has(entry),
+  const came = [...history.given.keys()].filter(
+    (entry) => run.written[entry]?.bad === false && !history.delivered.has(entry),
   );
   const ready = came.filter((entry) =>
-    run.written[entry]!.links.every((link) => past.delivered.has(link)),
+    run.written[entry]!.links.every((link) => history.delivered.has(link)),
   );
   const { node, state } = event;
   if (ready.length === 0 || state.waiting <= came.length - ready.length) return undefined;

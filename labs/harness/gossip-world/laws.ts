@@ -1,6 +1,6 @@
 /**
  * The laws of gossip, held against what was observed of a world. They know nothing of how gossip is
- * written: entries, who stored and delivered them when, what was said, and what nodes answer when asked.
+ * written: entries, who stored and delivered them when, what was sent, and the states that nodes report.
  *
  * The first violation in the order of events is reported, because everything after it may follow from
  * it; what never happens is looked for at the end.
@@ -11,20 +11,20 @@ import { whyMissing } from './absence.ts';
 import { hasCome } from './arrival.ts';
 import { judgeWaiting } from './holdings.ts';
 import { reachable } from './links.ts';
-import { judgeEvent } from './moments.ts';
-import { createPast, remember, type Past } from './past.ts';
-import { whyEndless, whyRestless, whyStuck } from './restless.ts';
+import { judgeEvent } from './invariants.ts';
+import { createHistory, updateHistories, type NodeHistory } from './history.ts';
+import { whyEndless, whyNotQuiescent, whyStuck } from './quiescence.ts';
 import { withPrints } from './prints.ts';
 import { endOf } from './recording.ts';
-import { saying, type Entry, type Event, type Play, type Run } from './run.ts';
+import { sendOf, type Entry, type Event, type Play, type WorldRun } from './run.ts';
 import { TRACE_MAX, chainTo, concerns, entriesOf, traceOf } from './trace.ts';
-import { linesOf } from './words.ts';
+import { linesOf } from './describe-event.ts';
 
 /** What is asked of a run beyond the laws that hold at every moment. */
 export interface Demands {
   /** In the end every node holds every entry that is not bad and that somebody holds whom it can reach. */
   readonly everywhere?: boolean;
-  /** In the last wait nobody says anything but a digest. */
+  /** In the last wait nobody sends anything but digests. */
   readonly quiet?: boolean;
   /** At the end of each step, no entry waits that lacks nothing. */
   readonly prompt?: boolean;
@@ -54,20 +54,20 @@ export const judgeRun: typeof findBroken = (play, run, demands) => {
 
 const findBroken = (
   play: Pick<Play, 'names' | 'steps' | 'apart'>,
-  run: Run,
+  run: WorldRun,
   demands: Demands,
 ): Finding | undefined => {
   const input = playText(play);
-  const pasts = new Map<string, Past>();
+  const histories = new Map<string, NodeHistory>();
   for (const name of run.names) {
-    pasts.set(name, createPast());
+    histories.set(name, createHistory());
   }
   for (const event of run.events) {
-    const past = 'node' in event ? pasts.get(event.node) : undefined;
+    const history = 'node' in event ? histories.get(event.node) : undefined;
     const broken =
-      past &&
-      (judgeEvent(run, event, past, demands.waitingMax ?? Infinity) ??
-        (demands.prompt ? judgeWaiting(run, event, past) : undefined));
+      history &&
+      (judgeEvent(run, event, history, demands.waitingMax ?? Infinity) ??
+        (demands.prompt ? judgeWaiting(run, event, history) : undefined));
     if (broken) {
       const node = 'node' in event ? event.node : '';
       const about = aboutOf(run, event, node);
@@ -83,25 +83,25 @@ const findBroken = (
       const isNear = (each: Event): boolean => matters(each) || isCause(each);
       return { ...broken, input, trace: traceOf(run, event, isNear), about };
     }
-    remember(event, run.events, pasts);
+    updateHistories(event, run.events, histories);
   }
   if (run.endless) return { ...whyEndless(run), input, trace: loopOf(run) };
   return judgeEnd(play, run, demands, input);
 };
 
 /** Where a picture of the run marks an event that breaks a law. */
-const aboutOf = ({ events }: Run, event: Event, node: string): About => {
+const aboutOf = ({ events }: WorldRun, event: Event, node: string): About => {
   const [entry] = entriesOf(event);
   return { node, ...(entry !== undefined && { entry }), event: events.indexOf(event) };
 };
 
 /** Entries that an event is about without naming them: what a delivered one rests on, what was asked for. */
-const behind = (run: Run, event: Event): readonly string[] => {
-  if (event.on === 'hear') return saying(run.events, event).said.ids;
+const behind = (run: WorldRun, event: Event): readonly string[] => {
+  if (event.on === 'hear') return sendOf(run.events, event).said.ids;
   return event.on === 'deliver' ? (run.written[event.entry]?.links ?? []) : [];
 };
 
-/** What happens at a node, and what it is told; a digest of nothing says nothing. */
+/** What happens at a node, and what is sent to it, except empty digests. */
 const happensAt =
   (node: string) =>
   (event: Event): boolean =>
@@ -110,52 +110,52 @@ const happensAt =
     !(event.on === 'say' && Object.keys(event.said.clock ?? { any: 1 }).length === 0);
 
 /** What led to an event that no node can live with. */
-const causesOf = (run: Run, bad: Event): readonly TraceLine[] => {
+const causesOf = (run: WorldRun, bad: Event): readonly TraceLine[] => {
   const lines = linesOf(chainTo(run, bad), (event) => event === bad);
   return lines.slice(-TRACE_MAX);
 };
 
-/** How a loop begins: messages of which each calls for the next, or a timer that rings and rings. */
-const loopOf = (run: Run): readonly TraceLine[] => {
+/** How a loop begins: messages of which each calls for the next, or a timer that fires again and again. */
+const loopOf = (run: WorldRun): readonly TraceLine[] => {
   const last = run.events.findLast(({ on }) => on === 'say' || on === 'timer')!;
   const { atMs } = last;
   const chain = chainTo(run, last);
-  const rings = run.events.flatMap((event) =>
+  const timeouts = run.events.flatMap((event) =>
     event.on === 'timer'
       ? [{ atMs: event.atMs, text: `the timer ${event.timer} of ${event.node} runs out` }]
       : [],
   );
   const since = run.events.slice(run.events.indexOf(chain[0]!));
-  // Everything that is said from there on: a message left out would look as if nobody had sent it.
-  const talk = since.filter(({ on }) => on === 'write' || on === 'say');
-  const lines = chain.length < TRACE_MAX ? rings : linesOf(talk.slice(0, TRACE_MAX));
+  // Everything that is sent from there on: a message left out would look as if nobody had sent it.
+  const traffic = since.filter(({ on }) => on === 'write' || on === 'say');
+  const lines = chain.length < TRACE_MAX ? timeouts : linesOf(traffic.slice(0, TRACE_MAX));
   const more = { atMs, text: 'and so on', bad: true, mark: 'no end' };
   return [...lines.slice(0, TRACE_MAX - 1), more];
 };
 
-/** The entry to speak of: the lowest that is missing, or one above it that something which came names. */
-const namedAt = ({ events, written, end }: Run, node: string, lowest: Entry): Entry => {
+/** The entry to report: the lowest that is missing, or one above it that something which came names. */
+const entryToReport = ({ events, written, end }: WorldRun, node: string, lowest: Entry): Entry => {
   const isMissing = (entry: Entry): boolean => end[node]?.held.includes(entry) === false;
   const came = events.flatMap((event) =>
-    event.on === 'hear' && event.node === node ? saying(events, event).said.entries : [],
+    event.on === 'hear' && event.node === node ? sendOf(events, event).said.entries : [],
   );
   const named = came.filter(isMissing).flatMap((entry) => written[entry]?.links ?? []);
-  const isSpokenOf = came.includes(lowest) || named.includes(lowest);
-  return isSpokenOf
+  const isMentioned = came.includes(lowest) || named.includes(lowest);
+  return isMentioned
     ? lowest
     : (named.find((entry) => isMissing(entry) && !came.includes(entry)) ?? lowest);
 };
 
 const judgeEnd = (
   play: Pick<Play, 'names' | 'steps' | 'apart'>,
-  run: Run,
+  run: WorldRun,
   demands: Demands,
   input: string,
 ): Finding | undefined => {
   const good = Object.keys(run.written).filter((entry) => !run.written[entry]!.bad);
   const links = reachable(play);
   const holds = (node: string, entry: string): boolean => run.end[node]!.held.includes(entry);
-  /** Whether one of these nodes has an entry, or should have: its author, or whoever heard a visitor. */
+  /** Whether one of these nodes has an entry, or should have: its author, or a node to which a visitor sent it. */
   const isThere = (nodes: readonly string[], entry: string): boolean => {
     const { author } = run.written[entry]!;
     const isVisitor = !run.names.includes(author);
@@ -176,7 +176,7 @@ const judgeEnd = (
   const first = lacking.find(({ node, missing }) => hasCome(run, node, missing)) ?? lacking[0];
   if (first) {
     const { node } = first;
-    const missing = namedAt(run, node, first.missing);
+    const missing = entryToReport(run, node, first.missing);
     const why = whyMissing(run, node, missing);
     const atMs = endOf(run);
     const came = hasCome(run, node, missing);
@@ -187,7 +187,7 @@ const judgeEnd = (
     );
     const later = good.filter((entry) => run.written[entry]!.links.includes(missing));
     const concerned = concerns(node, [...related, ...later], run);
-    // What came and was not taken was no longer a matter of comparing notes.
+    // What came and was not taken has nothing to do with digests.
     const isAside = (event: Event): boolean =>
       came && event.on === 'say' && event.said.type === 'digest';
     const near = (event: Event): boolean => concerned(event) && !isAside(event);
@@ -197,7 +197,7 @@ const judgeEnd = (
     );
     const matters = (event: Event): boolean =>
       near(event) ||
-      // Where nobody compares notes, the time that passes is what there is to see.
+      // Where nobody sends digests, the time that passes is what there is to see.
       (why.diagnosis === 'never-compares-notes' && event.on === 'step') ||
       (!isSent && event.on !== 'store' && entriesOf(event).includes(missing));
     const about = { node, entry: missing };
@@ -218,10 +218,10 @@ const judgeEnd = (
     const about = { node: stuck };
     return { ...whyStuck(run, stuck), input, trace: traceOf(run, undefined, near, closing), about };
   }
-  const restless = demands.quiet ? whyRestless(run) : undefined;
-  if (!restless) return undefined;
+  const notQuiescent = demands.quiet ? whyNotQuiescent(run) : undefined;
+  if (!notQuiescent) return undefined;
   const last = run.events.findLast((event) => event.on === 'say' && event.said.type !== 'digest')!;
   const trace = linesOf(chainTo(run, last)).slice(-TRACE_MAX);
   const node = 'node' in last ? last.node : '';
-  return { ...restless, input, trace, about: aboutOf(run, last, node) };
+  return { ...notQuiescent, input, trace, about: aboutOf(run, last, node) };
 };

@@ -7,7 +7,7 @@ import { pairsOf } from './draw.ts';
 export const pairName = (left: string, right: string): string => [left, right].sort().join(' ');
 
 /** The pairs that have met at the beginning. */
-export const acquainted = ({
+export const initialLinks = ({
   names,
   apart = [],
 }: Pick<Play, 'names' | 'apart'>): readonly (readonly [Name, Name])[] => {
@@ -20,7 +20,7 @@ export const reachable = (
   play: Pick<Play, 'names' | 'steps' | 'apart'>,
 ): ReadonlyMap<string, ReadonlySet<string>> => {
   const { names, steps } = play;
-  const linked = new Set(acquainted(play).map((pair) => pairName(...pair)));
+  const linked = new Set(initialLinks(play).map((pair) => pairName(...pair)));
   for (const step of steps) {
     const [verb, left = '', right = ''] = step.split(' ');
     if (verb === 'part') linked.delete(pairName(left, right));

@@ -3,7 +3,7 @@
  * goes on to what is due next: a message that comes late, or a timer.
  */
 import type { Member } from './member.ts';
-import type { Letter, Post } from './network.ts';
+import type { InFlightMessage, Network } from './network.ts';
 import type { Timeline } from './timeline.ts';
 
 /** With more messages and timers than this within ten seconds, the members never stop sending. */
@@ -21,10 +21,10 @@ export interface Loop {
 
 export interface LoopOptions {
   readonly timeline: Timeline;
-  readonly post: Pick<Post, 'next' | 'nextLate' | 'takeLate'>;
+  readonly network: Pick<Network, 'next' | 'nextLate' | 'takeLate'>;
   /** Members that run: the timers of a stopped one do not. */
   readonly running: () => readonly Member[];
-  readonly deliver: (letter: Letter) => void;
+  readonly deliver: (inFlight: InFlightMessage) => void;
 }
 
 interface Due {
@@ -32,7 +32,7 @@ interface Due {
   readonly happen: () => void;
 }
 
-export const createLoop = ({ timeline, post, running, deliver }: LoopOptions): Loop => {
+export const createLoop = ({ timeline, network, running, deliver }: LoopOptions): Loop => {
   let acts = { sinceMs: 0, count: 0 };
   let endless = false;
 
@@ -43,8 +43,8 @@ export const createLoop = ({ timeline, post, running, deliver }: LoopOptions): L
   };
 
   const settle = (): boolean => {
-    for (let letter = post.next(); letter; letter = post.next()) {
-      deliver(letter);
+    for (let inFlight = network.next(); inFlight; inFlight = network.next()) {
+      deliver(inFlight);
       countAct();
       if (endless) break;
     }
@@ -53,12 +53,12 @@ export const createLoop = ({ timeline, post, running, deliver }: LoopOptions): L
 
   /** Of what is due at the same time, a message comes before timers, and timers in the order of members. */
   const nextDue = (): Due | undefined => {
-    const letter = post.nextLate();
-    let next: Due | undefined = letter && {
-      atMs: letter.atMs,
+    const inFlight = network.nextLate();
+    let next: Due | undefined = inFlight && {
+      atMs: inFlight.atMs,
       happen() {
-        post.takeLate();
-        deliver(letter);
+        network.takeLate();
+        deliver(inFlight);
       },
     };
     for (const member of running()) {

@@ -2,7 +2,7 @@
  * A member of a world: one gossip core, and what its host does for it.
  *
  * Each function below calls the function of the core that has the same job, and performs the effects that
- * it returns: stores go into a map, messages to the post, timers onto the virtual clock.
+ * it returns: stores go into a map, messages to the network, timers onto the virtual clock.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip, GossipSettings } from '#contracts/gossip.ts';
@@ -17,8 +17,8 @@ import { createRandom } from '#reference/sim/random.ts';
 import { createBooks } from './books.ts';
 import { watchCalls } from './calls.ts';
 import { TOPIC, content, nameOf, records, signerOf } from './entries.ts';
-import type { Post } from './network.ts';
-import type { Register } from './register.ts';
+import type { Network } from './network.ts';
+import type { Registry } from './registry.ts';
 import type { Play, State } from './run.ts';
 import { countersOf } from './describe-message.ts';
 import type { Name } from './step.ts';
@@ -87,15 +87,15 @@ export interface MemberOptions {
   /** What the member takes part in. */
   readonly play: Omit<Play, 'steps'>;
   readonly timeline: Timeline;
-  readonly register: Register;
-  readonly post: Pick<Post, 'send'>;
+  readonly registry: Registry;
+  readonly network: Pick<Network, 'send'>;
   /** Called whenever the core has returned effects: the state may have changed. */
   readonly acted: (member: Member) => void;
 }
 
 export const createMember = (options: MemberOptions): Member => {
-  const { name, layers, play, timeline, register, post, acted } = options;
-  const { entryOf, recordOf } = register;
+  const { name, layers, play, timeline, registry, network, acted } = options;
+  const { entryOf, recordOf } = registry;
   const { did } = signerOf(name);
   const stored = new Map<RecordId, SignedRecord>();
   const delivered: SignedRecord[] = [];
@@ -144,7 +144,7 @@ export const createMember = (options: MemberOptions): Member => {
       }
     }
     if (fresh.length > 0) books?.deliver(timeline.nowMs, fresh);
-    for (const { peer, message } of outgoing) post.send(name, nameOf(peer), message);
+    for (const { peer, message } of outgoing) network.send(name, nameOf(peer), message);
   };
 
   const member: Member = {
@@ -185,10 +185,10 @@ export const createMember = (options: MemberOptions): Member => {
     },
     state() {
       const { knowledge } = gossip;
-      const known = [...register.names]
+      const known = [...registry.names]
         .filter(([id]) => knowledge.has(id))
         .map(([, entry]) => entry);
-      const strange = [...stored.keys()].filter((id) => !register.names.has(id)).map(entryOf);
+      const strange = [...stored.keys()].filter((id) => !registry.names.has(id)).map(entryOf);
       return {
         clock: countersOf(knowledge.clock()),
         count: knowledge.count,
@@ -213,7 +213,7 @@ export const createMember = (options: MemberOptions): Member => {
  * form. Wrong results are replaced, so the world goes on.
  */
 const createCore = (
-  { name, layers, play, timeline, register }: MemberOptions,
+  { name, layers, play, timeline, registry }: MemberOptions,
   read: (id: RecordId) => SignedRecord | undefined,
   starts: number,
 ): Gossip => {
@@ -234,6 +234,6 @@ const createCore = (
       const ofTimer = timer !== undefined && { timer };
       timeline.note({ on: 'unusable', node: name, call, reason, ...ofTimer });
     },
-    named: register.named,
+    named: registry.named,
   });
 };

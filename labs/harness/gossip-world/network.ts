@@ -1,5 +1,5 @@
 /**
- * The post of a world: which nodes are linked, and what becomes of a message between two of them.
+ * The network of a world: which nodes are linked, and what becomes of a message between two of them.
  *
  *   linked    both can send to each other
  *   cut       a link on which every message is lost, and nobody notices
@@ -11,15 +11,15 @@
 import type { TopicMessage } from '#contracts/messages.ts';
 import { pairName } from './links.ts';
 import { whyMalformed } from './malformed.ts';
-import type { Register } from './register.ts';
+import type { Registry } from './registry.ts';
 import type { Fate } from './run.ts';
-import { piecesOf, saidIn } from './describe-message.ts';
+import { piecesOf, describeMessage } from './describe-message.ts';
 import type { Timeline } from './timeline.ts';
 
 const LATE_MS = 500;
 
 /** A message under way. */
-export interface Letter {
+export interface InFlightMessage {
   readonly from: string;
   readonly to: string;
   readonly message: TopicMessage;
@@ -27,11 +27,11 @@ export interface Letter {
   readonly of: number;
 }
 
-export interface LateLetter extends Letter {
+export interface LateMessage extends InFlightMessage {
   readonly atMs: number;
 }
 
-export interface Post {
+export interface Network {
   link(left: string, right: string): void;
   /** The link ends; messages that wait on it are lost. */
   unlink(left: string, right: string): void;
@@ -51,36 +51,36 @@ export interface Post {
   release(): void;
   /** Sends a message. If no frame can carry it, that is noted instead. */
   send(from: string, to: string, message: TopicMessage): void;
-  /** Notes a message that the caller delivers by hand: it arrives, whatever was decided. */
-  byHand(from: string, to: string, message: TopicMessage): Letter;
+  /** Notes a message that the caller delivers itself: it arrives, whatever was decided. */
+  inject(from: string, to: string, message: TopicMessage): InFlightMessage;
   /** Takes out the next message that arrives at once. */
-  next(): Letter | undefined;
+  next(): InFlightMessage | undefined;
   /** The next message that comes late. */
-  nextLate(): LateLetter | undefined;
+  nextLate(): LateMessage | undefined;
   /** Takes out what `nextLate` returns. */
   takeLate(): void;
 }
 
 /** `pieceMax`: an answer to a pull with more entries than this is sent in pieces. */
-export const createPost = (
+export const createNetwork = (
   timeline: Timeline,
-  entryOf: Register['entryOf'],
+  entryOf: Registry['entryOf'],
   pieceMax: number,
-): Post => {
+): Network => {
   const linked = new Set<string>();
   const cuts = new Set<string>();
   /** By direction, `ann ben`: about the next messages. Nothing is decided where a place is empty. */
   const fates = new Map<string, (Fate | undefined)[]>();
   /** What arrives at once. */
-  const queue: Letter[] = [];
+  const queue: InFlightMessage[] = [];
   /** Everything is late by the same time, so the first to be sent is the first to arrive. */
-  const late: LateLetter[] = [];
+  const late: LateMessage[] = [];
   /** What waits, in the order in which it was sent. */
-  let waiting: Letter[] = [];
+  let waiting: InFlightMessage[] = [];
   let isHolding = false;
 
-  const note = (from: string, to: string, message: TopicMessage, fate: Fate): Letter => {
-    const said = saidIn(message, entryOf);
+  const note = (from: string, to: string, message: TopicMessage, fate: Fate): InFlightMessage => {
+    const said = describeMessage(message, entryOf);
     const held = fate === 'waits' && { held: true as const };
     const of = timeline.note({ on: 'say', node: from, to, said, fate, ...held });
     return { from, to, message, of };
@@ -93,21 +93,21 @@ export const createPost = (
   };
 
   /** Sends a message on its way, as was decided about it. */
-  const carry = (letter: Letter, fate: Fate): void => {
-    if (fate === 'arrives') queue.push(letter);
-    if (fate === 'arrives twice') queue.push(letter, letter);
-    if (fate === 'comes late') late.push({ ...letter, atMs: timeline.nowMs + LATE_MS });
-    if (fate === 'waits') waiting.push(letter);
+  const carry = (inFlight: InFlightMessage, fate: Fate): void => {
+    if (fate === 'arrives') queue.push(inFlight);
+    if (fate === 'arrives twice') queue.push(inFlight, inFlight);
+    if (fate === 'comes late') late.push({ ...inFlight, atMs: timeline.nowMs + LATE_MS });
+    if (fate === 'waits') waiting.push(inFlight);
   };
 
   /** These have waited; now this becomes of them. */
-  const settle = (isMeant: (letter: Letter) => boolean, fate: Fate): void => {
+  const settle = (isMeant: (inFlight: InFlightMessage) => boolean, fate: Fate): void => {
     const meant = waiting.filter(isMeant);
-    waiting = waiting.filter((letter) => !isMeant(letter));
-    for (const letter of meant) {
-      timeline.decide(letter.of, fate);
-      if (fate === 'is lost') timeline.note({ on: 'miss', node: letter.to, of: letter.of });
-      carry(letter, fate);
+    waiting = waiting.filter((inFlight) => !isMeant(inFlight));
+    for (const inFlight of meant) {
+      timeline.decide(inFlight.of, fate);
+      if (fate === 'is lost') timeline.note({ on: 'miss', node: inFlight.to, of: inFlight.of });
+      carry(inFlight, fate);
     }
   };
 
@@ -133,10 +133,10 @@ export const createPost = (
       fates.delete(`${right} ${left}`);
     },
     decide(from, to, fate, place) {
-      const open = waiting.filter((letter) => letter.from === from && letter.to === to);
+      const open = waiting.filter((inFlight) => inFlight.from === from && inFlight.to === to);
       const decided = open[place - 1];
       if (decided) {
-        settle((letter) => letter === decided, fate);
+        settle((inFlight) => inFlight === decided, fate);
         return;
       }
       // Nobody can tell which message will be sent, so none is passed before it waits.
@@ -167,7 +167,7 @@ export const createPost = (
         carry(note(from, to, piece, fate), fate);
       }
     },
-    byHand: (from, to, message) => note(from, to, message, 'arrives'),
+    inject: (from, to, message) => note(from, to, message, 'arrives'),
     next: () => queue.shift(),
     nextLate: () => late[0],
     takeLate: () => void late.shift(),

@@ -2,7 +2,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 import { paying } from './books.ts';
-import type { Wish } from './entries.ts';
+import type { EntryDraft } from './entries.ts';
 
 interface Author {
   readonly did: Did;
@@ -10,7 +10,10 @@ interface Author {
 }
 
 /** The next entry of its chain, which names the newest entries of others. */
-export const nextOf = ({ did, delivered }: Author, lines: readonly EntryLine[] = []): Wish => {
+export const nextEntryOf = (
+  { did, delivered }: Author,
+  lines: readonly EntryLine[] = [],
+): EntryDraft => {
   const last = delivered.findLast(({ author }) => author === did);
   const cited = new Set(delivered.flatMap(({ previous, parents }) => [previous, ...parents]));
   const heads = delivered.filter(({ id, author }) => author !== did && !cited.has(id));
@@ -23,7 +26,7 @@ export const nextOf = ({ did, delivered }: Author, lines: readonly EntryLine[] =
 };
 
 /** A second entry in place of the last one, which pays somebody else. */
-export const besideLast = ({ did, delivered }: Author, to: Did): Wish => {
+export const forkOfLast = ({ did, delivered }: Author, to: Did): EntryDraft => {
   const last = delivered.findLast(({ author }) => author === did);
   const { sequence = 1, previous = null, parents = [] } = last ?? {};
   const owed = last && 'accounts' in last.body ? last.body.accounts[0]?.debit : undefined;

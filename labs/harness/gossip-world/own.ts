@@ -1,7 +1,7 @@
 /**
  * The learner's own schedules, one a line in `schedules.txt`:
  *
- *   # ben hears of the second entry first
+ *   # ben receives the second entry first
  *   ann, ben: lose ann ben, write ann, write ann
  *
  * The line `input` of a failure has the same form. After each schedule stopped nodes start, waiting messages
@@ -47,7 +47,7 @@ const restored = ({ names, steps }: Beginning): readonly Step[] => {
 const CALM = /^(?:write|wait|twice|part|meet) /;
 
 /**
- * Pushes and questions by name are enough: nothing was lost, or every entry is named by a later one that arrives.
+ * Pushes and requests by id are enough: nothing was lost, or every entry is named by a later one that arrives.
  */
 export const withoutDigests = (given: Beginning): Schedule => {
   const isCalm = given.steps.every((step) => CALM.test(step));

@@ -8,9 +8,9 @@ import { smallerSchedules, wholePlay, type Schedule } from './draw.ts';
 import { judgeRun, playText, type Demands } from './laws.ts';
 import { recordingOf } from './recording.ts';
 import { remembering } from '../checks/remembering.ts';
-import type { Run } from './run.ts';
-import { noteSharing, whySharing } from './sharing.ts';
-import { linesOf } from './words.ts';
+import type { WorldRun } from './run.ts';
+import { noteSharing, whySharing } from './shared-state.ts';
+import { linesOf } from './describe-event.ts';
 import { play } from './world.ts';
 
 /** A check in a world, without what is the same for all of them. */
@@ -63,7 +63,7 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
     return check({
       ...law,
       inputs: ({ random }) => inputs(random),
-      observe(parts, schedule: Schedule, others, load): Run {
+      observe(parts, schedule: Schedule, others, load): WorldRun {
         const given = wholePlay(schedule);
         const layers = { ...others, ...adapter(parts, others) };
         const run = play(given, () => layers);
@@ -80,7 +80,7 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
       inputText: (schedule) => playText(wholePlay(schedule)),
       describe: (_, run) => linesOf(run.events),
       recording: (schedule, run) => recordingOf(run, schedule),
-      proves(count, runs: readonly Run[], schedules: readonly Schedule[]) {
+      proves(count, runs: readonly WorldRun[], schedules: readonly Schedule[]) {
         if (!isPriced) return proves(count);
         const reference = schedules.slice(-PRICED).map(playReference);
         return `${proves(count)}\n${besideReference(runs.slice(-PRICED), reference)}`;

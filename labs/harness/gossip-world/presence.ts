@@ -1,6 +1,6 @@
 /** Who runs in a world, and who is linked with whom: nodes meet and part, their processes stop and start. */
 import type { Member } from './member.ts';
-import type { Post } from './network.ts';
+import type { Network } from './network.ts';
 
 export interface Presence {
   /** A member that runs; undefined for a stopped one, and for somebody from outside. */
@@ -16,7 +16,7 @@ export interface Presence {
 
 export const createPresence = (
   members: ReadonlyMap<string, Member>,
-  post: Pick<Post, 'link' | 'unlink' | 'isLinked'>,
+  network: Pick<Network, 'link' | 'unlink' | 'isLinked'>,
 ): Presence => {
   /** Stopped members, each with those whom it meets again. */
   const stopped = new Map<string, Set<string>>();
@@ -27,7 +27,7 @@ export const createPresence = (
   const meet = (left: string, right: string): void => {
     const later = stopped.get(left)?.add(right) ?? stopped.get(right)?.add(left);
     if (later) return;
-    post.link(left, right);
+    network.link(left, right);
     running(left)?.joined(right);
     running(right)?.joined(left);
   };
@@ -35,8 +35,8 @@ export const createPresence = (
   const part = (left: string, right: string): void => {
     stopped.get(left)?.delete(right);
     stopped.get(right)?.delete(left);
-    if (!post.isLinked(left, right)) return;
-    post.unlink(left, right);
+    if (!network.isLinked(left, right)) return;
+    network.unlink(left, right);
     running(left)?.left(right);
     running(right)?.left(left);
   };
@@ -47,8 +47,8 @@ export const createPresence = (
     part,
     stop(name) {
       if (stopped.has(name)) return;
-      const peers = [...members.keys()].filter((other) => post.isLinked(name, other));
-      // Nobody tells the process itself: it is gone.
+      const peers = [...members.keys()].filter((other) => network.isLinked(name, other));
+      // The process itself is not notified: it is gone.
       stopped.set(name, new Set());
       for (const peer of peers) part(name, peer);
       for (const peer of peers) meet(name, peer);

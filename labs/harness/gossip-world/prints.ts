@@ -1,7 +1,7 @@
 /** What nodes print: among the events of a run, and between the lines of a trace. */
 import type { Finding, TraceLine } from '#checkpoint';
-import type { Event, Run } from './run.ts';
-import { eventText, linesOf } from './words.ts';
+import type { Event, WorldRun } from './run.ts';
+import { eventText, linesOf } from './describe-event.ts';
 
 /** Kept of what the nodes of one run print. */
 const CHARACTERS_MAX = 100_000;
@@ -51,7 +51,7 @@ const causesOf = (events: readonly Event[]): readonly number[] => {
 };
 
 /** The finding with some of what was printed up to its last line: what is near to other lines comes first. */
-export const withPrints = (finding: Finding, { events }: Run): Finding => {
+export const withPrints = (finding: Finding, { events }: WorldRun): Finding => {
   const { trace = [] } = finding;
   const printed = events.flatMap((event, place) => (event.on === 'print' ? [place] : []));
   if (printed.length === 0) return finding;

@@ -1,11 +1,11 @@
 /** A run of a world as a recording, for a picture of it. */
 import type { Finding } from '#checkpoint';
 import type { Event, Found, Recording } from '#reference/picture/recording.ts';
-import { deedOf } from './deeds.ts';
-import type { Play, Run } from './run.ts';
+import { stepEventOf } from './describe-step.ts';
+import type { Play, WorldRun } from './run.ts';
 
-const eventOf = (event: Run['events'][number]): Event => {
-  if (event.on === 'step') return { ...event, ...deedOf(event.step) };
+const eventOf = (event: WorldRun['events'][number]): Event => {
+  if (event.on === 'step') return { ...event, ...stepEventOf(event.step) };
   if (event.on !== 'state') return event;
   // Which entries a node holds can be read off what it delivered.
   const { held: _, ...state } = event.state;
@@ -13,7 +13,7 @@ const eventOf = (event: Run['events'][number]): Event => {
 };
 
 /** When a run ended: nothing need have happened in its last wait. */
-export const endOf = ({ events }: Run): number => {
+export const endOf = ({ events }: WorldRun): number => {
   const last = events.findLast((event) => event.on === 'step');
   const seconds = Number(/^wait (?<seconds>\S+)$/.exec(last?.step ?? '')?.groups?.['seconds'] ?? 0);
   return Math.max(events.at(-1)?.atMs ?? 0, (last?.atMs ?? 0) + 1_000 * seconds);
@@ -21,7 +21,7 @@ export const endOf = ({ events }: Run): number => {
 
 /** The recording, without what was found about it. */
 export const recordingOf = (
-  run: Run,
+  run: WorldRun,
   { apart }: Pick<Play, 'apart'> = {},
 ): Omit<Recording, 'title' | 'finding'> => ({
   format: 'run/1',

@@ -31,11 +31,11 @@ export interface Written {
   readonly why?: string;
 }
 
-export interface Run {
+export interface WorldRun {
   readonly names: readonly string[];
   readonly written: { readonly [entry: Entry]: Written };
   readonly events: readonly Event[];
-  /** Nobody fell silent: the run was ended in the middle. */
+  /** The nodes never stopped sending: the run was ended in the middle. */
   readonly endless: boolean;
   /** What is wrong with it comes of a variable that the nodes share. */
   readonly shares?: boolean;
@@ -52,14 +52,14 @@ export interface Play {
   readonly creditLimit?: number;
   /** An answer to a pull with more entries than this arrives in pieces; without it, each arrives whole. */
   readonly pieceMax?: number;
-  /** What nodes say when they meet at the beginning is lost, so nobody has to understand it. */
+  /** What nodes send when they meet at the beginning is lost, so nobody has to understand it. */
   readonly lostGreetings?: boolean;
   /** Pairs that have not met at the beginning; all others have. */
   readonly apart?: readonly (readonly [Name, Name])[];
 }
 
-/** The event in which was said what somebody hears. */
-export const saying = (
+/** Returns the event in which a received message was sent. */
+export const sendOf = (
   events: readonly Event[],
   { of }: Extract<Event, { readonly on: 'hear' }>,
 ): Extract<Event, { readonly on: 'say' }> => {

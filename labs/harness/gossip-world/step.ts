@@ -5,10 +5,10 @@
  *   write ann       ann signs her next entry
  *   pay ann ben 5   ann signs an entry by which she owes ben 5 more
  *   fork ann ben    ann signs a second entry in place of her last one, paying ben, and shows it to ben alone
- *   cut ann ben     from now on everything between the two is lost; nobody tells them
- *   mend ann ben    the cut ends, and what was still to be lost or late is not; nobody tells them either
+ *   cut ann ben     from now on everything between the two is lost; neither is notified
+ *   mend ann ben    the cut ends, and what was still to be lost or late is not; neither is notified
  *   part ann ben    the link ends, and both notice
- *   meet ann ben    a link, and each hears that the other wants to hear of the topic
+ *   meet ann ben    a link, and each learns that the other subscribes to the topic
  *   lose ann ben    the next message from ann to ben is lost
  *   twice ann ben   the next message from ann to ben arrives twice
  *   late ann ben    the next message from ann to ben arrives half a second late

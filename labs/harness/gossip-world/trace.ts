@@ -1,14 +1,14 @@
 /** Traces: the few events of a run that show what went wrong, and when. */
 import type { TraceLine } from '#checkpoint';
-import { namedIn, type Entry, type Event, type Run } from './run.ts';
-import { linesOf } from './words.ts';
+import { namedIn, type Entry, type Event, type WorldRun } from './run.ts';
+import { linesOf } from './describe-event.ts';
 
 /** Lines of one trace. */
 export const TRACE_MAX = 8;
 
 /** Whether an event has to do with one node and some entries. */
 export const concerns =
-  (node: string, entries: readonly Entry[], run: Run) =>
+  (node: string, entries: readonly Entry[], run: WorldRun) =>
   (event: Event): boolean => {
     if (event.on === 'step')
       return !event.step.startsWith('write') && !event.step.startsWith('wait');
@@ -27,9 +27,9 @@ export const concerns =
   };
 
 /** What made somebody do that: a message, an entry that was written, a step; nothing if it was a timer. */
-const causeOf = ({ events, names }: Run, index: number): number => {
+const causeOf = ({ events, names }: WorldRun, index: number): number => {
   const event = events[index]!;
-  // Nobody notes what visitors hear.
+  // Nobody notes what visitors receive.
   if (event.on === 'say' && !names.includes(event.node)) {
     return events.findLastIndex(
       (each, place) => place < index && each.on === 'say' && each.to === event.node,
@@ -45,7 +45,7 @@ const causeOf = ({ events, names }: Run, index: number): number => {
 };
 
 /** The events that led to one, each the cause of the next. */
-export const chainTo = (run: Run, last: Event): readonly Event[] => {
+export const chainTo = (run: WorldRun, last: Event): readonly Event[] => {
   const chain = [last];
   for (
     let index = causeOf(run, run.events.indexOf(last));
@@ -57,7 +57,7 @@ export const chainTo = (run: Run, last: Event): readonly Event[] => {
   return chain;
 };
 
-/** Whether a pull and its answer belong to no question of each other: then their nonces are shown. */
+/** Whether a pull and its answer have different nonces: then their nonces are shown. */
 const noncesIn = (events: readonly Event[]): boolean => {
   const asked = events.flatMap((event) =>
     event.on === 'say' && event.said.type === 'pull-request' ? [event.said.nonce] : [],
@@ -76,13 +76,13 @@ export const nonceText = (nonce: string | undefined): string => `${nonce?.slice(
 
 /** The first and last few lines that matter, the bad one at the end; of equal digests the last is enough. */
 export const traceOf = (
-  run: Run,
+  run: WorldRun,
   bad: Event | undefined,
   matters: (event: Event) => boolean,
   closing?: TraceLine,
 ): readonly TraceLine[] => {
   const until = bad ? run.events.indexOf(bad) + 1 : run.events.length;
-  // A node takes the entry that it writes: one line says both.
+  // A node takes the entry that it writes: one line shows both.
   const isOwn = (event: Event): boolean =>
     event.on === 'deliver' && run.written[event.entry]?.author === event.node;
   const chosen = run.events

@@ -6,7 +6,7 @@
  *   presence.ts  who runs, and who is linked with whom
  *   loop.ts      what happens next: messages under way, then whatever time brings
  *   timeline.ts  the virtual clock, and the events of the run
- *   register.ts  every entry that exists, by name
+ *   registry.ts  every entry that exists, by name
  *
  * A message arrives at once and in order unless a step says otherwise, so a schedule and a seed give the
  * same run every time. Everything that happens is noted; nothing is judged here.
@@ -15,16 +15,16 @@ import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson } from '#contracts/records.ts';
 import { paying } from './books.ts';
 import { TOPIC, signerOf } from './entries.ts';
-import { acquainted } from './links.ts';
+import { initialLinks } from './links.ts';
 import { createLoop } from './loop.ts';
 import { createMember, type Member, type MemberLayers } from './member.ts';
-import { createPost, type Letter } from './network.ts';
+import { createNetwork, type InFlightMessage } from './network.ts';
 import { createPresence } from './presence.ts';
-import { createRegister, type Register } from './register.ts';
-import type { Play, Run } from './run.ts';
+import { createRegistry, type Registry } from './registry.ts';
+import type { Play, WorldRun } from './run.ts';
 import { readStep, type Name, type ReadStep } from './step.ts';
 import { createTimeline } from './timeline.ts';
-import { besideLast, nextOf } from './next-entry.ts';
+import { forkOfLast, nextEntryOf } from './next-entry.ts';
 
 export { SETTINGS } from './member.ts';
 
@@ -32,17 +32,17 @@ export { SETTINGS } from './member.ts';
 export type Answer = (message: TopicMessage) => TopicMessage | undefined;
 
 export interface World {
-  /** Plays a step; false once somebody talks without end. */
+  /** Plays a step; false once the nodes send without end. */
   play(step: string): boolean;
-  /** Somebody from outside says something to a node, and what follows happens. */
-  tell(from: string, to: Name, message: TopicMessage): void;
-  /** Somebody from outside wants to hear of the topic, and may answer what it is asked. */
+  /** Delivers a message from outside to a node, and then all messages that follow from it. */
+  inject(from: string, to: Name, message: TopicMessage): void;
+  /** A peer from outside subscribes to the topic at a node, and may answer its messages. */
   visit(from: string, to: Name, answer?: Answer): void;
   /** The visit ends. */
   leave(from: string, to: Name): void;
-  /** Notes an entry that exists without any node: for `tell`. */
-  readonly note: Register['note'];
-  run(): Run;
+  /** Notes an entry that exists without any node: for `inject`. */
+  readonly note: Registry['note'];
+  run(): WorldRun;
 }
 
 /** What a step decides about one message. */
@@ -61,7 +61,7 @@ export interface WorldOptions extends Omit<Play, 'steps'> {
 }
 
 /** Plays a whole schedule. */
-export const play = (given: Play, layersOf?: LayersOf): Run => {
+export const play = (given: Play, layersOf?: LayersOf): WorldRun => {
   const world = createWorld({ ...given, ...(layersOf && { layersOf }) });
   for (const step of given.steps) if (!world.play(step)) break;
   return world.run();
@@ -71,17 +71,17 @@ export const play = (given: Play, layersOf?: LayersOf): Run => {
 export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions): World => {
   const { names, lostGreetings = false, pieceMax = Infinity } = options;
   const timeline = createTimeline();
-  const register = createRegister();
-  const post = createPost(timeline, register.entryOf, pieceMax);
+  const registry = createRegistry();
+  const network = createNetwork(timeline, registry.entryOf, pieceMax);
   const members = new Map<string, Member>();
   /** Members whose state may have changed since states were last noted. */
   const active = new Set<Member>();
   const visitors = new Map<string, Answer>();
-  const presence = createPresence(members, post);
+  const presence = createPresence(members, network);
   const { running, meet, part } = presence;
 
-  const deliver = ({ from, to, message, of }: Letter): void => {
-    if (!post.isLinked(from, to)) return;
+  const deliver = ({ from, to, message, of }: InFlightMessage): void => {
+    if (!network.isLinked(from, to)) return;
     const member = running(to);
     if (member) {
       timeline.note({ on: 'hear', node: to, of });
@@ -89,13 +89,13 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
       return;
     }
     const answer = visitors.get(to)?.(message);
-    if (answer) post.send(to, from, answer);
+    if (answer) network.send(to, from, answer);
   };
 
   const isRunning = (member: Member): boolean => running(member.name) !== undefined;
   const loop = createLoop({
     timeline,
-    post,
+    network,
     running: () => [...members.values()].filter(isRunning),
     deliver,
   });
@@ -110,7 +110,7 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
     switch (step.verb) {
       case 'write': {
         const member = running(step.who);
-        member?.publish(register.note(step.who, nextOf(member)));
+        member?.publish(registry.note(step.who, nextEntryOf(member)));
         break;
       }
       case 'stop':
@@ -120,35 +120,35 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
         presence.start(step.who);
         break;
       case 'hold':
-        post.hold();
+        network.hold();
         break;
       case 'release':
-        post.release();
+        network.release();
         break;
       case 'pay': {
         const member = running(step.who);
         if (!member) break;
         const lines = paying(member.did, signerOf(step.to).did, step.amount);
-        member.publish(register.note(step.who, nextOf(member, lines)));
+        member.publish(registry.note(step.who, nextEntryOf(member, lines)));
         break;
       }
       case 'fork': {
-        const wish = besideLast(members.get(step.who)!, signerOf(step.to).did);
-        const records = [asJson(register.note(step.who, wish))];
-        post.send(step.who, step.to, { type: 'announce', topic: TOPIC, records, ids: [] });
+        const draft = forkOfLast(members.get(step.who)!, signerOf(step.to).did);
+        const records = [asJson(registry.note(step.who, draft))];
+        network.send(step.who, step.to, { type: 'announce', topic: TOPIC, records, ids: [] });
         break;
       }
       case 'wait':
         loop.wait(step.seconds * 1_000);
         break;
       case 'cut':
-        post.cut(step.left, step.right);
+        network.cut(step.left, step.right);
         break;
       case 'mend':
-        post.mend(step.left, step.right);
+        network.mend(step.left, step.right);
         break;
       case 'meet':
-        if (!post.isLinked(step.left, step.right)) meet(step.left, step.right);
+        if (!network.isLinked(step.left, step.right)) meet(step.left, step.right);
         break;
       case 'part':
         part(step.left, step.right);
@@ -157,21 +157,21 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
       case 'lose':
       case 'twice':
       case 'late':
-        post.decide(step.left, step.right, FATES[step.verb], step.place);
+        network.decide(step.left, step.right, FATES[step.verb], step.place);
         break;
     }
   };
 
   for (const name of names) {
     const acted = (member: Member): void => void active.add(member);
-    const around = { timeline, register, post, acted };
+    const around = { timeline, registry, network, acted };
     members.set(name, createMember({ name, layers: layersOf(name), play: options, ...around }));
   }
   for (const member of members.values()) member.start();
-  const met = acquainted(options);
-  if (lostGreetings) for (const pair of met) post.cut(...pair);
+  const met = initialLinks(options);
+  if (lostGreetings) for (const pair of met) network.cut(...pair);
   for (const pair of met) meet(...pair);
-  for (const pair of met) post.mend(...pair);
+  for (const pair of met) network.mend(...pair);
   loop.settle();
   noteStates();
 
@@ -186,9 +186,9 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
       noteStates();
       return !loop.endless;
     },
-    tell(from, to, message) {
-      post.link(from, to);
-      deliver(post.byHand(from, to, message));
+    inject(from, to, message) {
+      network.link(from, to);
+      deliver(network.inject(from, to, message));
       loop.settle();
       noteStates();
     },
@@ -201,10 +201,10 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
       part(from, to);
       loop.settle();
     },
-    note: register.note,
+    note: registry.note,
     run: () => ({
       names: [...names],
-      written: register.written,
+      written: registry.written,
       events: timeline.events,
       endless: loop.endless,
       end: Object.fromEntries([...members].map(([name, member]) => [name, member.state()])),

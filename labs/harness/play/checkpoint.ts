@@ -6,13 +6,13 @@ import { check, type Checkpoint } from '#checkpoint';
 import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
 import { own } from '#labs/lab-07-gossip-sync/checks/gossip.ts';
 import { playText } from '#labs/harness/gossip-world/laws.ts';
-import type { Play, Run } from '#labs/harness/gossip-world/run.ts';
+import type { Play, WorldRun } from '#labs/harness/gossip-world/run.ts';
 import { createWorld } from '#labs/harness/gossip-world/world.ts';
 import { forgiving, type Thrown } from './forgiving.ts';
 
 /** What came of some steps. */
 export interface Seen {
-  readonly run: Run;
+  readonly run: WorldRun;
   /** The error that ended the run, or else the first task that is not written. */
   readonly thrown?: Thrown;
 }

@@ -2,7 +2,7 @@
 import type { Moment, Moments } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
-import { wordsOf } from '#labs/harness/gossip-world/deeds.ts';
+import { stepText } from '#labs/harness/gossip-world/describe-step.ts';
 import { lettersOf } from './letters.ts';
 
 const COUNTS = [
@@ -79,6 +79,6 @@ export const stepRows = (
     // That messages wait belongs to the play. Nobody can remove it.
     if (step === 'hold') return [];
     const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
-    return [{ place, count, text: capital(told[place] ?? wordsOf(step), names) }];
+    return [{ place, count, text: capital(told[place] ?? stepText(step), names) }];
   });
 };

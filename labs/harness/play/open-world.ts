@@ -27,9 +27,9 @@ import {
   withoutDigests,
 } from '../gossip-world/own.ts';
 import { foundIn, recordingOf } from '../gossip-world/recording.ts';
-import type { Run } from '../gossip-world/run.ts';
+import type { WorldRun } from '../gossip-world/run.ts';
 import { readStep, type Name, type Step } from '../gossip-world/step.ts';
-import { TRIO } from '../gossip-world/trio.ts';
+import { THREE_NODES } from '../gossip-world/three-nodes.ts';
 import { lastingCheck, playCheck, type Seen } from './checkpoint.ts';
 import { createPlayer, perform, smallest } from './player.ts';
 import { withDecisions } from './decisions.ts';
@@ -62,7 +62,7 @@ const addLine = async (path: string, line: string): Promise<void> => {
 };
 
 export const openWorld = (options: WorldOptions): World => {
-  const { lab, subject, names = TRIO, note = () => {} } = options;
+  const { lab, subject, names = THREE_NODES, note = () => {} } = options;
   const title = `Lab ${lab.number}, a schedule of your own`;
   const players = {
     mine: createPlayer({ lab, subject: subject.name, folder: subject.folder }),
@@ -97,7 +97,7 @@ export const openWorld = (options: WorldOptions): World => {
     return { reason, where: shownWhere(where, whose), ...task };
   };
 
-  const recorded = (run: Run): Recording => {
+  const recorded = (run: WorldRun): Recording => {
     const recording = recordingOf(run);
     return { ...recording, title, events: withDecisions(recording.events) };
   };
@@ -142,7 +142,7 @@ export const openWorld = (options: WorldOptions): World => {
       problem ??= problemIn(judgement, whose);
       if (!('finding' in judgement) || reply.kind !== 'observed') continue;
       const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
-      const recording = { ...recorded(reply.observation as Run), finding: found };
+      const recording = { ...recorded(reply.observation as WorldRun), finding: found };
       const token =
         whose === 'mine'
           ? writtenToken(lastingCheck, SEED, schedule, loaded.bundle.code)

@@ -8,7 +8,7 @@ import type { CommandContext } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { stop } from '../grading/bundle.ts';
 import type { Name } from '../gossip-world/step.ts';
-import { TRIO } from '../gossip-world/trio.ts';
+import { THREE_NODES } from '../gossip-world/three-nodes.ts';
 import { openWorld } from './open-world.ts';
 import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
 import { startPlayServer } from './server.ts';
@@ -46,7 +46,7 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
  * @returns the exit code.
  */
 export const play = async (playing: Playing): Promise<number> => {
-  const { lab, subject, context, steps = FIRST_STEPS, names = TRIO } = playing;
+  const { lab, subject, context, steps = FIRST_STEPS, names = THREE_NODES } = playing;
   const page = await bundlePage(PAGE);
   const world = openWorld({ lab, subject, names, note: context.note });
   const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);

@@ -6,9 +6,9 @@ import { comparison, type Comparison, type Place, type Point, type Sight } from 
 import type { Adapter } from '#checkpoint';
 import { costsOf } from '../gossip-world/costs.ts';
 import { pairsOf, smallerSchedules } from '../gossip-world/draw.ts';
-import type { Counters, Entry, Run } from '../gossip-world/run.ts';
+import type { Counters, Entry, WorldRun } from '../gossip-world/run.ts';
 import { type Name, readStep, type Step } from '../gossip-world/step.ts';
-import { clockText, linesOf } from '../gossip-world/words.ts';
+import { clockText, linesOf } from '../gossip-world/describe-event.ts';
 import { createWorld, type LayersOf } from '../gossip-world/world.ts';
 import { type Trial, drawTrials } from './schedules.ts';
 
@@ -29,7 +29,7 @@ const holdingText = (delivered: readonly Entry[], clock: Counters, waiting: numb
   return waiting > 0 ? `${held}; ${waiting} waiting` : held;
 };
 
-const pointOf = ({ names, end, events, endless }: Run, at: string): Point => {
+const pointOf = ({ names, end, events, endless }: WorldRun, at: string): Point => {
   const shows = names.map((name) => {
     if (endless) return [name, 'never: its nodes talk without end'];
     const delivered = events.flatMap((event) =>

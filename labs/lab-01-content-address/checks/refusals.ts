@@ -42,7 +42,7 @@ const ODD = {
 type Odd = keyof typeof ODD;
 
 /** Where such a value is, in code and as a value. */
-const PLACES = {
+const NESTINGS = {
   alone: [(code: string) => code, (value: unknown): unknown => value],
   member: [(code: string) => `{ note: ${code} }`, (value: unknown): unknown => ({ note: value })],
   item: [(code: string) => `[5, ${code}]`, (value: unknown): unknown => [5, value]],
@@ -56,16 +56,16 @@ const PLACES = {
   ],
 } as const;
 
-type Place = keyof typeof PLACES;
+type Nesting = keyof typeof NESTINGS;
 
 /** Values that are tried together, so that a failure shows how many are alike. */
 interface Input {
   readonly odds: readonly Odd[];
-  readonly place: Place;
+  readonly place: Nesting;
 }
 
-const codeOf = (odd: Odd, place: Place): string => PLACES[place][0](odd);
-const valueOf = (odd: Odd, place: Place): unknown => PLACES[place][1](ODD[odd][0]());
+const codeOf = (odd: Odd, place: Nesting): string => NESTINGS[place][0](odd);
+const valueOf = (odd: Odd, place: Nesting): unknown => NESTINGS[place][1](ODD[odd][0]());
 
 const ALL = Object.keys(ODD) as Odd[];
 

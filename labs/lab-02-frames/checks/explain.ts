@@ -2,7 +2,7 @@
 import type { Check, Finding } from '#checkpoint';
 import { printed, witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import type { Cuts, Fault } from '../given.ts';
-import { createRight, FAULTS } from './specimens.ts';
+import { createRight, FAULTS } from './faults.ts';
 import { feed, linesOf } from './feeding.ts';
 import { bytesOf, cutAt, drawLengths, edgesOf, frameOf, streamOf, type Stream } from './streams.ts';
 

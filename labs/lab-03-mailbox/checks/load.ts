@@ -5,7 +5,7 @@ import { remembering } from '#labs/harness/checks/remembering.ts';
 import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
-import { timeLine } from './words.ts';
+import { timeLine } from './feedback.ts';
 
 interface Load {
   readonly name: string;

@@ -13,8 +13,8 @@ import { create } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { breachesIn } from './laws.ts';
 import { play, type Call, type Event, type Story } from './play.ts';
-import { FAULTS, faulty, type Fault } from './specimens.ts';
-import { timeLine } from './words.ts';
+import { FAULTS, faulty, type Fault } from './faults.ts';
+import { timeLine } from './feedback.ts';
 
 // --- 03.8 ---------------------------------------------------------------------------------------------
 

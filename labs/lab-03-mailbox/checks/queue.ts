@@ -3,9 +3,9 @@ import { check, type Check, type Draw } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { BreachKind } from './breach.ts';
 import { createOf, play, type Call, type Event, type Story } from './play.ts';
-import { judgeBy, storyText, timeLine } from './words.ts';
+import { judgeBy, storyText, timeLine } from './feedback.ts';
 
-/** So long that nobody waits in vain. */
+/** So long that no caller times out. */
 const LONG_MS = 60_000;
 
 const between = (random: Random, least: number, most: number): number =>
@@ -48,7 +48,7 @@ interface Task extends Pick<Check, 'id' | 'law' | 'points'> {
   readonly proves: (count: number) => string;
 }
 
-const telling = ({ symbol, breaches, stories, ...task }: Task): Check =>
+const storyCheck = ({ symbol, breaches, stories, ...task }: Task): Check =>
   check({
     ...task,
     place: { file: 'mailbox.ts', symbol },
@@ -61,7 +61,7 @@ const telling = ({ symbol, breaches, stories, ...task }: Task): Check =>
   });
 
 export const queueChecks: readonly Check[] = [
-  telling({
+  storyCheck({
     id: '03.1',
     law: 'An accepted message is begun once, while its caller waits',
     points: 6,
@@ -85,7 +85,7 @@ export const queueChecks: readonly Check[] = [
     },
     proves: (count) => `${count} stories of up to 3 messages, each done before the next`,
   }),
-  telling({
+  storyCheck({
     id: '03.2',
     law: 'The handler has one message at a time, in the order of the posts',
     points: 14,
@@ -102,7 +102,7 @@ export const queueChecks: readonly Check[] = [
     ],
     proves: (count) => `${count} stories of up to 8 messages at random times`,
   }),
-  telling({
+  storyCheck({
     id: '03.3',
     law: 'As many messages wait as there are places; the next caller is told full',
     points: 10,
@@ -123,7 +123,7 @@ export const queueChecks: readonly Check[] = [
       }),
     proves: (count) => `${count} bursts for 1 to 8 places`,
   }),
-  telling({
+  storyCheck({
     id: '03.4',
     law: 'Each caller is told how its message ended; a handler that throws loses no other message',
     points: 10,
@@ -158,7 +158,7 @@ export const queueChecks: readonly Check[] = [
     ],
     proves: (count) => `${count} stories in which some of 10 messages fail`,
   }),
-  telling({
+  storyCheck({
     id: '03.5',
     law: 'Every accepted message gets one answer, at most patienceMs after its post',
     points: 16,
@@ -232,7 +232,7 @@ export const queueChecks: readonly Check[] = [
     ],
     proves: (count) => `${count} stories with a handler that comes back late, or never`,
   }),
-  telling({
+  storyCheck({
     id: '03.6',
     law: 'After close every caller still gets an answer',
     points: 10,

@@ -1,6 +1,6 @@
-/** What two correct mailboxes do alike: who gets which answer, and when, as long as nobody waits in vain. */
+/** What two correct mailboxes do alike: who gets which answer, and when, as long as no caller times out. */
 import { comparison, type Comparison, type Point } from '#checkpoint';
-import { storyText, timeLine } from './words.ts';
+import { storyText, timeLine } from './feedback.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
 
 /**

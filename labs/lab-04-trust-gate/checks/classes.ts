@@ -3,8 +3,8 @@ import type { Check, Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type TrustClass } from '#given/lab-04-trust-gate';
 import { createAccount } from './accounts.ts';
 import type { Answers, Message, Story } from './story.ts';
-import { many, sends, storyOf, telling } from './telling.ts';
-import { noAnswer, rateText, tooLittle, tooMuch } from './words.ts';
+import { many, sends, storyOf, storyCheck } from './story-check.ts';
+import { noAnswer, rateText, tooLittle, tooMuch } from './feedback.ts';
 
 /** Classes between which a peer changes, the lower one first. */
 const PAIRS = TRUST_CLASSES.flatMap((lower, rank) =>
@@ -51,7 +51,7 @@ const oldClass = (story: Story, answers: Answers): Finding | undefined => {
   return undefined;
 };
 
-export const classCheck: Check = telling({
+export const classCheck: Check = storyCheck({
   id: '04.6',
   law: 'A change of class brings no peer more than the better class, and silences none',
   points: 14,

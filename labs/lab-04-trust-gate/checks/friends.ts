@@ -3,8 +3,8 @@ import type { Finding } from '#checkpoint';
 import { RATES, type CreateLimiter, type Peer } from '#given/lab-04-trust-gate';
 import { createAccount, type Account } from './accounts.ts';
 import { endOf, play, timeLine, type Answers, type Story } from './story.ts';
-import { many, sends } from './telling.ts';
-import { rateText, timesText } from './words.ts';
+import { many, sends } from './story-check.ts';
+import { rateText, timesText } from './feedback.ts';
 
 /** In each round, Zoe sends one message with each of her keys, and then each friend sends some. */
 export interface Friends {

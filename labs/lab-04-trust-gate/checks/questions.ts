@@ -5,9 +5,9 @@ import { comparing, printed, witnessing, type Part } from '#labs/harness/checks/
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createAccount } from './accounts.ts';
-import { FAULTS, limiterWith, type Fault } from './specimens.ts';
+import { FAULTS, limiterWith, type Fault } from './faults.ts';
 import { endOf, play, timeLine, type Message, type Story } from './story.ts';
-import { messagesText, rateText, timesText } from './words.ts';
+import { messagesText, rateText, timesText } from './feedback.ts';
 
 // --- 04.8 ---------------------------------------------------------------------------------------------
 

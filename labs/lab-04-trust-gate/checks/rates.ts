@@ -4,8 +4,8 @@ import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-
 import type { Random } from '#reference/sim/random.ts';
 import { createAccount, type Account } from './accounts.ts';
 import { clockAt, type Answers, type Story } from './story.ts';
-import { between, many, sends, storyOf, telling } from './telling.ts';
-import { noAnswer, rateText, tooLittle, tooMuch } from './words.ts';
+import { between, many, sends, storyOf, storyCheck } from './story-check.ts';
+import { noAnswer, rateText, tooLittle, tooMuch } from './feedback.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -50,7 +50,7 @@ const judgeRates = (story: Story, answers: Answers): Finding | undefined => {
   };
 };
 
-const rateCheck = telling({
+const rateCheck = storyCheck({
   id: '04.3',
   law: 'A peer is heard as often as its class allows, and not more often',
   points: 16,
@@ -96,7 +96,7 @@ const rateCheck = telling({
   proves: (count) => `${count} stories of one peer: bursts, pauses, and an eager one`,
 });
 
-const othersCheck = telling({
+const othersCheck = storyCheck({
   id: '04.4',
   law: 'The messages of one peer take nothing from another',
   points: 8,
@@ -155,7 +155,7 @@ const drawSilence = (random: Random, trust: TrustClass): Story => {
   };
 };
 
-const clockCheck = telling({
+const clockCheck = storyCheck({
   id: '04.5',
   law: 'If the clock is set, no peer is silenced, and none gets more than one burst',
   points: 10,

@@ -2,7 +2,7 @@
 import type { Finding, TraceLine } from '#checkpoint';
 import { RATES, type CreateLimiter, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { endOf, play, timeLine, type Answers, type Message, type Story } from './story.ts';
-import { many } from './telling.ts';
+import { many } from './story-check.ts';
 
 export interface Ring {
   readonly kind: 'ring';

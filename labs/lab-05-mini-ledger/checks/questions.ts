@@ -13,7 +13,7 @@ import { balancesOf, create } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
 import { drawMoves, entriesOf, entryText, LIMIT, pays, verdictsOf, type Move } from './history.ts';
 import { play } from './play.ts';
-import { judgesOnArrival } from './specimens.ts';
+import { judgesOnArrival } from './faults.ts';
 import { knownTo } from './verdict-reasons.ts';
 
 const PEOPLE = ['ann', 'ben', 'cleo'] as const;

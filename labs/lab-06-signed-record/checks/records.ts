@@ -30,19 +30,19 @@ const idCheck = opening({
     const record = sealed(draft, people.ann);
     const noun = nounOf(isFirst);
     const { body } = draft;
-    const changed = (deed: string, change: Partial<SignedRecord>): Claim => ({
+    const changed = (action: string, change: Partial<SignedRecord>): Claim => ({
       record: { ...record, ...change },
-      story: `ann signed ${noun}, and ben has ${deed}`,
+      story: `ann signed ${noun}, and ben has ${action}`,
       expected: 'id_mismatch',
       because: ID_BECAUSE,
     });
-    const renamed = (deed: string, id: string): Claim => ({
+    const renamed = (action: string, id: string): Claim => ({
       record: {
         ...record,
         id: id as RecordId,
         signature: signed(people.ann, recordText(id)),
       },
-      story: `ann has ${deed}, and signed this id`,
+      story: `ann has ${action}, and signed this id`,
       expected: 'id_mismatch',
       because: 'one content would have two ids, and would count twice',
     });

@@ -42,7 +42,7 @@ const RFC_8032 = [
 }));
 
 /** Changes of white space only. */
-const SPACES: readonly (readonly [deed: string, change: (text: string) => string])[] = [
+const SPACES: readonly (readonly [action: string, change: (text: string) => string])[] = [
   ['a space behind it', (text) => `${text} `],
   ['a second space behind "ann"', (text) => text.replace(' ', '  ')],
   ['a space in front of it', (text) => ` ${text}`],

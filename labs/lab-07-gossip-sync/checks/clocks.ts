@@ -3,7 +3,7 @@ import { check, type Check, type Finding, type Place } from '#checkpoint';
 import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { clockText } from '#labs/harness/gossip-world/words.ts';
+import { clockText } from '#labs/harness/gossip-world/describe-event.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 

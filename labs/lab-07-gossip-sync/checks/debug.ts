@@ -2,13 +2,13 @@
 import type { Check } from '#checkpoint';
 import { debugging } from '#labs/harness/gossip-world/debugging.ts';
 import type { Step } from '#labs/harness/gossip-world/step.ts';
-import { TRIO } from '#labs/harness/gossip-world/trio.ts';
-import { FAULTS } from './specimens.ts';
+import { THREE_NODES } from '#labs/harness/gossip-world/three-nodes.ts';
+import { FAULTS } from './faults.ts';
 
 /** After each lost push a round of digests; then another node misses one of two pushes. */
 const STEPS: readonly Step[] = [
-  ...TRIO.flatMap((writer, index): Step[] => {
-    const [next, third] = [TRIO[(index + 1) % 3]!, TRIO[(index + 2) % 3]!];
+  ...THREE_NODES.flatMap((writer, index): Step[] => {
+    const [next, third] = [THREE_NODES[(index + 1) % 3]!, THREE_NODES[(index + 2) % 3]!];
     return [
       `lose ${writer} ${next}`,
       `lose ${writer} ${third}`,

@@ -1,7 +1,7 @@
 /** 07.13: for each of two faults a schedule that harms nodes with this fault, and no others. */
 import type { Check } from '#checkpoint';
 import { explaining } from '#labs/harness/gossip-world/explaining.ts';
-import { FAULTS } from './specimens.ts';
+import { FAULTS } from './faults.ts';
 
 export const explainCheck: Check = explaining({
   id: '07.13',

@@ -6,9 +6,9 @@ import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { inventedId, signerOf, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { placedBy } from '#labs/harness/gossip-world/playing.ts';
-import type { Run } from '#labs/harness/gossip-world/run.ts';
+import type { WorldRun } from '#labs/harness/gossip-world/run.ts';
 import type { Name } from '#labs/harness/gossip-world/step.ts';
-import { linesOf } from '#labs/harness/gossip-world/words.ts';
+import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
@@ -59,8 +59,8 @@ const LIES = {
   },
   'twenty entries that rest on what nobody wrote': (world) => {
     for (let index = 1; index <= 20; index++) {
-      const wish = { sequence: 2, previous: inventedId(`mallory ${index}`), memo: `${index}` };
-      announce(world, world.note('mallory', wish, true));
+      const draft = { sequence: 2, previous: inventedId(`mallory ${index}`), memo: `${index}` };
+      announce(world, world.note('mallory', draft, true));
     }
   },
   'a digest that claims more than there is': (world) => {
@@ -79,7 +79,7 @@ const LIES = {
   'a genuine entry beside one that is none': (world) => {
     const genuine = world.note('mallory', { sequence: 1, previous: null });
     const records = [null, asJson(genuine)];
-    world.tell('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
+    world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
   },
   'two entries under one number': (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
@@ -92,24 +92,24 @@ const LIES = {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'forged' }, true);
     const records = [asJson({ ...genuine, timestamp: 7 })];
     const common = { topic: TOPIC, records } as const;
-    world.tell('mallory', 'ben', { type: 'response', ...common, missing: [] });
+    world.inject('mallory', 'ben', { type: 'response', ...common, missing: [] });
     const pulled = { type: 'pull-response', done: true, truncated: false } as const;
-    world.tell('mallory', 'ben', { ...pulled, ...common, nonce: 'A'.repeat(22) });
+    world.inject('mallory', 'ben', { ...pulled, ...common, nonce: 'A'.repeat(22) });
   },
   'that there is more of an answer for which nobody asked': (world) => {
     const answer = { type: 'pull-response', topic: TOPIC, records: [], done: true } as const;
-    world.tell('mallory', 'ben', { ...answer, truncated: true, nonce: 'A'.repeat(22) });
+    world.inject('mallory', 'ben', { ...answer, truncated: true, nonce: 'A'.repeat(22) });
   },
   'records that are none': (world) => {
     const records = [null, 7, 'ann#1', [], {}, { id: 'ann#1' }];
-    world.tell('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
+    world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
   },
   'that it lacks everything': (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     world.play('write ann');
     const missing = [1, 2, 3].map((index) => inventedId(`${index}`));
-    world.tell('mallory', 'ben', { type: 'response', topic: TOPIC, records: [], missing });
+    world.inject('mallory', 'ben', { type: 'response', topic: TOPIC, records: [], missing });
   },
 } satisfies { readonly [lie: string]: (world: World) => void };
 
@@ -120,8 +120,8 @@ const LIES = {
 const HOPELESS = {
   'an entry that names one of somebody who may not publish here': (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
-    const wish = { sequence: 1, previous: null, parents: [refused.id] };
-    announce(world, world.note('mallory', wish, true));
+    const draft = { sequence: 1, previous: null, parents: [refused.id] };
+    announce(world, world.note('mallory', draft, true));
   },
   'an entry that names one of another topic': (world) => {
     const topic = 'ledger:euros';
@@ -136,8 +136,8 @@ const HOPELESS = {
   },
   'two entries, one after the other, above one of somebody who may not publish here': (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
-    const wish = { sequence: 1, previous: null, parents: [refused.id] };
-    const first = world.note('mallory', wish, true);
+    const draft = { sequence: 1, previous: null, parents: [refused.id] };
+    const first = world.note('mallory', draft, true);
     announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
   },
 } satisfies { readonly [story: string]: (world: World) => void };
@@ -167,7 +167,7 @@ const answering =
   };
 
 const announce = (world: World, record: SignedRecord): void =>
-  world.tell('mallory', 'ben', announcing(record));
+  world.inject('mallory', 'ben', announcing(record));
 
 const announcing = (record: SignedRecord): TopicMessage => ({
   type: 'announce',
@@ -177,7 +177,7 @@ const announcing = (record: SignedRecord): TopicMessage => ({
 });
 
 const digest = (world: World, clock: { readonly [author: string]: number }): void =>
-  world.tell('mallory', 'ben', {
+  world.inject('mallory', 'ben', {
     type: 'digest',
     topic: TOPIC,
     clock,
@@ -197,7 +197,7 @@ const inputText = ({ lie }: Told): string =>
     ? `mallory tells ben: ${lie}. If ben asks for the entry that is missing, she sends it`
     : `mallory tells ben: ${lie}. Afterwards ann and ben write, time passes, and mallory leaves`;
 
-const judge = ({ lie }: Told, run: Run): Finding | undefined => {
+const judge = ({ lie }: Told, run: WorldRun): Finding | undefined => {
   const demands = { everywhere: true, waitingMax: WAITING_MAX };
   const finding = judgeRun({ names: namesFor(lie), steps: [] }, run, demands);
   if (!finding) return undefined;
@@ -211,10 +211,10 @@ export const liarChecks: readonly Check[] = [
     law: 'A lie is at most a reason to ask: nothing forged enters, no clock moves',
     points: 8,
     place: { file: 'gossip.ts', symbol: 'settle' },
-    // The solution of 5a07bab went on asking for what it had refused.
+    // The solution of the first release went on asking for what it had refused.
     inputs: ({ isEarlier = false }) =>
       (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),
-    observe(parts, { lie }: Told, others): Run {
+    observe(parts, { lie }: Told, others): WorldRun {
       const layers = { ...others, ...adapter(parts) };
       const world = createWorld({
         names: namesFor(lie),
@@ -226,8 +226,8 @@ export const liarChecks: readonly Check[] = [
       world.visit('mallory', 'ben', answering(noted, lie));
       STORIES[lie]({
         ...world,
-        note(...wish) {
-          const record = world.note(...wish);
+        note(...draft) {
+          const record = world.note(...draft);
           noted.set(record.id, record);
           return record;
         },

@@ -1,4 +1,4 @@
-/** 07.4: what is held of a topic, and the one door by which entries come in. */
+/** 07.4: what is held of a topic, and `add`, the only way for an entry to enter. */
 import {
   check,
   type Check,
@@ -12,7 +12,7 @@ import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
-import { clockText, listText } from '#labs/harness/gossip-world/words.ts';
+import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import {
   clockOf,
   drawHistories,

@@ -2,10 +2,10 @@
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
-import type { Counters, Run } from '#labs/harness/gossip-world/run.ts';
+import type { Counters, WorldRun } from '#labs/harness/gossip-world/run.ts';
 import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
-import { TRIO, playTrio } from '#labs/harness/gossip-world/trio.ts';
-import { clockText } from '#labs/harness/gossip-world/words.ts';
+import { THREE_NODES, playThreeNodes } from '#labs/harness/gossip-world/three-nodes.ts';
+import { clockText } from '#labs/harness/gossip-world/describe-event.ts';
 
 interface TraceQuestion {
   readonly steps: readonly Step[];
@@ -15,7 +15,7 @@ interface TraceQuestion {
 
 /** One node leaves for a while; entries before, meanwhile and after. */
 const drawTrace = (random: Random): TraceQuestion => {
-  const [alone, other, third] = random.shuffle(TRIO) as [Name, Name, Name];
+  const [alone, other, third] = random.shuffle(THREE_NODES) as [Name, Name, Name];
   const steps: Step[] = [
     `write ${other}`,
     `part ${alone} ${other}`,
@@ -24,11 +24,11 @@ const drawTrace = (random: Random): TraceQuestion => {
     `write ${random.pick([other, third])}`,
     ...(random.next() < 0.5 ? [`write ${alone}` as const] : []),
     `meet ${alone} ${random.pick([other, third])}`,
-    `write ${random.pick(TRIO)}`,
+    `write ${random.pick(THREE_NODES)}`,
     `part ${other} ${third}`,
     `write ${third}`,
   ];
-  const written = TRIO.flatMap((name) =>
+  const written = THREE_NODES.flatMap((name) =>
     steps.filter((step) => step === `write ${name}`).map((_, index) => `${name}#${index + 1}`),
   );
   const [left, right] = random.shuffle(written) as [string, string];
@@ -36,12 +36,14 @@ const drawTrace = (random: Random): TraceQuestion => {
 };
 
 /** Whether `early` is in the past of `late`. */
-const isBefore = ({ written }: Run, early: string, late: string): boolean => {
+const isBefore = ({ written }: WorldRun, early: string, late: string): boolean => {
   const links = written[late]?.links ?? [];
-  return links.includes(early) || links.some((link) => isBefore({ written } as Run, early, link));
+  return (
+    links.includes(early) || links.some((link) => isBefore({ written } as WorldRun, early, link))
+  );
 };
 
-const orderIn = (past: Run, left: string, right: string): string => {
+const orderIn = (past: WorldRun, left: string, right: string): string => {
   if (isBefore(past, left, right)) return 'before';
   return isBefore(past, right, left) ? 'after' : 'concurrent';
 };
@@ -58,7 +60,7 @@ const shown = (clock: unknown): string => {
 const clockPart = (node: Name, clock: unknown, right: Counters): Part => {
   const saw = shown(clock);
   const counts = fields(clock);
-  const wrong = TRIO.find((author) => (counts[author] ?? 0) !== (right[author] ?? 0));
+  const wrong = THREE_NODES.find((author) => (counts[author] ?? 0) !== (right[author] ?? 0));
   return {
     isRight: saw === clockText(right),
     diagnosis: 'trace-clock-wrong',
@@ -79,9 +81,9 @@ export const traceCheck: Check = comparing({
   argumentsOf: (question) => [question],
   inputText: ({ steps }) => steps.join(', '),
   partsOf({ steps, left, right }, { clocks, order }) {
-    const past = playTrio(steps);
+    const past = playThreeNodes(steps);
     return [
-      ...TRIO.map((node) => clockPart(node, fields(clocks)[node], past.end[node]!.clock)),
+      ...THREE_NODES.map((node) => clockPart(node, fields(clocks)[node], past.end[node]!.clock)),
       {
         isRight: order === orderIn(past, left, right),
         diagnosis: 'trace-order-wrong',

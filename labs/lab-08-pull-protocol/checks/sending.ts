@@ -6,18 +6,18 @@ import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { short, thousands } from './ids.ts';
 import {
-askedWith,
-drawChain,
-drawJoint,
-drawLadder,
-drawLog,
-entriesIn,
-filterIn,
-hasDeepHole,
-hiddenIn,
-missingIn,
-type Asked,
-type Item
+  askedWith,
+  drawChain,
+  drawJoint,
+  drawLadder,
+  drawLog,
+  entriesIn,
+  filterIn,
+  hasDeepHole,
+  hiddenIn,
+  missingIn,
+  type Asked,
+  type Item,
 } from './logs.ts';
 
 interface Seen {

@@ -12,7 +12,7 @@ import {
 } from './histories.ts';
 import { listText, playInbox, playText, smallerPlays, type Play } from './inbox-play.ts';
 
-interface Run {
+interface VersusInput {
   /** The node has the first half, and the second half comes as a batch. */
   readonly entries: readonly Entry[];
   readonly inbox: Play;
@@ -29,7 +29,7 @@ const drawPlay = (random: Random): Play => {
 
 const textOf = (ids: unknown): string => idsIn(ids)?.toSorted().join(' ') ?? 'no list';
 
-export const versus: Comparison = comparison<Run>({
+export const versus: Comparison = comparison<VersusInput>({
   noun: 'run',
   place: { file: 'merge.ts', symbol: 'merge' },
   inputs: ({ random }) =>

@@ -8,7 +8,7 @@ import { shown } from './states.ts';
 export type Start = () => Parts;
 
 /** What `load` gave on one disk. */
-export interface Sight {
+export interface Recovery {
   /** The text; missing if there was none. */
   readonly text?: string;
   /** What came in place of a text: `undefined`, `TypeError: ...` */
@@ -56,7 +56,7 @@ interface Past {
 const filesOf = (
   image: DiskImage,
   { before, written, lengthOf, damaged }: Past,
-): Pick<Sight, 'files' | 'isDamaged'> => {
+): Pick<Recovery, 'files' | 'isDamaged'> => {
   let isDamaged = false;
   const wordsOfFile = (file: number): string => {
     const [bytes, whole] = [image.contents.get(file)!, written.contents.get(file)!];
@@ -83,15 +83,15 @@ const filesOf = (
  * is one on which every file is whole, if there is one. `from` is the number of steps before this save, and `reader`
  * a copy of the code that has saved nothing.
  */
-export const look = (
+export const recoveriesAfterCuts = (
   reader: Parts,
   disk: SimulatedDisk,
   from: number,
   moments: readonly number[],
   damaged: ReadonlySet<number> = new Set(),
-): readonly Sight[] => {
+): readonly Recovery[] => {
   const before = disk.image(from);
-  const seen = new Map<string, Sight>();
+  const seen = new Map<string, Recovery>();
   for (const moment of moments) {
     const lengthOf = (file: number) => disk.lengthOf(file, moment);
     const past: Past = { before, written: disk.image(moment), lengthOf, damaged };
@@ -114,7 +114,7 @@ const STEPS_SHOWN_MAX = 6;
 
 /** The last steps, and the power cut after them. */
 export const traceOf = (
-  { steps, files }: Sight,
+  { steps, files }: Recovery,
   mark: string,
   stepsMax = STEPS_SHOWN_MAX,
 ): readonly TraceLine[] => [
@@ -124,7 +124,7 @@ export const traceOf = (
 
 /** What was found, by what it means to the learner. */
 export const foundWords = (
-  { text, other }: Sight,
+  { text, other }: Recovery,
   names: { readonly [text: string]: string },
 ): string =>
   text === undefined ? `load gives ${other}` : `load gives ${names[text] ?? shown(text)}`;

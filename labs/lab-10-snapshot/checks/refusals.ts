@@ -2,8 +2,15 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
-import { foundWords, isOurs, look, traceOf, type Sight, type Start } from './cuts.ts';
-import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next.ts';
+import {
+  foundWords,
+  isOurs,
+  recoveriesAfterCuts,
+  traceOf,
+  type Recovery,
+  type Start,
+} from './cuts.ts';
+import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save.ts';
 import { drawState } from './states.ts';
 
 interface States {
@@ -19,7 +26,7 @@ interface Refusal {
   readonly call: string;
   /** `save` returned, and did not throw. */
   readonly hasReturned: boolean;
-  readonly sights: readonly Sight[];
+  readonly recoveries: readonly Recovery[];
   /** The same state is saved once more, and this breaks a law. */
   readonly next?: NextTry;
 }
@@ -151,7 +158,7 @@ export const refusalCheck: Check = check({
       const hasReturned = hasSaved(started, disk, state);
       const call = disk.calls[failing];
       if (call === undefined) return refusals;
-      const sights = look(reader, disk, 0, [disk.steps.length]);
+      const recoveries = recoveriesAfterCuts(reader, disk, 0, [disk.steps.length]);
       // Before the first step, nothing is left behind: many programs read their files then.
       const next =
         hasReturned || disk.steps.length === 0
@@ -160,13 +167,13 @@ export const refusalCheck: Check = check({
             (refusedMax > 1
               ? saveInVain(image, failing, { ...states, started: start() })
               : undefined));
-      refusals.push({ call, hasReturned, sights, ...(next && { next }) });
+      refusals.push({ call, hasReturned, recoveries, ...(next && { next }) });
     }
   },
   judge({ old, state }, refusals): Finding | undefined {
     const names = { [old]: 'the old state', [state]: 'the new state' };
-    for (const { call, hasReturned, sights, next } of refusals) {
-      const wrong = sights.find(({ text }) => text !== state && (hasReturned || text !== old));
+    for (const { call, hasReturned, recoveries, next } of refusals) {
+      const wrong = recoveries.find(({ text }) => text !== state && (hasReturned || text !== old));
       if (!wrong && next) return judgeNext(next, names);
       if (!wrong) continue;
       const found = foundWords(wrong, names);

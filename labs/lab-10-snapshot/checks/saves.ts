@@ -5,7 +5,14 @@ import { createDisk } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 import * as bytes from '../reference/bytes.ts';
 import * as store from '../reference/store.ts';
-import { foundWords, look, settled, traceOf, type Sight, type Start } from './cuts.ts';
+import {
+  foundWords,
+  recoveriesAfterCuts,
+  settled,
+  traceOf,
+  type Recovery,
+  type Start,
+} from './cuts.ts';
 import { priceOf, type Price } from './price.ts';
 import { drawState } from './states.ts';
 
@@ -76,12 +83,12 @@ const durableCheck = check({
     saves: Saves,
     _others,
     load,
-  ): { readonly sights: readonly Sight[]; readonly isAsync: boolean } {
+  ): { readonly recoveries: readonly Recovery[]; readonly isAsync: boolean } {
     const start = startOf(parts, load);
     const { disk, from, end, isAsync } = play(start, saves);
-    return { sights: look(start(), disk, from, [end]), isAsync };
+    return { recoveries: recoveriesAfterCuts(start(), disk, from, [end]), isAsync };
   },
-  judge(saves, { sights, isAsync }): Finding | undefined {
+  judge(saves, { recoveries, isAsync }): Finding | undefined {
     if (isAsync) {
       return {
         diagnosis: 'saves-later',
@@ -93,12 +100,12 @@ const durableCheck = check({
       };
     }
     const state = saves.states.at(-1)!;
-    const wrong = sights.find(({ text }) => text !== state);
+    const wrong = recoveries.find(({ text }) => text !== state);
     if (!wrong) return undefined;
     const saw = foundWords(wrong, namesOf(saves.states));
     const common = { input: savesText(saves), saw, expected: 'load gives the new state' };
     const trace = traceOf(wrong, saw);
-    if (!sights.some(({ text }) => text === state)) {
+    if (!recoveries.some(({ text }) => text === state)) {
       return {
         ...common,
         diagnosis: 'saves-nothing',
@@ -130,7 +137,7 @@ const durableCheck = check({
 // --- 10.4 -------------------------------------------------------------------------------------------
 
 interface Seen {
-  readonly sights: readonly Sight[];
+  readonly recoveries: readonly Recovery[];
   readonly moments: number;
   readonly price: Price;
 }
@@ -150,16 +157,16 @@ const betweenCheck = check({
     const { disk, from, end } = play(start, saves);
     const moments = Array.from({ length: end - from }, (_, index) => from + index);
     return {
-      sights: look(start(), disk, from, moments),
+      recoveries: recoveriesAfterCuts(start(), disk, from, moments),
       moments: moments.length,
       price: priceOf(start),
     };
   },
-  judge(saves, { sights }): Finding | undefined {
+  judge(saves, { recoveries }): Finding | undefined {
     const [old, state] = [saves.states.at(-2), saves.states.at(-1)!];
-    const isOld = ({ text, other }: Sight): boolean =>
+    const isOld = ({ text, other }: Recovery): boolean =>
       old === undefined ? other === 'undefined' : text === old;
-    const wrong = sights.find((sight) => sight.text !== state && !isOld(sight));
+    const wrong = recoveries.find((recovery) => recovery.text !== state && !isOld(recovery));
     if (!wrong) return undefined;
     const saw = foundWords(wrong, namesOf(saves.states));
     const common = {

@@ -4,13 +4,13 @@ import { createDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { drawState } from './states.ts';
 
-interface Run {
+interface VersusInput {
   readonly states: readonly string[];
   /** After each save the power is cut. This chooses what is left. */
   readonly place: number;
 }
 
-export const versus: Comparison = comparison<Run>({
+export const versus: Comparison = comparison<VersusInput>({
   noun: 'run',
   place: { file: 'store.ts', symbol: 'save' },
   inputs: ({ random }) =>

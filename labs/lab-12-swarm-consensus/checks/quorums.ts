@@ -120,7 +120,7 @@ interface Certificate {
 const drawMembers = (random: Random): number =>
   3 * (1 + random.integer(30)) + 1 + random.integer(2);
 
-interface Wish {
+interface Variant {
   readonly flaw?: Flaw | undefined;
   readonly extra?: Extra | undefined;
 }
@@ -128,7 +128,7 @@ interface Wish {
 /** As many votes as decide, if there is no flaw. */
 export const drawCertificate = (
   random: Random,
-  { flaw, extra }: Wish = {},
+  { flaw, extra }: Variant = {},
   members = drawMembers(random),
 ): Certificate => {
   const { votesMin } = quorumOf(members);
@@ -169,12 +169,14 @@ const strangerCheck: Check = check({
   place: { file: 'quorum.ts', symbol: 'convinces' },
   after: ['12.1'],
   inputs({ random }): readonly Certificate[] {
-    const flaws = (Object.keys(FLAWS) as Flaw[]).map((flaw): Wish => ({ flaw }));
-    const extras = (Object.keys(EXTRAS) as Extra[]).map((extra): Wish => ({ extra }));
-    const wishes = [{}, ...flaws, ...extras];
+    const flaws = (Object.keys(FLAWS) as Flaw[]).map((flaw): Variant => ({ flaw }));
+    const extras = (Object.keys(EXTRAS) as Extra[]).map((extra): Variant => ({ extra }));
+    const variants = [{}, ...flaws, ...extras];
     return [
-      ...wishes.map((wish) => drawCertificate(random, wish, 4)),
-      ...wishes.flatMap((wish) => Array.from({ length: 3 }, () => drawCertificate(random, wish))),
+      ...variants.map((variant) => drawCertificate(random, variant, 4)),
+      ...variants.flatMap((variant) =>
+        Array.from({ length: 3 }, () => drawCertificate(random, variant)),
+      ),
     ];
   },
   observe: (parts, { state, votes, members }: Certificate) =>

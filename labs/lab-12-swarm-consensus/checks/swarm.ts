@@ -3,8 +3,8 @@ import type { Lie } from '#contracts/swarm.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import type { Memory } from '../given.ts';
-import { holdingOf } from '../holding.ts';
-import type { Mind } from '../parts.ts';
+import { holdingOf } from '../acceptance.ts';
+import type { AgentRules } from '../parts.ts';
 
 /** Agents that each one meets in a round, by its own choice. */
 const FAN_OUT = 3;
@@ -19,10 +19,10 @@ export interface Setting {
   readonly committee?: readonly number[];
 }
 
-/** Plays a swarm. Without a mind, its agents are those of the reference. */
+/** Plays a swarm. Without rules, its agents are those of the reference. */
 export const playSwarm = (
   { agents, liars, lie, seed, roundsMax, committee }: Setting,
-  mind?: Mind,
+  rules?: AgentRules,
   heard?: (agent: number, memory: Memory, accepted: string | undefined) => void,
 ): SwarmRun => {
   // The writer has number 0. It is silent in no run: then nothing would be written.
@@ -35,12 +35,12 @@ export const playSwarm = (
     roundsMax,
     ...(committee ? { rule: 'committee', committee } : { rule: 'relayed-votes' }),
     ...(liars > 0 && { adversary: { lie, liars: lying, valueSeed: seed } }),
-    ...(mind && {
+    ...(rules && {
       holding: (seat, proposal) =>
         holdingOf({
-          ...mind,
+          ...rules,
           accepts(memory, votesMin) {
-            const accepted = mind.accepts(memory, votesMin);
+            const accepted = rules.accepts(memory, votesMin);
             heard?.(seat.number, memory, accepted);
             return accepted;
           },

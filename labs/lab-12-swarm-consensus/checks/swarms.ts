@@ -5,7 +5,7 @@ import { remembering } from '#labs/harness/checks/remembering.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId } from '../given.ts';
-import { functionsOf, type Mind } from '../parts.ts';
+import { functionsOf, type AgentRules } from '../parts.ts';
 import * as agent from '../reference/agent.ts';
 import * as quorum from '../reference/quorum.ts';
 import { short, votesByState, votesText, type VotesByState } from './states.ts';
@@ -49,9 +49,9 @@ const silenceCheck: Check = check({
   ],
   observe(parts, setting: Setting): Silence {
     // Only `tells` is the learner's: a mistake in another function does no harm here.
-    const mind: Mind = { ...quorum, ...agent, tells: functionsOf(parts).tells };
+    const rules: AgentRules = { ...quorum, ...agent, tells: functionsOf(parts).tells };
     const waiting = new Map<number, number>();
-    const run = playSwarm(setting, mind, (number, { votes }, accepted) => {
+    const run = playSwarm(setting, rules, (number, { votes }, accepted) => {
       if (accepted === undefined) waiting.set(number, votes.length);
       else waiting.delete(number);
     });
@@ -235,20 +235,20 @@ const splitCheck: Check = check({
     drawSetting(random, 'equivocate', 100),
   ],
   observe(parts, setting: Setting): Decisions {
-    const mind = functionsOf(parts);
+    const rules = functionsOf(parts);
     const accepted = new Map<number, Accepted>();
     const waiting = new Map<number, Memory>();
-    playSwarm(setting, mind, (number, memory, state) => {
+    playSwarm(setting, rules, (number, memory, state) => {
       if (state === undefined) {
         waiting.set(number, memory);
         return;
       }
       waiting.delete(number);
-      const told = mind.tells(memory, number).filter((vote) => vote.state === state).length;
+      const told = rules.tells(memory, number).filter((vote) => vote.state === state).length;
       accepted.set(number, { agent: number, state, votes: votesByState(memory), told });
     });
     return {
-      votesMin: mind.votesMin(setting.agents),
+      votesMin: rules.votesMin(setting.agents),
       accepted: [...accepted.values()],
       waiting: [...waiting].map(([number, memory]) => ({
         agent: number,

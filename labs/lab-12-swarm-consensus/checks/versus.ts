@@ -6,7 +6,7 @@ import { acceptedIn, drawCount, type Count } from './accepting.ts';
 import { drawCertificate } from './quorums.ts';
 import { costOf, playSwarm } from './swarm.ts';
 
-interface Run {
+interface VersusInput {
   readonly count: Count;
   readonly certificate: ReturnType<typeof drawCertificate>;
   readonly seed: number;
@@ -24,7 +24,7 @@ const LISTS = [
   { extra: 'second-vote' },
 ] as const;
 
-const draw = (random: Random): Run => {
+const draw = (random: Random): VersusInput => {
   // At other sizes, two numbers of votes are right.
   const members = 3 * (1 + random.integer(30)) + 1;
   return {
@@ -34,26 +34,26 @@ const draw = (random: Random): Run => {
   };
 };
 
-export const versus: Comparison = comparison<Run>({
+export const versus: Comparison = comparison<VersusInput>({
   noun: 'swarm',
   place: { file: 'agent.ts', symbol: 'accepts' },
   inputs: ({ random }) => Array.from({ length: RUNS }, () => draw(random)),
   observe(parts, { count, certificate, seed }) {
-    const mind = functionsOf(parts);
+    const rules = functionsOf(parts);
     const { state, votes, members } = certificate;
-    const accepted = acceptedIn(mind.accepts, count).findIndex((each) => each !== null);
-    const silent = playSwarm({ ...SWARM, lie: 'silent', seed }, mind);
-    const twoStates = playSwarm({ ...SWARM, lie: 'equivocate', seed }, mind);
+    const accepted = acceptedIn(rules.accepts, count).findIndex((each) => each !== null);
+    const silent = playSwarm({ ...SWARM, lie: 'silent', seed }, rules);
+    const twoStates = playSwarm({ ...SWARM, lie: 'equivocate', seed }, rules);
     const { rounds, bytes } = costOf(silent, SWARM.agents);
     return {
       points: [
         {
           at: `${count.members} members`,
-          shows: { votesMin: String(mind.votesMin(count.members)) },
+          shows: { votesMin: String(rules.votesMin(count.members)) },
         },
         {
           at: `${votes.length} votes of ${members} members`,
-          shows: { convinces: String(mind.convinces(state, votes, members)) },
+          shows: { convinces: String(rules.convinces(state, votes, members)) },
         },
         {
           at: `votes of ${count.members} members, one by one`,

@@ -10,7 +10,7 @@ import { cutOffShare, rankBy, SILENT_SHARE, type Levels } from '../swarm.ts';
 interface Seen {
   readonly design: Design;
   readonly cutOff: number;
-  /** Groups without a voice above, in the first swarm that has any, and their silent ambassadors. */
+  /** Groups that are cut off from the level above, in the first swarm that has any, and their silent ambassadors. */
   readonly dark: readonly { readonly group: Group; readonly ambassadors: Group }[];
 }
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { checkpoint } from '#labs/lab-07-gossip-sync/checkpoint.ts';
-import { FAULTS, type Fault } from '#labs/lab-07-gossip-sync/checks/specimens.ts';
+import { FAULTS, type Fault } from '#labs/lab-07-gossip-sync/checks/faults.ts';
 import { findLab } from '#labs/catalog.ts';
 import { grade, stop } from '#labs/harness/grading/grade.ts';
 import { replay } from '#labs/harness/grading/replay.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { besideReference, costsOf } from '#labs/harness/gossip-world/costs.ts';
 import { reachable } from '#labs/harness/gossip-world/links.ts';
-import type { Event, Run } from '#labs/harness/gossip-world/run.ts';
+import type { Event, WorldRun } from '#labs/harness/gossip-world/run.ts';
 
 const say = (atMs: number, to: string, entries: readonly string[]): Event => ({
   atMs,
@@ -13,7 +13,7 @@ const say = (atMs: number, to: string, entries: readonly string[]): Event => ({
   fate: 'arrives',
 });
 
-const run: Run = {
+const run: WorldRun = {
   names: ['ann', 'ben'],
   events: [
     { atMs: 0, on: 'step', step: 'write ann' },

@@ -4,7 +4,7 @@ import { checkpoint } from '#labs/lab-12-swarm-consensus/checkpoint.ts';
 import { costOf, playSwarm, type Setting } from '#labs/lab-12-swarm-consensus/checks/swarm.ts';
 import { outcomeOf, traceCheck } from '#labs/lab-12-swarm-consensus/checks/trace.ts';
 import type { Memory, Swarm } from '#labs/lab-12-swarm-consensus/given.ts';
-import { holdingOf } from '#labs/lab-12-swarm-consensus/holding.ts';
+import { holdingOf } from '#labs/lab-12-swarm-consensus/acceptance.ts';
 import { functionsOf } from '#labs/lab-12-swarm-consensus/parts.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { amendmentsOf } from '#labs/harness/play/amending.ts';
 import type { Step } from '#labs/harness/gossip-world/step.ts';
-import { playTrio } from '#labs/harness/gossip-world/trio.ts';
+import { playThreeNodes } from '#labs/harness/gossip-world/three-nodes.ts';
 
 /** The steps that give another fate to the first message with this entry on its way, by decision. */
 const amended = (entry: string, from: string, to: string, ...steps: readonly Step[]) => {
-  const { events } = playTrio(steps);
+  const { events } = playThreeNodes(steps);
   const place = events.findIndex(
     (event) =>
       event.on === 'say' &&
@@ -24,7 +24,7 @@ const amended = (entry: string, from: string, to: string, ...steps: readonly Ste
 };
 
 const holdersOf = (entry: string, steps: readonly string[]): readonly string[] => {
-  const { end } = playTrio(steps as readonly Step[]);
+  const { end } = playThreeNodes(steps as readonly Step[]);
   return Object.keys(end).filter((name) => end[name]!.held.includes(entry));
 };
 

@@ -7,10 +7,10 @@ import { lettersOf, stepFor } from '#labs/harness/play/letters.ts';
 import { withDecisions } from '#labs/harness/play/decisions.ts';
 import { recordingOf } from '#labs/harness/gossip-world/recording.ts';
 import type { Step } from '#labs/harness/gossip-world/step.ts';
-import { playTrio } from '#labs/harness/gossip-world/trio.ts';
+import { playThreeNodes } from '#labs/harness/gossip-world/three-nodes.ts';
 
 const recorded = (...steps: readonly Step[]): Recording => {
-  const recording = recordingOf(playTrio(steps));
+  const recording = recordingOf(playThreeNodes(steps));
   return { ...recording, title: 'a test', events: withDecisions(recording.events) };
 };
 

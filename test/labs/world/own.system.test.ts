@@ -12,7 +12,7 @@ import type { CreateGossip } from '#contracts/gossip.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { create as solution } from '#solutions/lab-07-gossip-sync/gossip.ts';
 
-const TRIO = ['ann', 'ben', 'cleo'] as const;
+const THREE_NODES = ['ann', 'ben', 'cleo'] as const;
 const VERBS =
   `write write write write pass pass pass pass lose twice late stop start cut mend part meet
   wait release hold`.split(/\s+/);
@@ -21,7 +21,7 @@ const drawn = (seed: number): Step[] => {
   const random = createRandom(`own ${seed}`);
   const steps = Array.from({ length: 4 + random.integer(24) }, () => {
     const verb = random.pick(VERBS);
-    const [left, right] = random.shuffle(TRIO);
+    const [left, right] = random.shuffle(THREE_NODES);
     if (verb === 'wait') return `wait ${1 + random.integer(12)}`;
     if (verb === 'hold' || verb === 'release') return verb;
     if (['write', 'stop', 'start'].includes(verb)) return `${verb} ${left}`;
@@ -147,7 +147,7 @@ describe('correct gossip', () => {
   ])('of %s keeps every law, whatever waits, is lost, or stops', (_, layers) => {
     for (let seed = 0; seed < count; seed++) {
       for (const ending of [withoutDigests, withDigests]) {
-        const given = wholePlay(ending({ names: TRIO, steps: drawn(seed) }));
+        const given = wholePlay(ending({ names: THREE_NODES, steps: drawn(seed) }));
         const run = play(given, () => layers);
         expect(judgeRun(given, run, { everywhere: true, prompt: true })).toBeUndefined();
       }
@@ -156,13 +156,13 @@ describe('correct gossip', () => {
 
   it('gets what a step lets pass, and the rest once all is released', () => {
     const steps: Step[] = ['hold', 'write ann', 'write ann', 'pass ann ben 2'];
-    const held = play({ names: TRIO, seed: 'own', steps });
+    const held = play({ names: THREE_NODES, seed: 'own', steps });
     const fates = held.events.flatMap((event) =>
       event.on === 'say' && event.held && event.to === 'ben' ? [event.fate] : [],
     );
     expect(fates).toEqual(['waits', 'arrives']);
     expect(held.end['ben']).toMatchObject({ count: 0, waiting: 1 });
-    const released = play({ names: TRIO, seed: 'own', steps: [...steps, 'release'] });
+    const released = play({ names: THREE_NODES, seed: 'own', steps: [...steps, 'release'] });
     expect(released.end['ben']).toMatchObject({ count: 2, waiting: 0 });
   });
 });

@@ -1,7 +1,7 @@
 /** Plays a chapter's schedule in the world of the labs, with the reference's gossip. */
 import { recordingOf } from '../../../../labs/harness/gossip-world/recording.ts';
 import type { Play } from '../../../../labs/harness/gossip-world/run.ts';
-import { linesOf } from '../../../../labs/harness/gossip-world/words.ts';
+import { linesOf } from '../../../../labs/harness/gossip-world/describe-event.ts';
 import { play } from '../../../../labs/harness/gossip-world/world.ts';
 import { report } from './report.ts';
 

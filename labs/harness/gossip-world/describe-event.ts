@@ -1,11 +1,11 @@
-/** Runs in words: what a person reads of an event, a message, a clock. */
+/** Describes the events of a run as the lines of a trace. */
 import type { TraceLine } from '#checkpoint';
 import { clockText, listText } from '#reference/picture/words.ts';
 import type { Event, Said } from './run.ts';
 
 export { clockText, listText };
 
-const saidText = (node: string, to: string, said: Said): string => {
+const messageText = (node: string, to: string, said: Said): string => {
   const { entries, ids } = said;
   switch (said.type) {
     case 'announce':
@@ -28,7 +28,7 @@ const saidText = (node: string, to: string, said: Said): string => {
   }
 };
 
-/** An event in words; undefined for what another line says already. */
+/** An event in words; undefined for what another line shows already. */
 export const eventText = (event: Event): string | undefined => {
   switch (event.on) {
     case 'step':
@@ -42,7 +42,7 @@ export const eventText = (event: Event): string | undefined => {
     case 'forget':
       return `${event.node} gives up ${event.entry}`;
     case 'say':
-      return `${saidText(event.node, event.to, event.said)}${event.fate === 'arrives' ? '' : `: ${event.fate}`}`;
+      return `${messageText(event.node, event.to, event.said)}${event.fate === 'arrives' ? '' : `: ${event.fate}`}`;
     case 'hear':
     case 'miss':
     case 'note':

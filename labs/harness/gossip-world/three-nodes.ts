@@ -1,16 +1,16 @@
 /** The world of questions about nodes: ann, ben and cleo, linked to each other, and faults that they can have. */
-import type { Run } from './run.ts';
+import type { WorldRun } from './run.ts';
 import type { Name, Step } from './step.ts';
 import { play, type LayersOf } from './world.ts';
 
-export const TRIO: readonly Name[] = ['ann', 'ben', 'cleo'];
+export const THREE_NODES: readonly Name[] = ['ann', 'ben', 'cleo'];
 
 /** Plays a schedule among the three. */
-export const playTrio = (steps: readonly Step[], layersOf?: LayersOf): Run =>
-  play({ names: TRIO, steps, seed: 'answers' }, layersOf);
+export const playThreeNodes = (steps: readonly Step[], layersOf?: LayersOf): WorldRun =>
+  play({ names: THREE_NODES, steps, seed: 'answers' }, layersOf);
 
 /** A fault that a node can have. */
-export interface Specimen {
+export interface PlantedFault {
   /** The part of the layer that is wrong. */
   readonly part: string;
   /** The rest of a sentence that begins with the node. */
@@ -19,4 +19,4 @@ export interface Specimen {
 }
 
 /** Faults by their names. */
-export type Specimens = { readonly [fault: string]: Specimen };
+export type PlantedFaults = { readonly [fault: string]: PlantedFault };

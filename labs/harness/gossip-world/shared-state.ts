@@ -5,14 +5,14 @@
  */
 import { TOP, type Finding } from '#checkpoint';
 import { quietly } from '../grading/child/printed.ts';
-import type { Run } from './run.ts';
+import type { WorldRun } from './run.ts';
 
 /** The run; if it breaks a law that it keeps with a copy of the code for each node, it says so. */
 export const noteSharing = (
-  run: Run,
-  playCopies: () => Run,
-  judge: (run: Run) => Finding | undefined,
-): Run => {
+  run: WorldRun,
+  playCopies: () => WorldRun,
+  judge: (run: WorldRun) => Finding | undefined,
+): WorldRun => {
   const finding = judge(run);
   if (!finding) return run;
   const sharing = quietly(playCopies);

@@ -1,10 +1,10 @@
-/** The register of a world: every entry that exists, by the name under which people read of it. */
+/** The registry of a world: every entry that exists, by the name under which people read of it. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { content, nameOf, TOPIC, write, type Author, type Wish } from './entries.ts';
+import { content, nameOf, TOPIC, write, type Author, type EntryDraft } from './entries.ts';
 import type { Entry, Written } from './run.ts';
 
-export interface Register {
+export interface Registry {
   readonly written: { readonly [entry: Entry]: Written };
   /** Ids and names, in the order in which they were noted. */
   readonly names: ReadonlyMap<RecordId, Entry>;
@@ -15,7 +15,7 @@ export interface Register {
   /** A text with the names of nodes and entries in place of DIDs and ids. */
   named(text: string): string;
   /** Signs an entry and notes it, once. `bad`: no node may hold it. */
-  note(author: Author, wish: Wish, bad?: boolean): SignedRecord;
+  note(author: Author, draft: EntryDraft, bad?: boolean): SignedRecord;
 }
 
 const LETTERS = 'bcdefghijklmnop'.split('');
@@ -27,12 +27,12 @@ const textOf = (record: SignedRecord): string => {
 };
 
 /** Why no node may hold an entry that is signed as it should be. */
-const whyBad = (author: Author, { topic = TOPIC }: Wish): string | undefined => {
+const whyBad = (author: Author, { topic = TOPIC }: EntryDraft): string | undefined => {
   if (author === 'outlaw') return 'whose author may not publish here';
   return topic === TOPIC ? undefined : 'which is of another topic';
 };
 
-export const createRegister = (): Register => {
+export const createRegistry = (): Registry => {
   const names = new Map<RecordId, Entry>();
   const texts = new Map<RecordId, string>();
   const written: { [entry: Entry]: Written } = {};
@@ -54,10 +54,10 @@ export const createRegister = (): Register => {
       const same = genuine === undefined || genuine === textOf(record);
       return same ? entryOf(record.id) : `altered ${entryOf(record.id)}`;
     },
-    note(author, wish, bad = false) {
-      const record = write(author, wish);
+    note(author, draft, bad = false) {
+      const record = write(author, draft);
       if (names.has(record.id)) return record;
-      const { sequence, previous, parents = [] } = wish;
+      const { sequence, previous, parents = [] } = draft;
       const plain = `${author}#${sequence}`;
       // The second child of a fork is called ann#2b.
       const letter = isTaken(plain) ? LETTERS.find((each) => !isTaken(plain + each)) : '';
@@ -65,7 +65,7 @@ export const createRegister = (): Register => {
       const links = [previous, ...parents].filter((id) => id !== null).map(entryOf);
       names.set(record.id, entry);
       texts.set(record.id, textOf(record));
-      const why = whyBad(author, wish);
+      const why = whyBad(author, draft);
       written[entry] = { author, sequence, links, bad, ...(why !== undefined && { why }) };
       return record;
     },

@@ -1,4 +1,4 @@
-/** Steps of a schedule in words, and what they do to nodes and links. */
+/** Describes the steps of a schedule: as sentences, and as events of a recording. */
 import type { Deed } from '#reference/picture/recording.ts';
 
 const ordinal = (count: number): string => {
@@ -12,7 +12,7 @@ const timeText = (seconds: number): string =>
     : `${seconds} s ${seconds === 1 ? 'passes' : 'pass'}`;
 
 /** A step as a sentence without its full stop. What is no step stays as it is. */
-export const wordsOf = (step: string): string => {
+export const stepText = (step: string): string => {
   const [verb = '', left = '', right = '', count] = step.split(' ');
   const nth = count === undefined ? 'next' : ordinal(Number(count));
   const message = `the ${nth} message from ${left} to ${right}`;
@@ -55,13 +55,13 @@ export const wordsOf = (step: string): string => {
 };
 
 /** The event of a recording that a step is. */
-export const deedOf = (step: string): Deed => {
+export const stepEventOf = (step: string): Deed => {
   const [verb, left = '', right = ''] = step.split(' ');
   const pair = [[left, right]] as const;
   return {
     on: 'step',
     step,
-    words: wordsOf(step),
+    words: stepText(step),
     ...((verb === 'cut' || verb === 'part') && { cut: pair }),
     ...((verb === 'mend' || verb === 'meet') && { mended: pair }),
     ...(verb === 'stop' && { stopped: [left] }),

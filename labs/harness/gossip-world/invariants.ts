@@ -1,16 +1,21 @@
 /**
- * The laws of every moment: what may be stored, delivered, said and claimed, given what a node has done
- * so far.
+ * The invariants of gossip, which hold at every event: what a node may store, deliver, send and claim, given its
+ * history.
  */
 import type { Finding } from '#checkpoint';
 import type { Diagnosed } from './diagnosis.ts';
-import { judgeHearing } from './hearing.ts';
+import { judgeRequest } from './requests.ts';
 import { judgeClaim, judgeState, OUTSIDE, whyUnnoticed } from './holdings.ts';
-import type { Past } from './past.ts';
-import { namedIn, type Entry, type Event, type Run } from './run.ts';
-import { eventText, listText } from './words.ts';
+import type { NodeHistory } from './history.ts';
+import { namedIn, type Entry, type Event, type WorldRun } from './run.ts';
+import { eventText, listText } from './describe-event.ts';
 
-const judgeStore = (run: Run, node: string, entry: Entry, past: Past): Diagnosed | undefined => {
+const judgeStore = (
+  run: WorldRun,
+  node: string,
+  entry: Entry,
+  history: NodeHistory,
+): Diagnosed | undefined => {
   const facts = run.written[entry];
   // What is forged goes by another name, so this one is signed as it should be.
   if (facts?.bad && facts.why === undefined) {
@@ -34,7 +39,7 @@ const judgeStore = (run: Run, node: string, entry: Entry, past: Past): Diagnosed
       because: 'what enters was signed by its author, in this topic, as the next of a chain',
     };
   }
-  if (past.stored.has(entry) && past.brought?.entries.includes(entry) !== true) {
+  if (history.stored.has(entry) && history.received?.entries.includes(entry) !== true) {
     return {
       diagnosis: 'stores-what-is-old',
       headline: `${node} stored ${entry} twice, and no second copy had come`,
@@ -43,7 +48,7 @@ const judgeStore = (run: Run, node: string, entry: Entry, past: Past): Diagnosed
       because: 'what entered before is not new, whatever comes after it',
     };
   }
-  if (past.stored.has(entry)) {
+  if (history.stored.has(entry)) {
     return {
       diagnosis: 'stored-twice',
       headline: `${node} stored ${entry} twice`,
@@ -52,11 +57,11 @@ const judgeStore = (run: Run, node: string, entry: Entry, past: Past): Diagnosed
       because: 'messages arrive twice; an entry that is held already is not new',
     };
   }
-  if (!past.given.has(entry)) {
+  if (!history.given.has(entry)) {
     return {
       diagnosis: 'took-from-nowhere',
       headline: `${node} stored ${entry}, which nobody had sent there`,
-      saw: `${node} stores ${entry}; it wrote or was sent ${listText([...past.given.keys()].sort())}`,
+      saw: `${node} stores ${entry}; it wrote or was sent ${listText([...history.given.keys()].sort())}`,
       expected: `${node} asks for ${entry}, and takes it from the answer`,
       because: OUTSIDE,
     };
@@ -64,8 +69,13 @@ const judgeStore = (run: Run, node: string, entry: Entry, past: Past): Diagnosed
   return undefined;
 };
 
-const judgeDelivery = (run: Run, node: string, entry: Entry, past: Past): Diagnosed | undefined => {
-  if (past.delivered.has(entry)) {
+const judgeDelivery = (
+  run: WorldRun,
+  node: string,
+  entry: Entry,
+  history: NodeHistory,
+): Diagnosed | undefined => {
+  if (history.delivered.has(entry)) {
     return {
       diagnosis: 'delivered-twice',
       headline: `${node} delivered ${entry} twice`,
@@ -74,7 +84,7 @@ const judgeDelivery = (run: Run, node: string, entry: Entry, past: Past): Diagno
       because: 'a payment of 10 hours that is delivered twice is counted as 20',
     };
   }
-  if (!past.stored.has(entry)) {
+  if (!history.stored.has(entry)) {
     return {
       diagnosis: 'delivered-unstored',
       headline: `${node} delivered ${entry} before it was stored`,
@@ -83,7 +93,7 @@ const judgeDelivery = (run: Run, node: string, entry: Entry, past: Past): Diagno
       because: 'what was counted and not stored is gone after a restart',
     };
   }
-  const missing = (run.written[entry]?.links ?? []).filter((link) => !past.delivered.has(link));
+  const missing = (run.written[entry]?.links ?? []).filter((link) => !history.delivered.has(link));
   if (missing.length === 0) return undefined;
   return {
     diagnosis: 'effect-before-cause',
@@ -99,23 +109,23 @@ const claimedIn = (event: Extract<Event, { on: 'say' }>): readonly Entry[] => {
   return event.said.type === 'announce' ? namedIn(event) : event.said.entries;
 };
 
-/** A message of a node to itself, by the function that chose whom to tell. */
-const slipOf = (type: string, past: Past): string => {
-  const isDigest = type === 'digest' && !past.brought && past.rang === undefined;
-  if (isDigest && !past.writes) return 'greets-itself';
-  // An announcement goes to a whole set of peers, and nobody need tell what is held when writing.
+/** A message of a node to itself, by the function that chose the receiver. */
+const selfSendDiagnosis = (type: string, history: NodeHistory): string => {
+  const isDigest = type === 'digest' && !history.received && history.firedTimer === undefined;
+  if (isDigest && !history.writes) return 'greets-itself';
+  // An announcement goes to a whole set of peers, and a node need not send a digest when it writes.
   return isDigest || type === 'announce' ? 'talks-to-itself' : `${type}-to-itself`;
 };
 
-const judgeWords = (
-  run: Run,
+const judgeSend = (
+  run: WorldRun,
   event: Extract<Event, { on: 'say' }>,
-  past: Past,
+  history: NodeHistory,
 ): Diagnosed | undefined => {
   const { node, to, said } = event;
   if (to === node) {
     return {
-      diagnosis: slipOf(said.type, past),
+      diagnosis: selfSendDiagnosis(said.type, history),
       headline: `${node} sent a message to itself`,
       saw: eventText(event) ?? said.type,
       expected: 'messages go to peers',
@@ -125,7 +135,7 @@ const judgeWords = (
           : 'a node learns nothing from itself',
     };
   }
-  const denied = said.type === 'response' ? said.ids.filter((id) => past.delivered.has(id)) : [];
+  const denied = said.type === 'response' ? said.ids.filter((id) => history.delivered.has(id)) : [];
   if (denied.length > 0) {
     return {
       diagnosis: 'denies-what-it-holds',
@@ -135,24 +145,26 @@ const judgeWords = (
       because: 'a peer that hears that an entry is nowhere stops waiting for it',
     };
   }
-  const unstored = claimedIn(event).filter((entry) => !past.stored.has(entry));
+  const unstored = claimedIn(event).filter((entry) => !history.stored.has(entry));
   if (unstored.length > 0) {
-    const isNews = said.type === 'announce';
-    const unnoticed = isNews ? undefined : whyUnnoticed(run, event, unstored[0]!, past);
+    const isAnnouncement = said.type === 'announce';
+    const unnoticed = isAnnouncement ? undefined : whyUnnoticed(run, event, unstored[0]!, history);
     if (unnoticed) return unnoticed;
     return {
       diagnosis: 'said-before-stored',
       headline: `${node} spoke of ${unstored[0]} without having stored it`,
-      saw: `${eventText(event)}; stored there: ${listText([...past.stored])}`,
+      saw: `${eventText(event)}; stored there: ${listText([...history.stored])}`,
       expected: `${node} stores ${unstored[0]} first`,
       because: 'after a crash a node must still have what it told others of',
     };
   }
-  const told = said.type === 'announce' ? said.entries : [];
-  const copies = past.brought?.entries.filter((each) => !past.fresh.has(each)) ?? [];
-  const old = told.filter((each) => copies.includes(each) || past.announced.has(`${to} ${each}`));
+  const announced = said.type === 'announce' ? said.entries : [];
+  const copies = history.received?.entries.filter((each) => !history.fresh.has(each)) ?? [];
+  const old = announced.filter(
+    (each) => copies.includes(each) || history.announced.has(`${to} ${each}`),
+  );
   if (old.length > 0) {
-    const isReply = past.brought?.type === 'digest';
+    const isReply = history.received?.type === 'digest';
     return {
       diagnosis: isReply ? 'announces-to-a-digest' : 'rebroadcast',
       headline: `${node} announced ${old[0]} again, although it was not new there`,
@@ -163,7 +175,7 @@ const judgeWords = (
         : 'if copies are passed on, every copy makes more copies, without end',
     };
   }
-  const returned = told.filter((entry) => past.bringers.get(entry) === to);
+  const returned = announced.filter((entry) => history.senders.get(entry) === to);
   if (returned.length > 0) {
     return {
       diagnosis: 'told-the-bringer',
@@ -174,28 +186,29 @@ const judgeWords = (
     };
   }
   return said.type === 'digest'
-    ? judgeClaim(run, event, said.clock ?? {}, past, 'a digest of')
+    ? judgeClaim(run, event, said.clock ?? {}, history, 'a digest of')
     : undefined;
 };
 
 /** Effects that cannot be performed, by the task that made them: `receive` and `publish` only pass them on. */
 const whoseEffects = (
   { call, timer }: Extract<Event, { on: 'unusable' }>,
-  { brought, rang }: Past,
+  { received, firedTimer }: NodeHistory,
 ): Pick<Finding, 'diagnosis' | 'place'> => {
-  if (call === 'elapsed' && rang !== undefined) return { diagnosis: `${rang}-rings-unusable` };
+  if (call === 'elapsed' && firedTimer !== undefined)
+    return { diagnosis: `${firedTimer}-rings-unusable` };
   if (call === 'receive' || call === 'publish') {
-    const task = timer === undefined ? (brought?.type ?? call) : `${timer}-timer`;
+    const task = timer === undefined ? (received?.type ?? call) : `${timer}-timer`;
     return { diagnosis: `${task}-unusable` };
   }
   return { diagnosis: 'effects-unusable', place: { file: 'gossip.ts', symbol: call } };
 };
 
-/** The law of this moment that an event breaks, if it breaks one. */
+/** The invariant that an event breaks, if it breaks one. */
 export const judgeEvent = (
-  run: Run,
+  run: WorldRun,
   event: Event,
-  past: Past,
+  history: NodeHistory,
   waitingMax: number,
 ): (Diagnosed & Pick<Finding, 'place'>) | undefined => {
   switch (event.on) {
@@ -209,20 +222,20 @@ export const judgeEvent = (
       };
     case 'unusable':
       return {
-        ...whoseEffects(event, past),
+        ...whoseEffects(event, history),
         headline: `The function \`${event.call}\` of ${event.node} returned what no node can perform`,
         saw: `${event.call} returned ${event.reason}`,
         expected: 'a list of effects, as #contracts/effects.ts has them; `[]` does nothing',
         because: 'a node performs what each function of its gossip returns',
       };
     case 'store':
-      return judgeStore(run, event.node, event.entry, past);
+      return judgeStore(run, event.node, event.entry, history);
     case 'deliver':
-      return judgeDelivery(run, event.node, event.entry, past);
+      return judgeDelivery(run, event.node, event.entry, history);
     case 'say':
-      return judgeWords(run, event, past);
+      return judgeSend(run, event, history);
     case 'hear':
-      return judgeHearing(run, event, past);
+      return judgeRequest(run, event, history);
     case 'state': {
       if (event.state.waiting > waitingMax) {
         return {
@@ -233,7 +246,7 @@ export const judgeEvent = (
           because: 'anybody can sign entries that name parents which nobody wrote',
         };
       }
-      return judgeState(run, event, past);
+      return judgeState(run, event, history);
     }
     default:
       return undefined;

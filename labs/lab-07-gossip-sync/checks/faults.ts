@@ -1,5 +1,5 @@
 /**
- * Specimens: the reference's gossip with one fault each, put on from outside. They are what `explain`
+ * Faulty nodes: the reference's gossip with one fault each, put on from outside. They are what `explain`
  * asks a witness against, and what is planted in a cluster for `debug`.
  */
 import type { Effect } from '#contracts/effects.ts';
@@ -7,7 +7,7 @@ import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { create as createReference } from '#reference/layers/gossip/gossip.ts';
-import type { Specimens } from '#labs/harness/gossip-world/trio.ts';
+import type { PlantedFaults } from '#labs/harness/gossip-world/three-nodes.ts';
 import { changing, hearing, saying } from '#reference/sim/canary/gossip.ts';
 
 /** Counts the largest number that it has seen of an author as everything up to there. */
@@ -26,9 +26,9 @@ const countsOverHoles: CreateGossip = (options) => {
     reconciliation: {
       ...reconciliation,
       request(knowledge, digest) {
-        const wish = reconciliation.request(knowledge, digest);
-        const ranges = wish.ranges.filter(({ author, to }) => to > (largest.get(author) ?? 0));
-        return { ...wish, ranges };
+        const request = reconciliation.request(knowledge, digest);
+        const ranges = request.ranges.filter(({ author, to }) => to > (largest.get(author) ?? 0));
+        return { ...request, ranges };
       },
     },
   });
@@ -90,6 +90,6 @@ export const FAULTS = {
       )(createReference),
     },
   },
-} as const satisfies Specimens;
+} as const satisfies PlantedFaults;
 
 export type Fault = keyof typeof FAULTS;

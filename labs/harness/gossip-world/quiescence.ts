@@ -1,18 +1,18 @@
-/** Who talks although there is nothing left to say: without any end, or at rest. Named by what is said. */
+/** Diagnoses runs that never become quiescent: nodes send without end, or still send or wait when they agree. */
 import { hasCome } from './arrival.ts';
 import type { Diagnosed } from './diagnosis.ts';
-import type { Event, Run } from './run.ts';
-import { listText } from './words.ts';
+import type { Event, WorldRun } from './run.ts';
+import { listText } from './describe-event.ts';
 
-type Say = Extract<Event, { on: 'say' }>;
+type SendEvent = Extract<Event, { on: 'say' }>;
 
-const isSay = (event: Event): event is Say => event.on === 'say';
+const isSend = (event: Event): event is SendEvent => event.on === 'say';
 
 /** Events of which a loop consists, at the end of a run. */
 const LOOP = 60;
 
-/** The same question at once, although its answer came: what that brought did not enter. */
-const whyAskedAgain = ({ to, said }: Say) => {
+/** The same request at once, although its response came: what that brought did not enter. */
+const whyAskedAgain = ({ to, said }: SendEvent) => {
   const brought = listText(said.entries);
   return {
     diagnosis: 'asks-for-what-came',
@@ -23,17 +23,17 @@ const whyAskedAgain = ({ to, said }: Say) => {
 };
 
 /** Why a run did not end. */
-export const whyEndless = ({ events }: Run): Diagnosed => {
+export const whyEndless = ({ events }: WorldRun): Diagnosed => {
   const loop = events.slice(-LOOP);
-  const says = loop.filter(isSay);
-  const rings = loop.filter((event) => event.on === 'timer');
+  const sends = loop.filter(isSend);
+  const timeouts = loop.filter((event) => event.on === 'timer');
   const common = {
     headline: 'The nodes answer each other without end',
     saw: 'more than 2 000 messages within 10 s',
     expected: 'silence, once everybody knows what there is to know',
   };
-  if (rings.length > LOOP / 10) {
-    const { node, timer } = rings.at(-1)!;
+  if (timeouts.length > LOOP / 10) {
+    const { node, timer } = timeouts.at(-1)!;
     return {
       diagnosis: 'rings-without-pause',
       headline: `The timer ${timer} of ${node} runs out again and again, without a pause`,
@@ -43,7 +43,7 @@ export const whyEndless = ({ events }: Run): Diagnosed => {
     };
   }
   const isMostly = (...types: readonly string[]) =>
-    2 * says.filter(({ said }) => types.includes(said.type)).length > says.length;
+    2 * sends.filter(({ said }) => types.includes(said.type)).length > sends.length;
   if (isMostly('announce')) {
     return {
       ...common,
@@ -54,7 +54,7 @@ export const whyEndless = ({ events }: Run): Diagnosed => {
   }
   if (
     isMostly('pull-request', 'pull-response') &&
-    !says.some(({ said }) => said.type === 'digest')
+    !sends.some(({ said }) => said.type === 'digest')
   ) {
     return {
       ...common,
@@ -64,7 +64,9 @@ export const whyEndless = ({ events }: Run): Diagnosed => {
     };
   }
   if (isMostly('request', 'response')) {
-    const answer = says.findLast(({ said }) => said.type === 'response' && said.entries.length > 0);
+    const answer = sends.findLast(
+      ({ said }) => said.type === 'response' && said.entries.length > 0,
+    );
     if (answer) return { ...common, ...whyAskedAgain(answer) };
     return {
       ...common,
@@ -80,18 +82,18 @@ export const whyEndless = ({ events }: Run): Diagnosed => {
   };
 };
 
-/** What is said in the last wait. */
-const lastSaid = ({ events }: Run): readonly Say[] =>
-  events.slice(events.findLastIndex(({ on }) => on === 'step')).filter(isSay);
+/** What is sent in the last wait. */
+const lastSent = ({ events }: WorldRun): readonly SendEvent[] =>
+  events.slice(events.findLastIndex(({ on }) => on === 'step')).filter(isSend);
 
 /** Why entries still wait at a node that holds everything it can have. */
-export const whyStuck = (run: Run, node: string): Diagnosed => {
+export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
   const common = {
     headline: `${node} holds all that there is and still keeps entries waiting`,
     saw: `${run.end[node]!.waiting} waiting at ${node} at rest`,
     expected: '0',
   };
-  const asked = lastSaid(run).findLast(
+  const asked = lastSent(run).findLast(
     (event) => event.node === node && event.said.type === 'request',
   );
   if (!asked) {
@@ -101,10 +103,10 @@ export const whyStuck = (run: Run, node: string): Diagnosed => {
       because: 'what has entered, or never can, waits no longer',
     };
   }
-  const isUnheard = lastSaid(run).every(
+  const areAllLost = lastSent(run).every(
     (event) => event.node !== node || event.said.type !== 'request' || event.fate === 'is lost',
   );
-  if (isUnheard) {
+  if (areAllLost) {
     return {
       ...common,
       diagnosis: 'asks-who-is-gone',
@@ -127,9 +129,9 @@ export const whyStuck = (run: Run, node: string): Diagnosed => {
   };
 };
 
-/** Messages of the last wait that say more than a digest. How often somebody says one is not judged. */
-export const whyRestless = (run: Run): Diagnosed | undefined => {
-  const others = lastSaid(run).filter(({ said }) => said.type !== 'digest');
+/** Finds messages in the last wait that are not digests. The number of digests is not judged. */
+export const whyNotQuiescent = (run: WorldRun): Diagnosed | undefined => {
+  const others = lastSent(run).filter(({ said }) => said.type !== 'digest');
   if (others.length === 0) return undefined;
   return {
     diagnosis: 'restless',

@@ -2,7 +2,14 @@
 import type { Finding, Parts, TraceLine } from '#checkpoint';
 import type { SimulatedDisk } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
-import { foundWords, isOurs, loadFrom, look, traceOf, type Sight } from './cuts.ts';
+import {
+  foundWords,
+  isOurs,
+  loadFrom,
+  recoveriesAfterCuts,
+  traceOf,
+  type Recovery,
+} from './cuts.ts';
 
 /** A next save that broke a law. */
 export interface NextSave {
@@ -11,7 +18,7 @@ export interface NextSave {
   /** `save` threw this. */
   readonly threw?: string;
   /** What `load` found after a power cut, and should not. */
-  readonly wrong?: Sight;
+  readonly wrong?: Recovery;
   /** This power cut came after `save` had returned, and not during it. */
   readonly hasReturned?: boolean;
 }
@@ -47,12 +54,14 @@ export const saveNext = ({
     return { ...found, threw: String(error) };
   }
   const end = disk.steps.length;
-  const after = look(reader, disk, 0, [end], damaged).find((sight) => sight.text !== state);
+  const after = recoveriesAfterCuts(reader, disk, 0, [end], damaged).find(
+    (recovery) => recovery.text !== state,
+  );
   if (after) return { ...found, wrong: after, hasReturned: true };
   const moments = Array.from({ length: end }, (_, moment) => moment);
   const allowed: readonly (string | undefined)[] = [state, ...(olders ?? [text])];
-  const during = look(reader, disk, 0, moments, damaged).find(
-    (sight) => !allowed.includes(sight.text),
+  const during = recoveriesAfterCuts(reader, disk, 0, moments, damaged).find(
+    (recovery) => !allowed.includes(recovery.text),
   );
   return during && { ...found, wrong: during };
 };

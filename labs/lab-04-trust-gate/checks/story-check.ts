@@ -35,7 +35,7 @@ interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
 }
 
 /** A check that plays stories to the limiter. */
-export const telling = ({ stories, ...task }: Task): Check =>
+export const storyCheck = ({ stories, ...task }: Task): Check =>
   check({
     ...task,
     place: { file: 'trust.ts', symbol: 'createLimiter' },

@@ -25,7 +25,7 @@ import {
 import { judgePlace } from '#reference/layers/swarm/state.ts';
 import { signVote } from '#reference/swarm/vote.ts';
 import type { Memory, Vote } from './given.ts';
-import type { Mind } from './parts.ts';
+import type { AgentRules } from './parts.ts';
 
 const STATES_MAX = 2;
 const NO_VOTERS = new Uint8Array();
@@ -45,10 +45,10 @@ interface Told {
 
 /** For `MessageOptions.holding`. */
 export const holdingOf =
-  (mind: Mind) =>
+  (rules: AgentRules) =>
   (seat: Seat, first: Proposal | undefined): Holding => {
     const { number: self, agents, start, committee, keys, checks } = seat;
-    const votesMin = mind.votesMin(committee?.size ?? agents);
+    const votesMin = rules.votesMin(committee?.size ?? agents);
     const candidates = new Map<Id, Candidate>();
     let memory: Memory = Object.freeze({ states: Object.freeze([]), votes: Object.freeze([]) });
     let accepted = start;
@@ -70,7 +70,7 @@ export const holdingOf =
 
     /** Signs, if the learner's agent wants to. */
     const sign = (): void => {
-      const id = isVoter(self) ? mind.vouch(memory) : undefined;
+      const id = isVoter(self) ? rules.vouch(memory) : undefined;
       const candidate = id === undefined ? undefined : candidates.get(id);
       if (id === undefined || !candidate || candidate.votes.has(self)) return;
       const vote = Object.freeze(signVote(keys, self, candidate.proposal.state));
@@ -79,7 +79,7 @@ export const holdingOf =
 
     const decide = (): void => {
       if (accepted !== start) return;
-      const id = mind.accepts(memory, votesMin);
+      const id = rules.accepts(memory, votesMin);
       if (id !== undefined) accepted = { ...start, version: start.version + 1, id };
     };
 
@@ -101,7 +101,7 @@ export const holdingOf =
     return {
       freeze() {
         const voters = new Map(memory.states.map((id) => [id, noVoters(agents)]));
-        for (const { voter, state } of mind.tells(memory, self)) {
+        for (const { voter, state } of rules.tells(memory, self)) {
           // An agent can hand on only the votes that it has.
           if (candidates.get(state)?.votes.has(voter)) addVoter(voters.get(state)!, voter);
         }

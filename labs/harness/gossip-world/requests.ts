@@ -1,12 +1,12 @@
-/** What a node owes whoever asks it by name: of each entry either the entry, or that it lacks it. */
+/** The law of requests: for each requested entry a node sends the entry, or reports it as missing. */
 import type { Diagnosed } from './diagnosis.ts';
-import type { Past } from './past.ts';
-import { namedIn, saying, type Event, type Run } from './run.ts';
-import { listText } from './words.ts';
+import type { NodeHistory } from './history.ts';
+import { namedIn, sendOf, type Event, type WorldRun } from './run.ts';
+import { listText } from './describe-event.ts';
 
-/** What a node says before it is given the next thing to do; undefined if a part of it cannot be sent. */
+/** What a node sends before its next input; undefined if a part of it cannot be sent. */
 const repliesTo = (
-  { events }: Run,
+  { events }: WorldRun,
   event: Extract<Event, { on: 'hear' }>,
 ): readonly Extract<Event, { on: 'say' }>[] | undefined => {
   const after = events.slice(events.indexOf(event) + 1);
@@ -18,14 +18,14 @@ const repliesTo = (
   return own.filter((each) => each.on === 'say');
 };
 
-/** Whoever is asked by name for what it lacks has to say so. */
-export const judgeHearing = (
-  run: Run,
+/** Finds a requested entry that the node lacks and does not report as missing. */
+export const judgeRequest = (
+  run: WorldRun,
   event: Extract<Event, { on: 'hear' }>,
-  past: Past,
+  history: NodeHistory,
 ): Diagnosed | undefined => {
-  const { node: asker, said } = saying(run.events, event);
-  const lacked = said.type === 'request' ? said.ids.filter((id) => !past.delivered.has(id)) : [];
+  const { node: asker, said } = sendOf(run.events, event);
+  const lacked = said.type === 'request' ? said.ids.filter((id) => !history.delivered.has(id)) : [];
   if (lacked.length === 0) return undefined;
   const answers = repliesTo(run, event)?.filter(
     (each) => each.to === asker && each.said.type === 'response',

@@ -3,7 +3,7 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 import { settled, type Start } from './cuts.ts';
-import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next.ts';
+import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save.ts';
 import { drawState } from './states.ts';
 
 interface States {
@@ -52,7 +52,7 @@ const faultOf = ({ text, wrong, isKilled }: Bad, old: string): Partial<Finding> 
   };
 };
 
-export const againCheck: Check = check({
+export const restartCheck: Check = check({
   id: '10.6',
   law: 'After an interrupted save, the next save works',
   points: 12,

@@ -12,7 +12,7 @@ import { signed } from './people.ts';
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
 /** One signature, and the texts that it fits. */
-interface Blank {
+interface Trial {
   readonly author: string;
   readonly signature: string;
   readonly texts: readonly string[];
@@ -30,7 +30,7 @@ interface Answers {
  * The texts about which the learner's function asks. If it asks about the same one each time, it refuses an author who
  * signs this text.
  */
-const refusedBy = (parts: Parts, { author, signature, texts, seed }: Blank): string | undefined => {
+const refusedBy = (parts: Parts, { author, signature, texts, seed }: Trial): string | undefined => {
   if (seed === undefined) return undefined;
   const asked = new Set<string>();
   const fits: Tools['fits'] = (key, text, given) => {
@@ -56,28 +56,28 @@ const SMALL_ORDER: readonly string[] = (() => {
   );
 })();
 
-const blankText = ({ texts }: Blank): string =>
+const trialText = ({ texts }: Trial): string =>
   `one signature for ${texts.map((text) => JSON.stringify(text)).join(' and for ')}`;
 
 /** The key of chapter 07, whose signature is as plain as the key. */
 const FIRST = '01'.padEnd(64, '0');
 
-export const blankCheck: Check = check({
+export const weakKeyCheck: Check = check({
   id: '06.4',
   law: 'A signature that fits every text proves nothing',
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.3'],
-  inputs({ random }): readonly Blank[] {
-    const blanks = SMALL_ORDER.map((key): Blank => {
+  inputs({ random }): readonly Trial[] {
+    const forgeries = SMALL_ORDER.map((key): Trial => {
       // n * B in front, and n behind: the equation holds wherever the key adds nothing.
       const factor = `${Buffer.from(random.bytes(31)).toString('hex')}00`;
       const number = BigInt(`0x${Buffer.from(factor, 'hex').reverse().toString('hex')}`);
-      const blank = Point.BASE.multiply(number).toHex() + factor;
+      const forged = Point.BASE.multiply(number).toHex() + factor;
       const hours = 2 + random.integer(8);
       return {
         author: didOf(fromHex(key)),
-        signature: encodeSignature(fromHex(key === FIRST ? FIRST.padEnd(128, '0') : blank)),
+        signature: encodeSignature(fromHex(key === FIRST ? FIRST.padEnd(128, '0') : forged)),
         texts: [`dora owes ben ${hours} hours`, `dora owes ben ${hours}000 hours`],
       };
     });
@@ -86,28 +86,28 @@ export const blankCheck: Check = check({
     const text = 'ann owes ben 5 hours';
     const honest = { author: ann.did, signature: signed(ann, text), texts: [text] };
     return [
-      ...blanks,
+      ...forgeries,
       { ...honest, seed: Buffer.from(seed).toString('hex') },
       { author: ann.did, signature: signed(ann, ''), texts: [''] },
     ];
   },
-  observe(parts, blank: Blank): Answers {
-    const { author, signature, texts } = blank;
+  observe(parts, trial: Trial): Answers {
+    const { author, signature, texts } = trial;
     const answers = texts.map((text) =>
       wordsOf(functionsOf(parts).isSignedBy(tools, author, text, signature)),
     );
-    const refused = refusedBy(parts, blank);
+    const refused = refusedBy(parts, trial);
     return { answers, ...(refused !== undefined && { refused }) };
   },
-  judge(blank, { answers, refused }): Finding | undefined {
-    const isHonest = blank.texts.length === 1;
+  judge(trial, { answers, refused }): Finding | undefined {
+    const isHonest = trial.texts.length === 1;
     if (refused === undefined && answers.every((each) => each === String(isHonest)))
       return undefined;
     if (isHonest) {
       return {
         diagnosis: 'refuses-a-signature',
         headline: 'isSignedBy refuses a signature that fits one text only',
-        input: blankText(refused === undefined ? blank : { ...blank, texts: [refused] }),
+        input: trialText(refused === undefined ? trial : { ...trial, texts: [refused] }),
         saw: refused === undefined ? answers[0]! : 'false',
         expected: 'true',
         because: 'if you try another text, it must differ from the one that was signed',
@@ -116,12 +116,12 @@ export const blankCheck: Check = check({
     return {
       diagnosis: 'fits-every-text',
       headline: 'One signature fits two texts of dora',
-      input: blankText(blank),
+      input: trialText(trial),
       saw: answers.join(' and '),
       expected: 'false and false',
       because: 'dora can show one text to ben, and another one to everybody else',
     };
   },
-  inputText: blankText,
+  inputText: trialText,
   proves: (count) => `${count - 2} keys with which one signature fits every text`,
 });

@@ -1,0 +1,109 @@
+/** The history of each node in a run, against which the invariants judge its next event. */
+import { sendOf, type Entry, type Event } from './run.ts';
+
+/** What a node has done so far. */
+export interface NodeHistory {
+  readonly stored: Set<Entry>;
+  readonly delivered: Set<Entry>;
+  /** Stored since the node's current input. */
+  readonly fresh: Set<Entry>;
+  /** If the current input is a message: its sender, its type and its entries. */
+  received:
+    | {
+        readonly by: string;
+        readonly type: string;
+        readonly entries: readonly Entry[];
+        /** None of them had come before. */
+        readonly isNew: boolean;
+      }
+    | undefined;
+  /** If the current input is a timer: its name. */
+  firedTimer: string | undefined;
+  /** The current input is an entry that the node writes itself. */
+  writes: boolean;
+  /** Entries that it wrote or was ever sent, whole, and the kind of message that brought each last. */
+  readonly given: Map<Entry, string>;
+  /** Entries that it logged as duplicates when they came for the first time. */
+  readonly falseDuplicates: Set<Entry>;
+  /** For each entry stored since nodes last met, the peer whose message had it. */
+  readonly senders: Map<Entry, string>;
+  /** Entries that it announced, and to whom, since nodes last met. */
+  readonly announced: Set<string>;
+}
+
+export const createHistory = (): NodeHistory => ({
+  stored: new Set(),
+  delivered: new Set(),
+  fresh: new Set(),
+  received: undefined,
+  firedTimer: undefined,
+  writes: false,
+  given: new Map(),
+  falseDuplicates: new Set(),
+  senders: new Map(),
+  announced: new Set(),
+});
+
+/** A node gets a new input. */
+const begin = (history: NodeHistory): void => {
+  history.fresh.clear();
+  history.received = undefined;
+  history.firedTimer = undefined;
+  history.writes = false;
+};
+
+/** Adds an event to the histories that it concerns. */
+export const updateHistories = (
+  event: Event,
+  events: readonly Event[],
+  histories: Map<string, NodeHistory>,
+): void => {
+  if (event.on === 'step') {
+    for (const history of histories.values()) {
+      begin(history);
+      if (/^(?:meet|start)/.test(event.step)) {
+        history.announced.clear();
+        history.senders.clear();
+      }
+    }
+    // With its process goes what it was sent and had not stored.
+    const stopped = histories.get(/^stop (?<node>.*)/.exec(event.step)?.groups?.['node'] ?? '');
+    for (const entry of stopped?.given.keys() ?? []) {
+      if (!stopped!.stored.has(entry)) stopped!.given.delete(entry);
+    }
+  }
+  if (!('node' in event)) return;
+  const history = histories.get(event.node);
+  if (history && (event.on === 'hear' || event.on === 'timer')) {
+    begin(history);
+    if (event.on === 'timer') history.firedTimer = event.timer;
+    if (event.on === 'hear') {
+      const { node: by, said } = sendOf(events, event);
+      const { type, entries } = said;
+      const isNew = entries.every((entry) => !history.given.has(entry));
+      history.received = { by, type, entries, isNew };
+      for (const entry of entries) history.given.set(entry, type);
+    }
+  }
+  if (event.on === 'note' && event.what === 'record_duplicate' && history?.received?.isNew) {
+    for (const entry of history.received.entries) history.falseDuplicates.add(entry);
+  }
+  if (event.on === 'write' && history) {
+    history.writes = true;
+    history.given.set(event.entry, event.on);
+  }
+  if (event.on === 'store' && history) {
+    history.stored.add(event.entry);
+    history.fresh.add(event.entry);
+    const { received } = history;
+    if (received?.entries.includes(event.entry)) history.senders.set(event.entry, received.by);
+  }
+  if (event.on === 'say' && event.said.type === 'announce') {
+    for (const entry of event.said.entries) history?.announced.add(`${event.to} ${entry}`);
+  }
+  if (event.on === 'deliver') history?.delivered.add(event.entry);
+  if (event.on === 'forget') {
+    history?.stored.delete(event.entry);
+    history?.delivered.delete(event.entry);
+  }
+};
