@@ -147,7 +147,7 @@ describe('a log', () => {
         for (const record of records) if (log.has(record.id)) fresh.add(record);
         expect(shown(log)).toEqual(shown(fresh));
         for (const record of records.filter(({ id }) => log.has(id))) {
-          const citers = records
+          const dependents = records
             .filter(({ id }) => log.has(id))
             .flatMap((each) =>
               linksOf(each)
@@ -159,7 +159,7 @@ describe('a log', () => {
             previous,
             parents,
             sequence,
-            citers: idsOf(citers),
+            dependents: idsOf(dependents),
           });
         }
       },

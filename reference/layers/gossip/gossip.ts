@@ -1,151 +1,154 @@
 /**
- * Gossip: the state machine that carries the records of one topic between nodes.
+ * Gossip: the state machine that replicates the records of one topic.
  *
- * Picture a village. News is told at once to a few neighbours, who tell a few more the first time
- * they hear it (push: Announce). Now and then two of them compare notes, and whoever missed something
- * asks for it (pull: Digest, PullRequest, PullResponse). Somebody who hears the end of a story first
- * keeps it to himself and asks for the beginning (waiting room, Request, Response).
+ *   push   a node announces each new record to a few peers, who do the same (Announce)
+ *   wait   a record waits for its missing ancestors, which are requested by id (Request, Response)
+ *   pull   nodes exchange digests, and the one that is behind pulls (Digest, PullRequest, PullResponse)
  *
- * Every input gives a list of effects. Records are stored before anything is said about them, because
- * the host sends nothing before the stores of the same step are durable.
+ * Every input returns a list of effects. The host makes the `store` effects of a step durable before it sends
+ * anything, so no peer receives a record that a crash could lose here.
  *
- * The files of this layer:
+ * This file routes the inputs and does the push. Read admission.ts and pull/anti-entropy.ts next. The other files:
  *
- *   gossip.ts            what comes in, and which part answers
- *   push.ts              news by peers, and what they answer by id
- *   feeders.ts           which peers we ask for pushes, if we have many
- *   anti-entropy.ts      two nodes compare what they hold, and pull what is missing
- *   responder.ts         what peers ask of us
- *   outbound.ts          what we say of our own accord; digest-timer.ts how often
- *   inbound.ts           records become effects; each passes admission.ts, however it came
- *   state.ts             what is remembered: topic-log.ts what is held, waiting.ts what is not whole yet,
- *                        want-list.ts asked for by id, pulls.ts asked for by run, peers.ts who is here
- *   retention/window.ts  topics that forget: gaps, old age; retention/window-log.ts and retention/window-chains.ts in place of
- *                        topic-log.ts, and retention/graph.ts in place of its log-rows.ts
+ *   inbound.ts     turns the results of admission into effects
+ *   outbound.ts    sends announcements and digests
+ *   missing.ts     requests records by id, and answers such requests
+ *   state.ts       holds topic-log.ts, waiting.ts, want-list.ts and peers.ts
+ *   forks/         limits how many branches of a fork are kept
+ *   feeders/       reduces duplicate pushes in a large network
+ *   retention/     removes old records, in a topic that has a retention window
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
-import { createAntiEntropy } from './anti-entropy.ts';
-import { createIntake } from './inbound.ts';
-import { createPush } from './push.ts';
-import { createService } from './responder.ts';
+import type { Did } from '#contracts/identifiers.ts';
+import type { Announce } from '#contracts/messages.ts';
+import { createInbound, type Received } from './inbound.ts';
+import { createMissing } from './missing.ts';
+import { createOutbound } from './outbound.ts';
+import { createAntiEntropy } from './pull/anti-entropy.ts';
+import { createResponder } from './pull/responder.ts';
+import { NEXT_WINDOW_TICK, onWindowTick } from './retention/tick.ts';
 import { createState } from './state.ts';
-import { createVoice } from './outbound.ts';
-import { WINDOW_TICK_MS } from './retention/window.ts';
-
-const nextTick: Effect = { effect: 'schedule', timer: 'window', delayMs: WINDOW_TICK_MS };
 
 /** The reference implementation of layer 7. */
 export const create: CreateGossip = (options) => {
   const { self, topic } = options;
   const state = createState(options);
-  const { log, waiting, window, cadence, peers, feeders, wants, chosen, audience } = state;
-  const voice = createVoice(options, state);
-  const { announce, sayDigest, ask, askAgain } = voice;
-  const intake = createIntake(options, state, voice);
-  const { takeClaims, takeFreed, takeOwn, trim } = intake;
-  const push = createPush(state, voice, intake);
-  const antiEntropy = createAntiEntropy(options, state, voice, intake);
-  const service = createService(options, state);
+  const { log, waiting, peers, digestTimer, feeders, window } = state;
+  const outbound = createOutbound(options, state);
+  const inbound = createInbound(options, state, outbound);
+  const missing = createMissing(options, state, inbound);
+  const antiEntropy = createAntiEntropy(options, state, { inbound, outbound, missing });
+  const responder = createResponder(options, log);
+  const { push, sendDigest, randomPeers } = outbound;
+  const { requestMissing, retryMissing } = missing;
 
-  /** Lets out what is too old, and passes over gaps that nobody fills. */
-  const tickWindow = (now: number): Effect[] => {
-    const passed = window?.passed(now, waiting.missing()) ?? [];
-    const named = passed.map((id): Effect => {
-      wants.remove(id);
-      return { effect: 'log', event: 'gap_passed', detail: `${id} in ${topic}` };
-    });
-    return [...named, ...takeFreed(passed).effects, ...trim()];
+  /** An announcement has small records in full, and only the ids of large ones. */
+  const onAnnounce = (now: number, peer: Did, message: Announce): Effect[] => {
+    feeders.onAnnounce(peer, message);
+    const received = inbound.take(message.records, peer);
+    missing.want(message.ids, peer);
+    return forward(now, peer, received);
+  };
+
+  /** Pushes only the records that were new here, so a push dies out. Then fetches what is still missing. */
+  const forward = (now: number, peer: Did, { effects, taken }: Received): Effect[] => [
+    ...effects,
+    ...push(taken, peer),
+    ...antiEntropy.catchUp(now, peer),
+  ];
+
+  const scheduleDigest = (): Effect => ({
+    effect: 'schedule',
+    timer: 'digest',
+    delayMs: digestTimer.nextDelayMs(),
+  });
+
+  const onDigestTimer = (now: number): Effect[] => {
+    // An empty window has nothing to offer, and a peer that holds records sends digests itself.
+    const digests = window && log.count === 0 ? [] : sendDigest(now, randomPeers());
+    return [...digests, ...retryMissing(now), scheduleDigest()];
   };
 
   return {
     receive(now, peer, message) {
       switch (message.type) {
         case 'announce':
-          return push.receiveAnnounce(now, peer, message);
+          return onAnnounce(now, peer, message);
         case 'request':
-          return service.answerRequest(peer, message);
+          return missing.onRequest(peer, message);
         case 'response':
-          return push.receiveResponse(now, peer, message);
+          return forward(now, peer, missing.onResponse(peer, message));
         case 'digest':
-          return antiEntropy.receiveDigest(now, peer, message);
+          return antiEntropy.onDigest(now, peer, message);
         case 'pull-request':
-          return service.answerPull(peer, message);
+          return responder.onPullRequest(peer, message);
         case 'pull-response':
-          return antiEntropy.receivePullResponse(now, peer, message);
+          return antiEntropy.onPullResponse(now, peer, message);
       }
     },
 
     elapsed(now, timer) {
       switch (timer) {
         case 'digest':
-          return [
-            // An empty window has nothing to offer, and whoever holds more says so itself.
-            ...(window && log.count === 0 ? [] : sayDigest(now, chosen())),
-            ...askAgain(now),
-            { effect: 'schedule', timer, delayMs: cadence.next() },
-          ];
+          return onDigestTimer(now);
         case 'wants':
-          return ask(now);
+          return requestMissing(now);
         case 'pull':
-          return antiEntropy.expirePull(now);
+          return antiEntropy.onPullTimer(now);
         case 'feeders':
-          return feeders.review((peer) => sayDigest(now, [peer]));
+          return feeders.onTimer((peer) => sendDigest(now, [peer]));
         case 'window':
-          return [...tickWindow(now), nextTick];
+          return onWindowTick(now, topic, state, inbound);
         default:
           throw new Error(`gossip: unknown timer ${timer}`);
       }
     },
 
     publish(now, record) {
-      const { effects, taken } = takeOwn(record);
-      return [...effects, ...announce(audience(self, taken), taken), ...ask(now)];
+      const { effects, taken } = inbound.takeOwn(record);
+      return [...effects, ...push(taken, self), ...requestMissing(now)];
     },
 
     import(now, claims) {
-      const { effects, taken } = takeClaims(claims, self);
-      if (taken.length > 0) effects.push(...sayDigest(now, chosen()));
-      return [...effects, ...ask(now)];
+      const { effects, taken } = inbound.take(claims, self);
+      if (taken.length > 0) effects.push(...sendDigest(now, randomPeers()));
+      return [...effects, ...requestMissing(now)];
     },
 
     certified(now, certificate) {
-      const { effects, taken } = takeFreed([certificate]);
+      const { effects, taken } = inbound.takeWaitingFor([certificate]);
       if (effects.length === 0) return [];
-      return [...effects, ...announce(audience(self, taken), taken), ...ask(now)];
+      return [...effects, ...push(taken, self), ...requestMissing(now)];
     },
 
     joined(now, peer) {
       peers.of(peer).joined = true;
-      return [...sayDigest(now, [peer]), ...feeders.changed()];
+      return [...sendDigest(now, [peer]), ...feeders.onPeersChanged()];
     },
 
-    left: antiEntropy.left,
+    left(now, peer) {
+      peers.remove(peer);
+      return [...feeders.onPeersChanged(), ...antiEntropy.onPeerLeft(now, peer)];
+    },
 
     // --- At start ---------------------------------------------------------------------------------
 
-    ...(window && { restoreMark: window.restoreMark, marks: window.marks }),
-
-    ...(log.packing && { packing: log.packing }),
-
     restore(record, depth) {
-      const { certificate } = record;
+      const { id, certificate } = record;
       if (certificate !== undefined && options.isCertified?.(certificate) === false) {
-        throw new Error(`${record.id} names certificate ${certificate}, which is not certified`);
+        throw new Error(`${id} names certificate ${certificate}, which is not certified`);
       }
       if (window ? window.restore(record, depth) : log.add(record)) return;
-      const [missing] = log.missing(record);
-      const reason =
-        missing === undefined ? 'does not fit its chain' : `names ${missing}, not held`;
-      throw new Error(`${record.id} ${reason}`);
+      const [link] = log.missing(record);
+      const reason = link === undefined ? 'does not fit its chain' : `names ${link}, not held`;
+      throw new Error(`${id} ${reason}`);
     },
+    ...(window && { restoreMark: window.restoreMark, marks: window.marks }),
+    ...(log.packing && { packing: log.packing }),
 
-    start: () => [
-      // What was stored may have grown old since, or the topic remembers less today.
-      ...trim(),
-      { effect: 'schedule', timer: 'digest', delayMs: cadence.next() },
-      ...(window ? [nextTick] : []),
-    ],
+    // Stored records may have expired while the node was stopped, so the window is trimmed first.
+    start: () => [...inbound.trimWindow(), scheduleDigest(), ...(window ? [NEXT_WINDOW_TICK] : [])],
 
     // --- For reading ------------------------------------------------------------------------------
 

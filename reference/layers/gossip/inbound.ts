@@ -1,17 +1,18 @@
 /**
- * Intake: records come in, by whatever way, and become effects. Each claim goes through the one door
- * (`admission.ts`); what is missing is noted as wanted, what is taken is stored and delivered.
+ * Inbound: passes incoming records to admission.ts, and turns the results into effects. A record that enters the log
+ * is stored and delivered. The missing ancestors of a record that has to wait go on the want list.
  */
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { claimedId, createAdmission, type Admission } from './admission.ts';
+import { createAdmission, type Admission } from './admission.ts';
+import { claimedId } from './claim.ts';
+import type { Outbound } from './outbound.ts';
 import type { State } from './state.ts';
-import type { Voice } from './outbound.ts';
 
-/** Refusals that no other copy of the record would escape. */
-const HOPELESS: ReadonlySet<GossipEvent> = new Set([
+/** Refusals of a genuine record. Another copy would be refused too, so no other peer is asked for it. */
+const FINAL: ReadonlySet<GossipEvent> = new Set([
   'record_not_permitted',
   'record_links_malformed',
   'record_surplus_child',
@@ -20,99 +21,96 @@ const HOPELESS: ReadonlySet<GossipEvent> = new Set([
 
 type Taken = Extract<Admission, { readonly status: 'taken' }>;
 
-/** What some claims led to. */
-export interface Taking {
+/** The result of a batch of incoming records. */
+export interface Received {
   readonly effects: Effect[];
+  /** The records that have entered the log, in causal order. */
   readonly taken: SignedRecord[];
 }
 
-export const createIntake = (options: GossipOptions, state: State, { quicken }: Voice) => {
+export const createInbound = (options: GossipOptions, state: State, outbound: Outbound) => {
   const { self, topic, records, trust, isNamed = () => false, isCertified = () => true } = options;
-  const { waiting, wants, window } = state;
-  const admission = createAdmission(records, trust, { ...state, isNamed, isCertified });
+  const { log, waiting, wantList, window } = state;
+  const admission = createAdmission(records, trust, { log, waiting, window, isNamed, isCertified });
 
-  /** Offers claims to the door, one by one, and notes what is missing as wanted from `source`. */
-  const takeClaims = (claims: readonly Json[], source: Did): Taking => {
-    const taking: Taking = { effects: [], taken: [] };
-    admission.expecting(claims, () => {
+  /** Takes unverified records from a peer or a file. */
+  const take = (claims: readonly Json[], source: Did): Received => {
+    const received: Received = { effects: [], taken: [] };
+    withSignaturesAhead(claims, () => {
       for (const claim of claims) {
-        const outcome = admission.offer(claim);
-        follow(outcome, source, taking, claim);
-        if (outcome.status === 'refused' && HOPELESS.has(outcome.event)) {
-          if (outcome.event === 'record_behind') freeFrom(claim, source, taking);
-          forgetWant(claim);
+        const outcome = admission.open(claim);
+        collect(received, outcome, source, claim);
+        if (outcome.status !== 'refused' || !FINAL.has(outcome.event)) continue;
+        const id = claimedId(claim);
+        if (id === undefined) continue;
+        // A record that is older than the retention window never enters, so nothing must wait for it.
+        if (outcome.event === 'record_behind') {
+          for (const dependent of admission.admitWaitingFor(id))
+            collect(received, dependent, source);
         }
+        if (!waiting.awaits(id)) wantList.remove(id);
       }
     });
-    return finish(taking);
+    return finish(received);
   };
 
-  /** Whatever waited for a record that has left, or would at once, waits for it no longer. */
-  const freeFrom = (claim: Json, source: Did, taking: Taking): void => {
-    const id = claimedId(claim);
-    const freed = id === undefined ? [] : admission.free(id);
-    for (const outcome of freed) follow(outcome, source, taking);
+  /** Takes a record that this node has signed. Throws if it does not enter the log. */
+  const takeOwn = (record: SignedRecord): Received => {
+    const outcome = admission.admitOwn(record);
+    if (outcome.status !== 'taken') {
+      throw new Error(`gossip: own record ${record.id} was not taken: ${JSON.stringify(outcome)}`);
+    }
+    return finish({
+      effects: storeAndDeliver(outcome, record.author),
+      taken: [...outcome.records],
+    });
   };
 
-  /** Links that are missing no longer, though nobody brought them. */
-  const takeFreed = (ids: readonly RecordId[]): Taking => {
-    const taking: Taking = { effects: [], taken: [] };
-    for (const outcome of ids.flatMap((id) => admission.free(id))) follow(outcome, self, taking);
-    return finish(taking);
+  /** Takes the records that waited only for these ids: certificates that are complete, or gaps that were passed. */
+  const takeWaitingFor = (ids: readonly RecordId[]): Received => {
+    const received: Received = { effects: [], taken: [] };
+    for (const outcome of ids.flatMap(admission.admitWaitingFor)) collect(received, outcome, self);
+    return finish(received);
   };
 
-  /** Adds what follows from one admission. */
-  const follow = (
-    outcome: Admission,
-    source: Did,
-    { effects, taken }: Taking,
-    claim?: Json,
-  ): void => {
+  /** Runs `work`, which opens these claims. Meanwhile other cores may verify the signatures of the new ones. */
+  const withSignaturesAhead = (claims: readonly Json[], work: () => void): void => {
+    if (!records.expecting) return work();
+    const fresh = claims.filter((claim) => !admission.isDuplicate(claim));
+    records.expecting(fresh, work);
+  };
+
+  /** Adds the effects and the records of one admission to `received`. */
+  const collect = (received: Received, outcome: Admission, source: Did, claim?: Json): void => {
+    const { effects, taken } = received;
     const about = { peer: source, ...(claim !== undefined && { claim }) };
     if (outcome.status === 'refused') {
       const { event, reason } = outcome;
       effects.push({ effect: 'log', event, detail: reason, ...about });
     } else if (outcome.status === 'waiting') {
-      // It is here: to go on asking would end in giving up what waits for it.
+      // The record itself has arrived. If it stayed wanted, the want would expire and drop its dependents.
       const id = claim === undefined ? undefined : claimedId(claim);
-      if (id !== undefined) wants.remove(id);
-      for (const id of outcome.missing) {
-        if (!waiting.has(id)) wants.add(id, source);
+      if (id !== undefined) wantList.remove(id);
+      for (const link of outcome.missing) {
+        if (!waiting.has(link)) wantList.add(link, source);
       }
       effects.push({ effect: 'log', event: 'ancestors_missing', detail: topic, ...about });
-      for (const id of outcome.left) {
-        effects.push({ effect: 'log', event: 'record_given_up', peer: source, detail: id });
+      for (const displaced of outcome.displaced) {
+        effects.push({ effect: 'log', event: 'record_given_up', peer: source, detail: displaced });
       }
     } else {
-      effects.push(...keep(outcome, source));
+      effects.push(...storeAndDeliver(outcome, source));
       taken.push(...outcome.records);
     }
   };
 
-  /** What was taken may push others out, and is a reason to speak sooner. */
-  const finish = (taking: Taking): Taking => {
-    if (taking.taken.length > 0) taking.effects.push(...trim(), ...quicken());
-    return taking;
-  };
-
-  /** What has to leave a topic that forgets. */
-  const trim = (): Effect[] =>
-    (window?.trim() ?? []).map((id): Effect => ({ effect: 'forget', id }));
-
-  /** A record that is genuine and may not enter: the next peer could send no better one. */
-  const forgetWant = (claim: Json): void => {
-    const id = claimedId(claim);
-    if (id !== undefined && !waiting.awaits(id)) wants.remove(id);
-  };
-
-  /** The effects of records that are in the log now. */
-  const keep = ({ records, forgotten, forks }: Taken, source: Did): Effect[] => {
+  const storeAndDeliver = ({ records, evicted, forks }: Taken, source: Did): Effect[] => {
     const effects: Effect[] = [];
     for (const record of records) {
-      wants.remove(record.id);
+      wantList.remove(record.id);
       effects.push({ effect: 'store', record }, { effect: 'deliver', record, peer: source });
     }
-    for (const id of forgotten) effects.push({ effect: 'forget', id });
+    for (const id of evicted) effects.push({ effect: 'forget', id });
     for (const { author, previous } of forks) {
       effects.push({
         effect: 'log',
@@ -123,15 +121,18 @@ export const createIntake = (options: GossipOptions, state: State, { quicken }: 
     return effects;
   };
 
-  /** Takes a record of our own. It names what we hold, so nothing can be missing. */
-  const takeOwn = (record: SignedRecord): Taking => {
-    const outcome = admission.admitOwn(record);
-    if (outcome.status !== 'taken') {
-      throw new Error(`gossip: own record ${record.id} was not taken: ${JSON.stringify(outcome)}`);
+  /** New records may push old ones out of the retention window, and are a reason to send digests sooner. */
+  const finish = (received: Received): Received => {
+    if (received.taken.length > 0) {
+      received.effects.push(...trimWindow(), ...outbound.resetDigestInterval());
     }
-    return finish({ effects: keep(outcome, record.author), taken: [...outcome.records] });
+    return received;
   };
 
-  return { takeClaims, takeFreed, takeOwn, trim };
+  /** Removes the records that are too old or too many for the retention window, if the topic has one. */
+  const trimWindow = (): Effect[] =>
+    (window?.trim() ?? []).map((id): Effect => ({ effect: 'forget', id }));
+
+  return { take, takeOwn, takeWaitingFor, trimWindow };
 };
-export type Intake = ReturnType<typeof createIntake>;
+export type Inbound = ReturnType<typeof createInbound>;

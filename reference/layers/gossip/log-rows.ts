@@ -1,13 +1,13 @@
 /**
  * The graph of a log that keeps all its records: one row of numbers for each (shared/columns/columns.ts).
  *
- * All that a record names is held before it comes. So a link is the number of an earlier row, and a row never changes.
- * retention/graph.ts does the same with objects, for a log whose links may lead to records that have left.
+ * All links of a record are held before it enters. So a link is the number of an earlier row, and a row never changes.
+ * retention/graph.ts does the same with objects, for a log whose links may lead to removed records.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { Column, Lists, type PackedLists } from '#reference/layers/shared/columns/columns.ts';
 import { Ids, type PackedIds } from '#reference/layers/shared/columns/ids.ts';
-import type { LogEntry } from './retention/graph.ts';
+import type { LogEntry } from './log-entry.ts';
 
 /** From 1, in the order in which records were added. */
 export type Row = number;
@@ -33,11 +33,11 @@ export const createLogRows = () => {
   const authors: Did[] = ['' as Did];
   const sequences = new Column(Int32Array, [0]);
   const depths = new Column(Int32Array, [-1]);
-  // Who names a row is a linked list of links: the newest link to the row, and of each link the one before it.
+  // The links to a row form a linked list: each row has its newest link, and each link has the next older one.
   const newestLinks = new Column(Int32Array, [NO_LINK]);
   const olderLinks = new Column(Int32Array);
   const linkOwners = new Column(Int32Array);
-  /** Has every row that no row names, and others that `heads` has not sorted out yet. */
+  /** Every row without dependents, and other rows that `heads` has not filtered out yet. */
   let candidates: Row[] = [];
 
   const heads = (): readonly Row[] =>
@@ -49,11 +49,11 @@ export const createLogRows = () => {
   const derive = (row: Row, author: Did): void => {
     let depth = 0;
     for (let link = links.start(row); link < links.start(row + 1); link++) {
-      const named = links.items.at(link);
-      depth = Math.max(depth, depths.at(named) + 1);
-      olderLinks.push(newestLinks.at(named));
+      const target = links.items.at(link);
+      depth = Math.max(depth, depths.at(target) + 1);
+      olderLinks.push(newestLinks.at(target));
       linkOwners.push(row);
-      newestLinks.set(named, link);
+      newestLinks.set(target, link);
     }
     authors.push(author);
     sequences.push(sequences.at(previousOf(row)) + 1);
@@ -72,11 +72,11 @@ export const createLogRows = () => {
   };
 
   const unlink = (link: number): void => {
-    const named = links.items.at(link);
-    const newer = linksTo(named).find((each) => olderLinks.at(each) === link);
-    if (newer === undefined) newestLinks.set(named, olderLinks.at(link));
+    const target = links.items.at(link);
+    const newer = linksTo(target).find((each) => olderLinks.at(each) === link);
+    if (newer === undefined) newestLinks.set(target, olderLinks.at(link));
     else olderLinks.set(newer, olderLinks.at(link));
-    if (named !== NO_ROW && !candidates.includes(named)) candidates.push(named);
+    if (target !== NO_ROW && !candidates.includes(target)) candidates.push(target);
   };
 
   const idsOf = (rows: Iterable<Row>): RecordId[] => Array.from(rows, (row) => ids.at(row));
@@ -88,8 +88,8 @@ export const createLogRows = () => {
     authorOf: (row: Row): Did => authors[row]!,
     sequenceOf: (row: Row): number => sequences.at(row),
     depthOf: (row: Row): number => depths.at(row),
-    /** What a row names: its previous, if it has one, and its parents. */
-    linksOf: (row: Row): RecordId[] => idsOf(links.at(row).filter((named) => named !== NO_ROW)),
+    /** The links of a row: its previous, if it has one, and its parents. */
+    linksOf: (row: Row): RecordId[] => idsOf(links.at(row).filter((target) => target !== NO_ROW)),
     heads: (): readonly RecordId[] => idsOf(heads()).sort(),
     /** By depth, then id: the causal order. */
     ordered: (): readonly RecordId[] =>
@@ -110,18 +110,18 @@ export const createLogRows = () => {
       previous: previousOf(row) === NO_ROW ? null : ids.at(previousOf(row)),
       parents: idsOf(links.at(row).subarray(1)),
       depth: depths.at(row),
-      citers: idsOf(linksTo(row).map((link) => linkOwners.at(link))).reverse(),
+      dependents: idsOf(linksTo(row).map((link) => linkOwners.at(link))).reverse(),
     }),
 
     add(id: RecordId, author: Did, previous: Row, parents: readonly Row[]): Row {
       const row = ids.add(id);
       links.push([previous, ...parents]);
-      // The string that is held, not the equal one that came: that would be kept twice.
+      // Reusing the author's string of the previous row saves a copy for each record.
       derive(row, previous === NO_ROW ? author : authors[previous]!);
       return row;
     },
 
-    /** Takes out a row that nothing names. */
+    /** Removes a row that has no dependents. */
     remove(row: Row): void {
       for (let link = links.start(row); link < links.start(row + 1); link++) unlink(link);
       ids.remove(row);

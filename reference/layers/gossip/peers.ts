@@ -1,43 +1,43 @@
 /**
- * The peers of this moment: who wants to hear of the topic, what each last claimed, and what it may
- * still say. Remembered from the first word on, so a peer that never joined is here too.
+ * The state that gossip keeps for each connected peer. It is created on first use, so a peer that sends messages
+ * without having joined the topic has an entry too.
  */
-import type { Did } from '#contracts/identifiers.ts';
 import type { GossipSettings } from '#contracts/gossip.ts';
-import type { Pull as Question, Summary } from '#contracts/reconciliation.ts';
+import type { Did } from '#contracts/identifiers.ts';
+import type { Pull as PullQuery, Summary } from '#contracts/reconciliation.ts';
 import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
-
-/** What a node asks of one peer: every record, random pushes in the first two hops only, or random pushes. */
-export const WISHES = ['push-all', 'push-few', 'push-any'] as const;
-export type Wish = (typeof WISHES)[number];
+import type { Wish } from './feeders/wish.ts';
 
 export interface Peer {
-  /** It wants to hear of the topic. */
+  /** Whether the peer has subscribed to the topic. */
   joined: boolean;
-  /** Its last digest: a claim, and a reason to ask. */
-  claim: Summary | undefined;
-  /** Which pushes its last digest asked for (`feeders.ts`). Earlier versions send no wish. */
-  wish: Wish | undefined;
-  /** Which pushes our last digest asked it for. */
-  told: Wish | undefined;
-  /** Its place in the choice of our feeders, once it was a candidate. */
-  rank: number | undefined;
-  /** It asked us to come again no earlier. */
-  restsUntil: number;
-  /** What we were asking when it did, if a clock would not lead to it again. */
-  paused: Question | undefined;
-  /** What it was asked of the gaps of a topic that forgets, when so many had opened. */
-  gaps: { readonly opened: number; readonly question: Question } | undefined;
-  /** Nonces of its last digests, oldest first: one that was heard is not heard again. */
+
+  /** Unverified, so it is only a reason to pull. Undefined after a pull that timed out or brought nothing. */
+  lastDigest: Summary | undefined;
+  /** The nonces of the peer's latest digests, oldest first. A replayed digest is ignored. */
   readonly nonces: string[];
-  /** How many digests we may still send. */
-  readonly sending: TokenBucket;
-  /** How many it may still send: one more than we would, for clocks that run a little apart. */
-  readonly receiving: TokenBucket;
+  /** The rate limit for digests to the peer. */
+  readonly outgoingDigests: TokenBucket;
+  /** The rate limit for digests from the peer. Its burst is larger by one, because clocks drift. */
+  readonly incomingDigests: TokenBucket;
+
+  /** The peer was busy, and has asked us not to pull before this time. */
+  retryAfter: number;
+  /** The query that the busy peer did not answer, if comparing clocks would not lead to it again. */
+  pausedQuery: PullQuery | undefined;
+  /** The last query for gaps in the retention window, and the value of `gapsOpened` at that time. */
+  gapQuery: { readonly gapsOpened: number; readonly query: PullQuery } | undefined;
+
+  /** Which pushes the peer's last digest asked for. Earlier versions send no wish. */
+  wish: Wish | undefined;
+  /** Which pushes our last digest asked the peer for. */
+  sentWish: Wish | undefined;
+  /** The candidates with the lowest ranks become our feeders. */
+  feederRank: number | undefined;
 }
 
 const DIGEST_BURST = 2;
-/** Digests of one peer whose nonces are remembered. */
+/** How many nonces are remembered for each peer. */
 const NONCES_MAX = 64;
 
 export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
@@ -46,24 +46,24 @@ export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
     of(did: Did): Peer {
       const known = peers.get(did);
       if (known) return known;
-      const peer = {
+      const peer: Peer = {
         joined: false,
-        claim: undefined,
-        wish: undefined,
-        told: undefined,
-        rank: undefined,
-        restsUntil: -Infinity,
-        paused: undefined,
-        gaps: undefined,
+        lastDigest: undefined,
         nonces: [],
-        sending: createTokenBucket(digestSpacingMs, DIGEST_BURST),
-        receiving: createTokenBucket(digestSpacingMs, DIGEST_BURST + 1),
+        outgoingDigests: createTokenBucket(digestSpacingMs, DIGEST_BURST),
+        incomingDigests: createTokenBucket(digestSpacingMs, DIGEST_BURST + 1),
+        retryAfter: -Infinity,
+        pausedQuery: undefined,
+        gapQuery: undefined,
+        wish: undefined,
+        sentWish: undefined,
+        feederRank: undefined,
       };
       peers.set(did, peer);
       return peer;
     },
-    /** Notes the nonce of a digest; false if it was heard before. */
-    isNew(did: Did, nonce: string): boolean {
+    /** Remembers the nonce of a digest. Returns false if the peer has used it recently. */
+    addNonce(did: Did, nonce: string): boolean {
       const { nonces } = this.of(did);
       if (nonces.includes(nonce)) return false;
       nonces.push(nonce);

@@ -1,25 +1,23 @@
 /**
- * The log of one topic: which records are held, and how they hang together (log-rows.ts).
+ * The log of one topic: which records are held, and each author's chain. log-rows.ts stores their links.
  *
- * A record enters only when everything it names is there, so what is held is always closed under
- * ancestors, every chain is whole from 1 to its tip, and a clock can be read off without looking for
- * holes: the high-water mark of an author is the length of its chain. Records above a hole wait
- * elsewhere (`waiting.ts`) and count in nothing.
+ * A record enters only when all its links are held. The log is therefore closed under ancestors, no chain has a hole,
+ * and an author's counter in the vector clock is the length of the chain. Records above a hole are in waiting.ts.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { IdIndex, Tip, TopicLog } from '#contracts/knowledge.ts';
 import type { Packing } from '#contracts/packing.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import { bySequence, clockOf, type LogEntry } from './retention/graph.ts';
+import { bySequence, clockOf, type LogEntry } from './log-entry.ts';
 import { createLogRows, NO_ROW, type PackedRows, type Row } from './log-rows.ts';
 
-/** The log as admission needs it: it can also look at single records, and give up some. */
+/** The log as gossip needs it: it can also look up and remove single records. */
 export interface Log extends TopicLog {
-  /** Held, or given up for good: not to be asked for. */
+  /** Whether a record is held, or has left a retention window. Such a record is not requested. */
   isResolved(id: RecordId): boolean;
   entry(id: RecordId): LogEntry | undefined;
-  /** Removes a record that nothing held names. */
+  /** Removes a record that has no dependents. */
   remove(id: RecordId): void;
   /** Held records by this author that follow `previous` (null: first records). More than one is a fork. */
   children(author: Did, previous: RecordId | null): readonly RecordId[];
@@ -28,7 +26,7 @@ export interface Log extends TopicLog {
 
 /** The records of one author. */
 interface Chain {
-  /** At index s-1 the record of sequence s; at a fork, all of them. */
+  /** Index s - 1 has the record with sequence s, or at a fork all such records. */
   readonly rows: (Row | Row[])[];
   /** Records that no other of the chain follows. */
   tips: Row[];
@@ -40,8 +38,8 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
   const { ids, idsOf, authorOf, previousOf, sequenceOf } = rows;
   const chains = new Map<Did, Chain>();
   const forkedAuthors = new Set<Did>();
-  /** Asked for with every digest, and the same until something changes. */
-  let view: { readonly clock: VectorClock; readonly tips: readonly Tip[] } | undefined;
+  /** Every digest needs the clock and the tips, so they are cached until the log changes. */
+  let cached: { readonly clock: VectorClock; readonly tips: readonly Tip[] } | undefined;
 
   /** The first row that the index lacks. Only a search for a hidden difference needs the index. */
   let unindexed: Row = 1;
@@ -52,14 +50,14 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
     return index!;
   };
 
-  const known = (id: RecordId): Row => {
+  const rowOf = (id: RecordId): Row => {
     const row = ids.rowOf(id);
     if (row === undefined) throw new Error(`log of ${topic}: ${id} is not held`);
     return row;
   };
 
   const entry = (id: RecordId): LogEntry | undefined =>
-    ids.has(id) ? rows.entry(known(id)) : undefined;
+    ids.has(id) ? rows.entry(rowOf(id)) : undefined;
 
   const tipsOf = (author: Did): Tip[] =>
     chains
@@ -67,8 +65,8 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
       .tips.map((row): Tip => ({ author, sequence: sequenceOf(row), id: ids.at(row) }))
       .sort(bySequence);
 
-  const look = () =>
-    (view ??= {
+  const summary = () =>
+    (cached ??= {
       clock: new Map([...chains].map(([author, chain]) => [author, chain.rows.length])),
       tips: [...chains.keys()].sort().flatMap(tipsOf),
     });
@@ -82,9 +80,9 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
     rowsAt(author, sequenceOf(previous) + 1).filter((row) => previousOf(row) === previous);
 
   /** Puts a new row into the chain of its author. */
-  const added = (row: Row): void => {
+  const addToChain = (row: Row): void => {
     const author = authorOf(row);
-    view = undefined;
+    cached = undefined;
     let chain = chains.get(author);
     if (!chain) chains.set(author, (chain = { rows: [], tips: [] }));
     const followed = chain.tips.indexOf(previousOf(row));
@@ -106,21 +104,21 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
     if (previous !== NO_ROW && authorOf(previous) !== author) return false;
     if (sequence !== sequenceOf(previous) + 1) return false;
     if (parents.some((parent) => authorOf(parent) === author)) return false;
-    added(rows.add(id, author, previous, parents));
+    addToChain(rows.add(id, author, previous, parents));
     return true;
   };
 
   const remove = (id: RecordId): void => {
-    const row = known(id);
-    const { author, sequence, citers } = rows.entry(row);
-    if (citers.length > 0) throw new Error(`log of ${topic}: ${id} is still named`);
-    view = undefined;
+    const row = rowOf(id);
+    const { author, sequence, dependents } = rows.entry(row);
+    if (dependents.length > 0) throw new Error(`log of ${topic}: ${id} is still named`);
+    cached = undefined;
     if (row < unindexed) index?.remove(id);
     rows.remove(row);
     const chain = chains.get(author)!;
-    const rivals = rowsAt(author, sequence).filter((each) => each !== row);
-    if (rivals.length === 0) chain.rows.length = sequence - 1;
-    else chain.rows[sequence - 1] = rivals.length === 1 ? rivals[0]! : rivals;
+    const siblings = rowsAt(author, sequence).filter((each) => each !== row);
+    if (siblings.length === 0) chain.rows.length = sequence - 1;
+    else chain.rows[sequence - 1] = siblings.length === 1 ? siblings[0]! : siblings;
     if (chain.rows.every((each) => typeof each === 'number')) forkedAuthors.delete(author);
     const previous = previousOf(row);
     chain.tips = chain.tips.filter((tip) => tip !== row);
@@ -133,16 +131,16 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
     get count() {
       return ids.size;
     },
-    clock: () => look().clock,
+    clock: () => summary().clock,
     has: (id) => ids.has(id),
     isResolved: (id) => ids.has(id),
     entry,
-    tips: () => look().tips,
+    tips: () => summary().tips,
     heads: rows.heads,
     run: (author, from, to) =>
       idsOf((chains.get(author)?.rows ?? []).slice(Math.max(0, from - 1), to).flat()),
-    depth: (id) => rows.depthOf(known(id)),
-    links: (id) => rows.linksOf(known(id)),
+    depth: (id) => rows.depthOf(rowOf(id)),
+    links: (id) => rows.linksOf(rowOf(id)),
     clockOf: (id) => clockOf(id, entry),
     forked: () => [...forkedAuthors].sort(),
     ordered: rows.ordered,
@@ -155,12 +153,12 @@ export const create = (topic: Topic, index?: IdIndex): Log => {
     }),
     missing: (record) => [...new Set(linksOf(record).filter((id) => !ids.has(id)))],
     children: (author, previous) =>
-      idsOf(childrenOf(author, previous === null ? NO_ROW : known(previous))),
+      idsOf(childrenOf(author, previous === null ? NO_ROW : rowOf(previous))),
     add,
     remove,
     packing: {
       pack: rows.pack,
-      unpack: (packed) => rows.unpack(packed as PackedRows, added),
+      unpack: (packed) => rows.unpack(packed as PackedRows, addToChain),
     },
   };
 };

@@ -1,9 +1,8 @@
 /**
  * Vector clocks, as pure functions on maps.
  *
- * Picture a wall of counters, one per author. Two walls compare counter by counter: if every counter
- * here is at most the one there, here is before there; if each has a larger one somewhere, neither
- * knew of the other. A counter at zero is left off the wall, so that equal knowledge looks equal.
+ * A clock has one counter for each author. It is before another clock if none of its counters is larger. If each
+ * clock has a larger counter, the two are concurrent. Counters at zero are left out, so that equal clocks look equal.
  */
 import type { ClockOrder, VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -37,7 +36,7 @@ export const merge = <Name>(
   return merged;
 };
 
-/** See the contract. */
+/** The clock of a record: the merged clocks of its links, with its own sequence for its author. */
 export const ofRecord = (
   author: Did,
   sequence: number,

@@ -1,16 +1,13 @@
 /**
- * The waiting room: records whose ancestors are still missing.
+ * The waiting room: a buffer for causal delivery. It holds the records whose ancestors are missing, and those that
+ * name a certificate without a quorum.
  *
- * Effects do not enter before their causes. What waits is kept in memory alone (after a crash it is
- * fetched again) and is bounded twice: in all, and to a quarter for one author, so that somebody who
- * signs records with invented parents fills a corner and not the room. The oldest leaves first. A record
- * that names a certificate which is not certified waits here too: for something that no peer is asked for
- * by id, because the council's own topic brings it. An invented one fills a corner and not the room, either.
+ * It is in memory only, so its records are fetched again after a crash. It is bounded, and one author may use a quarter
+ * of it, so that an author who invents ancestors cannot displace everybody's records. The oldest record leaves first.
  *
- * Beside them are the spared: surplus children of a fork (see admission.ts) on which a record that waits here
- * rests, and on something else that is missing. Two of them may be each other's reason to enter, so
- * whether one frees that record is asked as if the others were here. They are a memory of what came
- * and no more: they are not asked for less, and may come again.
+ * The last five methods serve forks/fork-limit.ts. A waiting record may need two surplus children of forks, neither of
+ * which may enter alone. So such a child is deferred, and tried again when another record enters. A deferred record
+ * still counts as missing, and may be received again.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -18,38 +15,33 @@ import type { SignedRecord } from '#contracts/records.ts';
 export interface WaitingRoom {
   readonly size: number;
   has(id: RecordId): boolean;
-  /** How many are by this author. */
+  /** How many waiting records are by this author. */
   countOf(author: Did): number;
-  /** Takes a record with what it lacks (at least one link, or its certificate); gives the records that had to leave for it. */
+  /** Adds a record with its unmet dependencies, at least one. Returns the records that were dropped to make room. */
   add(record: SignedRecord, missing: readonly RecordId[]): readonly RecordId[];
-  /** A link came: gives the records that lack nothing more, in the order in which they came. */
-  arrived(id: RecordId): readonly SignedRecord[];
-  /** Links that were held are not any more: what names them waits for them too. */
-  lost(ids: readonly RecordId[]): void;
-  /** A link will never be taken: gives up what waits for it, and what waits for that. */
+  /** Marks a dependency as met. Removes and returns the records that lack nothing else, oldest first. */
+  release(id: RecordId): readonly SignedRecord[];
+  /** Drops the records that wait for `id`, directly or indirectly, and returns their ids. */
   abandon(id: RecordId): readonly RecordId[];
-  /**
-   * Whether a record by somebody other than `author`, or one that is named from outside, waits for `id`,
-   * directly or over others that wait.
-   */
-  awaitedByOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
-  /**
-   * The same, and that record would lack nothing more if `id` and the spared came. `id` itself may be the
-   * named one.
-   */
-  freesOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
-  /** Keeps a surplus child in mind. */
-  spare(record: SignedRecord): void;
-  /** All that were spared, the oldest first; none of them is any more. */
-  takeSpared(): readonly SignedRecord[];
-  /** Whether a record waits for this link. */
+  /** Whether a record waits for `id`. */
   awaits(id: RecordId): boolean;
-  /** Links that nobody here brings: what is to be asked for. */
+  /** The ids to request: the missing links that are not waiting here themselves. */
   missing(): readonly RecordId[];
+
+  /** These records have left the log, so the records that link to them wait for them too. */
+  onEvicted(ids: readonly RecordId[]): void;
+  /** Whether a record by another author, or one that is named from outside, waits for `id`, directly or indirectly. */
+  isAwaitedByOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
+  /** Whether such a record would lack nothing if `id` and the deferred records entered, or `id` itself is named. */
+  unblocksOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
+  /** Puts a surplus child aside. */
+  defer(record: SignedRecord): void;
+  /** Removes and returns the deferred records, oldest first. */
+  takeDeferred(): readonly SignedRecord[];
 }
 
-/** A record names at most sixteen parents: several such records may be freed at one time. */
-const SPARED_MAX = 256;
+/** Enough for several waiting records, each of which has at most sixteen parents. */
+const DEFERRED_MAX = 256;
 
 interface Waiter {
   readonly record: SignedRecord;
@@ -58,9 +50,9 @@ interface Waiter {
 
 export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
   const waiters = new Map<RecordId, Waiter>();
-  /** Missing link -> the records that wait for it. */
+  /** For each unmet dependency, the records that wait for it. */
   const dependents = new Map<RecordId, Set<RecordId>>();
-  const spared = new Map<RecordId, SignedRecord>();
+  const deferred = new Map<RecordId, SignedRecord>();
   const perAuthor = new Map<Did, number>();
   const perAuthorMax = Math.max(1, Math.floor(sizeMax / 4));
 
@@ -69,8 +61,8 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
     if (!waiter) return undefined;
     waiters.delete(id);
     const { author } = waiter.record;
-    const left = (perAuthor.get(author) ?? 1) - 1;
-    if (left > 0) perAuthor.set(author, left);
+    const count = (perAuthor.get(author) ?? 1) - 1;
+    if (count > 0) perAuthor.set(author, count);
     else perAuthor.delete(author);
     for (const link of waiter.missing) {
       const set = dependents.get(link);
@@ -85,16 +77,16 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
     return undefined;
   };
 
-  /** Whether one of these names an id as a link: then not as its certificate, which is no link of it. */
+  /** Whether one of these records waits for `id` as a link. A certificate is never requested: it has its own topic. */
   const isLink = (id: RecordId, set: ReadonlySet<RecordId>): boolean => {
     for (const each of set) if (waiters.get(each)?.record.certificate !== id) return true;
     return false;
   };
 
   const makeRoom = (author: Did): RecordId[] => {
-    const crowded = (perAuthor.get(author) ?? 0) >= perAuthorMax;
-    if (!crowded && waiters.size < sizeMax) return [];
-    const leaving = oldest((waiter) => !crowded || waiter.record.author === author);
+    const isOverQuota = (perAuthor.get(author) ?? 0) >= perAuthorMax;
+    if (!isOverQuota && waiters.size < sizeMax) return [];
+    const leaving = oldest((waiter) => !isOverQuota || waiter.record.author === author);
     if (leaving === undefined) return [];
     remove(leaving);
     return [leaving];
@@ -108,17 +100,17 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
     countOf: (author) => perAuthor.get(author) ?? 0,
 
     add(record, missing) {
-      const left = makeRoom(record.author);
+      const displaced = makeRoom(record.author);
       waiters.set(record.id, { record, missing: new Set(missing) });
       perAuthor.set(record.author, (perAuthor.get(record.author) ?? 0) + 1);
       for (const link of missing) {
         const set = dependents.get(link) ?? new Set();
         dependents.set(link, set.add(record.id));
       }
-      return left;
+      return displaced;
     },
 
-    arrived(id) {
+    release(id) {
       const ready: SignedRecord[] = [];
       for (const dependent of dependents.get(id) ?? []) {
         const waiter = waiters.get(dependent);
@@ -130,7 +122,7 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
       return ready;
     },
 
-    lost(ids) {
+    onEvicted(ids) {
       const gone = new Set(ids);
       for (const { record, missing } of waiters.values()) {
         for (const link of [...record.parents, record.previous]) {
@@ -142,17 +134,17 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
     },
 
     abandon(id) {
-      const given: RecordId[] = [];
+      const dropped: RecordId[] = [];
       const queue = [...(dependents.get(id) ?? [])];
       for (const dependent of queue) {
         if (!remove(dependent)) continue;
-        given.push(dependent);
+        dropped.push(dependent);
         queue.push(...(dependents.get(dependent) ?? []));
       }
-      return given;
+      return dropped;
     },
 
-    awaitedByOthers(id, author, isNamed) {
+    isAwaitedByOthers(id, author, isNamed) {
       const seen = new Set<RecordId>([id]);
       for (const link of seen) {
         for (const dependent of dependents.get(link) ?? []) {
@@ -163,35 +155,35 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
       return false;
     },
 
-    freesOthers(id, author, isNamed) {
+    unblocksOthers(id, author, isNamed) {
       if (isNamed(id)) return true;
-      /** What would be here, and whether it rests on `id`. */
-      const here = new Map<RecordId, boolean>([[id, true]]);
-      for (const other of spared.keys()) if (other !== id) here.set(other, false);
-      for (const [link] of here) {
+      /** The records that would enter, and whether each depends on `id`. */
+      const entering = new Map<RecordId, boolean>([[id, true]]);
+      for (const other of deferred.keys()) if (other !== id) entering.set(other, false);
+      for (const [link] of entering) {
         for (const dependent of dependents.get(link) ?? []) {
           const waiter = waiters.get(dependent);
           const missing = [...(waiter?.missing ?? [])];
-          if (!waiter || !missing.every((each) => here.has(each))) continue;
-          const restsOnIt = missing.some((each) => here.get(each));
+          if (!waiter || !missing.every((each) => entering.has(each))) continue;
+          const dependsOnId = missing.some((each) => entering.get(each));
           const isOthers = waiter.record.author !== author || isNamed(dependent);
-          if (restsOnIt && isOthers) return true;
-          here.set(dependent, restsOnIt);
+          if (dependsOnId && isOthers) return true;
+          entering.set(dependent, dependsOnId);
         }
       }
       return false;
     },
 
-    spare(record) {
-      spared.delete(record.id);
-      spared.set(record.id, record);
-      const [oldestSpared] = spared.keys();
-      if (spared.size > SPARED_MAX) spared.delete(oldestSpared!);
+    defer(record) {
+      deferred.delete(record.id);
+      deferred.set(record.id, record);
+      const [oldestDeferred] = deferred.keys();
+      if (deferred.size > DEFERRED_MAX) deferred.delete(oldestDeferred!);
     },
 
-    takeSpared() {
-      const records = [...spared.values()];
-      spared.clear();
+    takeDeferred() {
+      const records = [...deferred.values()];
+      deferred.clear();
       return records;
     },
 

@@ -1,66 +1,54 @@
 /**
- * Wants: records asked for by id, one peer after the other, until they come or nobody has them.
+ * The want list: the ids that this node requests, from one peer after the other, until the records arrive.
  *
- * An id becomes wanted because somebody announced it, or because a record that waits names it. The
- * one who named it is asked first. When everybody was asked in vain, the next round waits longer, and
- * after `ROUNDS_MAX` the want is given up: an invented ancestor must not keep a network busy, and one
- * that everybody dropped as surplus never comes. Bounded: beyond `WANTS_MAX` new wants are not noted.
- * What was given up wrongly anti-entropy brings later.
+ * An id is wanted because a peer has announced it, or because a waiting record links to it. That peer is asked first.
+ * After each round in which no peer had the record, the pause doubles (exponential backoff). After `ROUNDS_MAX` rounds
+ * the id is abandoned, because an invented ancestor must not keep a network busy. If the record does exist, a pull
+ * brings it later.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 
-/** Ids wanted at one time. */
+/** A full list ignores new ids. */
 export const WANTS_MAX = 10_000;
-/** Peers remembered as likely holders of one id. */
+/** How many peers are remembered as likely holders of one id. */
 const SOURCES_MAX = 8;
-/** The pause between two rounds doubles so often: 16 times the retry time. */
+/** The pause between two rounds grows to at most 16 times the retry time. */
 const DOUBLINGS_MAX = 4;
-/** Rounds in vain until a want is given up: about four minutes. */
+/** So many rounds take about four minutes. */
 const ROUNDS_MAX = 16;
 
 interface Want {
   readonly sources: Did[];
-  /** Everybody who was ever asked: their answers are welcome, however late. */
+  /** Every peer that was ever asked. Its response is accepted, however late. */
   readonly asked: Set<Did>;
-  /** Those asked since the last time that all had been. */
+  /** The peers that were asked in the current round. */
   readonly round: Set<Did>;
-  /** Rounds in vain. */
-  rounds: number;
+  /** How many rounds have failed. */
+  failedRounds: number;
   /** When the next peer may be asked. */
   nextAt: number;
 }
 
-/** What to do now: whom to ask, and which ids that something waits for are given up. */
 export interface Due {
-  readonly asks: readonly Ask[];
-  readonly vain: readonly RecordId[];
+  readonly requests: readonly { readonly peer: Did; readonly ids: readonly RecordId[] }[];
+  /** The ids that were given up although a record waits for them. */
+  readonly abandoned: readonly RecordId[];
 }
 
-/** A request to send. */
-export interface Ask {
-  readonly peer: Did;
-  readonly ids: readonly RecordId[];
-}
-
-export interface Wants {
+export interface WantList {
   readonly size: number;
-  /** Notes a want, or another source of one; without a source, whoever is there is asked. */
+  /** Adds an id, or another source for it. Sources are asked before the other peers. */
   add(id: RecordId, source: Did | undefined): void;
-  /** Whether this id was asked of this peer: only then is its answer welcome. */
-  askedOf(id: RecordId, peer: Did): boolean;
-  /** It came, or is no longer wanted. */
+  wasRequestedFrom(id: RecordId, peer: Did): boolean;
   remove(id: RecordId): void;
-  /** The peer does not have it: the next one may be asked at once. */
-  lacks(id: RecordId, peer: Did): void;
-  /**
-   * Whom to ask now. A want whose peers have all been asked begins again if `needed` says so (a
-   * record waits for it), a few times, and is dropped otherwise.
-   */
-  due(now: number, peers: readonly Did[], needed: (id: RecordId) => boolean): Due;
+  /** The peer does not have the record, so the next peer may be asked at once. */
+  onNotFound(id: RecordId, peer: Did): void;
+  /** The requests to send now. An id gets more than one round only if it `isAwaited` by a waiting record. */
+  due(now: number, peers: readonly Did[], isAwaited: (id: RecordId) => boolean): Due;
 }
 
-export const createWants = (retryMs: number): Wants => {
+export const createWantList = (retryMs: number): WantList => {
   const wants = new Map<RecordId, Want>();
 
   const nextPeer = (want: Want, peers: readonly Did[]): Did | undefined =>
@@ -80,47 +68,47 @@ export const createWants = (retryMs: number): Wants => {
           sources: source === undefined ? [] : [source],
           asked: new Set(),
           round: new Set(),
-          rounds: 0,
+          failedRounds: 0,
           nextAt: -Infinity,
         });
       } else if (source !== undefined && want.sources.length < SOURCES_MAX) {
         if (!want.sources.includes(source)) want.sources.push(source);
       }
     },
-    askedOf: (id, peer) => wants.get(id)?.asked.has(peer) ?? false,
+    wasRequestedFrom: (id, peer) => wants.get(id)?.asked.has(peer) ?? false,
     remove: (id) => void wants.delete(id),
-    lacks(id, peer) {
+    onNotFound(id, peer) {
       const want = wants.get(id);
       if (want?.round.has(peer)) want.nextAt = -Infinity;
     },
 
-    due(now, peers, needed) {
-      const asks = new Map<Did, RecordId[]>();
-      const vain: RecordId[] = [];
+    due(now, peers, isAwaited) {
+      const idsByPeer = new Map<Did, RecordId[]>();
+      const abandoned: RecordId[] = [];
       for (const [id, want] of wants) {
         if (now < want.nextAt) continue;
         const peer = nextPeer(want, peers);
         if (peer === undefined) {
-          // A round without anybody to ask is none.
-          if (want.round.size > 0) want.rounds += 1;
+          // A round without any peer to ask does not count.
+          if (want.round.size > 0) want.failedRounds += 1;
           want.round.clear();
-          want.nextAt = now + retryMs * 2 ** Math.min(want.rounds, DOUBLINGS_MAX);
-          const awaited = needed(id);
-          if (awaited && want.rounds < ROUNDS_MAX) continue;
+          want.nextAt = now + retryMs * 2 ** Math.min(want.failedRounds, DOUBLINGS_MAX);
+          const awaited = isAwaited(id);
+          if (awaited && want.failedRounds < ROUNDS_MAX) continue;
           wants.delete(id);
-          if (awaited) vain.push(id);
+          if (awaited) abandoned.push(id);
           continue;
         }
-        const ids = asks.get(peer) ?? [];
-        // The rest is asked for the next time: what one answer may bring has a bound too.
+        const ids = idsByPeer.get(peer) ?? [];
+        // The ids that do not fit into this request go into the next one.
         if (ids.length >= BATCH_MAX) continue;
-        asks.set(peer, ids);
+        idsByPeer.set(peer, ids);
         ids.push(id);
         want.asked.add(peer);
         want.round.add(peer);
         want.nextAt = now + retryMs;
       }
-      return { asks: [...asks].map(([peer, ids]) => ({ peer, ids })), vain };
+      return { requests: [...idsByPeer].map(([peer, ids]) => ({ peer, ids })), abandoned };
     },
   };
 };

@@ -34,7 +34,7 @@ import { readNetwork } from '#reference/node/genesis.ts';
 import { createRules } from '#reference/node/topics/private/rule.ts';
 import { fill, FILTER_IDS_MAX } from '#reference/layers/reconciliation/filter.ts';
 import { createIdTree } from '#reference/layers/reconciliation/id-tree.ts';
-import { claimsAt, nameLeaves } from '#reference/layers/reconciliation/ranges.ts';
+import { claimsAt, leafClaims } from '#reference/layers/reconciliation/ranges.ts';
 import { cursorOf } from '#reference/layers/reconciliation/serving.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { blake3 } from '#reference/layers/swarm/hash.ts';
@@ -460,7 +460,7 @@ describe('the reference computes the same', () => {
     const [index, knowledge] = [createIdTree(content), { depth: () => 0 }];
     for (const id of many) index.add(id);
     expect(claimsAt(knowledge, index, [''], SALT).branches).toEqual({ '': branchOf(many) });
-    expect(nameLeaves(knowledge, index, [''], SALT).leaves).toEqual({ '': leafOf(many) });
+    expect(leafClaims(knowledge, index, [''], SALT).leaves).toEqual({ '': leafOf(many) });
   });
 });
 

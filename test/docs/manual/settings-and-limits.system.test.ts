@@ -593,7 +593,7 @@ it('has the numbers of the rules that a node does not check', () => {
 });
 
 it('is right that a peer refuses digests that come faster than its own spacing', () => {
-  const { receiving } = createPeers(defaults.gossip).of('did:key:z' as Did);
+  const { incomingDigests } = createPeers(defaults.gossip).of('did:key:z' as Did);
   const halfMs = defaults.gossip.digestSpacingMs / 2;
-  expect(Array.from({ length: 10 }, (_, at) => receiving.take(at * halfMs))).toContain(false);
+  expect(Array.from({ length: 10 }, (_, at) => incomingDigests.take(at * halfMs))).toContain(false);
 });

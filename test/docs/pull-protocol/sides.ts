@@ -6,7 +6,8 @@ import type { Response } from '#contracts/messages.ts';
 import type { Pull, Summary } from '#contracts/reconciliation.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
-import { createService } from '#reference/layers/gossip/responder.ts';
+import type { Inbound } from '#reference/layers/gossip/inbound.ts';
+import { createMissing } from '#reference/layers/gossip/missing.ts';
 import type { State } from '#reference/layers/gossip/state.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
@@ -55,9 +56,9 @@ export const reference: CreateSide = (entries) => {
     send(ids, pullBytesMax) {
       const trust = { budget: () => ({ pullBytesMax }) };
       const options = { topic: TOPIC, trust, reconciliation, read } as unknown as GossipOptions;
-      const service = createService(options, { log } as State);
+      const { onRequest } = createMissing(options, { log } as State, {} as Inbound);
       const request = { type: 'request', topic: TOPIC, ids: ids as RecordId[] } as const;
-      const [effect] = service.answerRequest(authorOf(0), request);
+      const [effect] = onRequest(authorOf(0), request);
       const { records, missing } = (effect as Extract<Effect, { effect: 'send' }>)
         .message as Response;
       return { records: records as unknown as Entry[], missing };

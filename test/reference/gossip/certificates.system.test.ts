@@ -55,7 +55,7 @@ describe('a record that names a certificate', () => {
     expect(ann.logged.get('record_duplicate')).toBe(2);
   });
 
-  it('fills a corner and not the room where the certificate is invented', () => {
+  it('takes at most a quarter of the waiting room if the certificate is invented', () => {
     const { village, ann } = facing({ waitingMax: 64 });
     const honest = [quinn, trudy].map((author) => write(author, { certificate }));
     ann.hears(mallory.did, announce(...honest));
@@ -122,7 +122,7 @@ it('in any order of records and certificates all members hold the same in the en
     { minLength: 6, maxLength: 14 },
   );
   const authors = [mallory, trudy, quinn, signerOf('honest'), signerOf('fifth')];
-  let vain = 0;
+  let neverEntered = 0;
   let entered = 0;
   fc.assert(
     fc.property(moves, fc.nat(1_000), (history, seed) => {
@@ -172,10 +172,10 @@ it('in any order of records and certificates all members hold the same in the en
       }
       const held = new Set(orderOf(first));
       for (const id of never) expect(held.has(id)).toBe(false);
-      vain += never.size;
+      neverEntered += never.size;
       entered += written.filter(({ id, certificate }) => certificate && held.has(id)).length;
     }),
     { numRuns: 100 },
   );
-  expect(Math.min(vain, entered)).toBeGreaterThan(0);
+  expect(Math.min(neverEntered, entered)).toBeGreaterThan(0);
 });

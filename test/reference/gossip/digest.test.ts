@@ -47,7 +47,7 @@ describe('more authors than a digest can name', () => {
     expect(named.size).toBe(count);
   });
 
-  it('are no reason to talk without end: two who hold the same find nothing to tell', () => {
+  it('cause no endless exchange: two nodes with the same records have nothing to send', () => {
     const [left, right] = [logOf(1_500), logOf(1_500)];
     const summary = createReconciliation({ content }).summarise(left);
     const { behind, ahead } = createReconciliation({ content }).compare(right, summary);
@@ -55,7 +55,7 @@ describe('more authors than a digest can name', () => {
   });
 });
 
-describe('the cadence of digests', () => {
+describe('the interval between digests', () => {
   const delays = (member: Member): number[] =>
     member.scheduled.filter(({ timer }) => timer === 'digest').map(({ delayMs }) => delayMs);
 

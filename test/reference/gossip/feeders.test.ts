@@ -1,7 +1,7 @@
 /** Feeders: few copies in a large network, random pushes for everybody else, and new feeders after a miss. */
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
-import { CANDIDATES_MIN, FEEDERS, REVIEW_MS } from '#reference/layers/gossip/feeders.ts';
+import { CANDIDATES_MIN, FEEDERS, REVIEW_MS } from '#reference/layers/gossip/feeders/feeders.ts';
 import { announce, digestOf, mallory } from '#test/support/facing.ts';
 import {
   asJson,

@@ -36,7 +36,7 @@ describe('forks', () => {
     }
     const before = village.said.length;
     village.advance(800_000);
-    // Nothing differs: about ten digests each at the slowest cadence.
+    // Nothing differs: about ten digests each at the longest interval.
     expect(village.said.length - before).toBeLessThan(30);
   });
 

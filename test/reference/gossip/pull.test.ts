@@ -61,7 +61,7 @@ describe('a lying digest', () => {
     expect(ann.logged.get('pull_timed_out')).toBe(1);
   });
 
-  it('repeated in a burst is dropped beyond three, and then heard once every five seconds', () => {
+  it('repeated in a burst is dropped beyond three, and then handled once every five seconds', () => {
     const { village, ann } = facing();
     const say = (nonce: string) => ann.hears(mallory.did, digestOf({}, nonce));
     for (let index = 0; index < 50; index++) say(`burst ${index}`);

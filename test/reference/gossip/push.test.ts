@@ -65,7 +65,7 @@ describe('push', () => {
     expect(village.now()).toBe(0);
   });
 
-  it('goes to those who joined and to nobody else, who may be heard all the same', () => {
+  it('goes to those who joined and to nobody else, whose messages are handled all the same', () => {
     const { village, ann } = facing();
     ann.hears(trudy.did, announce(write(quinn)));
     ann.hears(quinn.did, digestOf({ [quinn.did]: 2 }, 'heard'));

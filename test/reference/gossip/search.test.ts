@@ -187,7 +187,7 @@ describe('a replay (F12)', () => {
     expect(village.said.length - said).toBeLessThanOrEqual(3 * questions);
   });
 
-  it('of a digest is refused for as long as 64 others have not been heard', () => {
+  it('of a digest is refused for as long as 64 others have not been received', () => {
     const { village, ann } = facing();
     const first = digestOf({}, 'first');
     ann.hears(mallory.did, first);
@@ -211,7 +211,7 @@ describe('nonces (F13)', () => {
     expect(pullsTo(village, mallory.did)).toHaveLength(asked);
   });
 
-  it('that two peers choose alike are two: each digest is heard', () => {
+  it('that two peers choose alike are two: each digest is handled', () => {
     const { ann, joins } = facing();
     joins(trudy.did);
     ann.hears(mallory.did, digestOf({}, 'same'));
@@ -317,7 +317,7 @@ describe('a hostile question', () => {
     expect(step).toBeLessThan(30);
   });
 
-  it('of a lying filter in a digest is counted, and the rest of the digest is heard', () => {
+  it('of a lying filter in a digest is counted, and the rest of the digest is handled', () => {
     const { village, ann } = facing();
     ann.publish();
     const filter = { ...honest, count: 1_000_000 };

@@ -3,7 +3,7 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { createWaitingRoom } from '#reference/layers/gossip/waiting.ts';
-import { createWants, WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
+import { createWantList, WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import {
   announce,
@@ -132,20 +132,20 @@ describe('bounds', () => {
       for (const author of 'abcdef') room.add(at(author, index), [inventedId(`link ${index}`)]);
       expect(room.size).toBeLessThanOrEqual(8);
     }
-    for (let index = 0; index < 40; index++) room.arrived(inventedId(`link ${index}`));
+    for (let index = 0; index < 40; index++) room.release(inventedId(`link ${index}`));
     expect([room.size, room.missing()]).toEqual([0, []]);
   });
 
   it('hold the wants, and drop those that nobody has and nothing needs', () => {
-    const wants = createWants(1_000);
+    const wants = createWantList(1_000);
     const peer = 'did:key:z6Mk-peer' as Did;
     for (let index = 0; index < WANTS_MAX + 500; index++) wants.add(inventedId(`${index}`), peer);
     expect(wants.size).toBe(WANTS_MAX);
     let now = 0;
     for (; wants.size > 0 && now < 600_000; now += 1_000) {
-      const { asks } = wants.due(now, [peer], () => false);
-      expect(asks.length).toBeLessThanOrEqual(1);
-      for (const { ids } of asks) expect(ids.length).toBeLessThanOrEqual(BATCH_MAX);
+      const { requests } = wants.due(now, [peer], () => false);
+      expect(requests.length).toBeLessThanOrEqual(1);
+      for (const { ids } of requests) expect(ids.length).toBeLessThanOrEqual(BATCH_MAX);
     }
     expect(wants.size).toBe(0);
   });

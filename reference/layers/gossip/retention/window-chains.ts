@@ -1,16 +1,16 @@
 /**
- * The chains of a topic that forgets: what is held of each author's records, and the mark that stays of those
- * that have left, so that they are not fetched again.
+ * The chains in a retention window: the held records of each author, and a mark of the last evicted one, so that
+ * evicted records are not fetched again.
  *
  *   author's chain   1 ... 40 | 41 42 __ 44 45
- *                    left       held, one passed over      high: 45
+ *                    evicted    held, one passed over      high: 45
  */
 import type { ChainMark } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Tip } from '#contracts/knowledge.ts';
 import type { SequenceRange } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import type { LogEntry } from './graph.ts';
+import type { LogEntry } from '../log-entry.ts';
 
 export interface WindowEntry extends LogEntry {
   readonly timestamp: number;
@@ -18,42 +18,41 @@ export interface WindowEntry extends LogEntry {
 
 export interface Chain {
   readonly author: Did;
-  /** The highest sequence that nobody need send us. */
+  /** No peer needs to send us a record up to this sequence. */
   high: number;
-  /** The last one that has left: what comes before it is not taken any more. */
-  left: Tip | undefined;
-  /** The first that its author asks anybody to wait for. */
+  /** The last evicted record. Records up to its sequence are refused. */
+  lastEvicted: Tip | undefined;
+  /** The first sequence that, according to the author, a node should wait for. */
   floor: number;
-  /** The last one seen: it stays when the record has left. */
+  /** The last record that was seen, even if it was evicted. */
   tip: Tip;
-  /** By sequence; those of one sequence as they came. */
+  /** Sorted by sequence, and then by arrival. */
   readonly held: WindowEntry[];
 }
 
 /** What a chain remembers of a record, held or not. */
 type Seen = Pick<SignedRecord, 'author' | 'sequence' | 'id' | 'floor'>;
 
-/** Chains of which nothing is held any more, remembered by their marks. */
+/** How many chains without a held record keep their marks. */
 const EMPTY_CHAINS_MAX = 10_000;
 
 export const createWindowChains = () => {
   const chains = new Map<Did, Chain>();
   /** Authors whose marks have changed. */
-  const marked = new Set<Did>();
+  const changedMarks = new Set<Did>();
   let heldCount = 0;
   let gapsOpened = 0;
 
-  /** Up to which sequence a chain has left. */
-  const leftTo = (author: Did): number => chains.get(author)?.left?.sequence ?? 0;
+  const evictedUpTo = (author: Did): number => chains.get(author)?.lastEvicted?.sequence ?? 0;
 
-  /** The chain of a record that was seen, held or not. */
-  const see = ({ author, sequence, id, floor = 1 }: Seen): Chain => {
+  /** Updates and returns the chain of a record, whether or not the record is held. */
+  const observe = ({ author, sequence, id, floor = 1 }: Seen): Chain => {
     let chain = chains.get(author);
     if (!chain) {
       chain = {
         author,
         high: 0,
-        left: undefined,
+        lastEvicted: undefined,
         floor: 1,
         tip: { author, sequence, id },
         held: [],
@@ -74,16 +73,16 @@ export const createWindowChains = () => {
       if (surplus <= 0) return;
       if (held.length > 0) continue;
       chains.delete(author);
-      marked.add(author);
+      changedMarks.add(author);
       surplus -= 1;
     }
   };
 
-  /** This record has left its chain, and all before it. */
-  const leave = (chain: Chain, { author, sequence, id }: Seen): void => {
-    if (sequence < leftTo(author)) return;
-    chain.left = { author, sequence, id };
-    marked.add(author);
+  /** Counts this record and all before it as evicted. */
+  const moveMark = (chain: Chain, { author, sequence, id }: Seen): void => {
+    if (sequence < evictedUpTo(author)) return;
+    chain.lastEvicted = { author, sequence, id };
+    changedMarks.add(author);
   };
 
   const remove = (entry: WindowEntry): void => {
@@ -92,10 +91,10 @@ export const createWindowChains = () => {
     heldCount -= 1;
   };
 
-  /** Runs between what is held of a chain, and up to its end. */
+  /** The ranges of a chain that are neither held nor evicted. */
   const gapsIn = ({ author, high, held }: Chain): SequenceRange[] => {
     const gaps: SequenceRange[] = [];
-    let from = leftTo(author) + 1;
+    let from = evictedUpTo(author) + 1;
     for (const { sequence } of [...held, { sequence: high + 1 }]) {
       if (sequence > from) gaps.push({ author, from, to: sequence - 1 });
       from = Math.max(from, sequence + 1);
@@ -106,8 +105,8 @@ export const createWindowChains = () => {
   return {
     of: (author: Did): Chain | undefined => chains.get(author),
     all: (): readonly Chain[] => [...chains.values()],
-    leftTo,
-    /** The chain of which most is held. */
+    evictedUpTo,
+    /** The chain with the most held records. */
     fullest(): Chain | undefined {
       let most: Chain | undefined;
       for (const chain of chains.values()) {
@@ -116,37 +115,36 @@ export const createWindowChains = () => {
       return most;
     },
 
-    /** A record is held from now on. */
     add(record: SignedRecord, entry: WindowEntry): void {
       if (record.sequence > (chains.get(record.author)?.high ?? 0) + 1) gapsOpened += 1;
-      const { held } = see(record);
+      const { held } = observe(record);
       // Nearly always the last one.
       const before = held.findLastIndex(({ sequence }) => sequence <= record.sequence);
       held.splice(before + 1, 0, entry);
       heldCount += 1;
     },
-    /** A record was taken out: it does not count as one that has left. */
+    /** Removes a record without moving the mark, so it can enter again. */
     remove,
-    /** A held record leaves. */
-    giveUp(entry: WindowEntry): void {
+    /** Removes a record and moves the mark to it. */
+    evict(entry: WindowEntry): void {
       remove(entry);
-      leave(chains.get(entry.author)!, entry);
+      moveMark(chains.get(entry.author)!, entry);
     },
-    /** A record that is not held counts as one that has left. */
-    skip: (record: Seen): void => leave(see(record), record),
+    /** Moves the mark to a record that was never held. */
+    skip: (record: Seen): void => moveMark(observe(record), record),
 
     /** See Gossip. */
     restoreMark(mark: ChainMark): void {
       const { author, sequence, id } = mark;
-      see(mark).left = { author, sequence, id };
+      observe(mark).lastEvicted = { author, sequence, id };
     },
     marks(): ReadonlyMap<Did, ChainMark | undefined> {
       const changed = new Map<Did, ChainMark | undefined>();
-      for (const author of marked) {
+      for (const author of changedMarks) {
         const chain = chains.get(author);
-        changed.set(author, chain?.left && { ...chain.left, floor: chain.floor });
+        changed.set(author, chain?.lastEvicted && { ...chain.lastEvicted, floor: chain.floor });
       }
-      marked.clear();
+      changedMarks.clear();
       return changed;
     },
     gaps: (): readonly SequenceRange[] => [...chains.values()].flatMap(gapsIn),

@@ -1,59 +1,59 @@
 /**
- * The log of a topic that forgets: a window over what was said lately.
+ * The log of a topic with a retention window.
  *
- * It holds what `topic-log.ts` holds, with three differences. The oldest records leave, those of whoever
- * holds most places first. A link may lead out of the window: to what was given up here (`evict`), to
- * what its author said nobody need await (`floor`), or over a gap that was waited for long enough
- * (`pass`). And a mark stays of each author's chain (window-chains.ts), so that what has left is not fetched
- * again.
+ * It differs from topic-log.ts in three ways. The oldest records are removed, first those of the author who has most.
+ * A link may lead out of the window: to a removed record (`evict`), to one that its author says nobody must wait for
+ * (`floor`), or over a gap that was not filled in time (`pass`). And a mark of each author's chain remains
+ * (window-chains.ts), so that removed records are not fetched again.
  *
- * A clock of 45 says: of 1 to 45 nobody need send me anything. Records above a gap wait elsewhere.
+ * A counter of 45 in the clock means that no peer needs to send records 1 to 45, not that they are held.
  */
 import type { ChainMark } from '#contracts/gossip.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Tip } from '#contracts/knowledge.ts';
 import type { SequenceRange } from '#contracts/messages.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import { bySequence, createGraph, depthAbove, NOBODY } from './graph.ts';
+import { bySequence } from '../log-entry.ts';
 import type { Log } from '../topic-log.ts';
+import { createGraph, depthAbove, NO_IDS } from './graph.ts';
 import { createWindowChains, type Chain, type WindowEntry } from './window-chains.ts';
 
-/** A log that can also give up and pass over. */
+/** A log that can also remove old records and pass over gaps. */
 export interface WindowLog extends Log {
-  /** It is at least so deep, whatever is held of its past: as its own chain says, unless told. */
+  /** `depth` is a lower bound, since ancestors may be gone. By default it follows from the record's sequence. */
   add(record: SignedRecord, depth?: number): boolean;
   /** See Gossip. */
   restoreMark(mark: ChainMark): void;
   marks(): ReadonlyMap<Did, ChainMark | undefined>;
-  /** Gives up the oldest until no more than `recordsMax` are held. Gives their ids. */
+  /** Removes the oldest records until at most `recordsMax` are held. Returns their ids. */
   evict(recordsMax: number): readonly RecordId[];
-  /** Gives up what is dated before. */
+  /** Removes the records that are dated before this time. Returns their ids. */
   expire(before: number): readonly RecordId[];
-  /** Nobody has this link: from now on it counts as missing no longer. */
+  /** Stops counting a link as missing, because no peer has it. */
   pass(id: RecordId): void;
-  /** This record came too late: it counts as one that was held and has left. */
+  /** Counts a record that arrived too late as removed. */
   skip(record: SignedRecord): void;
-  /** Runs that are not held and have not left, below the end of their chains: no clock shows that we lack them. */
+  /** The ranges below the end of a chain that are neither held nor removed. No clock shows that we lack them. */
   gaps(): readonly SequenceRange[];
   /** How many gaps have opened so far. */
   readonly gapsOpened: number;
-  /** Whether this place of a chain has left already. */
+  /** Whether the window has moved past this sequence of this author. */
   isBehind(record: Pick<SignedRecord, 'author' | 'sequence'>): boolean;
 }
 
-/** Ids that left or were passed over, remembered so that nobody asks for them again. */
+/** How many removed or passed ids are remembered, so that they are not requested again. */
 const GONE_MAX = 20_000;
 
-/** So many records before it an author can claim for the place of a record, held or not. */
+/** The largest depth that a record gets from its sequence alone, which its author chooses. */
 const DEPTH_CLAIMED_MAX = 1_000_000_000;
 
 /** See WindowLog. */
 export const createWindowLog = (topic: Topic): WindowLog => {
   const graph = createGraph<WindowEntry>(topic);
-  const { entries, known } = graph;
+  const { entries, entryOf } = graph;
   const chains = createWindowChains();
-  const gone = createRing(GONE_MAX);
-  /** Nothing that is held is dated before. */
+  const gone = createBoundedSet(GONE_MAX);
+  /** No held record is dated before this time. */
   let oldestMs = Infinity;
 
   // --- What enters ------------------------------------------------------------------------------
@@ -70,7 +70,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
     if (parents.some((parent) => entries.get(parent)?.author === author)) return false;
     const links = linksOf(record).flatMap((link) => entries.get(link) ?? []);
     const depth = depthAbove(links, depthMin);
-    const entry = { id, author, sequence, previous, parents, timestamp, depth, citers: NOBODY };
+    const entry = { id, author, sequence, previous, parents, timestamp, depth, dependents: NO_IDS };
     graph.add(entry);
     chains.add(record, entry);
     oldestMs = Math.min(oldestMs, timestamp);
@@ -85,30 +85,32 @@ export const createWindowLog = (topic: Topic): WindowLog => {
     if (entries.has(id) || gone.has(id)) return false;
     if (id !== record.previous) return true;
     const floor = Math.max(record.floor ?? 1, chains.of(record.author)?.floor ?? 1);
-    return record.sequence - 1 >= floor && record.sequence - 1 > chains.leftTo(record.author);
+    return record.sequence - 1 >= floor && record.sequence - 1 > chains.evictedUpTo(record.author);
   };
 
-  // --- What leaves ------------------------------------------------------------------------------
+  // --- What is removed---------------------------------------------------------------------------
 
-  const giveUp = (entry: WindowEntry): RecordId => {
+  const evictEntry = (entry: WindowEntry): RecordId => {
     graph.remove(entry);
-    chains.giveUp(entry);
+    chains.evict(entry);
     gone.add(entry.id);
     return entry.id;
   };
 
   const evict = (recordsMax: number): readonly RecordId[] => {
-    const left: RecordId[] = [];
-    while (entries.size > recordsMax) left.push(giveUp(chains.fullest()!.held[0]!));
-    return left;
+    const removed: RecordId[] = [];
+    while (entries.size > recordsMax) removed.push(evictEntry(chains.fullest()!.held[0]!));
+    return removed;
   };
 
   const expire = (before: number): readonly RecordId[] => {
     if (oldestMs >= before) return [];
-    const left = [...entries.values()].filter(({ timestamp }) => timestamp < before).map(giveUp);
+    const removed = [...entries.values()]
+      .filter(({ timestamp }) => timestamp < before)
+      .map(evictEntry);
     oldestMs = Infinity;
     for (const { timestamp } of entries.values()) oldestMs = Math.min(oldestMs, timestamp);
-    return left;
+    return removed;
   };
 
   // --- What is there ----------------------------------------------------------------------------
@@ -119,8 +121,8 @@ export const createWindowLog = (topic: Topic): WindowLog => {
       .map(({ id }) => id);
 
   const children = (author: Did, previous: RecordId | null): readonly RecordId[] =>
-    (previous === null ? run(author, 1, 1) : graph.citersOf(previous)).filter((id) => {
-      const entry = known(id);
+    (previous === null ? run(author, 1, 1) : graph.dependentsOf(previous)).filter((id) => {
+      const entry = entryOf(id);
       return entry.author === author && entry.previous === previous;
     });
 
@@ -146,12 +148,12 @@ export const createWindowLog = (topic: Topic): WindowLog => {
     clock: () => new Map(chains.all().map(({ author, high }) => [author, high])),
     has: (id) => entries.has(id),
     isResolved: (id) => entries.has(id) || gone.has(id),
-    isBehind: ({ author, sequence }) => sequence <= chains.leftTo(author),
+    isBehind: ({ author, sequence }) => sequence <= chains.evictedUpTo(author),
     entry: (id) => entries.get(id),
     tips: () => byAuthor().flatMap(tipsOf),
     heads: graph.heads,
     run,
-    depth: (id) => known(id).depth,
+    depth: (id) => entryOf(id).depth,
     forked: () =>
       byAuthor()
         .filter(isForked)
@@ -163,8 +165,8 @@ export const createWindowLog = (topic: Topic): WindowLog => {
 
     add,
     remove(id) {
-      const entry = known(id);
-      if (entry.citers.length > 0) throw new Error(`log of ${topic}: ${id} is still named`);
+      const entry = entryOf(id);
+      if (entry.dependents.length > 0) throw new Error(`log of ${topic}: ${id} is still named`);
       graph.remove(entry);
       chains.remove(entry);
     },
@@ -186,7 +188,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
 };
 
 /** A set that forgets its oldest member beyond `sizeMax`. */
-const createRing = (sizeMax: number) => {
+const createBoundedSet = (sizeMax: number) => {
   const ids = new Set<RecordId>();
   return {
     has: (id: RecordId): boolean => ids.has(id),

@@ -1,10 +1,10 @@
 /**
- * The window: what a topic that forgets does beside gossip.
+ * The retention window: the rules of a topic that does not keep every record. A ledger has no window.
  *
- * Four things happen in it and in no ledger. What is too old or too much leaves. What has left, and
- * what is dated far ahead, does not enter. A gap that nobody fills in `GAP_MS_MAX` is named and passed
- * over, so that one lost record does not silence its author for ever. And each peer is asked once for
- * what is missing below the end of a chain, because no clock shows it.
+ * - Records that are too old or too many are removed.
+ * - A record that was removed, or that is dated far in the future, does not enter.
+ * - A gap that no peer fills within `GAP_MS_MAX` is passed over, so that one lost record does not block its author.
+ * - Each peer is asked once for the gaps below the end of a chain, because no clock shows them.
  */
 import type { GossipEvent } from '#contracts/effects.ts';
 import type { TopicWindow } from '#contracts/gossip.ts';
@@ -16,50 +16,50 @@ import type { WindowLog } from './window-log.ts';
 
 /** How long a missing link is waited for. */
 export const GAP_MS_MAX = 30_000;
-/** How often the window is looked at. */
-export const WINDOW_TICK_MS = 5_000;
-/** How far ahead of our clock a record may be dated: clocks differ, and not by more. */
+/** How far ahead of our clock a record may be dated, to allow for clock skew. */
 const AHEAD_MS_MAX = 600_000;
 
-export interface Window extends Pick<WindowLog, 'restoreMark' | 'marks' | 'skip'> {
-  /** Takes a stored record, though what it names may have left; false if it is damaged. */
+export interface Window extends Pick<WindowLog, 'restoreMark' | 'marks'> {
+  /** Adds a stored record, whose links may have been removed. Returns false if it is damaged. */
   restore(record: SignedRecord, depth?: number): boolean;
-  /** Why a record may not enter, if it may not. */
-  refusal(record: SignedRecord): GossipEvent | undefined;
-  /** What has to leave: too many, or too old. */
+  /** Returns the reason if a record may not enter. A record that is too old counts as removed from then on. */
+  refuse(record: SignedRecord): GossipEvent | undefined;
+  /** Removes the records that are too old or too many, and returns their ids. */
   trim(): readonly RecordId[];
-  /** Missing links that were waited for long enough. They count as missing no longer. */
-  passed(now: number, missing: readonly RecordId[]): readonly RecordId[];
+  /** Returns the links that have been missing for too long. They no longer count as missing. */
+  passOverdue(now: number, missing: readonly RecordId[]): readonly RecordId[];
   /**
-   * Runs that a peer claims to hold and that are missing here below the end of a chain: whoever signed the next
-   * record after a restart could not give them, and somebody else may.
+   * The ranges that a peer's digest covers and that are missing here, below the end of a chain. The author could not
+   * send them after a restart, but another peer may have them.
    */
-  gaps(claim: Summary): readonly SequenceRange[];
-  /** How many gaps have opened so far: a peer that was asked is asked again when there are more. */
+  gaps(digest: Summary): readonly SequenceRange[];
+  /** How many gaps have opened so far. A peer is asked again when this number grows. */
   readonly gapsOpened: number;
 }
 
-/** Runs asked for at one time; a claimed length costs nothing. */
-const GAPS_ASKED_MAX = 256;
+/** The maximum number of ranges in one query. */
+const GAP_RANGES_MAX = 256;
 
 export const createWindow = ({ retention, now }: TopicWindow, log: WindowLog): Window => {
   /** Missing links, and since when. */
   let since = new Map<RecordId, number>();
 
   return {
-    refusal(record) {
+    refuse(record) {
       const oldest = now() - retention.ageMsMax;
-      if (log.isBehind(record) || record.timestamp < oldest) return 'record_behind';
+      if (log.isBehind(record) || record.timestamp < oldest) {
+        log.skip(record);
+        return 'record_behind';
+      }
       return record.timestamp > now() + AHEAD_MS_MAX ? 'record_dated_ahead' : undefined;
     },
     trim: () => [...log.expire(now() - retention.ageMsMax), ...log.evict(retention.recordsMax)],
-    passed(monotonic, missing) {
+    passOverdue(monotonic, missing) {
       since = new Map(missing.map((id) => [id, since.get(id) ?? monotonic]));
       const passed = missing.filter((id) => monotonic - (since.get(id) ?? monotonic) >= GAP_MS_MAX);
       for (const id of passed) log.pass(id);
       return passed;
     },
-    skip: log.skip,
     marks: log.marks,
     restoreMark: log.restoreMark,
     restore(record, depth) {
@@ -71,7 +71,7 @@ export const createWindow = ({ retention, now }: TopicWindow, log: WindowLog): W
         .gaps()
         .map((gap) => ({ ...gap, to: Math.min(gap.to, clock[gap.author] ?? 0) }))
         .filter(({ from, to }) => from <= to)
-        .slice(0, GAPS_ASKED_MAX),
+        .slice(0, GAP_RANGES_MAX),
     get gapsOpened() {
       return log.gapsOpened;
     },

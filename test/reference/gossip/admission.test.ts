@@ -23,7 +23,7 @@ import {
   type Member,
 } from '#test/support/village.ts';
 
-describe('the door', () => {
+describe('admission', () => {
   const genuine = write(mallory);
   const others = chain(trudy, 3);
   const refusals: readonly {

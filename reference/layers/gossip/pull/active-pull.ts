@@ -1,0 +1,57 @@
+/**
+ * The one pull that may be open in a topic. A response belongs to it only if the peer and the nonce match.
+ *
+ * A slow peer must not block all other pulls. So a pull expires after `timeoutMs` without a new record, and after
+ * `TIMEOUTS_MAX` times that in any case.
+ */
+import type { Did } from '#contracts/identifiers.ts';
+import type { Pull as PullQuery } from '#contracts/reconciliation.ts';
+
+/** The longest duration of a pull, in timeouts. */
+const TIMEOUTS_MAX = 6;
+
+export interface Pull {
+  readonly peer: Did;
+  readonly nonce: string;
+  readonly query: PullQuery;
+  /** How many rounds of the same search, directly before this one, brought no new record. */
+  readonly emptyRounds: number;
+  /** The pull expires at this time, unless a new record arrives before. */
+  deadline: number;
+  readonly deadlineMax: number;
+  /** How many new records the pull has brought. */
+  received: number;
+}
+
+export const createActivePull = (timeoutMs: number) => {
+  let pull: Pull | undefined;
+
+  /** Closes the pull and returns it. */
+  const close = (): Pull | undefined => {
+    const closed = pull;
+    pull = undefined;
+    return closed;
+  };
+
+  return {
+    get isOpen(): boolean {
+      return pull !== undefined;
+    },
+    open(now: number, request: Pick<Pull, 'peer' | 'query' | 'nonce' | 'emptyRounds'>): void {
+      const deadlineMax = now + TIMEOUTS_MAX * timeoutMs;
+      pull = { ...request, deadline: now + timeoutMs, deadlineMax, received: 0 };
+    },
+    matches: (peer: Did, nonce: string): boolean => pull?.peer === peer && pull.nonce === nonce,
+    /** Counts new records, and extends the deadline if there are any. */
+    onProgress(now: number, count: number): void {
+      if (!pull || count === 0) return;
+      pull.received += count;
+      pull.deadline = Math.min(now + timeoutMs, pull.deadlineMax);
+    },
+    close,
+    closeIfFrom: (peer: Did): Pull | undefined => (pull?.peer === peer ? close() : undefined),
+    closeIfExpired: (now: number): Pull | undefined =>
+      pull && now >= pull.deadline ? close() : undefined,
+  };
+};
+export type ActivePull = ReturnType<typeof createActivePull>;

@@ -1,0 +1,122 @@
+/**
+ * The requesting side of a pull: chooses a peer and a query, and sends the request.
+ *
+ * Most queries ask for ranges of sequences, which follow from the two clocks. A search also finds what clocks do not
+ * show: it sends a Bloom filter or hashes of ranges of ids, and may take several rounds.
+ */
+import type { Effect } from '#contracts/effects.ts';
+import type { GossipOptions } from '#contracts/gossip.ts';
+import type { Did } from '#contracts/identifiers.ts';
+import { CLOCK_COMPONENTS_MAX, type PullRequest, type PullResponse } from '#contracts/messages.ts';
+import type { Pull as PullQuery, Summary } from '#contracts/reconciliation.ts';
+import { randomNonce, randomSalt } from '../random.ts';
+import type { State } from '../state.ts';
+import type { Pull } from './active-pull.ts';
+
+/** The longest time for which a busy peer can postpone our pulls from it. */
+const POSTPONE_MS_MAX = 60_000;
+
+const isEmpty = ({ ranges, filter, claims }: PullQuery): boolean =>
+  ranges.length === 0 && !filter && !claims;
+
+/** A digest with the maximum number of authors may have left others out. */
+const isPartial = ({ clock }: Summary): boolean =>
+  Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
+
+export const createRequester = (options: GossipOptions, state: State) => {
+  const { topic, reconciliation, random, settings } = options;
+  const { log, waiting, peers, activePull, window } = state;
+
+  /**
+   * Pulls from the first candidate that has records which we lack, unless a pull is open. If only busy peers are
+   * left, sets the timer for the first of them.
+   */
+  const startPull = (
+    now: number,
+    candidates: readonly Did[],
+    { search = false } = {},
+  ): Effect[] => {
+    if (activePull.isOpen) return [];
+    let delayMs = Infinity;
+    for (const peer of candidates) {
+      const { retryAfter, lastDigest, pausedQuery } = peers.of(peer);
+      if (now < retryAfter) {
+        if (lastDigest || pausedQuery) delayMs = Math.min(delayMs, retryAfter - now);
+        continue;
+      }
+      const query = firstQuery(peer, search);
+      if (query) return sendPullRequest(now, peer, query, 0);
+    }
+    return delayMs === Infinity ? [] : [{ effect: 'schedule', timer: 'pull', delayMs }];
+  };
+
+  const sendPullRequest = (
+    now: number,
+    peer: Did,
+    query: PullQuery,
+    emptyRounds: number,
+  ): Effect[] => {
+    const message: PullRequest = {
+      type: 'pull-request',
+      ...query,
+      maxBytes: settings.pullBytesMax,
+      nonce: randomNonce(random),
+    };
+    activePull.open(now, { peer, query, nonce: message.nonce, emptyRounds });
+    return [
+      { effect: 'send', peer, message },
+      { effect: 'schedule', timer: 'pull', delayMs: settings.pullTimeoutMs },
+    ];
+  };
+
+  /** The query that the peer has postponed, or else one for the records that its last digest shows and we lack. */
+  const firstQuery = (peer: Did, search: boolean): PullQuery | undefined => {
+    const { lastDigest, pausedQuery } = peers.of(peer);
+    peers.of(peer).pausedQuery = undefined;
+    if (pausedQuery) return pausedQuery;
+    if (!lastDigest) return undefined;
+    const salt = search || isPartial(lastDigest) ? randomSalt(random) : undefined;
+    const query = reconciliation.request(log, lastDigest, salt);
+    return isEmpty(query) ? gapQuery(peer, lastDigest) : query;
+  };
+
+  /** The next round of a search, or the next page of its result. Undefined if the pull is complete. */
+  const followUpQuery = (pull: Pull, response: PullResponse): PullQuery | undefined =>
+    reconciliation.next?.(log, pull.query, response, randomSalt(random)) ?? branchQuery(pull);
+
+  /**
+   * If the requested ranges brought only records that wait, those belong to a branch that we lack. No clock shows where
+   * the branch begins, so we search for all that we lack, rather than request one ancestor after the other.
+   */
+  const branchQuery = ({ peer, query, received }: Pull): PullQuery | undefined => {
+    const { lastDigest } = peers.of(peer);
+    const isBranch = query.ranges.length > 0 && received === 0 && waiting.missing().length > 0;
+    if (!lastDigest || !isBranch) return undefined;
+    const search = reconciliation.request(log, { ...lastDigest, clock: {} }, randomSalt(random));
+    return isEmpty(search) ? undefined : search;
+  };
+
+  /** A query for the gaps in the retention window. A peer is asked once, and again when a new gap has opened. */
+  const gapQuery = (peer: Did, digest: Summary): PullQuery | undefined => {
+    const gapsOpened = window?.gapsOpened ?? 0;
+    if (gapsOpened === (peers.of(peer).gapQuery?.gapsOpened ?? 0)) return undefined;
+    const query = { topic, ranges: window?.gaps(digest) ?? [] };
+    peers.of(peer).gapQuery = { gapsOpened, query };
+    return isEmpty(query) ? undefined : query;
+  };
+
+  /** If this pull asked for gaps, its peer will be asked for them again. */
+  const forgetGapQuery = ({ peer, query }: Pull): void => {
+    if (peers.of(peer).gapQuery?.query === query) peers.of(peer).gapQuery = undefined;
+  };
+
+  /** Leaves a busy peer alone for `waitMs`. Ranges will follow from the clocks again, but a search must be kept. */
+  const postpone = (now: number, pull: Pull, waitMs: number): void => {
+    forgetGapQuery(pull);
+    const peer = peers.of(pull.peer);
+    peer.retryAfter = now + Math.min(waitMs, POSTPONE_MS_MAX);
+    if (pull.query.ranges.length === 0) peer.pausedQuery = pull.query;
+  };
+
+  return { startPull, sendPullRequest, followUpQuery, forgetGapQuery, postpone };
+};

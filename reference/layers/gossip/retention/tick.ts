@@ -1,0 +1,27 @@
+/** The timer of a retention window: it passes over gaps that no peer has filled, and removes old records. */
+import type { Effect } from '#contracts/effects.ts';
+import type { Topic } from '#contracts/identifiers.ts';
+import type { Inbound } from '../inbound.ts';
+import type { State } from '../state.ts';
+
+export const NEXT_WINDOW_TICK: Effect = { effect: 'schedule', timer: 'window', delayMs: 5_000 };
+
+export const onWindowTick = (
+  now: number,
+  topic: Topic,
+  { window, waiting, wantList }: State,
+  inbound: Inbound,
+): Effect[] => {
+  const passed = window?.passOverdue(now, waiting.missing()) ?? [];
+  for (const id of passed) wantList.remove(id);
+  return [
+    ...passed.map((id): Effect => ({
+      effect: 'log',
+      event: 'gap_passed',
+      detail: `${id} in ${topic}`,
+    })),
+    ...inbound.takeWaitingFor(passed).effects,
+    ...inbound.trimWindow(),
+    NEXT_WINDOW_TICK,
+  ];
+};
