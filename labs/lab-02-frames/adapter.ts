@@ -1,8 +1,8 @@
 /**
  * The learner's frames around the reference's messages: a whole layer of the node.
  *
- * The reference reads and writes the same frames beside it. A wrong frame would only make a peer hang up, and a lost
- * one would look like a slow network; so the first difference ends the node, with both answers in its last words.
+ * The reference reads and writes the same frames beside it. A wrong frame would only make a peer disconnect, and a lost
+ * one would look like a slow network; so the first difference ends the node, with both results in its error message.
  */
 import type { Adapter } from '#checkpoint';
 import { FRAME_BYTES_MAX, type CreateFrames, type FrameDecoder } from '#contracts/frames.ts';
@@ -19,7 +19,7 @@ interface Yours {
 
 /** What the learner's code did wrong: the rest of a sentence about the node. */
 class Difference extends Error {
-  // Without a name, the message is told as it is.
+  // Without a name, the message is printed as it is.
   override readonly name = '';
 }
 
@@ -28,14 +28,14 @@ const isSame = (left: unknown, right: unknown): boolean =>
     ? Buffer.compare(left, right) === 0
     : left === right;
 
-/** Of a list so many are told. */
-const TOLD_MAX = 5;
+/** How many items of a list are shown. */
+const SHOWN_MAX = 5;
 
 const textOf = (found: unknown): string => {
   if (found instanceof Uint8Array) return `a body of ${found.length} bytes`;
   if (!Array.isArray(found)) return String(found);
-  const told = found.slice(0, TOLD_MAX).map(textOf);
-  return `[${[...told, ...(found.length > TOLD_MAX ? ['...'] : [])].join(', ')}]`;
+  const shown = found.slice(0, SHOWN_MAX).map(textOf);
+  return `[${[...shown, ...(found.length > SHOWN_MAX ? ['...'] : [])].join(', ')}]`;
 };
 
 /** The length and the first bytes of the body. */

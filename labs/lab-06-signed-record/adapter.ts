@@ -1,7 +1,7 @@
 /**
  * Makes the records layer of the node of the learner's functions.
  *
- * The reference looks first at the shape of a record, and at meetings that make no sense, such as one of a node with
+ * The reference looks first at the shape of a record, and at handshakes that make no sense, such as one of a node with
  * itself. Signing needs a secret, and stays with the reference too.
  *
  * Two nodes link only if both sign the same text. Learners choose their own, and a peer may run the reference. It refuses
@@ -21,7 +21,7 @@ export const adapter: Adapter = (parts) => {
   const { didOf, keyOf, isSignedBy, open, helloText } = functionsOf(parts);
 
   const create: CreateRecords = ({ content, network }) => {
-    // Every signature is one for it: the learner's function decides.
+    // This instance accepts every signature, so the learner's function decides.
     const reference = createReference({ content, network, verify: () => true });
 
     const isProof = (did: string, message: Uint8Array, signature: string): boolean =>
@@ -60,7 +60,7 @@ export const adapter: Adapter = (parts) => {
             );
       },
       proveHello(transcript, signer) {
-        const proof = reference.proveHello(transcript, signer); // Throws if the two cannot meet.
+        const proof = reference.proveHello(transcript, signer); // Throws if the two must not connect.
         const { mine, theirs, binding } = transcript;
         if (ofReference.has(theirs.did)) return proof;
         return encodeSignature(signer.sign(ownMessage(mine, theirs, binding)));

@@ -16,8 +16,8 @@ import { create as createReference } from '#reference/layers/reconciliation/reco
 import {
   ANSWER_RECORDS_MAX,
   cursorOf,
-  placedByRuns,
-  placeIn,
+  positionsInRanges,
+  positionIn,
 } from '#reference/layers/reconciliation/serving.ts';
 import type { Adapter } from '../checkpoint.ts';
 import type { Clock, Entry } from './given.ts';
@@ -51,7 +51,7 @@ const askedFor = (
     return unseen(knowledge.ordered().map(entryOf), { ...pull.filter, data });
   }
   const entries: Entry[] = [];
-  for (const { id } of placedByRuns(knowledge, pull)) {
+  for (const { id } of positionsInRanges(knowledge, pull)) {
     if (entries.push(entryOf(id)) > ANSWER_RECORDS_MAX) break;
   }
   return entries;
@@ -75,7 +75,7 @@ export const adapter: Adapter = (parts) => {
 
     return {
       ...reference,
-      // Without an audience there is no filter in it: the learner's go out with questions.
+      // A digest without an audience has no filter. The learner's filters are sent in pull requests.
       summarise: (knowledge) => reference.summarise(knowledge),
       compare: (knowledge, digest) => ({
         ...reference.compare(knowledge, digest),
@@ -96,7 +96,7 @@ export const adapter: Adapter = (parts) => {
         return answer.truncated ? withFilter(knowledge, salt) : undefined;
       },
       serve(knowledge, pull, bytesMax, read) {
-        // The reference refuses a filter that nobody should look into.
+        // The reference refuses an invalid filter.
         if (pull.claims || reference.refusal!(pull) !== undefined) {
           return reference.serve(knowledge, pull, bytesMax, read);
         }
@@ -111,7 +111,7 @@ export const adapter: Adapter = (parts) => {
           records: records.map(asJson),
           truncated,
           // A node of the reference goes on only if it is told where this answer ended.
-          ...(truncated && last && { cursor: cursorOf(placeIn(knowledge)(last)) }),
+          ...(truncated && last && { cursor: cursorOf(positionIn(knowledge)(last)) }),
           ...(skipped.length > 0 && { skipped }),
         };
       },

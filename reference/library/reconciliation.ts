@@ -14,7 +14,7 @@ import {
   claimsAt,
   differingIn,
   refusalOf,
-  unnamedIn,
+  unlistedIn,
 } from '#reference/layers/reconciliation/ranges.ts';
 
 /** What one set asks the other. */
@@ -106,7 +106,7 @@ export const createIdSet = (ids: Iterable<string> = []): IdSet => {
 
     answer(question): Answer {
       const { claims, after } = readQuestion(question);
-      const lacking = new Set(claims.flatMap((each) => firstOf(unnamedIn(index, each, after))));
+      const lacking = new Set(claims.flatMap((each) => firstOf(unlistedIn(index, each, after))));
       return {
         ids: [...lacking].sort().slice(0, IDS_MAX),
         differing: claims.flatMap((each) => differingIn(index, each)),

@@ -216,7 +216,7 @@ describe('a mailbox', () => {
               const before = mailbox.length;
               const status = mailbox.post({ id, ...each });
               if (status === 'accepted') taken.push({ id, ...each });
-              // Where callers waited in vain it may be full earlier; never while it is idle.
+              // Where callers timed out it may be full earlier; never while it is idle.
               const mayBeFull = deadlineMs !== undefined && (before > 0 || underWay() > 0);
               if (isStopped) expect(status).toBe('stopped');
               else if (before === lengthMax) expect(status).toBe('full');
@@ -281,7 +281,7 @@ describe('a mailbox under load, where callers wait 200 ms', () => {
   const mixed = Array.from({ length: 2_000 }, () => (random.next() < 0.25 ? 40 : 1));
   const steady = { places: 32, posts: 2_000, everyMs: 9, workMs: () => 10 };
 
-  // The last column is what the handler could do if nobody ever waited in vain.
+  // The last column is what the handler could do if nobody ever timed out.
   it.each<[name: string, load: Load, could: number]>([
     ['a tenth too much, 16 places', { ...steady, places: 16, posts: 6_600 }, 5_940],
     ['a tenth too much, 32 places', { ...steady, posts: 6_600 }, 5_940],

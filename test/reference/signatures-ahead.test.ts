@@ -11,7 +11,7 @@ import { createSignatureThreads } from '#reference/host/signature-threads.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import { commandLines } from '#reference/operations/command-lines.ts';
-import { EXPECTED_MIN } from '#reference/layers/records/expected.ts';
+import { PREFETCH_MIN } from '#reference/layers/records/prefetch.ts';
 import { create } from '#reference/layers/records/records.ts';
 import { recordText } from '#reference/layers/records/signature.ts';
 import { foundCooperative, signEntries, TOPIC } from '#test/support/cooperative.ts';
@@ -19,7 +19,7 @@ import { noTransport, openStore, withFolder } from '#test/support/rig.ts';
 
 const cooperative = foundCooperative(4);
 const { content, network, members, records: plain } = cooperative;
-const entries = signEntries(cooperative, 2 * EXPECTED_MIN);
+const entries = signEntries(cooperative, 2 * PREFETCH_MIN);
 const [first, second] = entries as [SignedRecord, SignedRecord];
 const threads = createSignatureThreads(2);
 

@@ -22,7 +22,7 @@ const ofSize = (bytes: number) => 'x'.repeat(bytes - 2) as unknown as SignedReco
 
 export const portion = (entries: readonly Entry[], bytesMax: number): readonly Entry[] => {
   const sizes = new Map(entries.map(({ id, bytes }) => [id, bytes]));
-  const placed = entries.map(({ id }) => ({ id: id as RecordId, depth: 0 }));
-  const { records } = withinBytes(placed, bytesMax, (id) => ofSize(sizes.get(id)!));
+  const positions = entries.map(({ id }) => ({ id: id as RecordId, depth: 0 }));
+  const { records } = withinBytes(positions, bytesMax, (id) => ofSize(sizes.get(id)!));
   return entries.slice(0, records.length);
 };

@@ -1,9 +1,9 @@
 /**
- * Content addressing: bytes to values and back, and the name of a value.
+ * Content addressing: converts bytes to values and back, and computes the id of a value, which is the hash of its
+ * canonical text.
  *
- * The wire speaks canonical text alone, so its reader need not look for duplicate keys and white
- * space: it reads, writes again, and compares. Only what differs is looked at a second time, to say
- * what is wrong with it.
+ * Peers send canonical text only. So `parseCanonical` need not look for duplicate keys or white space: it parses,
+ * writes the value again, and compares. Only a text that differs is scanned a second time, to find the reason.
  */
 import { hash as digest } from 'node:crypto';
 import { isUtf8 } from 'node:buffer';
@@ -16,14 +16,14 @@ import {
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { canonicalize, clip, isPlainObject } from './canonical.ts';
-import { refuseDepth, refuseHidden } from './strict.ts';
+import { refuseDepth, refuseLossy } from './strict.ts';
 
 /** The reference implementation of layer 1. */
 export const create: CreateContent = () => ({ canonicalize, parse, parseCanonical, hash, id });
 
 const parse: Content['parse'] = (bytes) => {
   const text = decode(bytes);
-  return text.ok ? parseText(text.value) : text;
+  return text.ok ? parseStrict(text.value) : text;
 };
 
 const parseCanonical: Content['parseCanonical'] = (bytes) => {
@@ -33,7 +33,7 @@ const parseCanonical: Content['parseCanonical'] = (bytes) => {
   if (!value.ok) return value;
   const canonical = canonicalize(value.value);
   if (canonical.ok && canonical.value === text.value) return value;
-  const strict = parseText(text.value);
+  const strict = parseStrict(text.value);
   if (!strict.ok) return strict;
   if (!canonical.ok) return canonical;
   return refused('not_canonical', difference({ expected: canonical.value, came: text.value }));
@@ -45,12 +45,12 @@ const id: Content['id'] = (value) => {
   if (!isPlainObject(value)) {
     return refused('value_unrepresentable', 'at the root: expected a plain object to name');
   }
-  const { id: _id, signature: _signature, ...named } = value;
-  const text = canonicalize(named);
+  const { id: _id, signature: _signature, ...hashed } = value;
+  const text = canonicalize(hashed);
   return text.ok ? accepted(hash(text.value)) : text;
 };
 
-/** Text within the bounds: fatal UTF-8. A byte order mark stays in it, and is no JSON (RFC 8259, 8.1). */
+/** Checks the size and decodes strict UTF-8. A byte order mark is kept, and is not JSON (RFC 8259, 8.1). */
 const decode = (bytes: Uint8Array): Outcome<string, ContentStatus> => {
   if (bytes.length > CONTENT_BYTES_MAX) {
     return refused(
@@ -61,7 +61,7 @@ const decode = (bytes: Uint8Array): Outcome<string, ContentStatus> => {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const text = buffer.toString('utf8');
   if (isUtf8(buffer)) return accepted(text);
-  // The decoder put U+FFFD in place of what is no UTF-8: the first byte that changed is the culprit.
+  // The decoder has replaced invalid bytes with U+FFFD, so the first byte that changed is the first invalid one.
   const repaired = Buffer.from(text, 'utf8');
   const at = bytes.findIndex((byte, index) => byte !== repaired[index]);
   return refused(
@@ -70,7 +70,7 @@ const decode = (bytes: Uint8Array): Outcome<string, ContentStatus> => {
   );
 };
 
-/** JSON.parse as an outcome, of a text whose depth is bounded. */
+/** Checks the depth, and returns the result of JSON.parse as an outcome. */
 const read = (text: string): Outcome<Json, ContentStatus> => {
   const deep = refuseDepth(text);
   if (deep !== undefined) return deep;
@@ -81,12 +81,14 @@ const read = (text: string): Outcome<Json, ContentStatus> => {
   }
 };
 
-const parseText = (text: string): Outcome<Json, ContentStatus> => {
+/** Also refuses a text of which JSON.parse loses something, such as a duplicate key. */
+const parseStrict = (text: string): Outcome<Json, ContentStatus> => {
   const value = read(text);
   if (!value.ok) return value;
-  return refuseHidden(text) ?? value;
+  return refuseLossy(text) ?? value;
 };
 
+/** Describes the first place at which two texts differ. */
 const difference = ({ expected, came }: { expected: string; came: string }): string => {
   let at = 0;
   while (at < came.length && came[at] === expected[at]) at++;

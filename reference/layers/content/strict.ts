@@ -1,10 +1,8 @@
 /**
- * What JSON.parse does not say: how deep a text goes before it is read, and afterwards a key that
- * came twice, a number that was rounded, half of a surrogate pair.
+ * The checks that JSON.parse lacks: the depth of nesting, duplicate keys, rounded numbers and lone surrogates.
  *
- * Depth comes first: 1 MiB of brackets costs JSON.parse and the collector 0.3 s, and this pass
- * nothing. The rest comes last, over a text already known to be well formed, so nothing there need
- * ask whether a string ends or a bracket closes.
+ * The depth is checked before parsing, because 1 MiB of brackets costs JSON.parse and the garbage collector 0.3 s. The
+ * rest is checked afterwards, so that scan can assume well-formed JSON.
  */
 import { CONTENT_STATUSES, DEPTH_MAX, type ContentStatus } from '#contracts/content.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
@@ -16,7 +14,7 @@ const BACKSLASH = 0x5c;
 const isOpening = (code: number): boolean => code === 0x5b || code === 0x7b;
 const isClosing = (code: number): boolean => code === 0x5d || code === 0x7d;
 
-/** The refusal of a text, well formed or not, that opens more than DEPTH_MAX brackets outside strings. */
+/** Refuses a text that nests more than DEPTH_MAX brackets outside of strings. The text may be malformed. */
 export const refuseDepth = (text: string): Refused<ContentStatus> | undefined => {
   let depth = 0;
   let at = 0;
@@ -38,16 +36,16 @@ export const refuseDepth = (text: string): Refused<ContentStatus> | undefined =>
   return undefined;
 };
 
-/** The first refusal of a well-formed text, by precedence and then by place. */
-export const refuseHidden = (text: string): Refused<ContentStatus> | undefined => {
+/** Refuses well-formed JSON that parsing would change. Of several faults, the first in CONTENT_STATUSES is reported. */
+export const refuseLossy = (text: string): Refused<ContentStatus> | undefined => {
   let worst: Refused<ContentStatus> | undefined;
-  const found = (status: ContentStatus, at: number, expected: string, came: string): void => {
+  const report = (status: ContentStatus, at: number, expected: string, came: string): void => {
     if (worst !== undefined && rank(worst.status) <= rank(status)) return;
     worst = refused(status, `at character ${at}: expected ${expected}, came ${clip(came)}`);
   };
 
-  /** The keys so far of every array and object around this place; those of an array stay none. */
-  const around: Set<string>[] = [];
+  /** A stack with the keys seen in each open object. The set of an array stays empty. */
+  const openKeys: Set<string>[] = [];
   let at = 0;
   while (at < text.length) {
     const code = text.charCodeAt(at);
@@ -55,10 +53,10 @@ export const refuseHidden = (text: string): Refused<ContentStatus> | undefined =
       const end = stringEnd(text, at);
       const literal = text.slice(at, end);
       const decoded = literal.includes('\\') ? String(JSON.parse(literal)) : literal.slice(1, -1);
-      if (hasLoneSurrogate(decoded)) found('surrogate_lone', at, 'pairs of surrogates', literal);
+      if (hasLoneSurrogate(decoded)) report('surrogate_lone', at, 'pairs of surrogates', literal);
       if (isFollowedByColon(text, end)) {
-        const keys = around.at(-1);
-        if (keys?.has(decoded)) found('key_duplicate', at, 'every key once', literal);
+        const keys = openKeys.at(-1);
+        if (keys?.has(decoded)) report('key_duplicate', at, 'every key once', literal);
         keys?.add(decoded);
       }
       at = end;
@@ -66,12 +64,12 @@ export const refuseHidden = (text: string): Refused<ContentStatus> | undefined =
     }
     if (isNumeric(code)) {
       const literal = text.slice(at, numberEnd(text, at));
-      if (isRounded(literal)) found('number_unsafe', at, 'integers up to 2^53-1', literal);
+      if (isRounded(literal)) report('number_unsafe', at, 'integers up to 2^53-1', literal);
       at += literal.length;
       continue;
     }
-    if (isOpening(code)) around.push(new Set());
-    if (isClosing(code)) around.pop();
+    if (isOpening(code)) openKeys.push(new Set());
+    if (isClosing(code)) openKeys.pop();
     at++;
   }
   return worst;
@@ -79,7 +77,7 @@ export const refuseHidden = (text: string): Refused<ContentStatus> | undefined =
 
 const rank = (status: ContentStatus): number => CONTENT_STATUSES.indexOf(status);
 
-// Loops, not patterns: a pattern over a string of 1 MiB keeps a way back from each of its characters.
+// A regular expression would keep backtracking state for each character of a string of 1 MiB, so this is a loop.
 const stringEnd = (text: string, start: number): number => {
   let at = start + 1;
   while (at < text.length) {
@@ -106,7 +104,7 @@ const numberEnd = (text: string, start: number): number => {
   return at;
 };
 
-/** An integer literal that a double cannot be trusted with, or a number that prints as one. */
+/** Whether a literal is an integer that a double may have rounded, or a number that prints as one. */
 const isRounded = (literal: string): boolean => {
   const number = Number(literal);
   if (isUnsafe(number)) return true;

@@ -2,8 +2,8 @@
  * Which claimed addresses are worth a dial: `10.0.0.7:7001`, `[fe80::1]:7001`, and with the hash of a
  * certificate after it `10.0.0.7:7001/HASH`.
  *
- * IP addresses only, in one plain spelling, and only those that name one host. A core asks no operating
- * system, so this is text: the shell and the native layer would refuse the rest later, and dearer.
+ * Only IP addresses of a single host are accepted, in one plain notation. A layer cannot ask the operating system, so
+ * the checks work on the text. The transport would refuse the other addresses too, but later and at a higher cost.
  */
 
 /** An octet without leading zeros: some readers take 0177 for octal. */
@@ -35,7 +35,7 @@ const groupsOf = (text: string): readonly number[] | undefined => {
 
 /**
  * Neither multicast (ff00::/8) nor an address that begins with 80 zero bits, where the unspecified one and
- * all IPv4 addresses in disguise live; of those only loopback, ::1.
+ * the IPv4-mapped addresses are; of those only loopback, ::1.
  */
 const isHostV6 = (text: string): boolean => {
   const groups = groupsOf(text);

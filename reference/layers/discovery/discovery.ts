@@ -1,9 +1,10 @@
 /**
- * Layer 11: makes the events `found` and `lost` from the changes of a table of claims.
+ * Discovery: keeps a table of the addresses that peers announce (table.ts), and reports its changes as the events
+ * `found` and `lost`.
  *
- * Sightings that no node would act on never reach the table: own announcements, malformed DIDs, and addresses that cannot
- * be dialled. Names in place of IP addresses are among them, because a resolver would be asked for whatever name a stranger
- * announces. The handshake finds out whether a claim is true.
+ * Some sightings never reach the table: our own announcements, malformed DIDs, and addresses that cannot be dialled.
+ * Host names are among those, because a stranger could make us resolve any name. Only the handshake shows whether a
+ * claim is true.
  */
 import type { CreateDiscovery, DiscoveryEvent, Sighting } from '#contracts/discovery.ts';
 import { DID_PATTERN } from '#contracts/identifiers.ts';
@@ -18,23 +19,23 @@ export interface TableRules {
   readonly take: (table: Table, now: number, sighting: Sighting) => Table;
 }
 
-const isCredible = ({ did, version, address, ttlSeconds }: Sighting): boolean =>
+const isWellFormed = ({ did, version, address, ttlSeconds }: Sighting): boolean =>
   DID_PATTERN.test(did) &&
   VERSION_PATTERN.test(version) &&
   Number.isFinite(ttlSeconds) &&
   ttlSeconds >= 0 &&
   (ttlSeconds === 0 || isDialable(address));
 
-const nameOf = ({ did, address }: Claim): string => `${did} ${address}`;
+const keyOf = ({ did, address }: Claim): string => `${did} ${address}`;
 
 /** The claims of one table that another one lacks. */
 const lackedBy = (other: Table, table: Table): Table => {
-  const names = new Set(other.map(nameOf));
-  return table.filter((claim) => !names.has(nameOf(claim)));
+  const keys = new Set(other.map(keyOf));
+  return table.filter((claim) => !keys.has(keyOf(claim)));
 };
 
-/** A goodbye without a port is one of each address of the peer at that host. */
-const toldBy = (sighting: Sighting, table: Table): readonly Sighting[] => {
+/** Expands a goodbye without a port into one goodbye for each of the peer's addresses at that host. */
+const expandGoodbye = (sighting: Sighting, table: Table): readonly Sighting[] => {
   const { did, address, ttlSeconds } = sighting;
   if (ttlSeconds > 0 || !address.endsWith(':0')) return [sighting];
   const host = hostOf(address);
@@ -66,7 +67,7 @@ export const discoveryWith =
   (rules: TableRules): CreateDiscovery =>
   ({ self }) => {
     let table: Table = [];
-    const become = (next: Table): DiscoveryEvent[] => {
+    const update = (next: Table): DiscoveryEvent[] => {
       // Most sightings of a flood change nothing.
       const isSame = next.length === table.length && next.every((claim, at) => claim === table[at]);
       if (isSame) return [];
@@ -74,17 +75,17 @@ export const discoveryWith =
       table = next;
       return events;
     };
-    const tick = (now: number): DiscoveryEvent[] => become(rules.current(table, now));
+    const tick = (now: number): DiscoveryEvent[] => update(rules.current(table, now));
     return {
       sighted: (now, sighting) => {
-        // First, so that a peer that comes back after its time is lost and found again.
+        // Expiry comes first, so that a peer that returns after its time to live is lost and found again.
         const lost = tick(now);
-        if (sighting.did === self || !isCredible(sighting)) return lost;
-        const next = toldBy(sighting, table).reduce(
+        if (sighting.did === self || !isWellFormed(sighting)) return lost;
+        const next = expandGoodbye(sighting, table).reduce(
           (changed, each) => rules.take(changed, now, each),
           table,
         );
-        return [...lost, ...become(next)];
+        return [...lost, ...update(next)];
       },
       tick,
       candidates: () =>

@@ -1,35 +1,34 @@
 /**
- * What the local network has said about its peers: claims that expire.
+ * The table of peers on the local network: unverified addresses, each with a time to live (soft state).
  *
- * Anybody can claim any DID, at an address of their own. Nothing in a claim says whether it is true, so a peer can have
- * two addresses here. A liar with one host can take one of these places, but not both for long. If only the newest address
- * stayed, a false claim every 10 seconds would hide a peer.
+ * Anybody can announce any DID, so a peer can have two addresses here. A liar with one host can take one of these
+ * places, but not both for long. If only the newest address stayed, a false claim every 10 seconds would hide a peer.
  */
 import { CANDIDATES_MAX, type Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { hostOf } from './dialable.ts';
 
-/** Somebody says that this peer can be reached there. */
+/** An unverified announcement that a peer can be reached at an address. */
 export interface Claim {
   readonly did: Did;
   readonly address: string;
-  /** The claim is over at this moment. */
+  /** The claim expires at this time. */
   readonly untilMs: number;
 }
 
-/** The claims of one peer stand in the order in which their addresses were first heard. */
+/** The claims of one peer are in the order in which their addresses were first received. */
 export type Table = readonly Claim[];
 
 /** RFC 6762 section 10 recommends 75 minutes for long-lived records. No honest one needs more than a day. */
 const TTL_SECONDS_MAX = 86_400;
 
-/** The claims that are not over. */
+/** The claims that have not expired. */
 export const current = (table: Table, now: number): Table =>
   table.filter(({ untilMs }) => now < untilMs);
 
 /**
- * The claims to keep for one DID, after a new address was heard: two at most. The new claim replaces the newest one of its
- * own host, or else the newest one. So a liar who changes ports replaces only lies.
+ * The claims to keep for one DID, after a new address was received: two at most. The new claim replaces the newest one
+ * of its own host, or else the newest one. So a liar who changes ports replaces only false claims.
  */
 export const places = (known: Table, fresh: Claim): Table => {
   if (known.length < 2) return [...known, fresh];
@@ -41,12 +40,12 @@ export const places = (known: Table, fresh: Claim): Table => {
 /** The table after a sighting. A goodbye ends the claim with its address. */
 export const take = (table: Table, now: number, sighting: Sighting): Table => {
   const { did, address, ttlSeconds } = sighting;
-  const believed = current(table, now);
-  const known = believed.filter((claim) => claim.did === did);
-  const others = believed.filter((claim) => claim.did !== did);
+  const live = current(table, now);
+  const known = live.filter((claim) => claim.did === did);
+  const others = live.filter((claim) => claim.did !== did);
   if (ttlSeconds === 0) return [...others, ...known.filter((claim) => claim.address !== address)];
   const isFull = new Set(others.map((claim) => claim.did)).size >= CANDIDATES_MAX;
-  if (known.length === 0 && isFull) return believed;
+  if (known.length === 0 && isFull) return live;
   const untilMs = now + Math.min(ttlSeconds, TTL_SECONDS_MAX) * 1_000;
   const fresh = { did, address, untilMs };
   const isKnown = known.some((claim) => claim.address === address);

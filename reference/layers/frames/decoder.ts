@@ -1,10 +1,9 @@
 /**
- * Finds the edges of frames in a stream that arrives in any pieces.
+ * Splits a stream into frames, however its bytes are cut into chunks.
  *
- * Two states, by how many bytes the next thing needs: 4 for a length, then that length for a body.
- * A body that lies whole in the piece at hand is read where it lies; any other is gathered in a
- * buffer that doubles as its bytes come, so that every byte is copied a bounded number of times and
- * a peer who announces 1 MiB and falls silent costs us nothing.
+ * The decoder has two states: it needs the 4 bytes of a length, or a body of that length. A body that lies within one
+ * chunk is read without a copy. Any other is collected in a buffer that doubles as the bytes arrive. Copying therefore
+ * takes linear time, and a peer that announces 1 MiB and sends nothing costs no memory.
  */
 import type { FrameDecoder, FrameStatus } from '#contracts/frames.ts';
 import type { Message } from '#contracts/messages.ts';
@@ -29,13 +28,13 @@ interface DecoderOptions {
 
 /** A decoder for one stream; see the contract. */
 export const createDecoder = ({ frameBytesMax, read }: DecoderOptions): FrameDecoder => {
-  const header = createGathering();
-  const body = createGathering();
-  /** Of the body that comes next; 0 while its length is still coming. */
+  const header = createAccumulator();
+  const body = createAccumulator();
+  /** The length of the next body, or 0 while that length is incomplete. */
   let bodyBytes = 0;
   let ended = false;
 
-  /** The length of the next body, or why there can be none. */
+  /** An invalid length ends the stream, because the start of the next frame is unknown then. */
   const readLength = (bytes: Uint8Array): Outcome<number, FrameStatus> => {
     const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
     if (length === 0) return refused('frame_empty', 'expected a length of at least 1, came 0');
@@ -56,7 +55,7 @@ export const createDecoder = ({ frameBytesMax, read }: DecoderOptions): FrameDec
         const part = bodyBytes === 0 ? header : body;
         const bytesNeeded = bodyBytes === 0 ? LENGTH_BYTES : bodyBytes;
         const taken = Math.min(bytesNeeded - part.bytes, rest.length);
-        const whole = part.take(rest.subarray(0, taken), bytesNeeded);
+        const whole = part.append(rest.subarray(0, taken), bytesNeeded);
         rest = rest.subarray(taken);
         if (whole === undefined) break;
         if (bodyBytes > 0) {
@@ -90,45 +89,44 @@ export const createDecoder = ({ frameBytesMax, read }: DecoderOptions): FrameDec
   };
 };
 
-interface Gathering {
-  /** Bytes kept. */
+interface Accumulator {
+  /** How many bytes are buffered. */
   readonly bytes: number;
-  /** Adds a piece, and gives the whole once it is `bytesNeeded` long, keeping nothing. */
-  take(piece: Uint8Array, bytesNeeded: number): Uint8Array | undefined;
+  /** Adds a chunk. Once there are `bytesNeeded` bytes, returns them and starts empty again. */
+  append(chunk: Uint8Array, bytesNeeded: number): Uint8Array | undefined;
   clear(): void;
 }
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
-/** Pieces in, a whole out. */
-const createGathering = (): Gathering => {
-  let kept = NOTHING;
+const createAccumulator = (): Accumulator => {
+  let buffer = EMPTY;
   let bytes = 0;
 
   const clear = (): void => {
-    kept = NOTHING;
+    buffer = EMPTY;
     bytes = 0;
   };
 
-  const makeRoom = (bytesWanted: number, bytesNeeded: number): void => {
-    if (kept.length >= bytesWanted) return;
-    const capacity = Math.max(bytesWanted, 2 * kept.length, CAPACITY_BYTES_MIN);
+  const grow = (bytesWanted: number, bytesNeeded: number): void => {
+    if (buffer.length >= bytesWanted) return;
+    const capacity = Math.max(bytesWanted, 2 * buffer.length, CAPACITY_BYTES_MIN);
     const larger = new Uint8Array(Math.min(capacity, bytesNeeded));
-    larger.set(kept.subarray(0, bytes));
-    kept = larger;
+    larger.set(buffer.subarray(0, bytes));
+    buffer = larger;
   };
 
   return {
     get bytes() {
       return bytes;
     },
-    take(piece, bytesNeeded) {
-      if (piece.length === bytesNeeded) return piece;
-      makeRoom(bytes + piece.length, bytesNeeded);
-      kept.set(piece, bytes);
-      bytes += piece.length;
+    append(chunk, bytesNeeded) {
+      if (chunk.length === bytesNeeded) return chunk;
+      grow(bytes + chunk.length, bytesNeeded);
+      buffer.set(chunk, bytes);
+      bytes += chunk.length;
       if (bytes < bytesNeeded) return undefined;
-      const whole = kept.subarray(0, bytes);
+      const whole = buffer.subarray(0, bytes);
       clear();
       return whole;
     },

@@ -1,5 +1,8 @@
 /**
- * Frames and messages: bytes in, messages out, and the other way round.
+ * Framing: each message is sent as a length of 4 bytes, followed by its canonical JSON.
+ *
+ * decoder.ts splits a stream into bodies, and message.ts converts between a body and a message. packing.ts compresses
+ * long bodies.
  */
 import { FRAME_BYTES_MAX, type CreateFrames } from '#contracts/frames.ts';
 import { createDecoder, frameFor, LENGTH_BYTES } from './decoder.ts';

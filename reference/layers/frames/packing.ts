@@ -1,14 +1,13 @@
 /**
- * Packing: a long body travels deflated to whoever said in its Hello that it inflates.
+ * Compression: a long body is deflated for a peer whose Hello says that it can inflate.
  *
  *   length | 0x01 | raw deflate of the canonical JSON
  *
- * JSON begins with a brace, so no body can be taken for the other kind. A record's id is a hash over what
- * was inflated; nothing that is hashed or signed knows of packing.
+ * JSON begins with a brace, so the first byte tells the two kinds of body apart. Hashes and signatures always cover the
+ * uncompressed text.
  *
- * What inflates is bounded twice: by the size of a body, and by a ratio, so that a small frame costs a small
- * buffer. Whoever packs keeps to the same ratio. Level 1: 256 records by one author shrink to 23 % in 0.9 ms,
- * and level 6 gives no more for twice the work.
+ * Against decompression bombs, the output is bounded by the size of a body and by a ratio, which the sender also keeps
+ * to. At level 1, 256 records by one author shrink to 23 % in 0.9 ms. Level 6 takes twice as long and gains nothing.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { FrameStatus } from '#contracts/frames.ts';
@@ -16,13 +15,13 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { frameFor, LENGTH_BYTES } from './decoder.ts';
 
 const PACKED = 0x01;
-/** Shorter bodies travel as they are. */
+/** Shorter bodies are not compressed. */
 const PACK_BYTES_MIN = 1_024;
-/** Bytes out of one byte. JSON of records gives two to five. */
+/** The largest compression ratio. The JSON of records has a ratio of two to five. */
 export const RATIO_MAX = 64;
 const LEVEL = 1;
 
-/** One frame goes to many peers. */
+/** A cache, because one frame is sent to many peers. */
 const packs = new WeakMap<Uint8Array, Uint8Array>();
 
 const deflate = (frame: Uint8Array): Uint8Array => {
@@ -36,7 +35,7 @@ const deflate = (frame: Uint8Array): Uint8Array => {
   return packed;
 };
 
-/** The same frame, deflated; the frame itself where that would not be shorter. */
+/** Compresses a frame. Returns the frame itself if that would not make it shorter. */
 export const pack = (frame: Uint8Array): Uint8Array => {
   if (frame.length - LENGTH_BYTES <= PACK_BYTES_MIN) return frame;
   const packed = packs.get(frame) ?? deflate(frame);
@@ -47,7 +46,7 @@ export const pack = (frame: Uint8Array): Uint8Array => {
 /** Whether a body is compressed: its first byte says so. */
 export const isPacked = (body: Uint8Array): boolean => body[0] === PACKED;
 
-/** The body that was packed; refused if it is longer than any may be. */
+/** Inflates a body. Refuses it if the result would be too long. */
 export const unpack = (
   body: Uint8Array,
   frameBytesMax: number,

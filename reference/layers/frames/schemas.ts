@@ -1,8 +1,8 @@
 /**
  * The shape of every message, one strict schema per type: the fields of the contract and no other.
  *
- * A frame has room for half a million array elements, and every complaint about one costs memory; so
- * the length of a list is judged before a schema looks at what is in it.
+ * A frame has room for half a million array elements, and every validation error costs memory; so
+ * the length of a list is checked before a schema looks at what is in it.
  */
 import * as z from 'zod';
 import { HASH_PATTERN, type Did, type Json, type RecordId } from '#contracts/identifiers.ts';
@@ -19,7 +19,7 @@ import {
   type RangeClaims,
 } from '#contracts/messages.ts';
 
-/** A key of its own kind: whether the DID spells a key exactly is asked where it is used. */
+/** Only the pattern is checked here. Whether the DID encodes a key is checked where it is used. */
 const DID_PATTERN = /^did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{40,48}$/;
 const TOPIC_PATTERN = /^(?=.{1,64}$)[a-z][a-z0-9-]*(:[A-Za-z0-9_-]{1,32})?$/;
 const PROTOCOL_PATTERN = /^[a-z0-9/.-]{1,64}$/;
@@ -53,13 +53,13 @@ const topic = spelled(TOPIC_PATTERN, 'a topic like ledger:hours, at most 64 char
 const nonce = spelled(NONCE_PATTERN, '16 bytes in base64url');
 const cursor = z.exactOptional(z.string().max(CURSOR_CHARACTERS_MAX));
 const ids = listOf(id, BATCH_MAX);
-/** Claims: whatever JSON they are, each is opened on its own. */
+/** Unverified records may be any JSON here, because each is validated on its own. */
 const records = listOf(z.custom<Json>(), BATCH_MAX);
 const topics = listOf(topic, TOPICS_MAX);
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
 
-// By hand, because a record schema passes over a key `__proto__` in silence.
+// By hand, because a record schema silently skips a key `__proto__`.
 const clock = z.custom<Digest['clock']>((value) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const components = Object.entries(value);
@@ -69,7 +69,7 @@ const clock = z.custom<Digest['clock']>((value) => {
   );
 }, `expected at most ${CLOCK_COMPONENTS_MAX} counts from 1 on, by did:key`);
 
-/** Each its own kind of claim by prefix; by hand, like clocks. */
+/** A map from prefixes to encoded hashes. It is checked by hand, like a clock. */
 const byPrefix = z.custom<RangeClaims['branches']>((value) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const claims = Object.entries(value);
@@ -105,7 +105,7 @@ type Schemas = {
   readonly [Type in Message['type']]: z.ZodType<Extract<Message, { readonly type: Type }>>;
 };
 
-/** One schema for each type of message; `version` is the frame's affair. */
+/** One schema for each type of message; message.ts checks `version`. */
 export const schemas: Schemas = {
   hello: z.strictObject({
     type: z.literal('hello'),

@@ -1,52 +1,52 @@
 /**
- * The core of the mailbox: who waits, who is refused, and what begins next.
+ * The core of the mailbox: a bounded queue that decides which message is refused, and which begins next.
  *
- * A queue does not make a handler faster. If more messages come than it can handle, a long queue is worse than
- * a short one: the first in the queue has waited so long that it runs out of time under the handler, and so does
- * the next. So the core refuses in time.
+ * A queue does not make a handler faster. Under overload a long queue is worse than a short one: each message has
+ * waited so long that its deadline passes while it is handled. So the core sheds load early.
  *
- * It learns from callers who waited in vain. Since such a message was posted, the handler has never been idle, so
- * the messages that it let go of meanwhile are all that it can do while a caller waits. From then on at most half
- * as many may wait, and always one. An idle mailbox forgets that: the next load may be another one. So nothing is
- * refused early as long as every caller is answered in time, and no clock is needed to measure the handler.
+ * It learns the right length from each timeout. The handler was never idle while that message waited, so the messages
+ * that it finished meanwhile are all that it can do within one deadline. From then on at most half as many may wait,
+ * and at least one. An idle mailbox resets the limit, because the next load may differ. Nothing is refused early as
+ * long as every caller is answered in time.
  */
 import type { CreateMailboxCore, Effect, MailboxCore } from '#contracts/mailbox-core.ts';
 import type { MessageEnding } from '#contracts/mailbox.ts';
 
-interface Letter<Message> {
+interface Envelope<Message> {
   readonly message: Message;
-  /** When its caller stops waiting. */
-  readonly until: number;
-  /** How many messages the handler had let go of when this one was posted. */
+  /** The time at which the caller stops waiting. */
+  readonly deadline: number;
+  /** How many messages the handler had finished when this one was posted. */
   readonly doneBefore: number;
 }
 
-const NOTHING: readonly never[] = [];
+const NO_EFFECTS: readonly never[] = [];
 
 /** The core of the reference's mailbox. */
 export const create: CreateMailboxCore = <Message>(
   placesMax: number,
-  patienceMs: number,
+  timeoutMs: number,
 ): MailboxCore<Message> => {
-  /** In the order of the posts, so in the order of their deadlines. */
-  let waiting: Letter<Message>[] = [];
-  /** Under the handler; its caller may have been answered. */
-  let current: Letter<Message> | undefined;
+  /** First in, first out, which is also the order of the deadlines. */
+  let waiting: Envelope<Message>[] = [];
+  /** The message that the handler works on. Its caller may have been answered already, by a timeout or an abort. */
+  let current: Envelope<Message> | undefined;
   let isAnswered = false;
+  /** How many messages the handler has finished. */
   let done = 0;
-  /** How many may wait. */
+  /** How many messages may wait at present. */
   let places = placesMax;
   let isClosed = false;
-  let decided: Effect<Message>[] = [];
+  let pendingEffects: Effect<Message>[] = [];
 
-  const end = ({ message }: Letter<Message>, as: MessageEnding): void => {
-    decided.push({ end: message, as });
+  const end = ({ message }: Envelope<Message>, as: MessageEnding): void => {
+    pendingEffects.push({ end: message, as });
   };
 
-  /** Its caller waited in vain. */
-  const expire = (letter: Letter<Message>): void => {
-    end(letter, 'deadline_exceeded');
-    places = Math.min(placesMax, Math.max(1, Math.floor((done - letter.doneBefore) / 2)));
+  /** Ends a message whose deadline has passed, and adapts the limit. */
+  const expire = (envelope: Envelope<Message>): void => {
+    end(envelope, 'deadline_exceeded');
+    places = Math.min(placesMax, Math.max(1, Math.floor((done - envelope.doneBefore) / 2)));
   };
 
   return {
@@ -55,7 +55,7 @@ export const create: CreateMailboxCore = <Message>(
       const isIdle = current === undefined && waiting.length === 0;
       if (isIdle) places = placesMax;
       else if (waiting.length >= places) return 'full';
-      waiting.push({ message, until: now + patienceMs, doneBefore: done });
+      waiting.push({ message, deadline: now + timeoutMs, doneBefore: done });
       return 'accepted';
     },
     done(_now, as) {
@@ -68,23 +68,23 @@ export const create: CreateMailboxCore = <Message>(
       if (how === 'finish') return;
       if (current && !isAnswered) end(current, 'aborted');
       isAnswered = true;
-      for (const letter of waiting) end(letter, 'aborted');
+      for (const envelope of waiting) end(envelope, 'aborted');
       waiting = [];
     },
     next(now) {
-      if (current && !isAnswered && current.until <= now) {
+      if (current && !isAnswered && current.deadline <= now) {
         expire(current);
         isAnswered = true;
       }
-      while (waiting.length > 0 && waiting[0]!.until <= now) expire(waiting.shift()!);
+      while (waiting.length > 0 && waiting[0]!.deadline <= now) expire(waiting.shift()!);
       if (!current && waiting.length > 0) {
         current = waiting.shift()!;
         isAnswered = false;
-        decided.push({ begin: current.message });
+        pendingEffects.push({ begin: current.message });
       }
-      if (decided.length === 0) return NOTHING;
-      const effects = decided;
-      decided = [];
+      if (pendingEffects.length === 0) return NO_EFFECTS;
+      const effects = pendingEffects;
+      pendingEffects = [];
       return effects;
     },
   };

@@ -1,12 +1,11 @@
 /**
- * A mailbox: a queue with an end, and one worker that empties it.
+ * A mailbox: a bounded queue, and one handler that processes its messages one at a time. core.ts decides, and shell.ts
+ * runs the handler and the timers.
  *
- * Where the node uses one: what an operator asks to be changed, and the events of each watcher
- * (operations/), because there somebody fast waits for something slow. Where it does not: in the path of
- * gossip messages. A core answers a message before the call returns, so nothing can pile up between two of
- * them; what has to wait there is bytes on a link and commits on a disk, and each of these has a bound
- * already. A queue in between would add a turn of the event loop to every hop, and one more place where an
- * order can differ from run to run.
+ * The node uses mailboxes where a fast producer meets a slow consumer: for the operator's changes, and for the events
+ * of each watcher (operations/). Gossip messages do not pass through one. They are handled synchronously, so only bytes
+ * on a connection and commits to the disk can pile up, and both are bounded already. A queue would add a turn of the
+ * event loop to every hop, and one more place where the order can differ from run to run.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { create as createCore } from './core.ts';

@@ -16,25 +16,25 @@ import {
   type MessageEnding,
 } from '#contracts/mailbox.ts';
 
-/** A message that was posted. Its handler knows it as its `Handling`. */
-class Letter<Message> implements Handling {
+/** A posted message and its state. The handler gets it as its `Handling`. */
+class Envelope<Message> implements Handling {
   readonly message: Message;
   isBegun = false;
   ending: MessageEnding | undefined = undefined;
   /** What its handler threw. */
   error: unknown = undefined;
   cancelDeadline: Cancel | undefined = undefined;
-  /** Made when the handler asks for its signal: with one for each, a message took 6.0 us in place of 0.8. */
-  control: AbortController | undefined = undefined;
+  /** Created only if the handler asks for its signal, because that raises the cost of a message from 0.8 to 6.0 us. */
+  controller: AbortController | undefined = undefined;
 
   constructor(message: Message) {
     this.message = message;
   }
 
   get signal(): AbortSignal {
-    this.control ??= new AbortController();
-    if (this.ending !== undefined) this.control.abort(this.ending);
-    return this.control.signal;
+    this.controller ??= new AbortController();
+    if (this.ending !== undefined) this.controller.abort(this.ending);
+    return this.controller.signal;
   }
 }
 
@@ -45,54 +45,54 @@ export const mailboxWith =
     const { lengthMax = MAILBOX_LENGTH_MAX, deadline, handle, ended } = options;
     // oxlint-disable-next-line no-restricted-globals -- The contract has this default.
     const now = deadline ? (deadline.now ?? (() => performance.now())) : () => 0;
-    const core = createCore<Letter<Message>>(lengthMax, deadline?.ms ?? Infinity);
-    /** What the core let begin, and the handler has not. */
-    const begun: Letter<Message>[] = [];
+    const core = createCore<Envelope<Message>>(lengthMax, deadline?.ms ?? Infinity);
+    /** The messages that the core has begun, and that the handler has not got yet. */
+    const ready: Envelope<Message>[] = [];
     let waiting = 0;
-    /** Something has happened since the core was asked last. */
-    let isLookDue = false;
+    /** Whether something has happened since the last poll. */
+    let isPollDue = false;
     let working: Promise<void> | undefined;
 
-    /** Does what the core decides. */
-    const look = (nowMs: number): void => {
-      isLookDue = false;
+    /** Asks the core for its effects, and performs them. */
+    const poll = (nowMs: number): void => {
+      isPollDue = false;
       for (const effect of core.next(nowMs)) {
-        const letter = 'begin' in effect ? effect.begin : effect.end;
-        if (letter.ending !== undefined) continue;
-        if (!letter.isBegun) waiting -= 1;
-        letter.isBegun = true;
+        const envelope = 'begin' in effect ? effect.begin : effect.end;
+        if (envelope.ending !== undefined) continue;
+        if (!envelope.isBegun) waiting -= 1;
+        envelope.isBegun = true;
         if ('begin' in effect) {
-          begun.push(letter);
+          ready.push(envelope);
           continue;
         }
-        letter.ending = effect.as;
-        letter.cancelDeadline?.();
-        letter.control?.abort(effect.as);
-        ended(letter.message, effect.as, letter.error);
+        envelope.ending = effect.as;
+        envelope.cancelDeadline?.();
+        envelope.controller?.abort(effect.as);
+        ended(envelope.message, effect.as, envelope.error);
       }
     };
 
     /** The next message for the handler. A caller who gets an answer may post again at once. */
-    const nextLetter = (): Letter<Message> | undefined => {
-      if (isLookDue) look(now());
-      return begun.shift() ?? (isLookDue ? nextLetter() : undefined);
+    const nextEnvelope = (): Envelope<Message> | undefined => {
+      if (isPollDue) poll(now());
+      return ready.shift() ?? (isPollDue ? nextEnvelope() : undefined);
     };
 
     const work = async (): Promise<void> => {
-      // The turn of whoever posted ends first.
+      // The code that posted runs to its end first.
       await Promise.resolve();
-      for (let letter = nextLetter(); letter !== undefined; letter = nextLetter()) {
+      for (let envelope = nextEnvelope(); envelope !== undefined; envelope = nextEnvelope()) {
         let as: 'handled' | 'failed' = 'handled';
         try {
-          const handled = handle(letter.message, letter);
-          // A handler that is done need not be waited for: a wait of nothing costs as much as all the rest.
+          const handled = handle(envelope.message, envelope);
+          // A synchronous handler is not awaited, because that would double the cost of a message.
           if (handled !== undefined) await handled;
         } catch (error) {
           as = 'failed';
-          letter.error = error;
+          envelope.error = error;
         }
         core.done(now(), as);
-        isLookDue = true;
+        isPollDue = true;
       }
       working = undefined;
     };
@@ -102,21 +102,23 @@ export const mailboxWith =
         return waiting;
       },
       post(message) {
-        const letter = new Letter(message);
+        const envelope = new Envelope(message);
         const postedAt = now();
-        const status = core.post(postedAt, letter);
+        const status = core.post(postedAt, envelope);
         if (status !== 'accepted') return status;
         if (deadline) {
-          const until = postedAt + deadline.ms;
-          letter.cancelDeadline = deadline.after(deadline.ms, () => look(Math.max(now(), until)));
+          const deadlineAt = postedAt + deadline.ms;
+          envelope.cancelDeadline = deadline.after(deadline.ms, () =>
+            poll(Math.max(now(), deadlineAt)),
+          );
         }
         waiting += 1;
-        // One look for all that is posted in this turn.
-        if (!isLookDue) {
-          isLookDue = true;
+        // One poll serves all messages that are posted in this turn of the event loop.
+        if (!isPollDue) {
+          isPollDue = true;
           if (working === undefined) working = work();
           // oxlint-disable-next-line no-restricted-globals -- The shell runs promises. Its core does not.
-          else queueMicrotask(() => isLookDue && look(now()));
+          else queueMicrotask(() => isPollDue && poll(now()));
         }
         return status;
       },
@@ -126,7 +128,7 @@ export const mailboxWith =
       },
       abort() {
         core.close('give up');
-        look(now());
+        poll(now());
         return working ?? Promise.resolve();
       },
     };

@@ -1,7 +1,8 @@
 /**
- * What clocks say: who lacks what by count, and the fingerprint that shows what counts hide.
+ * Compares our vector clock with the clock in a peer's digest, and computes the fingerprint, which shows differences
+ * that clocks do not.
  *
- * A clock is a claim. It moves us to ask and for nothing else: a liar wins one empty answer.
+ * A peer's clock is unverified, so it is only a reason to ask. A false one costs us one empty response.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -9,11 +10,11 @@ import type { Knowledge, Tip } from '#contracts/knowledge.ts';
 import { CLOCK_COMPONENTS_MAX, type SequenceRange } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 
-/** Runs in one request, and the most that one run may span: a claimed 2^53 costs nothing. */
+/** Bounds on the ranges of one request, so that a false counter of 2^53 costs nothing. */
 const RANGES_MAX = 256;
 const RANGE_SPAN_MAX = 100_000;
 
-/** By the list of tips: a log that has not changed gives the same list again. */
+/** A cache. A log that has not changed returns the same list of tips again. */
 const fingerprints = new WeakMap<readonly Tip[], string>();
 
 /** SHA-256 over the sorted tips. */
@@ -27,21 +28,21 @@ export const fingerprintOf = (content: Content, knowledge: Knowledge): string =>
   return fingerprint;
 };
 
-/** A digest with as many components as fit may have left some out: it says nothing of those. */
+/** A digest with the maximum number of authors may have left others out. */
 const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
-/** Up to which sequence a digest claims an author's records. */
-export const claimOf = (digest: Summary, author: Did): number =>
+/** An author's counter in the clock of a digest. */
+export const counterOf = (digest: Summary, author: Did): number =>
   Object.hasOwn(digest.clock, author) ? digest.clock[author]! : 0;
 
-/** As many runs as one request may have, none longer than it may be. */
+/** Cuts the number and the length of ranges to what one request may have. */
 export const askable = (runs: readonly SequenceRange[]): SequenceRange[] =>
   runs.slice(0, RANGES_MAX).map(({ author, from, to }) => {
     return { author, from, to: Math.min(to, from + RANGE_SPAN_MAX - 1) };
   });
 
-/** Claimed components that exceed ours. */
+/** The ranges of sequences that a digest covers and we do not hold. */
 export const lacking = (knowledge: Knowledge, digest: Summary): SequenceRange[] => {
   const clock = knowledge.clock();
   const ranges: SequenceRange[] = [];
@@ -53,16 +54,16 @@ export const lacking = (knowledge: Knowledge, digest: Summary): SequenceRange[] 
   return askable(ranges);
 };
 
-/** Whether we hold something beyond a digest's claims. */
+/** Whether one of our counters is larger than that of a digest. */
 export const isAhead = (knowledge: Knowledge, digest: Summary): boolean => {
-  const unnamed = isPartial(digest) ? Infinity : 0;
+  const absent = isPartial(digest) ? Infinity : 0;
   return [...knowledge.clock()].some(
     ([author, held]) =>
-      held > (Object.hasOwn(digest.clock, author) ? digest.clock[author]! : unnamed),
+      held > (Object.hasOwn(digest.clock, author) ? digest.clock[author]! : absent),
   );
 };
 
-/** Tips to offer while fingerprints differ: see Comparison. */
+/** The tips to offer if the fingerprints differ: those of forked authors, or all if the clocks are equal. */
 export const tipsToOffer = (knowledge: Knowledge, isHidden: boolean): RecordId[] => {
   const forked = new Set(knowledge.forked());
   return knowledge
@@ -71,14 +72,13 @@ export const tipsToOffer = (knowledge: Knowledge, isHidden: boolean): RecordId[]
     .map(({ id }) => id);
 };
 
-/** Gives as many components as a digest may carry; where there are more, others each time. */
-export const createWindows = () => {
-  /** Digests so far of more authors than fit into one: each shows the next window of them. */
-  let windows = 0;
+/** Returns the clock for a digest. If it has too many authors for one, each call returns the next page of them. */
+export const createClockPager = () => {
+  let pages = 0;
   return (knowledge: Knowledge): Summary['clock'] => {
     const components = [...knowledge.clock()];
     if (components.length <= CLOCK_COMPONENTS_MAX) return Object.fromEntries(components);
-    const start = (windows++ * CLOCK_COMPONENTS_MAX) % components.length;
+    const start = (pages++ * CLOCK_COMPONENTS_MAX) % components.length;
     const around = [...components, ...components];
     return Object.fromEntries(around.slice(start, start + CLOCK_COMPONENTS_MAX));
   };

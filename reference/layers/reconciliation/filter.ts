@@ -1,30 +1,29 @@
 /**
- * The adaptive Bloom filter (Bloom 1970; two hashes give all the others: Kirsch and Mitzenmacher 2006).
+ * A Bloom filter whose size follows the number of ids (Bloom 1970). Two hashes give all the others (double hashing,
+ * Kirsch and Mitzenmacher 2006).
  *
- * It says "I have seen this" of everything that was put in and of few other ids: at most 2.2 % of them up
- * to 8 192 ids, 4.3 % at 10 000, 78 % at 100 000. An id that it takes for another is asked for in vain,
- * once: the next filter has another salt.
+ * It has no false negatives. Its rate of false positives is at most 2.2 % up to 8 192 ids, 4.3 % at 10 000, and 78 % at
+ * 100 000. Each filter has its own salt, so two filters have different false positives.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX, type Filter } from '#contracts/messages.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { keyOf, SALT_CHARACTERS, saltedHash } from './salted.ts';
 
-/** Beyond this many ids a filter of the largest size is wrong too often. */
+/** With more ids, even the largest filter has too many false positives. */
 export const FILTER_IDS_MAX = 8_192;
 const FILTER_BITS_MIN = 64;
 const BITS_PER_ID = 8;
-/** How far count and filter may part where both are small. */
+/** By how many ids the stated and the estimated count of a small filter may differ. */
 const COUNT_SLACK = 4;
 
-/** A filter that was looked at and is sound. */
-export interface OpenFilter {
+export interface BloomFilter {
   has(id: RecordId): boolean;
 }
 
 const powerOfTwoFrom = (size: number): number => 2 ** Math.ceil(Math.log2(size));
 
-/** Bits and hash functions for so many ids: half of the bits will be set. */
+/** The number of bits and of hash functions for so many ids. The optimum sets half of the bits. */
 export const shapeOf = (count: number): Pick<Filter, 'bits' | 'hashes'> => {
   const wanted = Math.max(FILTER_BITS_MIN, BITS_PER_ID * count);
   const bits = Math.min(FILTER_BITS_MAX, powerOfTwoFrom(wanted));
@@ -37,29 +36,29 @@ export const fill = (ids: readonly RecordId[], salt: string): Filter => {
   const shape = shapeOf(ids.length);
   const key = keyOf(salt);
   const data = Buffer.alloc(shape.bits / 8);
-  // The places of an id: first + i * step, where the step is odd and so never meets a place twice.
+  // An id sets the bits first + i * step. The step is odd and the size a power of two, so these bits all differ.
   for (const id of ids) {
     const [first, second] = saltedHash(key, id);
     for (let index = 0; index < shape.hashes; index++) {
-      const place = (first + index * (second | 1)) & (shape.bits - 1);
-      data[place >> 3]! |= 1 << (place & 7);
+      const bit = (first + index * (second | 1)) & (shape.bits - 1);
+      data[bit >> 3]! |= 1 << (bit & 7);
     }
   }
   return { salt, ...shape, count: ids.length, data: data.toString('base64url') };
 };
 
-/** A filter by its bits, whatever they are. */
+/** Tests ids against these bits. It does not validate them. */
 export const lookIn = (
   { salt, bits, hashes }: Pick<Filter, 'salt' | 'bits' | 'hashes'>,
   data: Uint8Array,
-): OpenFilter => {
+): BloomFilter => {
   const key = keyOf(salt);
   return {
     has(id) {
       const [first, second] = saltedHash(key, id);
       for (let index = 0; index < hashes; index++) {
-        const place = (first + index * (second | 1)) & (bits - 1);
-        if ((data[place >> 3]! & (1 << (place & 7))) === 0) return false;
+        const bit = (first + index * (second | 1)) & (bits - 1);
+        if ((data[bit >> 3]! & (1 << (bit & 7))) === 0) return false;
       }
       return true;
     },
@@ -72,12 +71,12 @@ const bitsSetIn = (data: Uint8Array): number => {
   return set;
 };
 
-/** How many ids a filter with so many bits set holds, most likely. */
+/** Estimates the number of ids in a filter from the number of bits that are set. */
 export const estimate = ({ bits, hashes }: Pick<Filter, 'bits' | 'hashes'>, set: number): number =>
   set >= bits ? Infinity : -(bits / hashes) * Math.log(1 - set / bits);
 
-/** Looks at a filter that somebody sent; the reason says what is wrong with it. */
-export const openFilter = (filter: Filter): Outcome<OpenFilter, 'filter_refused'> => {
+/** Validates a filter from a peer: its shape, and whether its bits fit the stated number of ids. */
+export const openFilter = (filter: Filter): Outcome<BloomFilter, 'filter_refused'> => {
   const { salt, bits, hashes, count } = filter;
   const refuse = (reason: string) => refused('filter_refused' as const, reason);
   const isPower = Number.isInteger(Math.log2(bits));
@@ -92,10 +91,10 @@ export const openFilter = (filter: Filter): Outcome<OpenFilter, 'filter_refused'
   if (data.length !== bits / 8) {
     return refuse(`expected ${bits / 8} bytes for ${bits} bits, came ${data.length}`);
   }
-  const likely = estimate(filter, bitsSetIn(data));
-  if (likely === Infinity) return refuse('every bit is set: it claims everything');
-  if (likely > 2 * count + COUNT_SLACK || count > 2 * likely + COUNT_SLACK) {
-    return refuse(`it claims ${count} ids and holds about ${Math.round(likely)}`);
+  const estimated = estimate(filter, bitsSetIn(data));
+  if (estimated === Infinity) return refuse('every bit is set: it claims everything');
+  if (estimated > 2 * count + COUNT_SLACK || count > 2 * estimated + COUNT_SLACK) {
+    return refuse(`it claims ${count} ids and holds about ${Math.round(estimated)}`);
   }
   return accepted(lookIn(filter, data));
 };

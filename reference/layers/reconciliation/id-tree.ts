@@ -1,5 +1,5 @@
 /**
- * The tree of ids: a Merkle tree over hex digits, kept with every id that comes and goes.
+ * The tree of ids: a Merkle tree over hex digits, updated with every id that is added or removed.
  *
  *   ''  ->  0 1 2 ... f  ->  00 01 ... ff  ->  ...
  *
@@ -8,7 +8,7 @@
  * whatever the order in which it grew, and equal sets have equal fingerprints. Fingerprints are SHA-256
  * over what is below: two sets that differ cannot be made to look alike, as sums of ids could.
  *
- * What changed is only marked, and hashed when somebody asks: a digest asks for nothing here.
+ * Hashing is lazy: a change only clears the cached fingerprints above it. A digest needs none of them.
  */
 import type { Content } from '#contracts/content.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -95,7 +95,7 @@ export const createIdTree = (content: Content): IdIndex => {
     return node.fingerprint;
   };
 
-  /** The node at a prefix; the ids alone where a leaf reaches from above it. */
+  /** The node at a prefix. If the tree ends above it, a new leaf with the matching ids. */
   const at = (prefix: string): Leaf | Branch => {
     let { node } = root;
     for (let level = 0; level < prefix.length; level++) {

@@ -1,24 +1,23 @@
 /**
- * Plain reconciliation: compare clocks, ask for runs.
+ * Plain reconciliation: compares clocks, and asks for ranges of sequences.
  *
- * Chains have no holes, so a clock says everything about an honest author: whoever shows 7 where we
- * have 4 holds 5, 6 and 7. Only forks hide from clocks: two branches of equal length look alike, and a
- * longer branch may be the one that must go. The fingerprint, a hash over all tips, shows that
- * something differs; then each side offers the tips of the forked authors it knows of, or all its tips
- * if the clocks agree, and the other asks for what it never saw.
+ * Chains have no holes, so a clock describes an honest author's records completely: a peer that shows 7 where we have 4
+ * holds 5, 6 and 7. Only forks are hidden from clocks, because two branches of equal length have the same counter. The
+ * fingerprint, a hash over all tips, shows that something differs. Each side then offers the tips of the authors that
+ * it knows to have forked, or all its tips if the clocks are equal, and the other side requests those that it lacks.
  *
- * The full version (`reconciliation.ts`) begins like this one, and goes on where clocks end.
+ * reconciliation.ts adds Bloom filters and a search by ranges of ids.
  */
 import type { CreateReconciliation } from '#contracts/reconciliation.ts';
-import { createWindows, fingerprintOf, isAhead, lacking, tipsToOffer } from './clocks.ts';
-import { placedByRuns, withinBytes } from './serving.ts';
+import { createClockPager, fingerprintOf, isAhead, lacking, tipsToOffer } from './clocks.ts';
+import { positionsInRanges, withinBytes } from './serving.ts';
 
 export const create: CreateReconciliation = ({ content }) => {
-  const window = createWindows();
+  const clockForDigest = createClockPager();
   return {
     summarise: (knowledge) => ({
       topic: knowledge.topic,
-      clock: window(knowledge),
+      clock: clockForDigest(knowledge),
       count: knowledge.count,
       fingerprint: fingerprintOf(content, knowledge),
     }),
@@ -37,8 +36,8 @@ export const create: CreateReconciliation = ({ content }) => {
     }),
 
     serve(knowledge, pull, bytesMax, read) {
-      const placed = placedByRuns(knowledge, pull);
-      const { records, truncated } = withinBytes(placed, bytesMax, read);
+      const positions = positionsInRanges(knowledge, pull);
+      const { records, truncated } = withinBytes(positions, bytesMax, read);
       return { records, truncated };
     },
   };

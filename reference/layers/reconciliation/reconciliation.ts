@@ -1,24 +1,20 @@
 /**
- * Reconciliation: clocks first, and where they end, filters and ranges.
+ * Set reconciliation: finds the records that one of two nodes lacks, with few bytes.
  *
- *   clocks differ                  pull runs of sequences: exact, and 60 bytes an author
- *   clocks agree, and yet          up to 8 192 records: pull with our filter, the other sends what is
- *   fingerprints differ            not in it; beyond: compare ranges of ids, from the largest down
+ *   the clocks differ               pull ranges of sequences: exact, and 60 bytes for each author
+ *   the clocks are equal, but       up to 8 192 records: send a Bloom filter, and get the records that are not in it
+ *   the fingerprints differ         with more records: compare hashes of ranges of ids, from the largest range down
  *
- * What hides from clocks are forks: two branches of equal length look alike. A topic in which always
- * something is on its way may never show equal clocks; so a digest now and then brings a filter, and its
- * receiver offers what the sender lacks though its clock claims it.
+ * Clocks do not show forks, because two branches of equal length have the same counter. In a busy topic the clocks may
+ * never be equal, so some digests carry a filter anyway. The receiver then offers the ids that the sender lacks.
  *
- * Every filter has a new salt. What it hides by mistake it hides once.
+ * A false positive hides a record. Every filter has a new salt, so the next filter most likely shows that record.
  *
- * The rooms of this layer:
- *
- *   plain.ts      clocks alone: a whole reconciliation in one page
- *   clocks.ts     who lacks what by count; the fingerprint
- *   filter.ts     the adaptive Bloom filter
- *   ranges.ts     comparing ranges of ids; id-tree.ts their fingerprints, kept up to date
- *   salted.ts     the keyed hash under both
- *   serving.ts    the order of an answer, its budget and its cursor
+ *   clocks.ts        compares clocks, and computes the fingerprint
+ *   filter.ts        the Bloom filter; salted.ts has its hash function
+ *   serving.ts       the order of a response, its byte budget and its cursor
+ *   range-search.ts  the search in large sets, over ranges.ts and id-tree.ts
+ *   plain.ts         a whole reconciliation with clocks alone, in one page
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -28,65 +24,66 @@ import type {
   Comparison,
   CreateReconciliation,
   Pull,
+  Served,
   Summary,
 } from '#contracts/reconciliation.ts';
-import { claimOf, createWindows, fingerprintOf, isAhead, lacking, tipsToOffer } from './clocks.ts';
-import { fill, FILTER_IDS_MAX, openFilter, type OpenFilter } from './filter.ts';
+import {
+  counterOf,
+  createClockPager,
+  fingerprintOf,
+  isAhead,
+  lacking,
+  tipsToOffer,
+} from './clocks.ts';
+import { fill, FILTER_IDS_MAX, openFilter, type BloomFilter } from './filter.ts';
 import { createIdTree } from './id-tree.ts';
+import { firstRangeQuery, nextRangeQuery, serveRangeQuery } from './range-search.ts';
+import { refusalOf } from './ranges.ts';
 import {
-  claimsAt,
-  differingIn,
-  firstClaims,
-  nameLeaves,
-  refusalOf,
-  unnamedIn,
-  type Index,
-} from './ranges.ts';
-import {
-  beyond,
-  inOrder,
-  placedById,
-  placedByRuns,
-  placeIn,
-  placeOf,
+  afterCursor,
+  byCausalOrder,
+  positionsInRanges,
+  positionIn,
+  nextCursor,
+  parseCursor,
   withinBytes,
-  type Placed,
+  type Position,
 } from './serving.ts';
 
-/** Of so many digests that find a difference one brings a filter, whatever clocks say. */
-const SWEEP_EVERY = 8;
-/** Records that are held against somebody's filter; with more we answer by clocks and ranges alone. */
+/** Of so many digests to peers with other records, one carries a filter even if the clocks explain the difference. */
+const FILTER_EVERY = 8;
+/** A node with more records does not test them against a peer's filter, because that takes too long. */
 const SCANNED_MAX = 2 * FILTER_IDS_MAX;
 
-/** What we hold, the sender's clock claims and its filter shows it to lack: the first few, causes first. */
+/** Our first records, in causal order, that the clock of a digest covers although they are not in its filter. */
 const lackedBySender = (
   knowledge: Knowledge,
   digest: Summary,
-  filter: OpenFilter,
+  filter: BloomFilter,
 ): readonly RecordId[] => {
   const lacked: RecordId[] = [];
   for (const [author, held] of knowledge.clock()) {
-    const claimed = Math.min(held, claimOf(digest, author));
+    const claimed = Math.min(held, counterOf(digest, author));
     if (claimed === 0) continue;
     for (const id of knowledge.run(author, 1, claimed)) if (!filter.has(id)) lacked.push(id);
   }
-  const placed = lacked.map(placeIn(knowledge)).sort(inOrder);
-  return placed.slice(0, BATCH_MAX).map(({ id }) => id);
+  const positions = lacked.map(positionIn(knowledge)).sort(byCausalOrder);
+  return positions.slice(0, BATCH_MAX).map(({ id }) => id);
 };
 
 /**
- * What the owner of a filter lacks, causes first. Whoever lacks a record lacks all that rests on it, so a
- * filter that shows one of those as held is mistaken: a mistake costs the first record of a branch at most.
+ * The records that the owner of a filter lacks, in causal order. A node that lacks a record also lacks all its
+ * descendants. If the filter has one of those, that is a false positive, and the record is sent anyway.
  */
 export function* lackedByOwner(
   knowledge: Pick<Knowledge, 'ordered' | 'depth' | 'links'>,
-  filter: OpenFilter,
-): Generator<Placed> {
+  filter: BloomFilter,
+): Generator<Position> {
   const lacked = new Set<RecordId>();
-  const restsOnLacked = (id: RecordId): boolean =>
+  const hasLackedLink = (id: RecordId): boolean =>
     knowledge.links?.(id).some((link) => lacked.has(link)) ?? false;
   for (const id of knowledge.ordered()) {
-    if (filter.has(id) && !restsOnLacked(id)) continue;
+    if (filter.has(id) && !hasLackedLink(id)) continue;
     lacked.add(id);
     yield { id, depth: knowledge.depth(id) };
   }
@@ -94,36 +91,29 @@ export function* lackedByOwner(
 
 /** The reference implementation of layer 8. */
 export const create: CreateReconciliation = ({ content }) => {
-  const window = createWindows();
-  /** Digests so far that found a difference. */
-  let found = 0;
+  const clockForDigest = createClockPager();
+  /** How many digests went to a peer whose records differ from ours. */
+  let differences = 0;
 
   const isEqual = (knowledge: Knowledge, { fingerprint }: Summary): boolean =>
     fingerprint === fingerprintOf(content, knowledge);
 
-  const indexOf = (knowledge: Knowledge): Index => {
-    if (knowledge.index) return knowledge.index;
-    const index = createIdTree(content);
-    for (const id of knowledge.ordered()) index.add(id);
-    return index;
-  };
-
-  /** What a clock and a fingerprint say together. */
-  const judge = (knowledge: Knowledge, digest: Summary) => {
+  /** A difference is hidden if the fingerprints differ although the clocks are equal. */
+  const differenceTo = (knowledge: Knowledge, digest: Summary) => {
     const behind = lacking(knowledge, digest).length > 0;
     const ahead = isAhead(knowledge, digest);
     const differs = !isEqual(knowledge, digest);
     return { behind, ahead, differs, hidden: differs && !behind && !ahead };
   };
 
-  /** A filter for somebody whose last digest said something else than ours will; mostly clocks explain it. */
+  /** The filter for a digest, if the peer's last digest differs from ours and a fork may be the reason. */
   const filterFor = (knowledge: Knowledge, audience: Audience | undefined): Filter | undefined => {
     const count = knowledge.count;
     if (!audience?.claim || count === 0 || count > FILTER_IDS_MAX) return undefined;
-    const { differs, hidden } = judge(knowledge, audience.claim);
+    const { differs, hidden } = differenceTo(knowledge, audience.claim);
     if (!differs) return undefined;
-    const isSwept = ++found % SWEEP_EVERY === 0;
-    if (!hidden && !isSwept && knowledge.forked().length === 0) return undefined;
+    const isDue = ++differences % FILTER_EVERY === 0;
+    if (!hidden && !isDue && knowledge.forked().length === 0) return undefined;
     return fill(knowledge.ordered(), audience.salt);
   };
 
@@ -132,7 +122,7 @@ export const create: CreateReconciliation = ({ content }) => {
       const filter = filterFor(knowledge, audience);
       return {
         topic: knowledge.topic,
-        clock: window(knowledge),
+        clock: clockForDigest(knowledge),
         count: knowledge.count,
         fingerprint: fingerprintOf(content, knowledge),
         ...(filter && { filter }),
@@ -140,7 +130,7 @@ export const create: CreateReconciliation = ({ content }) => {
     },
 
     compare(knowledge, digest): Comparison {
-      const { behind, ahead, differs, hidden } = judge(knowledge, digest);
+      const { behind, ahead, differs, hidden } = differenceTo(knowledge, digest);
       if (!differs) return { behind, ahead, hidden, offer: [] };
       const tips = tipsToOffer(knowledge, hidden);
       if (!digest.filter || knowledge.count > SCANNED_MAX) {
@@ -160,55 +150,25 @@ export const create: CreateReconciliation = ({ content }) => {
       if (Math.max(knowledge.count, digest.count) <= FILTER_IDS_MAX) {
         return { topic, ranges, filter: fill(knowledge.ordered(), salt) };
       }
-      const claims = firstClaims(knowledge, indexOf(knowledge), digest.count, salt);
-      return { topic, ranges, claims };
+      return firstRangeQuery(content, knowledge, digest.count, salt);
     },
 
-    next(knowledge, { topic, filter, claims, cursor }, answer, salt) {
-      const after = placeOf(answer.cursor);
-      const before = placeOf(cursor);
-      // An answer whose end does not move on would be asked for again for ever.
-      const goesOn = answer.truncated && after && (!before || inOrder(after, before) > 0);
-      const place = goesOn ? { cursor: answer.cursor! } : undefined;
-      if (filter) {
-        return place && { topic, ranges: [], filter: fill(knowledge.ordered(), salt), ...place };
-      }
-      if (!claims) return undefined;
-      const index = indexOf(knowledge);
-      const asked = new Set(Object.keys(claims.branches));
-      const differing = answer.differing?.filter((prefix) => asked.has(prefix.slice(0, -1)));
-      if (differing && differing.length > 0) {
-        return { topic, ranges: [], claims: claimsAt(knowledge, index, differing, salt) };
-      }
-      const leaves = Object.keys(claims.leaves);
-      if (!place || leaves.length === 0) return undefined;
-      return {
-        topic,
-        ranges: [],
-        claims: nameLeaves(knowledge, index, leaves, salt, after),
-        ...place,
-      };
+    next(knowledge, pull, response, salt) {
+      if (!pull.filter) return nextRangeQuery(content, knowledge, pull, response, salt);
+      const cursor = nextCursor(pull, response);
+      if (cursor === undefined) return undefined;
+      return { topic: pull.topic, ranges: [], filter: fill(knowledge.ordered(), salt), cursor };
     },
 
     serve(knowledge, pull, bytesMax, read) {
-      const after = placeOf(pull.cursor);
-      const nothing = { records: [], truncated: false };
-      if (pull.claims) {
-        if (refusalOf(pull.claims) !== undefined) return nothing;
-        const index = indexOf(knowledge);
-        if (Object.keys(pull.claims.branches).length > 0) {
-          return { ...nothing, differing: differingIn(index, pull.claims) };
-        }
-        const ids = [...unnamedIn(index, pull.claims)];
-        return withinBytes(placedById(knowledge, ids, after), bytesMax, read);
-      }
-      if (pull.filter) {
-        const filter = openFilter(pull.filter);
-        if (!filter.ok || knowledge.count > SCANNED_MAX) return nothing;
-        const placed = lackedByOwner(knowledge, filter.value);
-        return withinBytes(beyond(after, placed), bytesMax, read);
-      }
-      return withinBytes(beyond(after, placedByRuns(knowledge, pull)), bytesMax, read);
+      const after = parseCursor(pull.cursor);
+      const send = (positions: Iterable<Position>): Served =>
+        withinBytes(positions, bytesMax, read);
+      if (pull.claims) return serveRangeQuery(content, knowledge, pull.claims, after, send);
+      if (!pull.filter) return send(afterCursor(after, positionsInRanges(knowledge, pull)));
+      const filter = openFilter(pull.filter);
+      if (!filter.ok || knowledge.count > SCANNED_MAX) return { records: [], truncated: false };
+      return send(afterCursor(after, lackedByOwner(knowledge, filter.value)));
     },
 
     refusal({ filter, claims }) {

@@ -1,8 +1,8 @@
 /**
  * Salted hashes of ids: HalfSipHash-2-4 with an output of 64 bits (Aumasson and Bernstein, 2012).
  *
- * Whoever knows the hash function of a filter can look for a record that the filter takes for another
- * one. A keyed hash under a salt that is drawn after the record was signed leaves nothing to look for.
+ * An attacker who knows the hash function of a Bloom filter can search for a record that is a false positive. A
+ * keyed hash prevents that, because the salt is chosen after the record was signed.
  * An id is random already, so its first 16 bytes are enough; words of 32 bits suit this platform, and a
  * hash takes a seventh of the time of the platform's SHA-256.
  */

@@ -1,9 +1,9 @@
 /**
- * Serving: the order of an answer, and where it ends.
+ * The order of the records in a pull response, and where the response ends.
  *
- * Ancestors come first, and where neither is the other's, the smaller id: an order that every node has
- * alike and that stays while records are added, so that a cursor, the place of the last one sent, means
- * the same on the next day. Who answers remembers nothing.
+ * Records are sorted by depth and then by id, so ancestors come first. This order is the same on all nodes, and a new
+ * record does not change it. A cursor, which is the position of the last record sent, therefore stays valid, and the
+ * responder needs no state between two requests.
  */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -11,134 +11,146 @@ import { BATCH_MAX, type SequenceRange } from '#contracts/messages.ts';
 import type { Pull, Served } from '#contracts/reconciliation.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 
-/** Of a run that is served so much is looked up at a time. */
-const RUN_SPAN = 256;
-/** Records that one answer can have at all: no record is smaller than 256 bytes, and no budget larger than 1 MiB. */
+/** How many records of a range are looked up at a time. */
+const LOOKUP_SPAN = 256;
+/** No response has more records, because a record has at least 256 bytes, and a budget at most 1 MiB. */
 export const ANSWER_RECORDS_MAX = 4_096;
 
-/** A record and its place in causal order. */
-export interface Placed {
+/** The position of a record in causal order. */
+export interface Position {
   readonly id: RecordId;
   readonly depth: number;
 }
 
-/** Ancestors first; where neither is the other's, the smaller id. */
-export const inOrder = (left: Placed, right: Placed): number =>
+export const byCausalOrder = (left: Position, right: Position): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : Number(left.id > right.id));
 
-export const placeIn =
+export const positionIn =
   (knowledge: Pick<Knowledge, 'depth'>) =>
-  (id: RecordId): Placed => ({ id, depth: knowledge.depth(id) });
+  (id: RecordId): Position => ({ id, depth: knowledge.depth(id) });
 
-export const cursorOf = ({ depth, id }: Placed): string => `${depth} ${id}`;
+export const cursorOf = ({ depth, id }: Position): string => `${depth} ${id}`;
 
-/** Reads a cursor; one that means nothing is none, and the answer begins at its beginning. */
-export const placeOf = (cursor: string | undefined): Placed | undefined => {
+/** Undefined if the cursor is malformed. The response then starts at the beginning. */
+export const parseCursor = (cursor: string | undefined): Position | undefined => {
   const [, depth, id] = /^(\d{1,15}) ([0-9a-f]{64})$/.exec(cursor ?? '') ?? [];
   if (depth === undefined || id === undefined) return undefined;
   return { depth: Number(depth), id: id as RecordId };
 };
 
-/** What was asked for, without what was asked for twice. */
-const rangesOf = ({ ranges }: Pull): SequenceRange[] => {
+/** The cursor for the next request. Undefined if the response is complete, or if its cursor has not advanced. */
+export const nextCursor = (
+  pull: Pull,
+  response: Pick<Served, 'truncated' | 'cursor'>,
+): string | undefined => {
+  const before = parseCursor(pull.cursor);
+  const after = parseCursor(response.cursor);
+  const hasAdvanced = after && (!before || byCausalOrder(after, before) > 0);
+  return response.truncated && hasAdvanced ? response.cursor : undefined;
+};
+
+/** The requested ranges without their overlaps. */
+const disjointRanges = ({ ranges }: Pull): SequenceRange[] => {
   /** The first sequence of each author that no range covers yet. */
   const next = new Map<Did, number>();
-  const apart: SequenceRange[] = [];
+  const disjoint: SequenceRange[] = [];
   for (const { author, from, to } of ranges.toSorted((left, right) => left.from - right.from)) {
     const begin = Math.max(from, next.get(author) ?? from);
     if (begin > to) continue;
     next.set(author, to + 1);
-    apart.push({ author, from: begin, to });
+    disjoint.push({ author, from: begin, to });
   }
-  return apart;
+  return disjoint;
 };
 
-/** The ids of one range, ancestors first. A chain is in order already: only a fork must be sorted. */
+/** The ids of one range, ancestors first. A chain is in order already, unless it has a fork. */
 function* idsIn(
   knowledge: Knowledge,
   { author, from, to }: SequenceRange,
   forked: ReadonlySet<Did>,
 ): Generator<RecordId> {
   if (forked.has(author)) {
-    const run = knowledge.run(author, from, to).map(placeIn(knowledge));
-    for (const { id } of run.sort(inOrder)) yield id;
+    const run = knowledge.run(author, from, to).map(positionIn(knowledge));
+    for (const { id } of run.sort(byCausalOrder)) yield id;
     return;
   }
-  for (let begin = from; begin <= to; begin += RUN_SPAN) {
-    yield* knowledge.run(author, begin, Math.min(to, begin + RUN_SPAN - 1));
+  for (let begin = from; begin <= to; begin += LOOKUP_SPAN) {
+    yield* knowledge.run(author, begin, Math.min(to, begin + LOOKUP_SPAN - 1));
   }
 }
 
-/** The records of some runs in causal order, drawn one by one: the budget ends most answers early. */
-export function* placedByRuns(knowledge: Knowledge, pull: Pull): Generator<Placed> {
+/** Merges the requested ranges into causal order. It is lazy, because the budget ends most responses early. */
+export function* positionsInRanges(knowledge: Knowledge, pull: Pull): Generator<Position> {
   const forked = new Set(knowledge.forked());
   const clock = knowledge.clock();
-  const place = placeIn(knowledge);
-  const fronts: { readonly ids: Iterator<RecordId>; first: Placed }[] = [];
-  for (const range of rangesOf(pull)) {
-    const to = Math.min(range.to, clock.get(range.author) ?? 0); // Whatever was claimed.
+  const positionOf = positionIn(knowledge);
+  const streams: { readonly ids: Iterator<RecordId>; first: Position }[] = [];
+  for (const range of disjointRanges(pull)) {
+    const to = Math.min(range.to, clock.get(range.author) ?? 0); // A peer may ask for any number.
     const ids = idsIn(knowledge, { ...range, to }, forked);
     const first = ids.next();
-    if (!first.done) fronts.push({ ids, first: place(first.value) });
+    if (!first.done) streams.push({ ids, first: positionOf(first.value) });
   }
-  while (fronts.length > 0) {
-    const front = fronts.reduce((least, each) =>
-      inOrder(each.first, least.first) < 0 ? each : least,
+  while (streams.length > 0) {
+    const stream = streams.reduce((least, each) =>
+      byCausalOrder(each.first, least.first) < 0 ? each : least,
     );
-    yield front.first;
-    const following = front.ids.next();
-    if (following.done) fronts.splice(fronts.indexOf(front), 1);
-    else front.first = place(following.value);
+    yield stream.first;
+    const following = stream.ids.next();
+    if (following.done) streams.splice(streams.indexOf(stream), 1);
+    else stream.first = positionOf(following.value);
   }
 }
 
-/** What comes behind a place. */
-export function* beyond(after: Placed | undefined, placed: Iterable<Placed>): Generator<Placed> {
-  for (const each of placed) if (!after || inOrder(each, after) > 0) yield each;
+export function* afterCursor(
+  after: Position | undefined,
+  positions: Iterable<Position>,
+): Generator<Position> {
+  for (const each of positions) if (!after || byCausalOrder(each, after) > 0) yield each;
 }
 
-/** As much of a set of ids as one answer can have, from its beginning, or from behind a place on. */
-export const placedById = (
+/** The first of these ids after the cursor, in causal order: at least as many as one response can have. */
+export const positionsOfIds = (
   knowledge: Knowledge,
   ids: readonly RecordId[],
-  after: Placed | undefined,
-): Placed[] => {
-  const placed = [...beyond(after, ids.map(placeIn(knowledge)))];
-  if (placed.length <= ANSWER_RECORDS_MAX) return placed.sort(inOrder);
-  // To sort numbers costs a tenth of sorting records: what is deeper than the last one is left out.
-  const depths = Float64Array.from(placed, ({ depth }) => depth).sort();
+  after: Position | undefined,
+): Position[] => {
+  const positions = [...afterCursor(after, ids.map(positionIn(knowledge)))];
+  if (positions.length <= ANSWER_RECORDS_MAX) return positions.sort(byCausalOrder);
+  // Sorting numbers takes a tenth of the time, so the depths decide first which positions can be left out.
+  const depths = Float64Array.from(positions, ({ depth }) => depth).sort();
   const deepest = depths[ANSWER_RECORDS_MAX]!;
-  return placed.filter(({ depth }) => depth <= deepest).sort(inOrder);
+  return positions.filter(({ depth }) => depth <= deepest).sort(byCausalOrder);
 };
 
-/** As many records from the front as fit into a budget; the first one always does. */
+/** Reads records until the budget is used up, but at least one. Unreadable records are reported as `skipped`. */
 export const withinBytes = (
-  placed: Iterable<Placed>,
+  positions: Iterable<Position>,
   bytesMax: number,
   read: (id: RecordId) => SignedRecord | undefined,
 ): Served => {
   const records: Json[] = [];
   const skipped: RecordId[] = [];
-  let last: Placed | undefined;
+  let last: Position | undefined;
   let bytes = 0;
-  const answer = (truncated: boolean): Served => ({
+  const served = (truncated: boolean): Served => ({
     records,
     truncated,
     ...(truncated && last && { cursor: cursorOf(last) }),
     ...(skipped.length > 0 && { skipped }),
   });
-  for (const each of placed) {
+  for (const each of positions) {
     const record = read(each.id);
     if (record) {
       const size = Buffer.byteLength(JSON.stringify(record));
-      if (records.length > 0 && bytes + size > bytesMax) return answer(true);
+      if (records.length > 0 && bytes + size > bytesMax) return served(true);
       records.push(asJson(record));
       bytes += size;
     } else {
-      if (skipped.length >= BATCH_MAX) return answer(true);
+      if (skipped.length >= BATCH_MAX) return served(true);
       skipped.push(each.id);
     }
     last = each;
   }
-  return answer(false);
+  return served(false);
 };

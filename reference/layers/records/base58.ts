@@ -1,4 +1,4 @@
-/** Base58: bytes as letters and digits that nobody confuses. 0, O, I and l are missing (did:key uses Bitcoin's alphabet). */
+/** Base58 with Bitcoin's alphabet, as in did:key. It omits 0, O, I and l, which are easy to confuse. */
 
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 

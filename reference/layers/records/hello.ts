@@ -1,13 +1,14 @@
 /**
- * What a Hello signature covers: who speaks to whom, in which network and protocol, with both
- * nonces, on which link. So it fits one meeting: not another peer, not another day, not another link,
- * and not the other direction of the same link.
+ * The text that a Hello signature covers: signer, peer, network, protocol, both nonces and the channel binding.
+ *
+ * The signature is therefore valid for one handshake only. It cannot be replayed to another peer, at another time or on
+ * another connection, and it cannot be reflected to its signer.
  */
 import type { Content } from '#contracts/content.ts';
 import type { HelloFacts, HelloTranscript } from '#contracts/records.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 
-/** Signed with the facts, so that no Hello is ever taken for a record or the other way round. */
+/** Domain separation: the signature of a Hello is never valid for a record, nor the other way round. */
 const PURPOSE = 'icn/v1/hello';
 
 interface Direction {
@@ -15,14 +16,14 @@ interface Direction {
   readonly peer: HelloFacts;
 }
 
-/** The bytes that `signer` signs for `peer`, or why the two cannot meet. */
+/** The bytes that `signer` signs for `peer`, or the reason why the two must not connect. */
 export const helloMessage = (
   content: Content,
   { signer, peer }: Direction,
   binding: HelloTranscript['binding'],
 ): Outcome<Uint8Array, 'hello_refused'> => {
-  const misfit = refuseMeeting({ signer, peer });
-  if (misfit !== undefined) return refused('hello_refused', misfit);
+  const reason = refuseHandshake({ signer, peer });
+  if (reason !== undefined) return refused('hello_refused', reason);
   const text = content.canonicalize({
     purpose: PURPOSE,
     signer: signer.did,
@@ -38,7 +39,7 @@ export const helloMessage = (
     : refused('hello_refused', text.reason);
 };
 
-const refuseMeeting = ({ signer, peer }: Direction): string | undefined => {
+const refuseHandshake = ({ signer, peer }: Direction): string | undefined => {
   if (signer.did === peer.did) return 'expected another peer, came our own DID';
   if (signer.nonce === peer.nonce) return 'expected two nonces, came one twice';
   if (signer.network !== peer.network) {

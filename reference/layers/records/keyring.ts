@@ -1,8 +1,7 @@
 /**
- * Public keys by DID, remembered: an author's next record should not pay for the last one's decoding.
+ * A bounded cache of public keys by DID, so that an author's key is decoded once and not for each record.
  *
- * The memory is of a pure function, so forgetting costs time and never an answer: it is bounded, and
- * the oldest key goes first. Only DIDs that spell a key are kept.
+ * The oldest key is evicted first. An invalid DID is not cached.
  */
 import { accepted, type Outcome } from '#contracts/outcome.ts';
 import { decodeDid } from './did.ts';
@@ -11,10 +10,10 @@ import { createVerifyingKey, type VerifyingKey } from './signature.ts';
 /** About 400 bytes each. */
 const KEYS_MAX = 4_096;
 
-/** The key that a DID spells. */
+/** Returns the key that a DID encodes. */
 export type Keyring = (did: string) => Outcome<VerifyingKey, 'did_invalid'>;
 
-/** A keyring that remembers nothing yet. */
+/** An empty keyring. */
 export const createKeyring = (): Keyring => {
   const keys = new Map<string, VerifyingKey>();
   return (did) => {

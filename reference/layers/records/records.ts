@@ -1,28 +1,28 @@
 /**
- * Identity and signed records: a name that is a hash, a signature over the name, and nothing
- * believed that can be computed.
+ * Signed records: the id of a record is the hash of its content, and its author signs the id.
  *
- * A claim is judged from cheap to dear: its shape, its network, its id, and only then the
- * signature, which costs eight times all of that together (110 us, and 1 ms where it is refused).
- * The signatures of a batch may be checked ahead on other cores (`expected.ts`).
+ * `open` trusts nothing that it can compute. It does the cheap checks first: the shape (shape.ts), the network and the
+ * id. The signature comes last, because it costs eight times as much as those together (110 us, and 1 ms if it is
+ * invalid).
  */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { CreateRecords } from '#contracts/records.ts';
 import { encodeDid } from './did.ts';
-import { createExpected } from './expected.ts';
+import { createPrefetch } from './prefetch.ts';
 import { helloMessage } from './hello.ts';
 import { createKeyring } from './keyring.ts';
 import { createReadShape } from './shape.ts';
 import { decodeSignature, encodeSignature, isSignature, recordText } from './signature.ts';
 
-// Both remember only results of pure functions, so all nodes of a process share them.
+// The keyring caches the public key of each DID. Both only cache pure functions, so all nodes of a process share them.
 const keyring = createKeyring();
 const readShape = createReadShape((text) => keyring(text).ok);
 
 /** The reference implementation of layer 6. */
-export const create: CreateRecords = ({ content, network, verify: given, checkAhead }) => {
-  const expected = createExpected(keyring, checkAhead);
+export const create: CreateRecords = ({ content, network, verify: customVerify, checkAhead }) => {
+  // For a large batch, other cores ask OpenSSL in advance. Its answer is `fastAnswer`.
+  const prefetch = createPrefetch(keyring, checkAhead);
 
   const verify = (
     did: Did,
@@ -30,7 +30,7 @@ export const create: CreateRecords = ({ content, network, verify: given, checkAh
     signature: Uint8Array,
     fastAnswer?: boolean,
   ): boolean => {
-    if (given) return given(did, message, signature);
+    if (customVerify) return customVerify(did, message, signature);
     const key = keyring(did);
     return key.ok && isSignature(key.value, message, signature, fastAnswer);
   };
@@ -50,13 +50,13 @@ export const create: CreateRecords = ({ content, network, verify: given, checkAh
 
     publicKey(did) {
       const key = keyring(did);
-      return key.ok ? accepted(key.value.publicKey.slice()) : key; // A copy: the keyring's stays whole.
+      return key.ok ? accepted(key.value.publicKey.slice()) : key; // The copy protects the cached key.
     },
 
     sign(draft, signer) {
-      const name = content.id({ ...draft });
-      if (!name.ok) throw new Error(`a draft has no canonical form: ${name.reason}`);
-      const id = name.value as RecordId;
+      const hash = content.id({ ...draft });
+      if (!hash.ok) throw new Error(`a draft has no canonical form: ${hash.reason}`);
+      const id = hash.value as RecordId;
       return { ...draft, id, signature: encodeSignature(signer.sign(recordMessage(id))) };
     },
 
@@ -64,15 +64,15 @@ export const create: CreateRecords = ({ content, network, verify: given, checkAh
       const shape = readShape(value);
       if (!shape.ok) return shape;
       const record = shape.value;
-      const name = content.id(value as { readonly [key: string]: Json });
-      if (!name.ok) return refused('malformed', `${name.status}, ${name.reason}`);
+      const hash = content.id(value as { readonly [key: string]: Json });
+      if (!hash.ok) return refused('malformed', `${hash.status}, ${hash.reason}`);
       if (record.network !== network) {
         return refused('network_mismatch', `expected ${network}, came ${record.network}`);
       }
-      if (name.value !== record.id) {
-        return refused('id_mismatch', `expected ${name.value}, came ${record.id}`);
+      if (hash.value !== record.id) {
+        return refused('id_mismatch', `expected ${hash.value}, came ${record.id}`);
       }
-      const fastAnswer = expected.answer(record);
+      const fastAnswer = prefetch.answer(record);
       if (!verifyText(record.author, recordMessage(record.id), record.signature, fastAnswer)) {
         return refused(
           'signature_invalid',
@@ -82,10 +82,11 @@ export const create: CreateRecords = ({ content, network, verify: given, checkAh
       return accepted(record);
     },
 
-    expecting: expected.during,
+    expecting: prefetch.during,
 
     verify: (did, message, signature) => verify(did, message, signature),
 
+    // A Hello proves the key of a peer. The signature covers both DIDs, both nonces and the connection.
     proveHello({ mine, theirs, binding }, signer) {
       if (signer.did !== mine.did) {
         throw new Error(`expected the signer of ${mine.did}, came that of ${signer.did}`);

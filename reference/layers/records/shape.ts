@@ -1,8 +1,8 @@
 /**
  * The shape of a record: which fields, of which form, and how they fit together.
  *
- * Shape is what needs neither a key nor another record to judge. Whether amounts are positive and
- * lines balance is a verdict on what was said, and the ledger's; here it only has to be sayable.
+ * These checks need neither a key nor another record. The ledger, not this file, checks whether amounts are positive
+ * and lines balance.
  *
  * Every part has its bound, and together they keep a record below RECORD_BYTES_MAX: the widest one
  * is 58 KiB, and a test holds it there. So nothing needs to be measured.
@@ -33,7 +33,7 @@ import {
   lineOf,
   listOf,
   recordId,
-  spelled,
+  matching,
   textOf,
 } from '#reference/layers/shared/schemas.ts';
 import { SIGNATURE_PATTERN } from './signature.ts';
@@ -111,7 +111,7 @@ const createSchemas = (isDid: (text: string) => boolean): Schemas => {
     'expected the did:key of an Ed25519 key',
   );
   const envelope = {
-    network: spelled<NetworkId>(HASH_PATTERN, '64 lower-case hex digits'),
+    network: matching<NetworkId>(HASH_PATTERN, '64 lower-case hex digits'),
     topic: z.string(),
     author: did,
     sequence: z.int().min(1),
@@ -120,7 +120,7 @@ const createSchemas = (isDid: (text: string) => boolean): Schemas => {
     timestamp: z.int().min(0),
     floor: z.exactOptional(z.int().min(1)),
     id: recordId,
-    signature: spelled(SIGNATURE_PATTERN, '64 bytes in base64url'),
+    signature: matching(SIGNATURE_PATTERN, '64 bytes in base64url'),
   };
   return {
     'icn/entry/1': z.strictObject({
@@ -130,7 +130,7 @@ const createSchemas = (isDid: (text: string) => boolean): Schemas => {
       body: z.strictObject({
         accounts: listOf(lineOf(did), LINES_MAX),
         memo: z.exactOptional(textOf(MEMO_BYTES_MAX)),
-        contract: z.exactOptional(spelled(HASH_PATTERN, '64 lower-case hex digits')),
+        contract: z.exactOptional(matching(HASH_PATTERN, '64 lower-case hex digits')),
         refunds: z.exactOptional(recordId),
       }),
     }),

@@ -1,5 +1,5 @@
 /**
- * A signer from a seed: the 32 secret bytes of an Ed25519 key (RFC 8032, 5.1.5), in OpenSSL's hands.
+ * A signer from a seed: the 32 secret bytes of an Ed25519 key (RFC 8032, 5.1.5). OpenSSL signs.
  */
 import { createPrivateKey, createPublicKey, sign } from 'node:crypto';
 import type { Signer } from '#contracts/records.ts';
@@ -9,7 +9,7 @@ const SEED_BYTES = 32;
 /** What PKCS #8 puts in front of the seed of an Ed25519 key (RFC 8410, 7). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 
-/** The signer whose secret is `seed`; a seed of another length is a bug of the caller. */
+/** The signer whose secret is `seed`. Throws if the seed does not have 32 bytes. */
 export const createSigner = (seed: Uint8Array): Signer => {
   if (seed.length !== SEED_BYTES) {
     throw new RangeError(`expected a seed of ${SEED_BYTES} bytes, came ${seed.length}`);

@@ -16,17 +16,17 @@ import {
 } from '#contracts/identifiers.ts';
 import { LINES_MAX, MEMO_BYTES_MAX } from '#contracts/records.ts';
 
-/** Sign and size are for the ledger to judge; 40 digits are enough to say something out of range. */
+/** The ledger checks sign and size. 40 digits are enough for an amount that is out of range. */
 const AMOUNT_PATTERN = /^-?(0|[1-9][0-9]{0,39})$/;
 
 /** A text that follows a pattern; `what` is the pattern in words, for the reason. */
-export const spelled = <Text extends string = string>(
+export const matching = <Text extends string = string>(
   pattern: RegExp,
   what: string,
 ): z.ZodType<Text> =>
   z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
 
-/** The length is judged first: a claim has room for half a million items, each with its complaint. */
+/** The length is checked first, because half a million items could each cause a validation error. */
 export const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType<Item[]> =>
   z
     .custom<unknown[]>(
@@ -35,12 +35,12 @@ export const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType
     )
     .pipe(z.array(item));
 
-const hash = spelled(HASH_PATTERN, '64 lower-case hex digits');
-export const recordId: z.ZodType<RecordId> = spelled<RecordId>(
+const hash = matching(HASH_PATTERN, '64 lower-case hex digits');
+export const recordId: z.ZodType<RecordId> = matching<RecordId>(
   HASH_PATTERN,
   'a record id of 64 lower-case hex digits',
 );
-const amount = spelled(AMOUNT_PATTERN, 'a decimal integer of at most 40 digits');
+const amount = matching(AMOUNT_PATTERN, 'a decimal integer of at most 40 digits');
 export const textOf = (bytesMax: number): z.ZodType<string> =>
   z
     .string()
@@ -55,7 +55,7 @@ export const lineOf = (account: z.ZodType<Did>): z.ZodType<EntryLine> =>
       'expected exactly one of debit and credit',
     );
 
-/** What a council may decide, as far as a shape can say: the kind chooses the rest. */
+/** What a council may decide, as a union by kind. */
 export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
   z.discriminatedUnion('kind', [
     z.strictObject({
@@ -73,7 +73,7 @@ export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
       grants: listOf(
         z.strictObject({
           account: did,
-          currency: spelled(CURRENCY_PATTERN, 'a currency'),
+          currency: matching(CURRENCY_PATTERN, 'a currency'),
           baseline: z.int().min(0),
           cap: z.int().min(0),
           untilSequence: z.int().min(1),
@@ -83,7 +83,7 @@ export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
     }),
     z.strictObject({
       kind: z.literal('ruling'),
-      topic: spelled(LEDGER_TOPIC_PATTERN, 'a ledger topic'),
+      topic: matching(LEDGER_TOPIC_PATTERN, 'a ledger topic'),
       dispute: recordId,
       accounts: listOf(lineOf(did), LINES_MAX),
       reason: textOf(MEMO_BYTES_MAX),

@@ -1,9 +1,8 @@
 /**
- * The way from an older version of the state to the newest, one step a version.
+ * Migrations: convert the state of an older version to the newest, one version at a time.
  *
- * A step is a function from what version n said to what version n + 1 says, kept for good once
- * released. What comes out of the last step is checked like any state, so a step need only know its own
- * two versions. Version 1 is the first: there is nothing to migrate yet.
+ * A released step is kept for ever. The result of the last step is validated like any state, so a step needs to know
+ * only its own two versions. Version 1 is the only version, so the table is empty.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -15,7 +14,7 @@ export interface Migrations {
 
 export const MIGRATIONS: Migrations = {};
 
-/** Walks the table from one version to another. A step that is missing or cannot go on is `damaged`. */
+/** Applies the steps from one version to another. If a step is missing or throws, the state is `damaged`. */
 export const migrate = (
   migrations: Migrations,
   from: number,

@@ -1,9 +1,9 @@
 /**
  * The shape of a coordination state: the fields of the contract, their own keys alone, each list and
- * map sorted and bounded. A policy that this program does not know is no policy.
+ * map sorted and bounded. An unknown policy is refused.
  *
- * 16 MiB have room for eight million wrong members, and a complaint about each would cost gigabytes: what
- * can be long stops at the first one.
+ * 16 MiB have room for eight million wrong members, and a validation error for each would cost gigabytes. So
+ * the check of a long list stops at the first one.
  */
 import * as z from 'zod';
 import {
@@ -39,7 +39,7 @@ const setOf = <Text extends string>(pattern: RegExp, what: string): z.ZodType<re
     `expected at most ${SNAPSHOT_MEMBERS_MAX} ${what} in ascending order, each once`,
   );
 
-/** By hand, because a record schema passes over a key `__proto__` in silence. */
+/** By hand, because a record schema silently skips a key `__proto__`. */
 const mapOf = <Value>(
   pattern: RegExp,
   value: z.ZodType<Value>,

@@ -1,8 +1,9 @@
 /**
- * Snapshots: the state as JSON in its one spelling, under a header that notices every flipped bit.
+ * The format of a snapshot: the state as canonical JSON, behind a header with a checksum (header.ts).
  *
- * One spelling means that JSON prints what it read: a key that came twice, white space and a rounded
- * number do not survive that, whoever computed the checksum. Order is the schema's affair.
+ * The decoder prints what it has parsed and compares the two texts. So it refuses a duplicate key, white space or a
+ * rounded number even if the checksum is right. It then migrates an older version (migrations.ts), and validates the
+ * fields and their order (schema.ts). This layer touches no file: host/snapshot-file.ts stores the bytes.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -22,7 +23,7 @@ import { stateSchema } from './schema.ts';
 export const create: CreateSnapshot = ({ content }) =>
   createFormat(content, SNAPSHOT_VERSION, MIGRATIONS);
 
-/** The format with another newest version and its way there: what the next version will be. */
+/** The format whose newest version is `version`. `migrations` lead there from each older one. */
 export const createFormat = (
   content: Content,
   version: number,
@@ -40,12 +41,13 @@ export const createFormat = (
     const json = parse(body.value.text);
     if (!json.ok) return json;
     const migrated = migrate(migrations, body.value.version, version, json.value);
-    return migrated.ok ? check(migrated.value) : migrated;
+    return migrated.ok ? validate(migrated.value) : migrated;
   };
 
   return {
     encode(state) {
       const bytes = seal(content, { version, text: JSON.stringify(inOrder(state)) });
+      // A state that cannot be read back must fail now, and not at the next start.
       const reread = decode(bytes);
       if (!reread.ok) throw new RangeError(`no snapshot can hold this state: ${reread.reason}`);
       return bytes;
@@ -60,11 +62,11 @@ const parse = (text: string): Outcome<Json, 'damaged'> => {
     if (JSON.stringify(value) === text) return accepted(value);
     return refused('damaged', 'its JSON is not in its one spelling');
   } catch {
-    return refused('damaged', 'it holds no JSON'); // Too deep for a stack, it is none of ours either.
+    return refused('damaged', 'it holds no JSON'); // This also catches a stack overflow from deep nesting.
   }
 };
 
-const check = (state: Json): Outcome<CoordinationState, 'damaged'> => {
+const validate = (state: Json): Outcome<CoordinationState, 'damaged'> => {
   const checked = stateSchema.safeParse(state);
   if (checked.success) return accepted(checked.data);
   const [issue] = checked.error.issues;

@@ -1,13 +1,13 @@
-/** A map with a bound: what was put there longest ago leaves first. */
-export interface Shelf<Key, Value> {
+/** A bounded map. When it is full, it evicts the entry that was set least recently. */
+export interface BoundedMap<Key, Value> {
   get(key: Key): Value | undefined;
-  /** Puts it last in the row of those who leave. */
+  /** Also makes the entry the most recent one. */
   set(key: Key, value: Value): void;
   delete(key: Key): void;
   readonly size: number;
 }
 
-export const createShelf = <Key, Value>(sizeMax: number): Shelf<Key, Value> => {
+export const createBoundedMap = <Key, Value>(sizeMax: number): BoundedMap<Key, Value> => {
   const items = new Map<Key, Value>();
   return {
     get: (key) => items.get(key),

@@ -1,27 +1,24 @@
 /**
- * Conduct: what a peer did on its links to us, as one number that wears off.
+ * Conduct: penalty points for what a peer has done on its connections to us, with exponential decay.
  *
- * Each misdeed takes something away, and half of what was taken is back after ten minutes, whether the
- * peer is connected or not: who hangs up and dials again has changed nothing. Bringing good records
- * gives back too. A peer answers for what it does itself, never for what others wrote: honest nodes
- * open a record before they pass it on, so a forged one was forged by whoever sent it, while a copy
- * that comes twice, or a record whose causes are missing, is nobody's fault.
+ * The points halve every ten minutes, whether or not the peer is connected, so reconnecting changes nothing. Valid
+ * records reduce them too. A peer is blamed only for its own actions. An honest node verifies a record before it
+ * forwards it, so a forged record counts against its sender. A duplicate, or a record with missing ancestors, does not.
  */
 import { CONDUCTS_MAX, type Conduct, type Deed } from '#contracts/trust.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { createShelf } from './bounded-map.ts';
+import { createBoundedMap } from './bounded-map.ts';
 
-/** What is taken away is half as much after this. */
 export const CONDUCT_HALF_LIFE_MS = 600_000;
-/** Blame is counted in points, so that sums come out even; a thousand is all there is. */
+/** Points are whole numbers before decay, so that their sums are exact. */
 const POINTS_MAX = 1_000;
-/** Above these a peer is served as a lower class, and not listened to at all. */
+/** Above the first, a peer is served as a lower class. Above the second, it is ignored. */
 const POOR_ABOVE = 400;
 const IGNORED_ABOVE = 800;
 
 /**
- * Points for one deed. Five forgeries make poor conduct, nine are too many. An answer that comes too late
- * cannot be told from one that nobody asked for, and slow peers are no liars: it weighs little.
+ * Points for one deed. Five forgeries make the conduct poor, and after nine the peer is ignored. An unsolicited
+ * response counts little, because a late response of an honest peer looks the same.
  */
 const POINTS: { readonly [Each in Deed]: number } = {
   served: -2,
@@ -32,10 +29,10 @@ const POINTS: { readonly [Each in Deed]: number } = {
   overdrew: 20,
 };
 
-/** Less than this is forgotten. */
+/** A peer with fewer points is not remembered. */
 const FORGOTTEN_BELOW = 1;
 
-interface Blame {
+interface Penalty {
   readonly points: number;
   readonly at: number;
 }
@@ -46,19 +43,19 @@ const levelOf = (points: number): Conduct['level'] => {
 };
 
 export const createConduct = () => {
-  const blames = createShelf<Did, Blame>(CONDUCTS_MAX);
+  const penalties = createBoundedMap<Did, Penalty>(CONDUCTS_MAX);
 
   const pointsOf = (now: number, peer: Did): number => {
-    const blame = blames.get(peer);
-    if (!blame) return 0;
-    return blame.points * 2 ** (-Math.max(0, now - blame.at) / CONDUCT_HALF_LIFE_MS);
+    const penalty = penalties.get(peer);
+    if (!penalty) return 0;
+    return penalty.points * 2 ** (-Math.max(0, now - penalty.at) / CONDUCT_HALF_LIFE_MS);
   };
 
   return {
     noted(now: number, peer: Did, deed: Deed): void {
       const points = Math.min(POINTS_MAX, pointsOf(now, peer) + POINTS[deed]);
-      if (points < FORGOTTEN_BELOW) blames.delete(peer);
-      else blames.set(peer, { points, at: now });
+      if (points < FORGOTTEN_BELOW) penalties.delete(peer);
+      else penalties.set(peer, { points, at: now });
     },
     of(now: number, peer: Did): Conduct {
       const points = pointsOf(now, peer);

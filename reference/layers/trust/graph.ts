@@ -1,14 +1,11 @@
 /**
- * The graph: who said how far they trust whom, and what that makes of a peer here.
+ * The trust graph: each attestation is an edge from its author to its subject, and a peer's score follows from them.
  *
- * A score is the larger of what this node says itself and the best product over one voucher, capped:
- * nobody becomes a Partner by hearsay, and a crowd of vouchers is worth no more than its best one, so
- * ten thousand invented identities that praise each other come to nothing. A further voucher never
- * lowers a score.
+ * The score is the larger of our own attestation and the best product along a path of two edges, which is capped. So
+ * nobody becomes a Partner through vouchers alone. Many vouchers count no more than the best one, so a Sybil attack
+ * with ten thousand keys that vouch for each other gains nothing. A further voucher never lowers a score.
  *
- * A score is remembered until one of its reasons changes or expires: it can only fall by itself at the
- * moment when the statement it rests on expires. A query costs a look-up; one that must count again
- * looks at those alone who said something of that very peer.
+ * A score is cached until one of its edges changes or expires. Computing it again reads only the edges to that peer.
  */
 import {
   STATEMENTS_PER_AUTHOR_MAX,
@@ -21,33 +18,33 @@ import {
 } from '#contracts/trust.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord, TrustBody } from '#contracts/records.ts';
-import { createShelf } from './bounded-map.ts';
+import { createBoundedMap } from './bounded-map.ts';
 
-/** Peers whose score is remembered. */
+/** How many scores are cached. */
 const SCORES_MAX = 4_096;
-/** Vouchers named as grounds. */
+/** How many vouchers `grounds` lists. */
 const GROUNDS_MAX = 8;
 
-/** What one author last said of one subject. */
+/** One author's latest attestation of one subject. */
 interface Edge {
   readonly score: number;
   /** Infinity in the genesis. */
   readonly expiresAt: number;
-  /** Of the record in its author's chain; 0 in the genesis. */
+  /** The sequence of the record in its author's chain, or 0 in the genesis. */
   readonly sequence: number;
   readonly id: RecordId | undefined;
-  /** The genesis has an edge between the two: the genesis itself bounds how many there are. */
+  /** Whether the genesis has an edge between the two. Such an edge does not count towards the author's limit. */
   readonly founding: boolean;
 }
 
 interface Score {
   readonly value: number;
-  /** Counted then, and right until then: outside of it, it is counted anew. */
+  /** The cached value is valid from this time, and before `until`. */
   readonly from: number;
   readonly until: number;
 }
 
-/** Whether `next` is the later word: the higher sequence, and of a fork the smaller id. */
+/** Whether `next` supersedes `held`. The higher sequence wins, and in a fork the smaller id. */
 const isLater = (next: Edge, held: Edge): boolean =>
   next.sequence === held.sequence
     ? (next.id ?? '') < (held.id ?? '')
@@ -68,38 +65,38 @@ const statementOf = (author: Did, { score, expiresAt }: Edge): Statement => ({
 });
 
 export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf'>) => {
-  /** By author and subject. */
-  const said = new Map<Did, Map<Did, Edge>>();
-  /** The same by subject and author. */
-  const about = new Map<Did, Map<Did, Edge>>();
+  /** The edges by author, and then by subject. */
+  const outgoing = new Map<Did, Map<Did, Edge>>();
+  /** The same edges by subject, and then by author. */
+  const incoming = new Map<Did, Map<Did, Edge>>();
   /** How many edges of an author the genesis does not know of; authors in order of their first one. */
-  const attesting = new Map<Did, number>();
+  const edgeCounts = new Map<Did, number>();
   const founders = new Set<Did>(genesis.trust.map(({ from }) => from));
-  const scores = createShelf<Did, Score>(SCORES_MAX);
+  const scores = createBoundedMap<Did, Score>(SCORES_MAX);
 
-  /** Scores that may come out differently now. */
-  const changed = (author: Did, subject: Did): void => {
+  /** Removes the cached scores that depend on this edge. */
+  const invalidate = (author: Did, subject: Did): void => {
     scores.delete(subject);
     if (author !== self) return;
-    for (const each of said.get(subject)?.keys() ?? []) scores.delete(each);
+    for (const each of outgoing.get(subject)?.keys() ?? []) scores.delete(each);
   };
 
   const put = (author: Did, subject: Did, edge: Edge): void => {
     for (const [index, one, other] of [
-      [said, author, subject],
-      [about, subject, author],
+      [outgoing, author, subject],
+      [incoming, subject, author],
     ] as const) {
       const edges = index.get(one) ?? new Map<Did, Edge>();
       index.set(one, edges.set(other, edge));
     }
-    changed(author, subject);
+    invalidate(author, subject);
   };
 
   const drop = (author: Did, subject: Did): void => {
-    changed(author, subject);
+    invalidate(author, subject);
     for (const [index, one, other] of [
-      [said, author, subject],
-      [about, subject, author],
+      [outgoing, author, subject],
+      [incoming, subject, author],
     ] as const) {
       const edges = index.get(one);
       edges?.delete(other);
@@ -108,21 +105,23 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
   };
 
   for (const { from, to, score } of genesis.trust) {
-    const held = said.get(from)?.get(to);
+    const held = outgoing.get(from)?.get(to);
     if (from === to || (held && held.score >= score)) continue;
     put(from, to, { score, expiresAt: Infinity, sequence: 0, id: undefined, founding: true });
   }
 
-  /** Somebody whose word counts for nothing here today, and may tomorrow. */
+  /** An author whose attestations count for nothing here. They are kept, because we may trust the author later. */
   const isStranger = (author: Did): boolean =>
-    author !== self && !founders.has(author) && !((said.get(self)?.get(author)?.score ?? 0) > 0);
+    author !== self &&
+    !founders.has(author) &&
+    !((outgoing.get(self)?.get(author)?.score ?? 0) > 0);
 
-  /** Makes room for one more author whom nobody here trusts: those who came first leave. */
+  /** Makes room for one more stranger, by evicting the oldest. */
   const makeRoom = (): void => {
-    const strangers = [...attesting.keys()].filter(isStranger);
+    const strangers = [...edgeCounts.keys()].filter(isStranger);
     for (const author of strangers.slice(0, Math.max(0, strangers.length + 1 - STRANGERS_MAX))) {
-      for (const subject of said.get(author)?.keys() ?? []) drop(author, subject);
-      attesting.delete(author);
+      for (const subject of outgoing.get(author)?.keys() ?? []) drop(author, subject);
+      edgeCounts.delete(author);
     }
   };
 
@@ -132,18 +131,18 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
   const isPositive = (edge: Edge | undefined, at: number): edge is Edge =>
     isLive(edge, at) && edge.score > 0;
 
-  /** Who vouches for a peer and is trusted by us, and what that is worth. */
+  /** The authors that we trust and that vouch for a peer, each with the product of the two edges. */
   const vouchersOf = function* (peer: Did, at: number) {
-    const own = said.get(self);
-    for (const [author, edge] of about.get(peer) ?? []) {
+    const own = outgoing.get(self);
+    for (const [author, edge] of incoming.get(peer) ?? []) {
       const confidence = author === self ? undefined : own?.get(author);
       if (!isPositive(edge, at) || !isPositive(confidence, at)) continue;
       yield { author, edge, confidence, product: confidence.score * edge.score };
     }
   };
 
-  const count = (peer: Did, at: number): Score => {
-    const direct = said.get(self)?.get(peer);
+  const compute = (peer: Did, at: number): Score => {
+    const direct = outgoing.get(self)?.get(peer);
     let value = 0;
     let until = Infinity;
     for (const { edge, confidence, product } of vouchersOf(peer, at)) {
@@ -161,11 +160,11 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
     if (peer === self) return 1;
     const at = now();
     const known = scores.get(peer);
-    // A clock that was set back may bring to life again what had expired.
+    // A clock that was set back may make an expired edge valid again.
     if (known && at >= known.from && at < known.until) return known.value;
-    const counted = count(peer, at);
-    scores.set(peer, counted);
-    return counted.value;
+    const computed = compute(peer, at);
+    scores.set(peer, computed);
+    return computed.value;
   };
 
   return {
@@ -176,18 +175,18 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
       const { author, sequence, id } = record;
       const { subject, score, expiresAt } = record.body as TrustBody;
       if (author === subject) return 'about_itself';
-      const held = said.get(author)?.get(subject);
+      const held = outgoing.get(author)?.get(subject);
       const founding = held?.founding ?? false;
       const edge: Edge = { score, expiresAt, sequence, id, founding };
       if (held && !isLater(edge, held)) return 'superseded';
       if (!held) {
-        const size = attesting.get(author);
+        const size = edgeCounts.get(author);
         if (size === undefined && isStranger(author)) makeRoom();
         if ((size ?? 0) >= STATEMENTS_PER_AUTHOR_MAX) {
-          const first = earliest(said.get(author) ?? []);
+          const first = earliest(outgoing.get(author) ?? []);
           if (first && !isLater(edge, first[1])) return 'crowded_out';
           if (first) drop(author, first[0]);
-        } else attesting.set(author, (size ?? 0) + 1);
+        } else edgeCounts.set(author, (size ?? 0) + 1);
       }
       put(author, subject, edge);
       return 'noted';
@@ -195,7 +194,7 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
 
     grounds(peer: Did): Grounds {
       const at = now();
-      const direct = said.get(self)?.get(peer);
+      const direct = outgoing.get(self)?.get(peer);
       const vouchers = [...vouchersOf(peer, at)]
         .map(({ author, edge, product }) => ({ ...statementOf(author, edge), product }))
         .sort(
@@ -206,7 +205,7 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
     },
 
     trusted: (): readonly Did[] =>
-      [...about.keys()]
+      [...incoming.keys()]
         .map((peer) => ({ peer, value: peer === self ? 0 : score(peer) }))
         .filter(({ value }) => value > 0)
         .sort((left, right) => right.value - left.value || (left.peer < right.peer ? -1 : 1))

@@ -1,14 +1,11 @@
 /**
- * Trust: what members say of each other gives a peer its class, its class gives it a budget, and what
- * it does on its links may lower both for a while. An unknown peer is Isolated, not refused: it is
- * served, slowly.
+ * Trust: attestations give a peer a score, the score gives it a class, and the class gives it a budget. Bad conduct
+ * lowers the class for a while. An unknown peer is not refused: it is Isolated, and is served slowly.
  *
- * The rooms of this layer:
- *
- *   graph.ts        who trusts whom, and the score that follows
- *   conduct.ts      what a peer did to us, wearing off
- *   rates.ts        how many messages it may still say
- *   bounded-map.ts  a map with a bound, for what is remembered of peers
+ *   rates.ts        a token bucket for each peer
+ *   graph.ts        computes the score of a peer from attestations
+ *   conduct.ts      penalty points for a peer's behaviour, which decay
+ *   bounded-map.ts  bounds the memory of the last two
  */
 import {
   BUCKETS_MAX,
@@ -23,7 +20,7 @@ import { createConduct } from './conduct.ts';
 import { createGraph } from './graph.ts';
 import { createLimiter, type Limiter } from './rates.ts';
 
-/** Where Known, Partner and Federated begin. */
+/** The lowest scores of Known, Partner and Federated. */
 const CLASS_FLOORS = [0.1, 0.4, 0.7] as const;
 
 const rankOf = (name: TrustClass): number => TRUST_CLASSES.indexOf(name);
@@ -34,7 +31,7 @@ export const classOf = (score: number): TrustClass => {
   return TRUST_CLASSES[rank] ?? 'Isolated';
 };
 
-/** Whether somebody of this class may take part in a topic with this rule. */
+/** Whether a peer of this class may take part in a topic with this rule. */
 export const mayEnter = (access: TopicAccess | undefined, who: Did, trust: TrustClass): boolean => {
   switch (access?.access) {
     case 'Public':
@@ -43,7 +40,7 @@ export const mayEnter = (access: TopicAccess | undefined, who: Did, trust: Trust
       return access.allowed.includes(who);
     case 'TrustGated':
       return TRUST_CLASSES.slice(0, rankOf(trust) + 1).includes(access.minTrust);
-    // No such topic, or a rule that this version does not know: what is not allowed is refused.
+    // An unknown topic or an unknown rule fails closed.
     default:
       return false;
   }
@@ -62,22 +59,22 @@ export const trustWith =
   (options) => {
     const graph = createGraph(options);
     const conducts = createConduct();
-    const isHeard = rules.createLimiter(BUCKETS_MAX);
-    /** The newest time we were told of: a budget is asked for while a message is being heard. */
+    const tryTakeToken = rules.createLimiter(BUCKETS_MAX);
+    /** The latest time that any caller has passed. `budget` has no parameter for the time, and uses this one. */
     let clock = 0;
-    const at = (now: number): number => (clock = Math.max(clock, now));
+    const advanceClock = (now: number): number => (clock = Math.max(clock, now));
 
-    /** By what people say alone. */
-    const statedClassOf = (peer: Did): TrustClass => rules.classOf(graph.score(peer));
+    /** The class that follows from attestations alone. */
+    const attestedClassOf = (peer: Did): TrustClass => rules.classOf(graph.score(peer));
 
-    /** Who holds a grant is Known, unless this node says otherwise. */
+    /** A member with a grant is at least Known, unless this node has attested a lower score itself. */
     const memberClassOf = (peer: Did): TrustClass => {
-      const stated = statedClassOf(peer);
-      const isOpen = stated === 'Isolated' && graph.grounds(peer).direct === undefined;
-      return isOpen && options.isGranted?.(peer) ? 'Known' : stated;
+      const attested = attestedClassOf(peer);
+      const isUnrated = attested === 'Isolated' && graph.grounds(peer).direct === undefined;
+      return isUnrated && options.isGranted?.(peer) ? 'Known' : attested;
     };
 
-    /** The class a peer is served as. */
+    /** The class that sets the budget of a peer. Bad conduct lowers it. */
     const servedAs = (peer: Did): TrustClass => {
       const earned = memberClassOf(peer);
       switch (conducts.of(clock, peer).level) {
@@ -91,7 +88,7 @@ export const trustWith =
     };
 
     const mayUse = (topic: Topic, who: Did): boolean =>
-      rules.mayEnter(options.accessOf(topic), who, statedClassOf(who));
+      rules.mayEnter(options.accessOf(topic), who, attestedClassOf(who));
 
     return {
       score: graph.score,
@@ -105,11 +102,11 @@ export const trustWith =
       trusted: graph.trusted,
 
       spend(now, peer) {
-        at(now);
-        return isHeard(now, peer, servedAs(peer));
+        advanceClock(now);
+        return tryTakeToken(now, peer, servedAs(peer));
       },
-      noted: (now, peer, deed) => conducts.noted(at(now), peer, deed),
-      conduct: (now, peer) => conducts.of(at(now), peer),
+      noted: (now, peer, deed) => conducts.noted(advanceClock(now), peer, deed),
+      conduct: (now, peer) => conducts.of(advanceClock(now), peer),
     };
   };
 

@@ -88,7 +88,7 @@ describe('more peers than are remembered', () => {
     expect(heard.filter(Boolean)).toHaveLength(BUDGETS.Partner.messagesBurstMax);
   });
 
-  it('are heard if the clock was set back since all friends sent something', () => {
+  it('are allowed if the clock was set back since all friends sent something', () => {
     const isHeard = createLimiter(PEERS_MAX);
     const HOUR_MS = 3_600_000;
     for (const peer of strangers(PEERS_MAX)) isHeard(HOUR_MS, peer, 'Known');

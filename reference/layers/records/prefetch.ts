@@ -1,8 +1,8 @@
 /**
- * Expected signatures: the claims of a batch that `open` will get next. The host checks them ahead on other cores.
+ * Prefetching of signature checks: the host verifies a batch on other cores, before `open` gets to its records.
  *
- * An answer is only OpenSSL's, and `signature.ts` still decides. It counts for exactly the author, id and signature that
- * were checked. Nothing is remembered after the batch.
+ * A result is only OpenSSL's answer, and signature.ts still decides. It counts for exactly the author, id and signature
+ * that were checked. Nothing is kept after the batch.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import type { CheckAhead, SignatureCheck, SignedRecord } from '#contracts/records.ts';
@@ -10,12 +10,12 @@ import type { Keyring } from './keyring.ts';
 import { recordText, SIGNATURE_PATTERN } from './signature.ts';
 
 /** Smaller batches are checked on the main thread: the start of a thread costs as much as 300 checks. */
-export const EXPECTED_MIN = 32;
+export const PREFETCH_MIN = 32;
 const ID_CHARACTERS = 64;
 
 type Signed = Pick<SignedRecord, 'author' | 'id' | 'signature'>;
 
-export interface Expected {
+export interface Prefetch {
   /** See `Records.expecting`. */
   during<Result>(claims: readonly Json[], work: () => Result): Result;
   /** OpenSSL's answer for the signature of a record; undefined if there is none. */
@@ -30,15 +30,15 @@ const isSigned = (claim: unknown): claim is Signed => {
   return id.length === ID_CHARACTERS && SIGNATURE_PATTERN.test(signature);
 };
 
-const noAnswer: Expected['answer'] = () => undefined;
+const noAnswer: Prefetch['answer'] = () => undefined;
 
-export const createExpected = (keyring: Keyring, checkAhead: CheckAhead | undefined): Expected => {
+export const createPrefetch = (keyring: Keyring, checkAhead: CheckAhead | undefined): Prefetch => {
   let answer = noAnswer;
 
   return {
     answer: (record) => answer(record),
     during(claims, work) {
-      if (!checkAhead || claims.length < EXPECTED_MIN) return work();
+      if (!checkAhead || claims.length < PREFETCH_MIN) return work();
       const checks: SignatureCheck[] = [];
       const byId = new Map<string, Omit<Signed, 'id'> & { readonly index: number }>();
       for (const claim of claims) {
@@ -49,7 +49,7 @@ export const createExpected = (keyring: Keyring, checkAhead: CheckAhead | undefi
         byId.set(id, { author, signature, index: checks.length });
         checks.push({ key: key.value.prepared(), message: recordText(id), signature });
       }
-      if (checks.length < EXPECTED_MIN) return work();
+      if (checks.length < PREFETCH_MIN) return work();
 
       const checking = checkAhead(checks);
       answer = ({ author, id, signature }) => {
