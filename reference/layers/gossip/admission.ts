@@ -59,8 +59,9 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
 
   /** The test for duplicates comes first, because most pushes are duplicates and a signature is slow to verify. */
   const open = (claim: Json): Admission => {
-    if (isDuplicate(claim))
+    if (isDuplicate(claim)) {
       return refuse('record_duplicate', `${claimedId(claim)} is here already`);
+    }
     const opened = records.open(claim);
     if (!opened.ok) return refuse(`record_${opened.status}`, opened.reason);
     const record = opened.value;

@@ -78,8 +78,9 @@ export const createMissing = (options: GossipOptions, state: State, inbound: Inb
     for (const id of missing) wantList.onNotFound(id, peer);
     const ancestor = ids.find((id) => id !== undefined && waiting.awaits(id));
     const { effects, taken } = inbound.take(requested, peer);
-    if (ancestor !== undefined && log.has(ancestor))
+    if (ancestor !== undefined && log.has(ancestor)) {
       effects.push(...feeders.onFetched(peer, ancestor));
+    }
     if (isUnsolicited) effects.push({ effect: 'log', event: 'response_unsolicited', peer });
     return { effects, taken };
   };

@@ -63,8 +63,9 @@ export const createReadShape = (isDid: (text: string) => boolean): ReadShape => 
 };
 
 const kindOf = (claim: Json): RecordKind | undefined => {
-  if (typeof claim !== 'object' || claim === null || !Object.hasOwn(claim, 'kind'))
+  if (typeof claim !== 'object' || claim === null || !Object.hasOwn(claim, 'kind')) {
     return undefined;
+  }
   const { kind } = claim as { readonly kind: Json };
   return KINDS.find((known) => known === kind);
 };

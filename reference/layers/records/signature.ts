@@ -48,8 +48,9 @@ export const isSignature = (
     key.isOrdinary &&
     isOrdinaryPoint(signature.subarray(0, POINT_BYTES)) &&
     littleEndian(signature.subarray(POINT_BYTES)) < GROUP_ORDER;
-  if (isOrdinary && (fastAnswer ?? verifyFast(null, message, key.prepared(), signature)))
+  if (isOrdinary && (fastAnswer ?? verifyFast(null, message, key.prepared(), signature))) {
     return true;
+  }
   return verifyStrict(signature, message, key.publicKey, { zip215: false });
 };
 

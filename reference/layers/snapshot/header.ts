@@ -43,8 +43,9 @@ export const unseal = (content: Content, bytes: Uint8Array): Outcome<Body, 'dama
     return damaged(`expected a header that begins with {"magic":"${SNAPSHOT_MAGIC}"`);
   }
   const bodyBytes = bytes.length - line.length; // The header is ASCII: a character is a byte.
-  if (bodyBytes !== Number(length))
+  if (bodyBytes !== Number(length)) {
     return damaged(`expected ${length} bytes of state, came ${bodyBytes}`);
+  }
   const text = whole.slice(line.length);
   const computed = checksumOf(content, prefix, text);
   if (computed !== checksum) {

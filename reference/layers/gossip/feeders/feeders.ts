@@ -110,8 +110,9 @@ export const createFeeders = (peers: Peers, random: () => number): Feeders => {
       missed = undefined;
       const effects = feeders.filter(isWishUnsent).flatMap(sendDigest);
       // The others go on pushing until all feeders have been asked.
-      if (!feeders.some(isWishUnsent))
+      if (!feeders.some(isWishUnsent)) {
         effects.push(...among.filter(isWishUnsent).flatMap(sendDigest));
+      }
       isReviewDue = among.some(isWishUnsent);
       if (isReviewDue) effects.push({ effect: 'schedule', timer: 'feeders', delayMs: REVIEW_MS });
       return effects;

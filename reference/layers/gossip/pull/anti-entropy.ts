@@ -37,8 +37,9 @@ export const createAntiEntropy = (
   const { startPull, sendPullRequest } = requester;
 
   const onDigest = (now: number, peer: Did, digest: Digest): Effect[] => {
-    if (!peers.addNonce(peer, digest.nonce))
+    if (!peers.addNonce(peer, digest.nonce)) {
       return [{ effect: 'log', event: 'digest_repeated', peer }];
+    }
     if (!peers.of(peer).incomingDigests.take(now)) {
       return [{ effect: 'log', event: 'digest_too_often', peer }];
     }
