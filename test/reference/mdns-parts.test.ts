@@ -18,8 +18,8 @@ const plan = (seed = 'schedule') => {
     now,
     after,
     random: createRandom(seed).next,
-    tell: () => told.push(now()),
-    ask: () => asked.push(now()),
+    sendRecords: () => told.push(now()),
+    sendQuery: () => asked.push(now()),
   });
   return { schedule, told, asked, runUntil };
 };

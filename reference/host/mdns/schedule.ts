@@ -21,9 +21,9 @@ export interface ScheduleOptions {
   /** Uniform in [0, 1). */
   readonly random: () => number;
   /** Sends all own records. */
-  readonly tell: () => void;
+  readonly sendRecords: () => void;
   /** Sends the question who else is there. */
-  readonly ask: () => void;
+  readonly sendQuery: () => void;
 }
 
 /** The packets of one network, each at its time. */
@@ -44,7 +44,7 @@ export interface Schedule {
 /** In place of an asker, for an announcement that nobody has asked for. */
 const EVERYBODY = '';
 
-/** Sends nothing before it is told to. */
+/** Sends nothing before one of its methods is called. */
 export const createSchedule = (options: ScheduleOptions): Schedule => {
   const { now, after, random } = options;
 
@@ -94,29 +94,29 @@ export const createSchedule = (options: ScheduleOptions): Schedule => {
   const between = (least: number, most: number): number => least + random() * (most - least);
 
   const waiting = new Set<string>();
-  const telling = spaced(() => {
+  const responses = spaced(() => {
     waiting.clear();
-    options.tell();
+    options.sendRecords();
   });
-  const asking = spaced(options.ask);
+  const queries = spaced(options.sendQuery);
 
-  const tell = (to: string, delayMs: number): void => {
+  const respond = (to: string, delayMs: number): void => {
     waiting.add(to);
-    telling.want(delayMs);
+    responses.want(delayMs);
   };
-  const announcing = repeated(() => tell(EVERYBODY, 0), Infinity);
-  const searching = repeated(() => asking.want(0), QUESTION_PAUSE_MS_MAX);
+  const announcing = repeated(() => respond(EVERYBODY, 0), Infinity);
+  const searching = repeated(() => queries.want(0), QUESTION_PAUSE_MS_MAX);
 
   return {
     announce: () => announcing.start(0, ANNOUNCEMENTS),
     search: () => searching.start(between(20, 120), Infinity),
-    refresh: () => asking.want(0),
-    asked: (asker, hasMore) => tell(asker, hasMore ? between(400, 500) : between(20, 120)),
+    refresh: () => queries.want(0),
+    asked: (asker, hasMore) => respond(asker, hasMore ? between(400, 500) : between(20, 120)),
     satisfied(asker) {
-      if (waiting.delete(asker) && waiting.size === 0) telling.stop();
+      if (waiting.delete(asker) && waiting.size === 0) responses.stop();
     },
     stop() {
-      for (const each of [announcing, searching, telling, asking]) each.stop();
+      for (const each of [announcing, searching, responses, queries]) each.stop();
     },
   };
 };

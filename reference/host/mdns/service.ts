@@ -15,6 +15,8 @@ import { ownAddresses } from './interfaces.ts';
 
 /** The kind of service that nodes announce and look for. */
 export const SERVICE = '_icn._tcp.local';
+/** The question for all nodes of a network. */
+export const QUESTION = { name: SERVICE, type: 'PTR' } as const;
 /** Asked by browsers that look for kinds of service (RFC 6763 section 9). */
 export const SERVICES = '_services._dns-sd._udp.local';
 /** A resource record. */
