@@ -17,12 +17,12 @@ import {
   isKnownIn,
   noVoters,
   votersLacking,
-  type Goods,
-  type Holding,
-  type Seat,
-  type Taken,
+  type Payload,
+  type Acceptance,
+  type AgentConfig,
+  type MergeResult,
 } from '#reference/swarm/agents/acceptance.ts';
-import { judgePlace } from '#reference/layers/swarm/state.ts';
+import { judgeSuccessor } from '#reference/layers/swarm/state.ts';
 import { signVote } from '#reference/swarm/vote.ts';
 import type { Memory, Vote } from './given.ts';
 import type { AgentRules } from './parts.ts';
@@ -46,8 +46,8 @@ interface Told {
 /** For `MessageOptions.holding`. */
 export const holdingOf =
   (rules: AgentRules) =>
-  (seat: Seat, first: Proposal | undefined): Holding => {
-    const { number: self, agents, start, committee, keys, checks } = seat;
+  (config: AgentConfig, first: Proposal | undefined): Acceptance => {
+    const { number: self, agents, start, committee, keys, checks } = config;
     const votesMin = rules.votesMin(committee?.size ?? agents);
     const candidates = new Map<Id, Candidate>();
     let memory: Memory = Object.freeze({ states: Object.freeze([]), votes: Object.freeze([]) });
@@ -130,11 +130,11 @@ export const holdingOf =
           return ours ? hasMore(voters, ours.voters) : candidates.size < STATES_MAX;
         });
       },
-      take(_, { proposals, votes }: Goods): Taken {
+      take(_, { proposals, votes }: Payload): MergeResult {
         const before = memory;
         for (const proposal of proposals.slice(0, STATES_MAX)) {
           if (candidates.has(proposal.state.id)) continue;
-          if (judgePlace(start, proposal.state) !== 'fits') return 'false';
+          if (judgeSuccessor(start, proposal.state) !== 'fits') return 'false';
           if (candidates.size >= STATES_MAX) continue;
           if (!checks.proposal(proposal)) return 'false';
           learn(proposal);

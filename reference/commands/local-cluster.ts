@@ -1,6 +1,6 @@
 /**
- * What stories with actors share: they are founded into one cooperative, linked, pay each other, and agree.
- * The demonstration is one such story, and nobody in here knows which one is told.
+ * A cluster of node processes on this computer: found a cooperative for them, link them, let them pay each other, and
+ * wait until they agree. The demo uses it, and so do other scripted runs.
  */
 import { copyFile } from 'node:fs/promises';
 import chalk from 'chalk';

@@ -1,4 +1,4 @@
-/** An actor of a story: one node in its own operating-system process, asked over its control. */
+/** An `Actor` is one node in its own operating-system process, which is called through its control server. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';

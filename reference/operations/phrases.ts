@@ -10,7 +10,7 @@ export const brief = (id: string): string => id.slice(0, 8);
 
 /** How many peers a new record was sent to. `isRunning`: whether the node can be linked as it is. */
 export const toldTo = (peers: number, isRunning = true): string => {
-  if (peers > 0) return `told to ${peers} connected ${peers === 1 ? 'peer' : 'peers'}`;
+  if (peers > 0) return `told to ${counted(peers, 'connected peer', 'connected peers')}`;
   const when = isRunning ? 'as soon as this node is' : 'when this node runs and is';
   return `no peer has it yet: it goes out ${when} linked with one`;
 };

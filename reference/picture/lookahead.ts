@@ -4,7 +4,7 @@
  */
 import type { Entry, Event, Said } from './recording.ts';
 
-export interface Foresight {
+export interface Lookahead {
   /** How many entries the node says wait, at the end of the step; undefined: as many as before. */
   readonly waits: number | undefined;
   /** Entries of the message that enter later, without being sent once more. */
@@ -20,8 +20,8 @@ export const saidIn = (events: readonly Event[], of: number): Said | undefined =
 };
 
 /** For every arrival of entries, by its place among the events. */
-export const foresee = (events: readonly Event[]): ReadonlyMap<number, Foresight> => {
-  const foreseen = new Map<number, Foresight>();
+export const lookAhead = (events: readonly Event[]): ReadonlyMap<number, Lookahead> => {
+  const lookaheads = new Map<number, Lookahead>();
   const waits = new Map<string, number>();
   const entered = new Map<string, Set<Entry>>();
   /** Pairs of node and entry of which the next that happens is that it enters. */
@@ -45,7 +45,7 @@ export const foresee = (events: readonly Event[]): ReadonlyMap<number, Foresight
     const entries = saidIn(events, event.of)?.entries ?? [];
     if (entries.length === 0) continue;
     const enters = new Set(entries.filter((entry) => entering.delete(`${node} ${entry}`)));
-    foreseen.set(at, { waits: waits.get(node), enters, entered: entered.get(node) ?? new Set() });
+    lookaheads.set(at, { waits: waits.get(node), enters, entered: entered.get(node) ?? new Set() });
   }
-  return foreseen;
+  return lookaheads;
 };

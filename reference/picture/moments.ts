@@ -109,7 +109,7 @@ export const momentsOf = (recording: Recording): Moments => {
       }
       case 'step': {
         steps++;
-        nodes.deed(event);
+        nodes.onStep(event);
         const words = stepSentence(event, names);
         const next = events[at + 1];
         if (next?.on === 'write') settle(at + 1, next.node, undefined, words.replace(/\.$/, ''));

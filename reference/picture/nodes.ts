@@ -1,7 +1,7 @@
 /** The nodes of a run while its events are read: a new state for every change, the old one where there is none. */
-import { foresee, saidIn, type Foresight } from './lookahead.ts';
+import { lookAhead, saidIn, type Lookahead } from './lookahead.ts';
 import { afterForgetting, holds, withEntry, withoutEntry, type NodeState } from './holding.ts';
-import type { Claimed, Deed, Entry, Event, Pair, Recording } from './recording.ts';
+import type { Claimed, StepEvent, Entry, Event, Pair, Recording } from './recording.ts';
 
 /** What follows at one node from one event. */
 export interface Outcome {
@@ -17,7 +17,7 @@ export interface Nodes {
   readonly all: () => readonly NodeState[];
   readonly get: (name: string) => NodeState | undefined;
   /** Something done from outside. */
-  readonly deed: (deed: Deed) => void;
+  readonly onStep: (deed: StepEvent) => void;
   /** A node says what it holds. */
   readonly claim: (name: string, claimed: Claimed) => void;
   /** What happens to a node from the event `at` on, before something else happens. */
@@ -34,7 +34,7 @@ const BEGINS: ReadonlySet<Event['on']> = new Set([
   'state',
 ]);
 const NONE: readonly never[] = [];
-const NOTHING: Foresight = { waits: undefined, enters: new Set(), entered: new Set() };
+const NOTHING: Lookahead = { waits: undefined, enters: new Set(), entered: new Set() };
 
 const atFirst = (name: string): NodeState => ({
   name,
@@ -47,7 +47,7 @@ const atFirst = (name: string): NodeState => ({
 
 export const createNodes = ({ names, events, apart = NONE }: Recording): Nodes => {
   const placeOf = new Map(names.map((name, place) => [name, place]));
-  const foreseen = foresee(events);
+  const lookaheads = lookAhead(events);
   const stored = new Set<string>();
   let all = names.map(atFirst);
 
@@ -80,7 +80,7 @@ export const createNodes = ({ names, events, apart = NONE }: Recording): Nodes =
   return {
     all: () => all,
     get,
-    deed({ cut = NONE, mended = NONE, stopped = NONE, started = NONE }) {
+    onStep({ cut = NONE, mended = NONE, stopped = NONE, started = NONE }) {
       link(cut, true);
       link(mended, false);
       for (const name of stopped) change(name, { runs: false, waiting: NONE });
@@ -122,7 +122,7 @@ export const createNodes = ({ names, events, apart = NONE }: Recording): Nodes =
       const arrived = event.on === 'hear' ? (saidIn(events, event.of)?.entries ?? NONE) : NONE;
       const isOut = (entry: Entry): boolean => !holds({ rows }, entry);
       const fresh = [...new Set(arrived)].filter(isOut);
-      const { waits, enters, entered } = foreseen.get(at) ?? NOTHING;
+      const { waits, enters, entered } = lookaheads.get(at) ?? NOTHING;
       const stays = (entry: Entry): boolean => isOut(entry) && !entered.has(entry);
       const known = new Set(waiting);
       const isSure = (entry: Entry): boolean => known.has(entry) || enters.has(entry);

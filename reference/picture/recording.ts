@@ -45,7 +45,7 @@ export interface Claimed {
 export type Pair = readonly [string, string];
 
 /** Something done to the nodes or the network from outside. */
-export interface Deed {
+export interface StepEvent {
   readonly on: 'step';
   /** As it stands in a schedule: `cut ann ben`. */
   readonly step: string;
@@ -61,7 +61,7 @@ export interface Deed {
 
 /** What can happen in a run. */
 export type Happening =
-  | Deed
+  | StepEvent
   | { readonly on: 'write'; readonly node: string; readonly entry: Entry }
   | { readonly on: 'store' | 'deliver' | 'forget'; readonly node: string; readonly entry: Entry }
   /** A node counts something, such as a refusal: `record_duplicate`. */

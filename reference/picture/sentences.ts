@@ -1,7 +1,7 @@
 /** Moments of a run as sentences. */
 import { holds, type NodeState } from './holding.ts';
 import type { Outcome } from './nodes.ts';
-import type { Counters, Deed, Event, Fate, Recording, Said } from './recording.ts';
+import type { Counters, StepEvent, Event, Fate, Recording, Said } from './recording.ts';
 
 type Say = Extract<Event, { readonly on: 'say' }>;
 
@@ -26,7 +26,7 @@ export const capital = (text: string, names: readonly string[]): string =>
     ? text
     : text.slice(0, 1).toUpperCase() + text.slice(1);
 
-export const stepSentence = ({ step, words }: Deed, names: readonly string[]): string =>
+export const stepSentence = ({ step, words }: StepEvent, names: readonly string[]): string =>
   words === undefined ? step : `${capital(words, names)}.`;
 
 export const clockText = (clock: Counters = {}): string => {

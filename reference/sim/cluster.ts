@@ -13,13 +13,13 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { Network as Cooperative } from '#contracts/node.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { foundCooperative, type Membership } from './founding.ts';
-import { createMachine, type Machine, type Place, type Programs } from './machine.ts';
+import { createMachine, type Machine, type NodePlace, type Programs } from './machine.ts';
 import { createNetwork, type Conditions, type Network } from './network/network.ts';
 import { createRandom, type Random } from './random.ts';
 import { createScheduler, type Scheduler } from './scheduler.ts';
 
 export { CURRENCY, TOPIC } from './founding.ts';
-export type { Place } from './machine.ts';
+export type { NodePlace } from './machine.ts';
 
 /** Virtual time begins here: a date that prints well. 2026-01-01T00:00:00Z. */
 const START_MS = 1_767_225_600_000;
@@ -37,9 +37,9 @@ export interface Cluster {
   readonly network: Network;
   readonly random: Random;
   /** Nodes first, then liars. */
-  readonly places: readonly Place[];
-  readonly honest: readonly Place[];
-  readonly liars: readonly Place[];
+  readonly places: readonly NodePlace[];
+  readonly honest: readonly NodePlace[];
+  readonly liars: readonly NodePlace[];
   readonly cooperative: Cooperative;
   /** Records whose authors were told that they are durable. */
   readonly acknowledged: ReadonlySet<RecordId>;

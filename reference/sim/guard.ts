@@ -3,17 +3,6 @@
  * a timer is stopped at once, because the answer would not come from the seed. A run never gives the stack
  * back to the event loop, so nobody else's question is met.
  */
-export const GUARDED = [
-  'Date',
-  'Date.now',
-  'Math.random',
-  'performance.now',
-  'setTimeout',
-  'setInterval',
-  'setImmediate',
-  'crypto.getRandomValues',
-  'crypto.randomUUID',
-] as const;
 
 const stop = (name: string) => (): never => {
   throw new Error(

@@ -16,7 +16,7 @@ import { commandLines } from '#reference/operations/command-lines.ts';
 import type { Observed } from './checkers.ts';
 import { createDisk, type Disk } from './disk.ts';
 import { CURRENCY } from './founding.ts';
-import { createGate, type Gate } from './pause.ts';
+import { createPauser, type Pauser } from './pause.ts';
 import { createSimulatedHost, type LogLine, type SimulatedHost } from './host.ts';
 import type { Network } from './network/network.ts';
 import { createNotes, type SimulatedNotes } from './notes.ts';
@@ -24,7 +24,7 @@ import type { Random } from './random.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** One place in the cluster: a disk and an identity that outlive the node running there. */
-export interface Place extends Observed {
+export interface NodePlace extends Observed {
   readonly index: number;
   readonly did: Did;
   readonly address: string;
@@ -56,11 +56,11 @@ export interface Programs {
   /** What all nodes together count; nothing unless told. */
   readonly telemetry?: Telemetry;
   /** A node was started from what its disk held; nothing has happened to it yet. */
-  readonly started?: (place: Place) => void;
+  readonly started?: (place: NodePlace) => void;
   /** A node ended as a power cut ends it. */
   readonly stopped?: (index: number) => void;
   /** Told of everything that happens on any node, as it happens. */
-  readonly happened?: (place: Place, event: NodeEvent) => void;
+  readonly happened?: (place: NodePlace, event: NodeEvent) => void;
 }
 
 /** What the machines of one cluster share. */
@@ -75,7 +75,7 @@ export interface Surroundings {
 }
 
 export interface Machine {
-  readonly place: Place;
+  readonly place: NodePlace;
   /** Starts a node where none runs, from whatever the disk holds, and tells it of these peers. */
   start(peers: readonly Candidate[], coordination?: CoordinationState): Promise<void>;
   /** Ends the node as a power cut would; `survivors` as for the disk. */
@@ -92,7 +92,7 @@ export interface Machine {
 interface Running {
   readonly node: Node;
   readonly host: SimulatedHost;
-  readonly gate: Gate;
+  readonly pauser: Pauser;
 }
 
 export const createMachine = (
@@ -118,7 +118,7 @@ export const createMachine = (
     return running.node;
   };
 
-  const place: Place = {
+  const place: NodePlace = {
     index,
     did,
     signer,
@@ -164,16 +164,16 @@ export const createMachine = (
   return {
     place,
     async start(peers, coordination) {
-      const gate = createGate();
+      const pauser = createPauser();
       const host = createHost();
-      const gated = gate.wrap(host);
+      const pausable = pauser.wrap(host);
       const snapshots = programs.snapshotsOf?.(index);
       const loaded = await snapshots?.load();
       const create = programs.programOf?.(index) ?? createNode;
       const node = await create({
         ...(snapshots && { snapshots }),
         ...(loaded?.ok && { coordination: loaded.value.state }),
-        host: programs.hostOf?.(index, gated) ?? gated,
+        host: programs.hostOf?.(index, pausable) ?? pausable,
         notes: notes.open(),
         network: cooperative,
         signer,
@@ -183,7 +183,7 @@ export const createMachine = (
         verify,
         ...(coordination && { coordination }),
       });
-      running = { node, host, gate };
+      running = { node, host, pauser };
       failed = false;
       unanswered = 0;
       programs.started?.(place);
@@ -201,8 +201,8 @@ export const createMachine = (
       network.crash(address);
       disk.crash(survivors);
     },
-    pause: () => running?.gate.shut(),
-    resume: () => running?.gate.open(),
+    pause: () => running?.pauser.pause(),
+    resume: () => running?.pauser.resume(),
     setClock(offsetMs) {
       clockOffsetMs = offsetMs;
       running?.host.setClockOffset(offsetMs);

@@ -4,9 +4,9 @@
  * A member leaves by switching the machine off, so its peers get no goodbye. A member who returns has the same disk.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
-import type { Cluster, Place } from './cluster.ts';
+import type { Cluster, NodePlace } from './cluster.ts';
 import { createNewcomers, type Arrivals, type NewcomersOptions } from './newcomers.ts';
-import type { Deed } from './nemesis/plan.ts';
+import type { FaultAction } from './nemesis/plan.ts';
 
 /** What a member does, as the verb of a sentence. */
 export type Move = 'joins' | 'leaves' | 'leaves for good' | 'returns';
@@ -33,7 +33,7 @@ export interface MembersOptions extends Pick<NewcomersOptions, 'later'> {
 
 export interface Members {
   /** The places that have joined and have not left for good. A member who is away is one of them. */
-  current(): readonly Place[];
+  current(): readonly NodePlace[];
   /** Whether the node of this place should run now. */
   isPresent(index: number): boolean;
   /** False for a newcomer that has not caught up or has no credit. */
@@ -43,7 +43,7 @@ export interface Members {
   /** The records that only members who left for good have stored. No remaining node can get them. */
   gone(): ReadonlySet<RecordId>;
   /** The caller starts the node. */
-  join(deed: Extract<Deed, { do: 'join' }>): void;
+  join(fault: Extract<FaultAction, { do: 'join' }>): void;
   /** Stops the node. */
   leave(index: number, isForGood: boolean): void;
   /** The caller starts the node. */
@@ -70,10 +70,10 @@ export const createMembers = (options: MembersOptions): Members => {
     mayPay: (index) => index < founders || newcomers.isReady(index),
     haveAllPaid: newcomers.haveAllPaid,
     gone,
-    join(deed) {
-      moved?.(deed.node, 'joins');
-      expected.delete(deed.node);
-      newcomers.add(deed);
+    join(fault) {
+      moved?.(fault.node, 'joins');
+      expected.delete(fault.node);
+      newcomers.add(fault);
     },
     leave(index, isForGood) {
       moved?.(index, isForGood ? 'leaves for good' : 'leaves');

@@ -9,14 +9,14 @@
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import type { Cluster, Place } from './cluster.ts';
+import type { Cluster, NodePlace } from './cluster.ts';
 import { grantFor, TOPIC } from './founding.ts';
-import type { Deed } from './nemesis/plan.ts';
+import type { FaultAction } from './nemesis/plan.ts';
 
 /** Time between two reviews. It is also the precision of `catchUpMs`. */
 const REVIEW_MS = 100;
 
-type Join = Extract<Deed, { do: 'join' }>;
+type Join = Extract<FaultAction, { do: 'join' }>;
 
 /** How far the newcomers of one run have come. */
 export interface Arrivals {
@@ -46,7 +46,7 @@ export interface Newcomers {
 }
 
 interface Newcomer {
-  readonly place: Place;
+  readonly place: NodePlace;
   readonly join: Join;
   readonly joinedAtMs: number;
   /** The records that were acknowledged before it joined. */
@@ -54,9 +54,10 @@ interface Newcomer {
   catchUpMs: number | undefined;
 }
 
-const workingNodeOf = ({ node, failed }: Place): Node | undefined => (failed ? undefined : node);
+const workingNodeOf = ({ node, failed }: NodePlace): Node | undefined =>
+  failed ? undefined : node;
 
-const hasCreditOn = (node: Node, { did }: Place): boolean => node.credit(TOPIC, did).limit > 0n;
+const hasCreditOn = (node: Node, { did }: NodePlace): boolean => node.credit(TOPIC, did).limit > 0n;
 
 const isReady = ({ place, catchUpMs }: Newcomer): boolean => {
   const node = workingNodeOf(place);
@@ -67,7 +68,7 @@ const hasPaid = ({ place: { node, did } }: Newcomer): boolean =>
   node !== undefined && node.knowledge(TOPIC).clock().has(did);
 
 /** Gives a function that takes the steward's next step towards credit for these places: a proposal, or the vote. */
-const createAdmission = (steward: Place): ((places: readonly Place[]) => void) => {
+const createAdmission = (steward: NodePlace): ((places: readonly NodePlace[]) => void) => {
   /** The node that has not answered the last step. After a crash, the steward has another node. */
   let busy: Node | undefined;
   return (places) => {

@@ -1,29 +1,29 @@
 /**
- * A gate before a node: while it is shut, nothing reaches the node, and everything waits in order.
+ * Pauses a node: while it is paused, no callback reaches it, and all of them wait in order.
  *
- * That is a process stopped by SIGSTOP, or a machine whose lid was closed: timers run out, bytes and
- * confirmations of the disk arrive, and all of it is handed over in one burst when it goes on. The wall
- * clock and intervals went on meanwhile. What the node had said before it stopped is on its way.
+ * That is a process stopped by SIGSTOP, or a machine whose lid was closed. Timers run out, bytes and confirmations of
+ * the disk arrive, and the node gets all of it in one burst when it resumes. The wall clock and intervals have gone on
+ * meanwhile. What the node had sent before the pause is on its way.
  */
 import type { DurableStore, Host } from '#contracts/host.ts';
 import type { DialResult, Link, LinkEvents, Transport } from '#contracts/transport.ts';
 
-export interface Gate {
-  /** The same host, whose every call back to the node passes the gate. */
+export interface Pauser {
+  /** The same host, whose callbacks wait during a pause. */
   wrap<Wrapped extends Host>(host: Wrapped): Wrapped;
-  shut(): void;
+  pause(): void;
   /** Hands over what waited, in the order in which it came. */
-  open(): void;
-  readonly isShut: boolean;
+  resume(): void;
+  readonly isPaused: boolean;
 }
 
-export const createGate = (): Gate => {
+export const createPauser = (): Pauser => {
   const waiting: (() => void)[] = [];
-  let isShut = false;
+  let isPaused = false;
   let draining = false;
 
   const pass = (run: () => void): void => {
-    if (isShut || draining) waiting.push(run);
+    if (isPaused || draining) waiting.push(run);
     else run();
   };
 
@@ -85,25 +85,25 @@ export const createGate = (): Gate => {
       // By its prototype, so that counters of the host stay live.
       return Object.assign(Object.create(host) as typeof host, guarded);
     },
-    shut() {
-      isShut = true;
+    pause() {
+      isPaused = true;
     },
-    open() {
-      isShut = false;
+    resume() {
+      isPaused = false;
       if (draining) return;
       draining = true;
-      // What runs may shut it again: the rest stays in its place.
+      // What runs may pause the node again: the rest stays in its place.
       for (
         let run = waiting.shift();
         run !== undefined;
-        run = isShut ? undefined : waiting.shift()
+        run = isPaused ? undefined : waiting.shift()
       ) {
         run();
       }
       draining = false;
     },
-    get isShut() {
-      return isShut;
+    get isPaused() {
+      return isPaused;
     },
   };
 };

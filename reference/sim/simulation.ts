@@ -17,7 +17,7 @@ import type { Conditions } from './network/conditions.ts';
 import { guarded } from './guard.ts';
 import { createMembers, type MembersOptions, type Turnover } from './members.ts';
 import type { Plan } from './nemesis/plan.ts';
-import { createStrikes } from './nemesis/inject.ts';
+import { createInjector } from './nemesis/inject.ts';
 import { createWitness, type Latencies } from './witness.ts';
 
 export interface SimulationOptions extends Pick<
@@ -89,17 +89,17 @@ const CALM: Partial<Conditions> = {
 };
 
 /** Things to do between two steps, at their times, causes before effects; nothing more once `isOver`. */
-const createAgenda = (
+const createTaskQueue = (
   cluster: Cluster,
   isOver: () => boolean,
   progressed: SimulationOptions['progressed'],
 ) => {
   const { scheduler } = cluster;
-  let tellProgress = (): void => {};
+  let reportProgress = (): void => {};
   /** A phase of the run begins now. */
   const begin = (phase: Progress['phase'], spanMs?: number): void => {
     const beganMs = scheduler.now();
-    tellProgress = () => progressed?.({ phase, elapsedMs: scheduler.now() - beganMs, spanMs });
+    reportProgress = () => progressed?.({ phase, elapsedMs: scheduler.now() - beganMs, spanMs });
   };
   const due: (() => void | Promise<void>)[] = [];
   const later = (delayMs: number, run: () => void | Promise<void>): void =>
@@ -108,7 +108,7 @@ const createAgenda = (
   /** Runs the clock; stops for everything that is due, and now and then for promises. */
   const run = async (forMs: number): Promise<void> => {
     const isDue = (): boolean => {
-      tellProgress();
+      reportProgress();
       return due.length > 0;
     };
     const untilMs = scheduler.now() + forMs;
@@ -152,11 +152,11 @@ const createWorld = (options: SimulationOptions) => {
   /** Laws that were broken so far; one is enough, and ends the run. */
   const violations: Violation[] = [];
   const isOver = (): boolean => violations.length > 0 || witness.violations.length > 0;
-  const agenda = createAgenda(cluster, isOver, progressed);
+  const tasks = createTaskQueue(cluster, isOver, progressed);
   const members = createMembers({
     cluster,
     newcomers,
-    later: agenda.later,
+    later: tasks.later,
     storedOnlyBy: (places) => witness.storedOnlyBy(places),
     moved,
   });
@@ -170,11 +170,11 @@ const createWorld = (options: SimulationOptions) => {
     liar.listen();
     return liar;
   });
-  const strikes = createStrikes({
+  const injector = createInjector({
     cluster,
     members,
     calm: CALM,
-    later: agenda.later,
+    later: tasks.later,
     liarAt: (index) => liars[index]!,
   });
   /** For each node, the number of places that it can have a link with. Its limits depend on this number. */
@@ -184,12 +184,12 @@ const createWorld = (options: SimulationOptions) => {
         .length,
   );
   const bounds = links.map((count) => boundsFor(count + 1, settings.gossip.waitingMax));
-  return { cluster, members, witness, agenda, strikes, links, bounds, violations, isOver };
+  return { cluster, members, witness, tasks, injector, links, bounds, violations, isOver };
 };
 type World = ReturnType<typeof createWorld>;
 
 /** Who keeps an eye on the machines: laws of every moment are checked, and failed nodes started again. */
-const superviseIn = ({ cluster, members, witness, agenda, links, bounds, violations }: World) => {
+const superviseIn = ({ cluster, members, witness, tasks, links, bounds, violations }: World) => {
   const restart = async (index: number): Promise<void> => {
     if (!members.isPresent(index)) return;
     if (cluster.places[index]?.failed) cluster.crash(index);
@@ -219,11 +219,11 @@ const superviseIn = ({ cluster, members, witness, agenda, links, bounds, violati
   const watch = (): void => {
     look();
     checkPace();
-    agenda.later(1_000, watch);
+    tasks.later(1_000, watch);
   };
   const operate = async (): Promise<void> => {
     for (const { index, failed } of cluster.honest) if (failed) await restart(index);
-    agenda.later(OPERATOR_MS, operate);
+    tasks.later(OPERATOR_MS, operate);
   };
   return {
     look,
@@ -232,7 +232,7 @@ const superviseIn = ({ cluster, members, witness, agenda, links, bounds, violati
     },
     begin() {
       watch();
-      agenda.later(OPERATOR_MS, operate);
+      tasks.later(OPERATOR_MS, operate);
     },
     restartAll: async () => {
       for (const { index } of cluster.honest) await restart(index);
@@ -241,21 +241,21 @@ const superviseIn = ({ cluster, members, witness, agenda, links, bounds, violati
 };
 
 /** Everything in the plan is done. Gives the virtual time it took. */
-const runSafety = async ({ cluster, agenda, strikes }: World, plan: Plan): Promise<number> => {
+const runSafety = async ({ cluster, tasks, injector }: World, plan: Plan): Promise<number> => {
   const beganMs = cluster.scheduler.now();
-  agenda.begin('faults', plan.spanMs);
-  for (const action of plan.actions) agenda.later(action.atMs, () => strikes.strike(action));
-  await agenda.run(plan.spanMs);
+  tasks.begin('faults', plan.spanMs);
+  for (const action of plan.actions) tasks.later(action.atMs, () => injector.inject(action));
+  await tasks.run(plan.spanMs);
   return cluster.scheduler.now() - beganMs;
 };
 
 /** The faults end. Gives the time until all newcomers have paid and all agree; undefined after the deadline. */
 const runLiveness = async (
-  { cluster, members, agenda, strikes, isOver }: World,
+  { cluster, members, tasks, injector, isOver }: World,
   restartAll: () => Promise<void>,
 ): Promise<number | undefined> => {
-  agenda.begin('healing');
-  strikes.heal();
+  tasks.begin('healing');
+  injector.heal();
   await restartAll();
   const healedAtMs = cluster.scheduler.now();
   for (;;) {
@@ -266,19 +266,19 @@ const runLiveness = async (
     // Everybody must be back in touch before silence can mean agreement.
     if (elapsedMs >= 1_000 && isUp && isAnswered && agreed(current)) return elapsedMs;
     if (elapsedMs >= LIVENESS_MS || isOver()) return undefined;
-    await agenda.run(TURN_MS);
+    await tasks.run(TURN_MS);
     if (!isUp) await restartAll();
   }
 };
 
 /** Who agrees has little left to say. */
-const runQuiet = async ({ cluster, agenda, links }: World): Promise<Violation[]> => {
-  agenda.begin('quiet', QUIET_MS * 1.5);
+const runQuiet = async ({ cluster, tasks, links }: World): Promise<Violation[]> => {
+  tasks.begin('quiet', QUIET_MS * 1.5);
   const framesOf = (): number[] => cluster.honest.map((place) => place.load().frames);
   // What was under way when they agreed is said first.
-  await agenda.run(QUIET_MS / 2);
+  await tasks.run(QUIET_MS / 2);
   const before = framesOf();
-  await agenda.run(QUIET_MS);
+  await tasks.run(QUIET_MS);
   return framesOf().flatMap((frames, index): Violation[] => {
     const max = (QUIET_FRAMES_PER_LINK_SECOND_MAX * links[index]! * QUIET_MS) / 1_000;
     const sent = frames - before[index]!;
@@ -306,12 +306,12 @@ const verdictOf = (
 const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const { plan } = options;
   const world = createWorld(options);
-  const { cluster, members, witness, agenda, violations, isOver } = world;
+  const { cluster, members, witness, tasks, violations, isOver } = world;
   const supervisor = superviseIn(world);
-  agenda.begin('linking', SETTLE_MS);
+  tasks.begin('linking', SETTLE_MS);
   for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();
-  await agenda.run(SETTLE_MS);
+  await tasks.run(SETTLE_MS);
 
   const faultyMs = await runSafety(world, plan);
   const healedMs = isOver() ? undefined : await runLiveness(world, supervisor.restartAll);

@@ -16,7 +16,7 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import type { Violation } from './checkers.ts';
-import type { Place } from './cluster.ts';
+import type { NodePlace } from './cluster.ts';
 
 /** Milliseconds at which so great a share of all entries had reached every node. */
 export interface Latencies {
@@ -26,10 +26,10 @@ export interface Latencies {
 }
 
 export interface Witness {
-  started(place: Place): void;
-  happened(place: Place, event: NodeEvent): void;
+  started(place: NodePlace): void;
+  happened(place: NodePlace, event: NodeEvent): void;
   /** Looks at every member whose node is up. */
-  look(members: readonly Place[], acknowledged: ReadonlySet<RecordId>): void;
+  look(members: readonly NodePlace[], acknowledged: ReadonlySet<RecordId>): void;
   /** The records that at least one of these places has stored, and no other place. */
   storedOnlyBy(places: ReadonlySet<number>): ReadonlySet<RecordId>;
   readonly violations: readonly Violation[];
@@ -58,13 +58,13 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
   let deliveries = 0;
   let stable = 0;
 
-  const report = (law: Violation['law'], { name }: Place, detail: string): void => {
+  const report = (law: Violation['law'], { name }: NodePlace, detail: string): void => {
     if (told.has(`${law} ${name}`)) return;
     told.add(`${law} ${name}`);
     violations.push({ law, node: name, detail });
   };
 
-  const heldBy = ({ index }: Place): Set<RecordId> => {
+  const heldBy = ({ index }: NodePlace): Set<RecordId> => {
     const known = held.get(index) ?? new Set();
     held.set(index, known);
     return known;
@@ -76,7 +76,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     return life;
   };
 
-  const checkNumber = (place: Place, { topic, author, sequence, id }: SignedRecord): void => {
+  const checkNumber = (place: NodePlace, { topic, author, sequence, id }: SignedRecord): void => {
     if (liars().has(author)) return;
     const key = `${topic} ${author} ${sequence}`;
     const known = numbers.get(key);
@@ -85,7 +85,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     report('single', place, `${author} signed number ${sequence} twice: ${known} and ${id}`);
   };
 
-  const checkVerdict = (place: Place, id: RecordId, status: string): void => {
+  const checkVerdict = (place: NodePlace, id: RecordId, status: string): void => {
     const known = verdicts.get(id);
     verdicts.set(id, known ?? { status, by: place.name });
     if (known === undefined || known.status === status) return;

@@ -3,7 +3,7 @@ import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import { createBook } from '#reference/host/telemetry/metric-store.ts';
+import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
@@ -32,9 +32,9 @@ afterAll(async () => {
   cleanUp();
 });
 
-/** A node with a book, and a way to make it tell an event. */
+/** A node with a metric store, and a way to make it emit an event. */
 const serve = async () => {
-  const telemetry = createBook({ now: () => performance.now() });
+  const telemetry = createMetricStore({ now: () => performance.now() });
   const listeners: ((event: NodeEvent) => void)[] = [];
   const tell = (event: NodeEvent): void => listeners.forEach((heard) => heard(event));
   const node = Object.assign(Object.create(offline) as Node, {

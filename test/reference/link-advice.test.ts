@@ -7,7 +7,10 @@ import type { Foreigner } from '#contracts/surroundings.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { whyHopeless } from '#reference/operations/network/hopeless-address.ts';
 import { dialLines, joiningLines } from '#reference/operations/network/link-advice.ts';
-import { adviseLonely, LONELY_MS } from '#reference/operations/network/no-peers-warning.ts';
+import {
+  warnIfNoPeers,
+  NO_PEERS_WARNING_MS,
+} from '#reference/operations/network/no-peers-warning.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 
 const home = homeAt('/home/ann/ann');
@@ -125,7 +128,7 @@ describe('a node that finds nobody', () => {
     const scheduler = createScheduler(0);
     const printed: string[] = [];
     const listeners = new Set<(event: NodeEvent) => void>();
-    const cancel = adviseLonely({
+    const cancel = warnIfNoPeers({
       node: {
         peers: () => [],
         foreigners: () => foreigners,
@@ -149,9 +152,9 @@ describe('a node that finds nobody', () => {
 
   it('says so once, and what to type', () => {
     const { scheduler, printed, listeners } = run(undefined, []);
-    scheduler.runUntil(LONELY_MS - 1);
+    scheduler.runUntil(NO_PEERS_WARNING_MS - 1);
     expect(printed).toEqual([]);
-    scheduler.runUntil(10 * LONELY_MS);
+    scheduler.runUntil(10 * NO_PEERS_WARNING_MS);
     expect(printed.filter((line) => line.includes('no other node'))).toHaveLength(1);
     expect(printed.at(-1)).toBe('    npm run node peers data /home/ann/ann');
     expect(printed.filter(isWide)).toEqual([]);
@@ -164,7 +167,7 @@ describe('a node that finds nobody', () => {
     const ended = run(undefined, []);
     ended.cancel();
     for (const { scheduler, printed } of [...all, ended]) {
-      scheduler.runUntil(10 * LONELY_MS);
+      scheduler.runUntil(10 * NO_PEERS_WARNING_MS);
       expect(printed).toEqual([]);
     }
   });

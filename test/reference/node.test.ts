@@ -3,7 +3,7 @@ import type { Write } from '#contracts/host.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { NodeEvent } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { CURRENCY, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { CURRENCY, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import {
   allAgree,
@@ -161,7 +161,7 @@ describe('a crash', () => {
   /** A short life of three nodes, in which Alice loses power at this operation of her disk. */
   const live = async (operation: number | undefined) => {
     const cluster = await startCluster('crash', 3);
-    const [alice] = cluster.places as [Place];
+    const [alice] = cluster.places as [NodePlace];
     const numbering = createNumbering();
     for (const { node } of cluster.places) numbering.watch(node);
     let crashed = false;
@@ -230,7 +230,7 @@ describe('a failing disk', () => {
     await run(cluster, 2_000);
     cluster.pay(ALICE, BOB, 100n);
     await run(cluster, 1_000);
-    const [alice] = cluster.places as [Place];
+    const [alice] = cluster.places as [NodePlace];
     const events: NodeEvent[] = [];
     nodeOf(alice).watch((event) => events.push(event));
     alice.disk.failNext(new Error('no space left'));

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
-import { TOPIC, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';
@@ -67,7 +67,7 @@ it.each(VERSIONS)('today’s nodes send nothing that %s cannot read', async (ver
     conditions: { dropRate: 0.1 },
     hostOf: (index, host) => (index % 2 === 1 ? tapped(host, listen) : host),
   });
-  const [anna, ben, cara] = cluster.places as [Place, Place, Place, Place];
+  const [anna, ben, cara] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace];
   await run(cluster, 3_000);
   for (const place of cluster.places) nodeOf(place).open(policyOf('garden:plans'));
   await trade(cluster, 10);

@@ -1,7 +1,7 @@
 /** Old and new nodes in one simulated network: a released program runs at half of the places. */
 import { describe, expect, it } from 'vitest';
 import type { Frames } from '#contracts/frames.ts';
-import type { Place } from '#reference/sim/cluster.ts';
+import type { NodePlace } from '#reference/sim/cluster.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
@@ -27,7 +27,7 @@ describe.each(VERSIONS)('nodes of %s and new nodes', (version) => {
       isOld,
       version,
     });
-    const settle = async ({ index }: Place): Promise<void> => {
+    const settle = async ({ index }: NodePlace): Promise<void> => {
       await trade(cluster, 6);
       const { council } = nodeOf(cluster.places[index]);
       const { accepted } = council.view();
@@ -36,7 +36,7 @@ describe.each(VERSIONS)('nodes of %s and new nodes', (version) => {
       expect(await runUntil(cluster, () => council.view().accepted > accepted)).toBeDefined();
     };
     await run(cluster, 2_000);
-    const [newOne, oldOne] = cluster.places as [Place, Place];
+    const [newOne, oldOne] = cluster.places as [NodePlace, NodePlace];
     await settle(newOne);
     await settle(oldOne);
     expect(await brokenLaws()).toEqual([]);

@@ -1,6 +1,6 @@
 /** A currency that the stewards added after the founding works like a founding one, beside nodes that do not know it. */
 import { describe, expect, test, vi } from 'vitest';
-import type { Place } from '#reference/sim/cluster.ts';
+import type { NodePlace } from '#reference/sim/cluster.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import {
   answerOf,
@@ -15,18 +15,24 @@ import { startMixed } from '#test/support/mixed.ts';
 
 vi.setConfig({ testTimeout: 90_000 });
 
-const fingerprintOf = (place: Place): string | undefined =>
+const fingerprintOf = (place: NodePlace): string | undefined =>
   nodeOf(place)
     .topics()
     .find(({ topic }) => topic === EUR)?.fingerprint;
 
-const followed = (place: Place): readonly string[] =>
+const followed = (place: NodePlace): readonly string[] =>
   nodeOf(place).network.genesis.currencies.map(({ name }) => name);
 
 describe('an added currency', () => {
   test('has equal balances where it is followed, and changes nothing for released nodes and for those who left it', async () => {
     const { cluster, brokenLaws } = await startMixed('six and euros', 6);
-    const [anna, , cleo, , without] = cluster.places as [Place, Place, Place, Place, Place];
+    const [anna, , cleo, , without] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 2_000);
     await addEur(cluster);
     const isAlike = () => fingerprintOf(anna) === fingerprintOf(cleo);
@@ -62,7 +68,7 @@ describe('an added currency', () => {
 
   test('is left and followed again, with its entries, on the running node and after a restart', async () => {
     const cluster = await startCluster('to and fro', 3);
-    const [anna, ben] = cluster.places as [Place, Place, Place];
+    const [anna, ben] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await run(cluster, 1_000);
     await addEur(cluster);
     expect(await payEur(cluster, anna, ben, 500n)).toMatchObject({ ok: true });
@@ -96,7 +102,7 @@ describe('an added currency', () => {
 
   test('keeps its own numbers through a lost disk and a copied home', async () => {
     const cluster = await startCluster('lost euros', 3);
-    const [anna, ben] = cluster.places as [Place, Place, Place];
+    const [anna, ben] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await run(cluster, 1_000);
     await addEur(cluster);
     const [disk, notes] = [ben.disk.copy(), ben.notes.copy()];
@@ -130,7 +136,13 @@ describe('stewards decide about entries of an added currency', () => {
   /** Six nodes, half of them released ones, with a payment of 5.00 in eur from the third to the fifth. */
   const village = async (seed: string) => {
     const { cluster, brokenLaws } = await startMixed(seed, 6);
-    const [anna, , cleo, , eli] = cluster.places as [Place, Place, Place, Place, Place];
+    const [anna, , cleo, , eli] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 2_000);
     await addEur(cluster);
     const paid = await answerOf(cluster, nodeOf(cleo).pay({ currency: 'eur', to: eli.did, amount: 500n })); // prettier-ignore

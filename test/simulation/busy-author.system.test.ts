@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS } from '#contracts/trust.ts';
-import { createBook } from '#reference/host/telemetry/metric-store.ts';
+import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { allAgree, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 
@@ -16,7 +16,7 @@ const counted = (cluster: Cluster, event: NodeCount): number =>
 
 /** Entries of the first node, one each millisecond; the cluster and what it took. */
 const hurry = async (seed: string, nodes: number) => {
-  const telemetry = createBook({ now: () => 0 });
+  const telemetry = createMetricStore({ now: () => 0 });
   const cluster = await startCluster(seed, nodes, { telemetry });
   const sent = (): number =>
     telemetry.readings().reduce((sum, reading) => {

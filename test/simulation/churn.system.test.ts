@@ -8,12 +8,12 @@ import { canaries } from '#reference/sim/canary/canary.ts';
 import { foundCooperative } from '#reference/sim/founding.ts';
 import { withChurn } from '#reference/sim/nemesis/churn.ts';
 import { drawMixture, planOf } from '#reference/sim/nemesis/draw.ts';
-import type { Deed, Plan } from '#reference/sim/nemesis/plan.ts';
+import type { FaultAction, Plan } from '#reference/sim/nemesis/plan.ts';
 import { simulate, type Progress, type SimulationOptions } from '#reference/sim/simulation.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-type Step = readonly [atMs: number, deed: Deed];
+type Step = readonly [atMs: number, deed: FaultAction];
 
 /** A plan for three founders and, if one joins, the newcomer at place 3. */
 const planWithSteps = (...steps: readonly Step[]): Plan => {
@@ -28,10 +28,19 @@ const run = (plan: Plan, more: Partial<SimulationOptions> = {}) =>
 
 const planted = (name: string) => () => canaries[name]!.plant!(referenceLayers);
 
-const pay = (from: number): Deed => ({ do: 'pay', from, to: from === 0 ? 1 : 0, amount: 100 });
-const LEAVE: Deed = { do: 'leave', node: 2, forMs: undefined };
-const JOIN: Deed = { do: 'join', node: 3, to: 1, amount: 500 };
-const muted = (forMs: number): Deed => ({ do: 'part', forMs, cuts: [{ from: [2], to: [0, 1] }] });
+const pay = (from: number): FaultAction => ({
+  do: 'pay',
+  from,
+  to: from === 0 ? 1 : 0,
+  amount: 100,
+});
+const LEAVE: FaultAction = { do: 'leave', node: 2, forMs: undefined };
+const JOIN: FaultAction = { do: 'join', node: 3, to: 1, amount: 500 };
+const muted = (forMs: number): FaultAction => ({
+  do: 'part',
+  forMs,
+  cuts: [{ from: [2], to: [0, 1] }],
+});
 
 /** What the command prints. */
 const printed = async (words: string): Promise<string> => {
@@ -102,7 +111,13 @@ describe('a newcomer', () => {
   });
 
   it('gets credit although the steward crashes between proposal and vote', async () => {
-    const crash: Deed = { do: 'crash', node: 0, point: 'durable', survivors: 0, downMs: 1_000 };
+    const crash: FaultAction = {
+      do: 'crash',
+      node: 0,
+      point: 'durable',
+      survivors: 0,
+      downMs: 1_000,
+    };
     const report = await run(planWithSteps([400, crash], [500, JOIN]));
     expect(report).toMatchObject({ verdict: 'held', records: 3, members: { paid: 1 } });
   });
@@ -124,7 +139,7 @@ describe('a member who leaves', () => {
       return gossips.at(-1)!;
     };
     // The first payment is lost on the way. The second arrives, but no request for the first reaches its author.
-    const deaf: Deed = { do: 'part', forMs: 1_000, cuts: [{ from: [0, 1], to: [2] }] };
+    const deaf: FaultAction = { do: 'part', forMs: 1_000, cuts: [{ from: [0, 1], to: [2] }] };
     const plan = planWithSteps([0, muted(500)], [100, pay(2)], [400, deaf], [600, pay(2)], [700, LEAVE], [800, pay(0)]); // prettier-ignore
     const report = await run(plan, { layersOf: () => ({ ...referenceLayers, gossip }) });
     expect(gossips.filter((each) => each.waiting().records === 1)).toHaveLength(2);
@@ -132,7 +147,7 @@ describe('a member who leaves', () => {
   });
 
   it('for a while brings such a record back', async () => {
-    const away: Deed = { do: 'leave', node: 2, forMs: 3_000 };
+    const away: FaultAction = { do: 'leave', node: 2, forMs: 3_000 };
     const report = await run(
       planWithSteps([0, muted(2_000)], [100, pay(2)], [500, JOIN], [1_000, away]),
     );
@@ -141,7 +156,7 @@ describe('a member who leaves', () => {
   });
 
   it('is not started again after an earlier crash', async () => {
-    const crash: Deed = { do: 'crash', node: 2, point: 'now', survivors: 0, downMs: 1_000 };
+    const crash: FaultAction = { do: 'crash', node: 2, point: 'now', survivors: 0, downMs: 1_000 };
     const starts: number[] = [];
     const report = await run(planWithSteps([0, pay(0)], [100, crash], [500, LEAVE]), {
       hostOf: (index, host) => (starts.push(index), host),

@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { Host } from '#contracts/host.ts';
 import type { ClockView } from '#contracts/surroundings.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { TOPIC, type Cluster, type ClusterOptions, type Place } from '#reference/sim/cluster.ts';
+import {
+  TOPIC,
+  type Cluster,
+  type ClusterOptions,
+  type NodePlace,
+} from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run, startCluster } from '#test/support/clusters.ts';
 
 const MINUTE_MS = 60_000;
@@ -23,7 +28,7 @@ const withClock = async (nodes: number, offsetMs: number, options?: Partial<Clus
 };
 
 /** Pays, and gives how far the date of the entry is ahead of the right time, in minutes. */
-const pay = async (cluster: Cluster, from: Place, to: Place): Promise<number> => {
+const pay = async (cluster: Cluster, from: NodePlace, to: NodePlace): Promise<number> => {
   const node = nodeOf(from);
   const paid = await answerOf(cluster, node.pay({ currency: 'hours', to: to.did, amount: 1n }));
   if (!paid.ok) throw new Error(paid.reason);
@@ -35,7 +40,7 @@ const pay = async (cluster: Cluster, from: Place, to: Place): Promise<number> =>
 describe('a clock that is a year ahead', () => {
   it('is told to its owner, and dates no payment', async () => {
     const { cluster, told } = await withClock(4, YEAR_MS);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     const last = told.map((views) => views.at(-1)?.aheadMs);
     expect(Math.round(last[0]! / MINUTE_MS)).toBe(YEAR_MS / MINUTE_MS);
     expect(last.slice(1)).toEqual([undefined, undefined, undefined]);
@@ -50,7 +55,7 @@ describe('a clock that is a year ahead', () => {
 
   it('dates no payment either if there is one peer: a date that is too early harms nothing', async () => {
     const { cluster, told } = await withClock(2, YEAR_MS);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     expect(told.map((views) => views.at(-1)?.peers)).toEqual([[ben.did], [ann.did]]);
     expect(await pay(cluster, ann, ben)).toBe(0);
     expect(await pay(cluster, ben, ann)).toBe(0);
@@ -58,7 +63,7 @@ describe('a clock that is a year ahead', () => {
 
   it('has dated an entry before anybody was there: the next ones are read in their order, and marked', async () => {
     const cluster = await startCluster('a date in a chain', 3);
-    const [ann, ben, cem] = cluster.places as [Place, Place, Place];
+    const [ann, ben, cem] = cluster.places as [NodePlace, NodePlace, NodePlace];
     cluster.setClock(0, YEAR_MS);
     expect(await pay(cluster, ann, ben)).toBe(YEAR_MS / MINUTE_MS);
     cluster.setClock(0, 0);
@@ -85,7 +90,7 @@ describe('a clock that is a year ahead', () => {
 describe('a clock that is a year behind', () => {
   it('dates no payment if two peers have another time', async () => {
     const { cluster } = await withClock(3, -YEAR_MS);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     expect(await pay(cluster, ann, ben)).toBe(0);
   });
 
@@ -93,7 +98,7 @@ describe('a clock that is a year behind', () => {
     const hostOf = (_: number, host: Host): Host =>
       Object.assign(Object.create(host) as Host, { nowMsMin: host.now() });
     const { cluster, told } = await withClock(2, -YEAR_MS, { hostOf });
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     expect(told.map((views) => views.at(-1)?.isSure)).toEqual([true, undefined]);
     expect(await pay(cluster, ann, ben)).toBe(0);
     expect(await pay(cluster, ben, ann)).toBe(0);
@@ -101,7 +106,7 @@ describe('a clock that is a year behind', () => {
 
   it('does not date a payment of its only peer before the entries that it cites', async () => {
     const cluster = await startCluster('a peer that is behind', 2);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     expect(await pay(cluster, ann, ben)).toBe(0);
     cluster.setClock(0, -YEAR_MS);
     await run(cluster, 12_000);
@@ -111,7 +116,7 @@ describe('a clock that is a year behind', () => {
 
 it('an entry with a date in the future dates none of the only peer', async () => {
   const cluster = await startCluster('a peer that is ahead', 2);
-  const [ann, ben] = cluster.places as [Place, Place];
+  const [ann, ben] = cluster.places as [NodePlace, NodePlace];
   cluster.setClock(0, YEAR_MS);
   expect(await pay(cluster, ann, ben)).toBe(YEAR_MS / MINUTE_MS);
   await run(cluster, 12_000);
@@ -120,8 +125,8 @@ it('an entry with a date in the future dates none of the only peer', async () =>
 
 it('the answer to a payment says why its date is not the time of this computer', async () => {
   const cluster = await startCluster('causes of dates', 3);
-  const [ann, ben, cem] = cluster.places as [Place, Place, Place];
-  const pay = async (from: Place, to: Place) => {
+  const [ann, ben, cem] = cluster.places as [NodePlace, NodePlace, NodePlace];
+  const pay = async (from: NodePlace, to: NodePlace) => {
     const answer = runMethod(nodeOf(from), 'ledger.pay', { to: to.did, amount: '1' });
     const paid = (await answerOf(cluster, answer)) as { value: { dated: string | null } };
     return paid.value.dated;

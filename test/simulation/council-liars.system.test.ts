@@ -14,7 +14,7 @@ import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { RecordBodies, RecordKind, SignedRecord } from '#contracts/records.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import type { Cluster, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
 
@@ -24,7 +24,7 @@ const STEWARDS = 4;
 const content = referenceLayers.content();
 
 /** Signs what no node of a steward would: any proposal and any vote, after any of its records. */
-const forger = (cluster: Cluster, { signer }: Place) => {
+const forger = (cluster: Cluster, { signer }: NodePlace) => {
   const records = referenceLayers.records({ content, network: cluster.cooperative.id });
   const sign = <Kind extends RecordKind>(
     kind: Kind,
@@ -55,20 +55,20 @@ const announce = (...records: readonly SignedRecord[]): GossipMessage => ({
   ids: [],
 });
 
-const checkpointAt = (place: Place): Checkpoint => {
+const checkpointAt = (place: NodePlace): Checkpoint => {
   const checkpoint = nodeOf(place).council.checkpoint([]);
   if (!checkpoint.ok) throw new Error(checkpoint.reason);
   return checkpoint.value;
 };
 
-const proposeAt = (place: Place): void => {
+const proposeAt = (place: NodePlace): void => {
   const { node } = place;
   const checkpoint = node?.council.checkpoint([]);
   if (checkpoint?.ok) void node!.council.propose(checkpoint.value).catch(() => undefined);
 };
 
 /** The chain of every correct node is the beginning of the longest. */
-const oneChain = (places: readonly Place[]): boolean => {
+const oneChain = (places: readonly NodePlace[]): boolean => {
   const chains = places
     .filter(({ node }) => node !== undefined)
     .map((place) =>
@@ -82,7 +82,7 @@ const oneChain = (places: readonly Place[]): boolean => {
 };
 
 /** Per steward that runs: whether each number has one vote, in what any node holds. */
-const voteTwice = (cluster: Cluster, correct: readonly Place[]): readonly string[] => {
+const voteTwice = (cluster: Cluster, correct: readonly NodePlace[]): readonly string[] => {
   const words = new Map<string, Set<RecordId>>();
   for (const place of cluster.places) {
     if (!place.node) continue;
@@ -98,7 +98,10 @@ const voteTwice = (cluster: Cluster, correct: readonly Place[]): readonly string
   return [...words].filter(([, said]) => said.size > 1).map(([key]) => key);
 };
 
-const began = async (seed: string, liarAt = 1): Promise<readonly [Cluster, Place, Place[]]> => {
+const began = async (
+  seed: string,
+  liarAt = 1,
+): Promise<readonly [Cluster, NodePlace, NodePlace[]]> => {
   const cluster = await startCluster(seed, STEWARDS + 1, { stewards: STEWARDS });
   await run(cluster, 1_000);
   for (let index = 0; index < 5; index++) cluster.pay(index, (index + 1) % 5, 10n);
@@ -109,7 +112,7 @@ const began = async (seed: string, liarAt = 1): Promise<readonly [Cluster, Place
   return [cluster, liar, cluster.places.filter((place) => place !== liar)];
 };
 
-const acceptedBy = (places: readonly Place[], number: number) => (): boolean =>
+const acceptedBy = (places: readonly NodePlace[], number: number) => (): boolean =>
   places.every((place) => nodeOf(place).council.view().accepted >= number);
 
 describe('a steward whose turn it is', () => {

@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Certificate, CertificateFile, Decision } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import type { Cluster, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
   answerOf,
@@ -38,11 +38,11 @@ const proposeAt = async (cluster: Cluster, index: number, decided: readonly Reco
   return answer!;
 };
 
-const acceptedAt = (place: Place): number => nodeOf(place).council.view().accepted;
+const acceptedAt = (place: NodePlace): number => nodeOf(place).council.view().accepted;
 const settled = (cluster: Cluster, number: number) => (): boolean =>
   cluster.honest.every((place) => acceptedAt(place) === number);
 
-const rows = (place: Place, of: Place) =>
+const rows = (place: NodePlace, of: NodePlace) =>
   nodeOf(place)
     .history(TOPIC, of.did)
     .map(({ settled, change }) => `${change} ${settled ? 'settled' : 'provisional'}`);
@@ -139,7 +139,7 @@ describe('a checkpoint', () => {
     const [payee, steward] = [nodeOf(stewards[0]), nodeOf(stewards[1])];
     const filed = await answerOf(cluster, payee.dispute(TOPIC, last!.record.id, 'too much'));
     expect(filed.ok).toBe(true);
-    const disputeAt = (place: Place) => nodeOf(place).disputes(TOPIC)[0]?.dispute;
+    const disputeAt = (place: NodePlace) => nodeOf(place).disputes(TOPIC)[0]?.dispute;
     await runUntil(cluster, () => cluster.places.every(disputeAt));
     for (const place of cluster.places) {
       expect(disputeAt(place)).toMatchObject({ filer: payee.did, state: 'open' });
@@ -224,8 +224,8 @@ describe('a steward whose home was restored from a backup', () => {
     place.notes.restore(undefined); // An earlier version noted nothing.
     return { cluster, place, other };
   };
-  const isLinked = (place: Place): boolean => nodeOf(place).peers().length > 0;
-  const knows = (place: Place, id: RecordId): boolean =>
+  const isLinked = (place: NodePlace): boolean => nodeOf(place).peers().length > 0;
+  const knows = (place: NodePlace, id: RecordId): boolean =>
     nodeOf(place)
       .council.view()
       .open.some(({ record }) => record.id === id);

@@ -3,7 +3,7 @@ import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   balancesOf,
   exportOf,
@@ -25,13 +25,13 @@ const announce = (...records: readonly SignedRecord[]): GossipMessage => ({
   ids: [],
 });
 
-const honestOf = (cluster: Cluster): readonly Place[] => cluster.places.slice(0, LIAR);
+const honestOf = (cluster: Cluster): readonly NodePlace[] => cluster.places.slice(0, LIAR);
 
 const agree = (cluster: Cluster): boolean =>
   new Set(honestOf(cluster).map((place) => JSON.stringify(nodeOf(place).topics()))).size === 1;
 
 /** Everything of one author that an operator can see: verdicts and standing, in order. */
-const standingOf = (place: Place, author: Place): string[] =>
+const standingOf = (place: NodePlace, author: NodePlace): string[] =>
   nodeOf(place)
     .history(TOPIC, author.did)
     .filter(({ record }) => record.author === author.did)
@@ -56,7 +56,7 @@ const part = (cluster: Cluster) => {
   return cluster.network.partition(addresses.slice(0, 2), addresses.slice(2));
 };
 
-const expectOneTruth = (cluster: Cluster, liar: Place): void => {
+const expectOneTruth = (cluster: Cluster, liar: NodePlace): void => {
   const honest = honestOf(cluster);
   expect(new Set(honest.map(exportOf)).size).toBe(1);
   expect(new Set(honest.map((place) => standingOf(place, liar).join())).size).toBe(1);
@@ -72,7 +72,7 @@ describe('an author who signs two children of one record and tells each to anoth
   for (const seed of ['a', 'b', 'c', 'd']) {
     it(`ends frozen, with the same proof, standing and balances on all (seed ${seed})`, async () => {
       const { cluster, liar, liarPlace, first } = await begin(`double spend ${seed}`);
-      const [ann, , cem] = cluster.places as [Place, Place, Place];
+      const [ann, , cem] = cluster.places as [NodePlace, NodePlace, NodePlace];
       const heal = part(cluster);
       const left = liar.sign({ after: first, to: ann, amount: 5_000 });
       const right = liar.sign({ after: first, to: cem, amount: 5_000 });
@@ -117,7 +117,7 @@ describe('an author who signs two children of one record and tells each to anoth
 describe('a node whose own key signed two records after one, as a copy of its folder would', () => {
   it('signs no payment that nobody would count, and says why', async () => {
     const { cluster, liar, first } = await begin('own fork');
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     const pair = [ann, ben].map((to) => liar.sign({ after: first, to, amount: 100 }));
     liar.tell(ann, [announce(...pair)]);
     await run(cluster, 2_000);

@@ -4,7 +4,7 @@ import { TRUST_TOPIC, type Json } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS, type TrustClass } from '#contracts/trust.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { claimsOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { inventedId, nonceOf } from '#test/support/village.ts';
@@ -14,7 +14,7 @@ const FLOODER = 2;
 const EACH_TIME = 100;
 const SECONDS = 2;
 
-const counted = (place: Place, event: NodeCount): number => nodeOf(place).counters().get(event) ?? 0; // prettier-ignore
+const counted = (place: NodePlace, event: NodeCount): number => nodeOf(place).counters().get(event) ?? 0; // prettier-ignore
 
 /** Two honest nodes, and a third whose key is in other hands, which the first trusts so far. */
 const begin = async (seed: string, score: number) => {
@@ -22,7 +22,7 @@ const begin = async (seed: string, score: number) => {
   await run(cluster, 1_000);
   cluster.pay(FLOODER, 0, 100n);
   await run(cluster, 1_000);
-  const [ann, ben, flooder] = cluster.places as readonly [Place, Place, Place];
+  const [ann, ben, flooder] = cluster.places as readonly [NodePlace, NodePlace, NodePlace];
   // Ben as well: what he says of it would make it Known to Ann.
   const attested = [ann, ben].map((place) => nodeOf(place).attest(flooder.did, score, 1));
   await run(cluster, 3_000);
@@ -52,7 +52,7 @@ const flood = async (
 };
 
 /** Payments from Ben to Ann; how long each was under way. */
-const delays = async (cluster: Cluster, ann: Place, payments: number): Promise<number[]> => {
+const delays = async (cluster: Cluster, ann: NodePlace, payments: number): Promise<number[]> => {
   const taken: number[] = [];
   for (let payment = 0; payment < payments; payment++) {
     const before = nodeOf(ann).knowledge(TOPIC).count;

@@ -1,7 +1,7 @@
 /** The children of a fork: nodes that heard different ones end with the same. */
 import { describe, expect, it } from 'vitest';
 import type { SignedRecord } from '#contracts/records.ts';
-import { TOPIC, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   nodeOf,
   problemsOf,
@@ -28,7 +28,7 @@ describe('the children of a fork', () => {
       const children = Array.from({ length: 8 }, (_, index) =>
         liar.sign({ after: first, to: honest[index % 4]!, amount: 10, memo: `${index}` }),
       ).sort((left, right) => (left.id < right.id ? -1 : 1));
-      const tell = (place: Place, record: SignedRecord): void =>
+      const tell = (place: NodePlace, record: SignedRecord): void =>
         liar.tell(place, [{ type: 'announce', topic: TOPIC, records: [asJson(record)], ids: [] }]);
 
       const heal = cluster.network.partition(addresses.slice(0, 2), addresses.slice(2));

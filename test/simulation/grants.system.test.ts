@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { CURRENCY, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { CURRENCY, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
   exportOf,
@@ -23,20 +23,20 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const STEWARDS = 4;
 
-const leaseFor = ({ did: account }: Place, baseline: number): Decision => ({
+const leaseFor = ({ did: account }: NodePlace, baseline: number): Decision => ({
   kind: 'grant',
   grants: [{ account, currency: CURRENCY, baseline, cap: baseline * 10, untilSequence: 1_000 }],
 });
 
 /** The first of these proposes, and all of them vote; gives the id of the certificate. */
-const decide = async (cluster: Cluster, stewards: readonly Place[], decision: Decision) => {
+const decide = async (cluster: Cluster, stewards: readonly NodePlace[], decision: Decision) => {
   let id: RecordId | undefined;
   void nodeOf(stewards[0])
     .council.propose(decision)
     .then((outcome) => {
       if (outcome.ok) id = outcome.value;
     });
-  const isOpen = (place: Place): boolean =>
+  const isOpen = (place: NodePlace): boolean =>
     nodeOf(place)
       .council.view()
       .open.some(({ record }) => record.id === id);
@@ -47,9 +47,14 @@ const decide = async (cluster: Cluster, stewards: readonly Place[], decision: De
   return id!;
 };
 
-const certifiedAt = (place: Place): number => nodeOf(place).council.view().certified;
+const certifiedAt = (place: NodePlace): number => nodeOf(place).council.view().certified;
 
-const payBy = async (cluster: Cluster, from: Place, to: Place, amount: bigint): Promise<string> => {
+const payBy = async (
+  cluster: Cluster,
+  from: NodePlace,
+  to: NodePlace,
+  amount: bigint,
+): Promise<string> => {
   let status: string | undefined;
   void nodeOf(from)
     .pay({ currency: CURRENCY, to: to.did, amount })
@@ -58,13 +63,13 @@ const payBy = async (cluster: Cluster, from: Place, to: Place, amount: bigint): 
   return status!;
 };
 
-const waitingAt = (place: Place): number =>
+const waitingAt = (place: NodePlace): number =>
   nodeOf(place)
     .topics()
     .find(({ topic }) => topic === TOPIC)!.waiting;
 
 /** Everything that all nodes must have alike, byte by byte. */
-const likenessOf = (place: Place): string =>
+const likenessOf = (place: NodePlace): string =>
   [exportOf(place), ...place.exported(COUNCIL_TOPIC), ...[...place.balances(TOPIC)].flat()].join(
     '\n',
   );
@@ -77,7 +82,7 @@ const expectAlike = (cluster: Cluster): void => {
 describe('a grant', () => {
   test('admits a newcomer on one side of a partition, and on the other when it heals', async () => {
     const cluster = await startCluster('admit', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , dan, emma, dana] = cluster.places as [Place, Place, Place, Place, Place, Place]; // prettier-ignore
+    const [anna, , , dan, emma, dana] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace]; // prettier-ignore
     await run(cluster, 1_000);
     expect(await payBy(cluster, dana, anna, 1n)).toBe('over_limit');
     const heal = cluster.network.partition(
@@ -123,7 +128,14 @@ describe('a grant', () => {
 
   test('that comes after the payment which names it: the payment waits, and counts then; a restart changes nothing', async () => {
     const cluster = await startCluster('late grant', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , , late, dana] = cluster.places as [Place, Place, Place, Place, Place, Place];
+    const [anna, , , , late, dana] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     const others = cluster.places.filter((each) => each !== late).map(({ address }) => address);
     cluster.network.partition(others, [late.address]);
@@ -163,7 +175,14 @@ describe('a grant', () => {
 
   test('forgotten with a backup lets nobody sign a number twice', async () => {
     const cluster = await startCluster('forgotten', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , , emma, dana] = cluster.places as [Place, Place, Place, Place, Place, Place];
+    const [anna, , , , emma, dana] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     await payBy(cluster, anna, dana, 100n);
     await run(cluster, 2_000);
@@ -198,7 +217,14 @@ describe('a grant', () => {
 
   test('that is not renewed ends; nobody else waits for a renewal', async () => {
     const cluster = await startCluster('renew', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , , emma, dana] = cluster.places as [Place, Place, Place, Place, Place, Place];
+    const [anna, , , , emma, dana] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     const grant = (baseline: number, untilSequence: number): Decision => ({
       kind: 'grant',

@@ -11,7 +11,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import { commandLines } from '#reference/operations/command-lines.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { CURRENCY, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { CURRENCY, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { createDisk } from '#reference/sim/disk.ts';
 import { createSimulatedHost } from '#reference/sim/host.ts';
 import { createNotes } from '#reference/sim/notes.ts';
@@ -27,10 +27,10 @@ import {
   startCluster,
 } from '#test/support/clusters.ts';
 
-type Places = [Place, Place, Place];
+type Places = [NodePlace, NodePlace, NodePlace];
 
 /** What became of a payment: `paid`, or the status of the refusal. */
-const pay = async (cluster: Cluster, from: Node, to: Place, amount = 10n): Promise<string> => {
+const pay = async (cluster: Cluster, from: Node, to: NodePlace, amount = 10n): Promise<string> => {
   let became: string | undefined;
   void from
     .pay({ currency: CURRENCY, to: to.did, amount })
@@ -62,14 +62,14 @@ const lived = async (seed: string) => {
 };
 
 /** Changes what lies on the disk of a place that is down. */
-const change = async (cluster: Cluster, { disk }: Place, writes: readonly Write[]) => {
+const change = async (cluster: Cluster, { disk }: NodePlace, writes: readonly Write[]) => {
   disk.open().commit(writes, () => undefined);
   await run(cluster, 100);
   disk.crash();
 };
 
 /** The commits that took the records of these arrivals, as a damaged log loses them. */
-const commitsOf = ({ disk }: Place, isLost: (arrival: number) => boolean): Write[] =>
+const commitsOf = ({ disk }: NodePlace, isLost: (arrival: number) => boolean): Write[] =>
   [...disk.copy()]
     .filter(([key]) => key.startsWith('arrival/') && isLost(Number(key.slice(8))))
     .flatMap(([key, id]) => [
@@ -264,7 +264,7 @@ describe('a home that was put back from a backup', () => {
 
 describe('two homes with one key', () => {
   /** A copy of a running home, on another machine. */
-  const copyOf = async (cluster: Cluster, place: Place, address: string): Promise<Node> => {
+  const copyOf = async (cluster: Cluster, place: NodePlace, address: string): Promise<Node> => {
     const { scheduler, random, network, cooperative } = cluster;
     const disk = createDisk({ scheduler, random: random.fork('copy') });
     disk.restore(place.disk.copy());

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { noticeOf } from '#reference/layers/council/notices.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { TOPIC, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type NodePlace } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { addEur, decide, EUR, payEur, ruleInEur } from '#test/support/currencies.ts';
 
@@ -11,7 +11,7 @@ vi.setConfig({ testTimeout: 90_000 });
 
 test('a ruling in an added currency is in its journal, and in no other', async () => {
   const cluster = await startCluster('journal in eur', 4, { stewards: 1 });
-  const [anna, ben, cleo, dan] = cluster.places as [Place, Place, Place, Place];
+  const [anna, ben, cleo, dan] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace];
   await run(cluster, 1_000);
   await addEur(cluster);
   await answerOf(cluster, nodeOf(dan).follow('eur', false));

@@ -9,7 +9,7 @@ import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import { createCluster, TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { createCluster, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { allAgree, answerOf, nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts'; // prettier-ignore
 import { startMixed } from '#test/support/mixed.ts';
 
@@ -18,7 +18,7 @@ vi.setConfig({ testTimeout: 90_000 });
 const STEWARDS = 4;
 const credit = { currency: 'hours', baseline: 5_000, cap: 6_000 };
 
-const nameOf = (at: Place, whose: Place): string | undefined =>
+const nameOf = (at: NodePlace, whose: NodePlace): string | undefined =>
   Object.entries(nodeOf(at).network.genesis.names).find(([, did]) => did === whose.did)?.[0];
 
 /** The first steward proposes, and two others vote: three of four decide. */
@@ -33,13 +33,20 @@ const decide = async (cluster: Cluster, statement: Statement): Promise<void> => 
   }
 };
 
-const payBy = (cluster: Cluster, from: Place, to: Place, amount: bigint) =>
+const payBy = (cluster: Cluster, from: NodePlace, to: NodePlace, amount: bigint) =>
   answerOf(cluster, nodeOf(from).pay({ currency: 'hours', to: to.did, amount }));
 
 describe('a member who joins later', () => {
   test('has a name and credit after one vote of each steward', async () => {
     const cluster = await startCluster('eve joins', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , , , eve] = cluster.places as [Place, Place, Place, Place, Place, Place];
+    const [anna, , , , , eve] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     await decide(cluster, { names: [{ account: eve.did, name: 'Eve' }], credit });
     const isIn = () => cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n); // prettier-ignore
@@ -64,7 +71,7 @@ describe('a member who joins later', () => {
 
   test('is promised no credit after a grant, though the limit is 0, because none would come', async () => {
     const cluster = await startCluster('a grant of 0', 3, { stewards: 1, newcomers: 1 });
-    const [anna, , eve] = cluster.places as [Place, Place, Place];
+    const [anna, , eve] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await run(cluster, 1_000);
     const ask = (asked: Json) => answerOf(cluster, runMethod(nodeOf(anna), 'council.propose', asked)); // prettier-ignore
     const grant = { kind: 'grant', accounts: [eve.did], baseline: '0', cap: '10' };
@@ -79,7 +86,14 @@ describe('a member who joins later', () => {
 
   test('is proposed in plain words, also if another proposal is decided before the answer', async () => {
     const cluster = await startCluster('another one wins', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , , , eve] = cluster.places as [Place, Place, Place, Place, Place, Place];
+    const [anna, , , , , eve] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     const { council, ...node } = nodeOf(anna);
     const without = { ...council, view: () => ({ ...council.view(), open: [] }) };
@@ -90,9 +104,15 @@ describe('a member who joins later', () => {
 
   test('is proposed again if the stewards chose another proposal, and the first steward reads that', async () => {
     const cluster = await startCluster('another is chosen', 5, { stewards: STEWARDS, newcomers: 1 }); // prettier-ignore
-    const [anna, ben, cleo, dan, eve] = cluster.places as [Place, Place, Place, Place, Place];
+    const [anna, ben, cleo, dan, eve] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
-    const ask = (at: Place, method: string, asked: Json = {}) =>
+    const ask = (at: NodePlace, method: string, asked: Json = {}) =>
       answerOf(cluster, runMethod(nodeOf(at), method, asked));
     const member = (account: string, name: string) => ({ kind: 'member', account, name });
     expect(await ask(anna, 'council.propose', member(eve.did, 'Eve'))).toMatchObject({ ok: true });
@@ -131,7 +151,7 @@ describe('a member who joins later', () => {
       stewards: STEWARDS,
       newcomers: 1,
     });
-    const [anna, ben, cleo, , emil, eve] = cluster.places as [Place, Place, Place, Place, Place, Place]; // prettier-ignore
+    const [anna, ben, cleo, , emil, eve] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace]; // prettier-ignore
     await run(cluster, 1_000);
     await decide(cluster, { names: [{ account: eve.did, name: 'Eve' }], credit });
     const { council } = nodeOf(ben);
@@ -159,7 +179,7 @@ describe('founding names', () => {
       settings: readSettings(),
       layersOf: () => referenceLayers,
     });
-    const [jorg, zoe, , li] = cluster.places as [Place, Place, Place, Place];
+    const [jorg, zoe, , li] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace];
     await cluster.start(0);
     const spelled = nodeOf(jorg).council.spell({
       names: [

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { NoteBody } from '#contracts/records.ts';
 import { RETENTION_DEFAULT } from '#contracts/topics.ts';
-import type { Cluster, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import {
   createNumbering,
   loseSaid,
@@ -18,12 +18,12 @@ import {
 
 const GARDEN: Topic = 'garden:plans';
 
-const textsOf = (place: Place): readonly string[] =>
+const textsOf = (place: NodePlace): readonly string[] =>
   nodeOf(place)
     .said(GARDEN)
     .map(({ body }) => (body as NoteBody).text);
 
-const say = async (cluster: Cluster, place: Place, text: string): Promise<void> => {
+const say = async (cluster: Cluster, place: NodePlace, text: string): Promise<void> => {
   const saying = nodeOf(place).publish(GARDEN, text);
   let isOver = false;
   void saying.then(
@@ -50,7 +50,11 @@ const gardeners = async (seed: string, nodes: number, recordsMax = 10_000): Prom
 };
 
 /** Ends a node as a power cut would, and starts it with its topics and without these of their records. */
-const restart = async (cluster: Cluster, place: Place, isLost?: () => boolean): Promise<void> => {
+const restart = async (
+  cluster: Cluster,
+  place: NodePlace,
+  isLost?: () => boolean,
+): Promise<void> => {
   const kept = nodeOf(place).coordination();
   cluster.crash(place.index);
   loseSaid(place, isLost);
@@ -60,7 +64,7 @@ const restart = async (cluster: Cluster, place: Place, isLost?: () => boolean): 
 describe('a node that said something while nobody was linked', () => {
   it('speaks on after a restart, and its peer hears it', async () => {
     const cluster = await gardeners('unheard', 2);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     await say(cluster, ann, 'one');
     await runUntil(cluster, () => textsOf(ben).length === 1);
     nodeOf(ann).cut([ben.did]);
@@ -77,7 +81,7 @@ describe('a node that said something while nobody was linked', () => {
 describe('a node that goes on without its last record', () => {
   it('gets it back from whoever has it, and so does everybody who went on with it', async () => {
     const cluster = await gardeners('gap', 3);
-    const [ann, ben, cem] = cluster.places as [Place, Place, Place];
+    const [ann, ben, cem] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await say(cluster, ann, 'one');
     await runUntil(cluster, () => textsOf(ben).length === 1);
     nodeOf(ann).cut([ben.did]);
@@ -98,7 +102,7 @@ describe('a node that goes on without its last record', () => {
 describe('a node from a backup', () => {
   it('follows its own record that waits for another, which nobody has any more', async () => {
     const cluster = await gardeners('backup', 2, 1);
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     await say(cluster, ann, 'one');
     const kept = nodeOf(ann).coordination();
     const backup = ann.disk.copy();
@@ -120,7 +124,7 @@ describe('whoever is cut off, stops and speaks in whatever order', () => {
     const cluster = await gardeners(seed, 3);
     const { random, places } = cluster;
     const numbering = createNumbering();
-    const listen = (place: Place): void => {
+    const listen = (place: NodePlace): void => {
       nodeOf(place).watch((event) => {
         if (event.event === 'heard') numbering.note(event.record);
       });

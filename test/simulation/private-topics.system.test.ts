@@ -12,7 +12,7 @@ import {
   createCluster,
   type Cluster,
   type ClusterOptions,
-  type Place,
+  type NodePlace,
 } from '#reference/sim/cluster.ts';
 import type { LogLine } from '#reference/sim/host.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -28,7 +28,7 @@ const policy = (access: TopicAccess = { access: 'Public' }): TopicPolicy => ({
   scope: 'network',
   retention: RETENTION_DEFAULT,
 });
-const forThese = (...readers: readonly Place[]): TopicPolicy =>
+const forThese = (...readers: readonly NodePlace[]): TopicPolicy =>
   policy({ access: 'Private', allowed: readers.map(({ did }) => did).sort() });
 
 /** A cluster of which nothing runs yet, and every message that anybody sent, by the index of the receiver. */
@@ -62,17 +62,20 @@ const listening = (seed: string, nodes: number, more: Partial<ClusterOptions> = 
       return Object.create(host, { transport: { value: tapped } }) as Host;
     },
   });
-  return { cluster, sentTo: (place: Place): string => JSON.stringify(sent[place.index]) };
+  return { cluster, sentTo: (place: NodePlace): string => JSON.stringify(sent[place.index]) };
 };
 
 const started = async (seed: string, nodes: number) => {
   const listened = listening(seed, nodes);
   for (const { index } of listened.cluster.places) await listened.cluster.start(index);
   await run(listened.cluster, 2_000);
-  return { ...listened, places: listened.cluster.places as [Place, Place, Place, Place] };
+  return {
+    ...listened,
+    places: listened.cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace],
+  };
 };
 
-const textsOf = (place: Place): readonly string[] =>
+const textsOf = (place: NodePlace): readonly string[] =>
   nodeOf(place)
     .topics()
     .some(({ topic }) => topic === BOARD)
@@ -81,15 +84,15 @@ const textsOf = (place: Place): readonly string[] =>
         .map(({ body }) => (body as NoteBody).text)
     : [];
 
-const say = (place: Place, text: string): void =>
+const say = (place: NodePlace, text: string): void =>
   void nodeOf(place)
     .publish(BOARD, text)
     .then((outcome) => expect(outcome).toMatchObject({ ok: true }));
 
-const reads = (cluster: Cluster, place: Place, ...texts: readonly string[]) =>
+const reads = (cluster: Cluster, place: NodePlace, ...texts: readonly string[]) =>
   runUntil(cluster, () => texts.every((text) => textsOf(place).includes(text)));
 
-const opened = (place: Place, wanted = policy()): void =>
+const opened = (place: NodePlace, wanted = policy()): void =>
   expect(nodeOf(place).open(wanted)).toMatchObject({ ok: true });
 
 describe('a topic for some', () => {
@@ -99,7 +102,12 @@ describe('a topic for some', () => {
       // Dan is a reader too, and his program is too old for that.
       const { options, refusals } = await mixture((index) => index === 3);
       const { cluster, sentTo } = listening(seed, 4, options);
-      const [alice, bob, charlie, dan] = cluster.places as [Place, Place, Place, Place];
+      const [alice, bob, charlie, dan] = cluster.places as [
+        NodePlace,
+        NodePlace,
+        NodePlace,
+        NodePlace,
+      ];
       const random = createRandom(`order ${seed}`);
       const steps = cluster.places.map((place) => [
         () => cluster.start(place.index),
@@ -130,7 +138,7 @@ describe('a topic for some', () => {
 });
 
 /** Somebody hears of the topic, however long that takes, and accepts. */
-const accepts = async (cluster: Cluster, place: Place): Promise<void> => {
+const accepts = async (cluster: Cluster, place: NodePlace): Promise<void> => {
   expect(await runUntil(cluster, () => nodeOf(place).invitations().length > 0)).toBeDefined();
   opened(place);
 };
@@ -300,7 +308,7 @@ describe('a restart', () => {
     const { cluster } = listening('restart of the trusted', 4, {
       neighboursOf: (index) => row.filter((_, at) => Math.abs(at - row.indexOf(index)) === 1),
     });
-    const [alice, bob, carol] = cluster.places as [Place, Place, Place];
+    const [alice, bob, carol] = cluster.places as [NodePlace, NodePlace, NodePlace];
     for (const { index } of cluster.places) await cluster.start(index);
     await run(cluster, 2_000);
     expect(nodeOf(alice).trust(carol.did).score).toBe(0);
@@ -322,8 +330,8 @@ describe('a restart', () => {
 
   it('with a snapshot of an earlier program goes on among those whom its rules named', async () => {
     const { cluster, sentTo } = listening('earlier snapshot', 3);
-    const [alice, bob, charlie] = cluster.places as [Place, Place, Place];
-    const left = (place: Place, topics: readonly TopicPolicy[]) => ({
+    const [alice, bob, charlie] = cluster.places as [NodePlace, NodePlace, NodePlace];
+    const left = (place: NodePlace, topics: readonly TopicPolicy[]) => ({
       owner: place.did,
       topics,
       subscriptions: { [BOARD]: [bob.did, charlie.did].sort() },
@@ -349,7 +357,7 @@ describe('a restart', () => {
   it('with a snapshot of another topic of that name keeps the private one, and says so', async () => {
     const logged: LogLine[] = [];
     const { cluster } = listening('name taken', 1, { log: (_, line) => logged.push(line) });
-    const [alice] = cluster.places as [Place];
+    const [alice] = cluster.places as [NodePlace];
     await cluster.start(0);
     opened(alice, forThese(alice));
     await run(cluster, 2_000);

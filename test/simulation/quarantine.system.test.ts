@@ -15,7 +15,7 @@ import {
 import type { SignedRecord } from '#contracts/records.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { checkProof } from '#reference/layers/quarantine/proof.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   balancesOf,
   exportOf,
@@ -56,7 +56,7 @@ const begin = async (seed: string, honest: number) => {
   return { cluster, liarPlace, liar, first, ann, tooMuch, honest: cluster.places.slice(0, honest) };
 };
 
-const inboxOf = (place: Place): string[] =>
+const inboxOf = (place: NodePlace): string[] =>
   nodeOf(place)
     .quarantine.list()
     .map(({ key, id, reason }) => `${key} ${id} ${reason}`)
@@ -226,7 +226,11 @@ describe('an operator', () => {
   });
 
   /** Puts an item on the disk of the first node, as an earlier version or another rule may have left it. */
-  const plant = async (cluster: Cluster, place: Place, record: SignedRecord): Promise<string> => {
+  const plant = async (
+    cluster: Cluster,
+    place: NodePlace,
+    record: SignedRecord,
+  ): Promise<string> => {
     cluster.crash(0);
     const store = place.disk.open();
     const item: QuarantineRecord = {
@@ -352,7 +356,7 @@ describe('a crash at any operation of the disk', () => {
 describe('a dispute', () => {
   it('is open on every node until the other party gave everything back, and survives a restart', async () => {
     const cluster = await startCluster('dispute', 3);
-    const [ann, ben, cem] = cluster.places as [Place, Place, Place];
+    const [ann, ben, cem] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await run(cluster, 2_000);
     cluster.pay(1, 0, 500n);
     await run(cluster, 1_000);

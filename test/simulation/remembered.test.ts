@@ -4,7 +4,7 @@ import type { DurableStore, Host } from '#contracts/host.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { NoteBody } from '#contracts/records.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
-import type { Cluster, ClusterOptions, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, ClusterOptions, NodePlace } from '#reference/sim/cluster.ts';
 import type { LogLine } from '#reference/sim/host.ts';
 import { nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 
@@ -27,12 +27,12 @@ const begin = async (
   return cluster;
 };
 
-const open = (place: Place | undefined, recordsMax: number): void => {
+const open = (place: NodePlace | undefined, recordsMax: number): void => {
   const retention = { recordsMax, ageMsMax: 365 * DAY_MS };
   nodeOf(place).open({ topic: GARDEN, access: { access: 'Public' }, scope: 'network', retention });
 };
 
-const say = async (cluster: Cluster, place: Place | undefined, ...texts: string[]) => {
+const say = async (cluster: Cluster, place: NodePlace | undefined, ...texts: string[]) => {
   for (const text of texts) {
     void nodeOf(place).publish(GARDEN, text);
     await runUntil(cluster, () => textsOf(place).includes(text));
@@ -40,7 +40,7 @@ const say = async (cluster: Cluster, place: Place | undefined, ...texts: string[
   await run(cluster, 500);
 };
 
-const textsOf = (place: Place | undefined): readonly string[] =>
+const textsOf = (place: NodePlace | undefined): readonly string[] =>
   nodeOf(place)
     .said(GARDEN)
     .map(({ body }) => (body as NoteBody).text);
@@ -52,11 +52,11 @@ const stop = (cluster: Cluster): readonly CoordinationState[] => {
   return kept;
 };
 
-const keysOf = (place: Place | undefined, prefix: string): readonly string[] =>
+const keysOf = (place: NodePlace | undefined, prefix: string): readonly string[] =>
   [...place!.disk.copy().keys()].filter((key) => key.startsWith(prefix));
 
 /** All that a node answers of the topic. */
-const answersOf = (place: Place | undefined) => {
+const answersOf = (place: NodePlace | undefined) => {
   const node = nodeOf(place);
   const { clock, tips, heads, ordered } = node.knowledge(GARDEN);
   return {
@@ -176,7 +176,7 @@ describe('damage to what was said', () => {
     'costs what is damaged until peers bring it: %s',
     async (_what, damage) => {
       const cluster = await begin('damaged', 2);
-      const [ann, ben] = cluster.places as [Place, Place];
+      const [ann, ben] = cluster.places as [NodePlace, NodePlace];
       await say(cluster, ann, '1', '2', '3');
       const kept = stop(cluster);
       const isSecond = (key: string, text: string) =>

@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Statement } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
   answerOf,
@@ -25,7 +25,7 @@ import { asJson } from '#test/support/village.ts';
 vi.setConfig({ testTimeout: 90_000 });
 
 const STEWARDS = 4;
-type Six = [Place, Place, Place, Place, Place, Place];
+type Six = [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace];
 
 /** Four stewards, a member to whom 50 are owed, and the key under which the member wants to go on. */
 const village = async (seed: string) => {
@@ -36,7 +36,7 @@ const village = async (seed: string) => {
   return { cluster, places: cluster.places as Six };
 };
 
-const isOpen = (id: RecordId) => (place: Place) =>
+const isOpen = (id: RecordId) => (place: NodePlace) =>
   nodeOf(place)
     .council.view()
     .open.some(({ record }) => record.id === id);
@@ -52,15 +52,15 @@ const announce = async (cluster: Cluster, statement: Statement, voters = [1, 2])
   return proposed;
 };
 
-const replace = (cluster: Cluster, old: Place, by: Place, voters?: number[]) =>
+const replace = (cluster: Cluster, old: NodePlace, by: NodePlace, voters?: number[]) =>
   announce(cluster, { replaces: old.did, account: by.did }, voters);
 
-const isDone = (place: Place): boolean => {
+const isDone = (place: NodePlace): boolean => {
   const [replacement, ...others] = nodeOf(place).council.replacements();
   return replacement?.step === 'done' && others.length === 0;
 };
 
-const payBy = (cluster: Cluster, from: Place, to: Place, amount: bigint) =>
+const payBy = (cluster: Cluster, from: NodePlace, to: NodePlace, amount: bigint) =>
   answerOf(cluster, nodeOf(from).pay({ currency: 'hours', to: to.did, amount }));
 
 const expectAlike = (cluster: Cluster): void => {
@@ -89,7 +89,7 @@ describe('a replaced key', () => {
     // Nobody has a name in the simulator: then the end of the key is shown.
     const [oldName, newName] = [old, by].map(({ did }) => `...${did.slice(-8)}`);
     const { accounts } = (await ask('ledger.balance', {})) as { accounts: { did: string }[] };
-    const rowOf = ({ did }: Place) => accounts.find((row) => row.did === did);
+    const rowOf = ({ did }: NodePlace) => accounts.find((row) => row.did === did);
     expect(rowOf(by)).toMatchObject({ name: newName, balance: '+50.00', limit: '102.50' }); // prettier-ignore
     expect(rowOf(old)).toMatchObject({ name: `${oldName} (replaced)`, balance: '0.00' });
     expect(await ask('ledger.history', { account: by.did })).toMatchObject({ entries: [{ change: '+50.00' }] }); // prettier-ignore
@@ -176,7 +176,7 @@ describe('a replaced key', () => {
     const [anna, , , dan, old, by] = places;
     const credit = { currency: 'eur', baseline: 10_000, cap: 10_000 };
     await announce(cluster, { currency: { name: 'eur', decimals: 2 }, credit });
-    const limitOf = (place: Place, { did }: Place) => nodeOf(place).credit(EUR, did).limit;
+    const limitOf = (place: NodePlace, { did }: NodePlace) => nodeOf(place).credit(EUR, did).limit;
     await runUntil(cluster, () => places.every((place) => limitOf(place, anna) > 0n));
     await answerOf(cluster, nodeOf(dan).follow('eur', false));
     expect(await payEur(cluster, anna, old, 500n)).toMatchObject({ ok: true });
@@ -211,7 +211,7 @@ describe('a replaced key', () => {
     const stolen = twins.map((after) => thief.sign({ after, to: ben, amount: 9_000 }));
     thief.tell(anna, [{ type: 'announce', topic: TOPIC, records: stolen.map(asJson), ids: [] }]);
     const others = places.filter((place) => place !== old);
-    const heard = (place: Place) => recordsOf(place).some(({ id }) => id === stolen[0]!.id);
+    const heard = (place: NodePlace) => recordsOf(place).some(({ id }) => id === stolen[0]!.id);
     expect(await runUntil(cluster, () => others.every(heard))).toBeDefined();
     expect(anna.balances(TOPIC).get(old.did)).toBe(5_000n);
     await replace(cluster, old, by);

@@ -3,7 +3,7 @@ import { sim } from '#reference/commands/sim/sim.ts';
 import { runTrial, succeeded, type Trial } from '#reference/commands/sim/trial.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
-import { GUARDED, guarded } from '#reference/sim/guard.ts';
+import { guarded } from '#reference/sim/guard.ts';
 import { drawMixture, NEMESES, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';
 import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
 
@@ -86,7 +86,7 @@ describe('a simulated cluster', () => {
 });
 
 describe('the guard', () => {
-  const ask: { readonly [Name in (typeof GUARDED)[number]]: () => unknown } = {
+  const calls: { readonly [name: string]: () => unknown } = {
     Date: () => new Date(),
     'Date.now': () => Date.now(),
     'Math.random': () => Math.random(),
@@ -98,11 +98,11 @@ describe('the guard', () => {
     'crypto.randomUUID': () => globalThis.crypto.randomUUID(),
   };
 
-  it.each(GUARDED)(
+  it.each(Object.entries(calls))(
     'stops whoever asks for %s in a simulation, and gives it back after',
-    async (name) => {
-      await expect(guarded(async () => ask[name]())).rejects.toThrow(/in a simulation/);
-      const given = ask[name]();
+    async (name, call) => {
+      await expect(guarded(async () => call())).rejects.toThrow(/in a simulation/);
+      const given = call();
       expect(given).toBeDefined();
       if (name === 'setInterval') clearInterval(given as NodeJS.Timeout);
     },

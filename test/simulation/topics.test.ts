@@ -8,7 +8,7 @@ import {
   type TopicAccess,
   type TopicPolicy,
 } from '#contracts/topics.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import type { LogLine } from '#reference/sim/host.ts';
 import {
   loseSaid,
@@ -32,7 +32,7 @@ const policy = (access: TopicAccess = { access: 'Public' }, recordsMax = 10_000)
 const gardeners = async (
   seed: string,
   nodes: number,
-  opened: (place: Place) => TopicPolicy | undefined,
+  opened: (place: NodePlace) => TopicPolicy | undefined,
 ): Promise<Cluster> => {
   const cluster = await startCluster(seed, nodes);
   await run(cluster, 2_000);
@@ -44,7 +44,7 @@ const gardeners = async (
   return cluster;
 };
 
-const textsOf = (place: Place | undefined): readonly string[] =>
+const textsOf = (place: NodePlace | undefined): readonly string[] =>
   nodeOf(place)
     .said(GARDEN)
     .map(({ body }) => (body as NoteBody).text);
@@ -52,7 +52,7 @@ const textsOf = (place: Place | undefined): readonly string[] =>
 /** Says something and waits until its number is taken. */
 const say = async (
   cluster: Cluster,
-  place: Place | undefined,
+  place: NodePlace | undefined,
   text: string,
   topic = GARDEN,
 ): Promise<string> => {
@@ -86,7 +86,7 @@ describe('an open topic', () => {
   it('is not heard of by those who may not read it, and takes nothing from them', async () => {
     const cluster = await startCluster('private topic', 3);
     await run(cluster, 2_000);
-    const [ann, ben, eve] = cluster.places as [Place, Place, Place];
+    const [ann, ben, eve] = cluster.places as [NodePlace, NodePlace, NodePlace];
     const allowed = [ann.did, ben.did];
     for (const place of [ann, ben]) nodeOf(place).open(policy({ access: 'Private', allowed }));
     // Eve believes that it is open to everybody.
@@ -127,7 +127,7 @@ describe('an open topic', () => {
 
   it('remembers no more than it may, says so by its floor, and does not fetch again what it gave up', async () => {
     const cluster = await gardeners('full topic', 2, () => policy(undefined, 5));
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     for (let index = 1; index <= 12; index++) await say(cluster, ann, `plan ${index}`);
     await run(cluster, 200_000);
     const last = ['plan 8', 'plan 9', 'plan 10', 'plan 11', 'plan 12'];
@@ -143,7 +143,7 @@ describe('an open topic', () => {
       if (event === 'topic_local') logged.push(fields['topic']);
     };
     const cluster = await startCluster('long name', 2, { log });
-    const [ann, ben] = cluster.places as [Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace];
     const outcome = nodeOf(ann).open({ ...policy(), topic: long });
     expect(outcome).toMatchObject({ ok: false, status: 'topic_malformed' });
     // Earlier programs opened it, and a snapshot says so.
@@ -190,7 +190,7 @@ describe('an open topic', () => {
 describe('a node that comes back', () => {
   it('that has lost what was said is told again by peers, and goes on with its own next number', async () => {
     const cluster = await gardeners('restart', 3, () => policy());
-    const [ann, ben] = cluster.places as [Place, Place, Place];
+    const [ann, ben] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await say(cluster, ann, 'beans');
     await say(cluster, ben, 'peas');
     await run(cluster, 1_000);

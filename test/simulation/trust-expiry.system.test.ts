@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { NoteBody } from '#contracts/records.ts';
 import { readSettings } from '#reference/config.ts';
-import type { Place } from '#reference/sim/cluster.ts';
+import type { NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
 
 const MAIL: Topic = 'mail:partners';
@@ -13,7 +13,7 @@ describe('access', () => {
   it('ends with the attestation that gave it, without a word from anybody', async () => {
     const settings = readSettings({ pingIntervalMs: 60_000, digestIntervalMsMax: 3_600_000 });
     const cluster = await startCluster('expiry', 2, { settings });
-    const [ann, ben] = cluster.places as readonly [Place, Place];
+    const [ann, ben] = cluster.places as readonly [NodePlace, NodePlace];
     for (const place of cluster.places) {
       const access = { access: 'TrustGated', minTrust: 'Partner' } as const;
       nodeOf(place).open({ topic: MAIL, access, scope: 'network' });
@@ -31,7 +31,7 @@ describe('access', () => {
     await run(cluster, 120_000);
     expect(nodeOf(ann).trust(ben.did)).toMatchObject({ score: 0, grounds: { direct: undefined } });
     await say('too late for ben');
-    const textsOf = (place: Place) => nodeOf(place).said(MAIL).map(({ body }) => (body as NoteBody).text); // prettier-ignore
+    const textsOf = (place: NodePlace) => nodeOf(place).said(MAIL).map(({ body }) => (body as NoteBody).text); // prettier-ignore
     expect(textsOf(ann)).toEqual(['too late for ben']);
     expect(textsOf(ben)).toEqual(['in time']);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { TRUST_TOPIC, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { TopicAccess } from '#contracts/topics.ts';
-import type { Cluster, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { signerOf } from '#test/support/village.ts';
 
@@ -28,14 +28,14 @@ const attest = (
     expect(outcome).toMatchObject({ ok: true }),
   );
 
-const say = async (cluster: Cluster, from: Place, text: string): Promise<RecordId> => {
+const say = async (cluster: Cluster, from: NodePlace, text: string): Promise<RecordId> => {
   const outcome = await during(cluster, nodeOf(from).publish(MAIL, text));
   if (!outcome.ok) throw new Error(`${outcome.status}: ${outcome.reason}`);
   return outcome.value;
 };
 
 /** Ids of what a node remembers of the topic. */
-const said = (place: Place): RecordId[] => nodeOf(place).said(MAIL).map(({ id }) => id); // prettier-ignore
+const said = (place: NodePlace): RecordId[] => nodeOf(place).said(MAIL).map(({ id }) => id); // prettier-ignore
 
 /** A few nodes that all have the topic, each under its own rule. */
 const begin = async (seed: string, nodes: number) => {
@@ -45,7 +45,7 @@ const begin = async (seed: string, nodes: number) => {
     nodeOf(place).open({ topic: MAIL, access: PARTNERS, scope: 'network' });
   }
   await run(cluster, 3_000);
-  return { cluster, places: cluster.places as readonly [Place, Place, Place] };
+  return { cluster, places: cluster.places as readonly [NodePlace, NodePlace, NodePlace] };
 };
 
 describe('an attestation', () => {
@@ -121,7 +121,7 @@ const between = async (seed: string, nodes: number) => {
   const cluster = await startCluster(seed, nodes);
   await run(cluster, 2_000);
   const [opener, ...others] = cluster.places;
-  const open = (place: Place, access: TopicAccess) =>
+  const open = (place: NodePlace, access: TopicAccess) =>
     expect(nodeOf(place).open({ topic: MAIL, access, scope: 'network' })).toMatchObject({
       ok: true,
     });
@@ -130,7 +130,7 @@ const between = async (seed: string, nodes: number) => {
     await runUntil(cluster, () => nodeOf(place).invitations().length > 0);
     open(place, { access: 'Public' });
   }
-  return { cluster, places: cluster.places as readonly [Place, Place, Place] };
+  return { cluster, places: cluster.places as readonly [NodePlace, NodePlace, NodePlace] };
 };
 
 describe('access', () => {

@@ -12,7 +12,7 @@ import type { NodeLayers } from '#contracts/layers.ts';
 import { create as createTopicLog } from '#reference/layers/gossip/topic-log.ts';
 import * as referenceClocks from '#reference/layers/gossip/vector-clock.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import type { Place } from '#reference/sim/cluster.ts';
+import type { NodePlace } from '#reference/sim/cluster.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { simulate, type SimulationOptions } from '#reference/sim/simulation.ts';
@@ -92,7 +92,7 @@ describe('a late joiner with the plain gossip', () => {
         await run(cluster, 20, 20);
       }
       await cluster.start(2);
-      const [first, , late] = cluster.places as [Place, Place, Place];
+      const [first, , late] = cluster.places as [NodePlace, NodePlace, NodePlace];
       expect(await runUntil(cluster, () => exportOf(first) === exportOf(late))).toBeLessThan(5_000);
       expect(recordsOf(late)).toHaveLength(300);
     });

@@ -9,7 +9,7 @@ import {
   TOPIC,
   type Cluster,
   type ClusterOptions,
-  type Place,
+  type NodePlace,
 } from '#reference/sim/cluster.ts';
 
 /** A cluster with every node started; nothing has run yet. */
@@ -68,17 +68,17 @@ export const answerOf = async <Value>(
   return answer!.value;
 };
 
-export const nodeOf = (place: Place | undefined): Node => {
+export const nodeOf = (place: NodePlace | undefined): Node => {
   if (!place?.node) throw new Error(`${place?.name} is down`);
   return place.node;
 };
 
-export const exportOf = (place: Place): string => [...place.exported(TOPIC)].join('\n');
+export const exportOf = (place: NodePlace): string => [...place.exported(TOPIC)].join('\n');
 
-export const recordsOf = (place: Place): SignedRecord[] =>
+export const recordsOf = (place: NodePlace): SignedRecord[] =>
   [...place.exported(TOPIC)].map((line) => JSON.parse(line) as SignedRecord);
 
-export const claimsOf = (place: Place): Json[] =>
+export const claimsOf = (place: NodePlace): Json[] =>
   [...place.exported(TOPIC)].map((line) => JSON.parse(line) as Json);
 
 export const allAgree = (cluster: Cluster): boolean =>
@@ -95,17 +95,17 @@ export const allAgree = (cluster: Cluster): boolean =>
  * The disk of a node that is down loses records of topics that forget: all, as in a home of 5a07bab, which stored
  * none, or those that are chosen.
  */
-export const loseSaid = ({ disk }: Place, isLost: () => boolean = () => true): void => {
+export const loseSaid = ({ disk }: NodePlace, isLost: () => boolean = () => true): void => {
   const kept = [...disk.copy()].filter(([key]) => !/^(?:said|left)\//.test(key) || !isLost());
   disk.restore(new Map(kept));
 };
 
 /** Balances by index of the place, in minor units. */
-export const balancesOf = (cluster: Cluster, place: Place): readonly bigint[] =>
+export const balancesOf = (cluster: Cluster, place: NodePlace): readonly bigint[] =>
   cluster.places.map(({ did }) => place.balances(TOPIC).get(did) ?? 0n);
 
 /** What a node's own check of everything it holds finds. */
-export const problemsOf = (place: Place): readonly string[] => {
+export const problemsOf = (place: NodePlace): readonly string[] => {
   const checking = nodeOf(place).verify();
   for (;;) {
     const step = checking.next();

@@ -4,7 +4,7 @@ import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts'
 import type { Node } from '#contracts/node.ts';
 import { noticeOf } from '#reference/layers/council/notices.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, runUntil } from './clusters.ts';
 
 export const EUR = ledgerTopic('eur');
@@ -60,7 +60,7 @@ export const settle = async (cluster: Cluster): Promise<void> => {
   await decide(cluster, checkpoint.value);
 };
 
-export const payEur = (cluster: Cluster, from: Place, to: Place, amount: bigint) =>
+export const payEur = (cluster: Cluster, from: NodePlace, to: NodePlace, amount: bigint) =>
   answerOf(cluster, nodeOf(from).pay({ currency: 'eur', to: to.did, amount }));
 
 /** The steward rules that a dispute moves 2.00 eur. Gives the notice. */

@@ -1,6 +1,6 @@
 /** The same life of a cluster under different skies: what its members did, and what every node made of it. */
 import type { Conditions } from '#reference/sim/network/conditions.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { readSettings } from '#reference/config.ts';
 import { exportOf, nodeOf, recordsOf, run, startCluster } from './clusters.ts';
 
@@ -33,22 +33,23 @@ export const trade = async (cluster: Cluster, rounds: number, everyMs = 300): Pr
 };
 
 /** What a node holds, without what depends on who heard what first: links, times, ids. */
-export const meaningOf = (place: Place): readonly string[] =>
+export const meaningOf = (place: NodePlace): readonly string[] =>
   recordsOf(place)
     .map(({ author, sequence, body }) => `${author} ${sequence} ${JSON.stringify(body)}`)
     .sort();
 
-export const balancesTextOf = (place: Place): string =>
+export const balancesTextOf = (place: NodePlace): string =>
   [...place.balances(TOPIC)].map(([account, balance]) => `${account} ${balance}`).join('\n');
 
-export const sumOf = (place: Place): bigint =>
+export const sumOf = (place: NodePlace): bigint =>
   [...place.balances(TOPIC).values()].reduce((sum, balance) => sum + balance, 0n);
 
 /** How often each status was given, over all records of a node. */
-export const statusesOf = (place: Place): readonly string[] =>
+export const statusesOf = (place: NodePlace): readonly string[] =>
   recordsOf(place)
     .map(({ author, sequence, id }) => `${author} ${sequence} ${nodeOf(place).verdict(id)?.status}`)
     .sort();
 
 /** How many different exports there are. */
-export const exportsOf = (places: readonly Place[]): number => new Set(places.map(exportOf)).size;
+export const exportsOf = (places: readonly NodePlace[]): number =>
+  new Set(places.map(exportOf)).size;

@@ -12,7 +12,7 @@ import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
-import type { Cluster, ClusterOptions, Place } from '#reference/sim/cluster.ts';
+import type { Cluster, ClusterOptions, NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, runUntil, startCluster } from './clusters.ts';
 import { FIRST_RELEASE, releasedProgram, type Version } from './released.ts';
 
@@ -58,7 +58,7 @@ export const mixture = async (isOld = isOdd, version: Version = FIRST_RELEASE) =
 };
 
 /** What must be alike on every node in the end. */
-const sharedBy = ({ cooperative }: Cluster, place: Place): readonly string[] => {
+const sharedBy = ({ cooperative }: Cluster, place: NodePlace): readonly string[] => {
   const ledgers = cooperative.genesis.currencies.map(({ name }) => ledgerTopic(name));
   const balancesIn = (topic: Topic): string =>
     [...place.balances(topic)].map(([account, balance]) => `${account} ${balance}`).join(', ');
@@ -72,13 +72,16 @@ const sharedBy = ({ cooperative }: Cluster, place: Place): readonly string[] => 
   ];
 };
 
-const notAccepted = (place: Place): readonly string[] => {
+const notAccepted = (place: NodePlace): readonly string[] => {
   const { certified, accepted, hindrance } = nodeOf(place).council.view();
   if (certified === accepted) return [];
   return [`${place.name} accepts ${accepted} of ${certified} certificates: ${hindrance?.reason}`];
 };
 
-const differences = (cluster: Cluster, [first, ...others]: readonly Place[]): readonly string[] => {
+const differences = (
+  cluster: Cluster,
+  [first, ...others]: readonly NodePlace[],
+): readonly string[] => {
   const wanted = first ? sharedBy(cluster, first) : [];
   return others.flatMap((place) =>
     sharedBy(cluster, place)

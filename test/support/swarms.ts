@@ -3,12 +3,16 @@ import { expect } from 'vitest';
 import { bulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, flatOverlay } from '#reference/swarm/engines/draws.ts';
 import {
-  earlyMax,
   expectedRounds,
+  ORACLE_ROUNDS_OFF_MAX,
   roundBudget,
   ROUNDS_MAX,
   type Spreading,
 } from '#reference/swarm/sizing/oracle.ts';
+
+/** Rounds by which a run may be earlier than the oracle. */
+const earlyMax = ({ silentShare }: Spreading): number =>
+  silentShare > 0 ? 2 * ORACLE_ROUNDS_OFF_MAX : ORACLE_ROUNDS_OFF_MAX;
 
 export const SIZES = [10, 100, 1_000, 10_000, 100_000, 1_000_000] as const;
 

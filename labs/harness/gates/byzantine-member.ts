@@ -7,20 +7,20 @@ import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createLiar } from '#reference/sim/adversary/liar.ts';
-import { TOPIC, type Cluster, type Place } from '#reference/sim/cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 
 /** Amounts are in minor units. */
 export interface ByzantineMember {
   /** dan signs that he owes `to` this amount, whatever his limit is, and sends it to all nodes. */
-  overdraw(to: Place, amount: number): void;
+  overdraw(to: NodePlace, amount: number): void;
   /** dan writes the next entry of `author` and signs it with his own key. He sends it to all nodes. */
-  forge(author: Place, amount: number): void;
+  forge(author: NodePlace, amount: number): void;
   /** dan sends `to` the last entry of `author` with another amount in it. */
-  change(author: Place, to: Place, amount: number): void;
+  change(author: NodePlace, to: NodePlace, amount: number): void;
   /** dan signs a chain of entries for each side, and sends it to the nodes of this side only. */
   fork(
-    sides: readonly (readonly Place[])[],
-    entry: { to: Place; amount: number },
+    sides: readonly (readonly NodePlace[])[],
+    entry: { to: NodePlace; amount: number },
     count: number,
   ): void;
   /**
@@ -28,13 +28,13 @@ export interface ByzantineMember {
    * gets the first entry and its own chain.
    */
   split(
-    first: Place,
-    sides: readonly { readonly members: readonly Place[]; readonly to: Place }[],
+    first: NodePlace,
+    sides: readonly { readonly members: readonly NodePlace[]; readonly to: NodePlace }[],
     amount: number,
     count: number,
   ): void;
   /** dan sends `to` his last message again and again, so many times in each second. */
-  flood(to: Place, perSecond: number, seconds: number): void;
+  flood(to: NodePlace, perSecond: number, seconds: number): void;
 }
 
 const PERIOD_MS = 50;
@@ -51,7 +51,7 @@ const announce = (records: readonly SignedRecord[]): TopicMessage => ({
 });
 
 /** The last entry of an author, from its own node. */
-const lastOf = ({ did, exported }: Place): Entry =>
+const lastOf = ({ did, exported }: NodePlace): Entry =>
   [...exported(TOPIC)]
     .map((line) => JSON.parse(line) as Entry)
     .findLast(({ author }) => author === did)!;
@@ -67,8 +67,8 @@ const bodyWith = ({ body }: Entry, amount: number): Entry['body'] => ({
 
 export const createByzantineMember = (
   cluster: Cluster,
-  place: Place,
-  nodes: readonly Place[],
+  place: NodePlace,
+  nodes: readonly NodePlace[],
 ): ByzantineMember => {
   const network = cluster.cooperative.id;
   const records = referenceLayers.records({ content: referenceLayers.content(), network });
@@ -77,7 +77,7 @@ export const createByzantineMember = (
   let said = announce([]);
 
   /** The Hello of lab 06 can have another text than dan's. Then the first link fails, and the second one works. */
-  const tell = (to: readonly Place[], signed: readonly SignedRecord[]): void => {
+  const tell = (to: readonly NodePlace[], signed: readonly SignedRecord[]): void => {
     const message = announce(signed);
     said = message;
     for (const node of to) {

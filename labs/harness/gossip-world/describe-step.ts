@@ -1,5 +1,5 @@
 /** Describes the steps of a schedule: as sentences, and as events of a recording. */
-import type { Deed } from '#reference/picture/recording.ts';
+import type { StepEvent } from '#reference/picture/recording.ts';
 
 const ordinal = (count: number): string => {
   const ending = { 1: 'st', 2: 'nd', 3: 'rd' }[count % 10];
@@ -55,7 +55,7 @@ export const stepText = (step: string): string => {
 };
 
 /** The event of a recording that a step is. */
-export const stepEventOf = (step: string): Deed => {
+export const stepEventOf = (step: string): StepEvent => {
   const [verb, left = '', right = ''] = step.split(' ');
   const pair = [[left, right]] as const;
   return {

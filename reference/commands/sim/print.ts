@@ -3,6 +3,7 @@ import chalk from 'chalk';
 import type { Turnover } from '#reference/sim/members.ts';
 import { describePeers, describePlan } from '#reference/sim/nemesis/plan.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';
+import { counted } from '#reference/terminal/printable.ts';
 import { giveReason } from '../../terminal/envelope.ts';
 import { printLine } from '../../terminal/print.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
@@ -30,7 +31,7 @@ const describe = (report: SimulationReport, tookMs: number): string => {
 /** Who came and went, in one or two lines. */
 const describeTurnover = (turnover: Turnover): string[] => {
   const { joined, caughtUp, catchUpMs, paid, left, returned, recordsGone } = turnover;
-  const records = `${recordsGone} acknowledged ${recordsGone === 1 ? 'record' : 'records'}`;
+  const records = counted(recordsGone, 'acknowledged record', 'acknowledged records');
   const gone = recordsGone === 0 ? '' : `; ${records} gone with members who left`;
   const after = catchUpMs
     ? ` after ${seconds(catchUpMs.median)} (half), ${seconds(catchUpMs.all)} (all)`
@@ -106,6 +107,6 @@ export const printPlan = (trial: Trial): void => {
 export const caughtText = (name: string, trial: Trial, tried: number): string => {
   const canary = canaryOf(name);
   const laws = canary?.laws.map((law) => `"${law}"`).join(' or ');
-  const seeds = tried === 1 ? '1 seed' : `${tried} seeds`;
+  const seeds = counted(tried, 'seed', 'seeds');
   return `canary ${name} (${canary?.summary}): caught by ${laws} with ${seeds}: ${commandsHere(replayCommand(trial))}`;
 };

@@ -1,5 +1,6 @@
 /** The informed share per round as a picture: bars for a terminal, SVG for a page. */
 import type { Played } from './play.ts';
+import { escapeXml, svgDocument } from './svg.ts';
 
 const BAR_WIDTH = 40;
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
@@ -13,13 +14,6 @@ export const barOf = (share: number, width = BAR_WIDTH): string => {
 /** With spaces between thousands. */
 export const grouped = (count: number): string =>
   String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ' ');
-
-/** Bytes with a unit. */
-export const sizeOf = (bytes: number): string => {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return `${(bytes / 2 ** (10 * power)).toFixed(power === 0 ? 0 : 1)} ${units[power]}`;
-};
 
 /** What is not everybody does not read as 100 %, and what is not nobody not as 0. */
 export const percent = (share: number): string => {
@@ -57,22 +51,7 @@ const WIDTH = 720;
 const HEIGHT = 360;
 const [LEFT, RIGHT, TOP, BOTTOM] = [56, 16, 44, 44];
 
-/** Colours by role, in light and in dark: a page that shows the picture says which. */
-export const STYLE = `
-    svg { --ground: #ffffff; --ink: #1f2328; --faint: #d0d7de; --line: #0969da; --dash: #9a6700; }
-    @media (prefers-color-scheme: dark) {
-      svg { --ground: #0d1117; --ink: #e6edf3; --faint: #30363d; --line: #58a6ff; --dash: #d29922; }
-    }
-    text { font: 13px system-ui, sans-serif; fill: var(--ink); }
-    .ground { fill: var(--ground); } .grid { stroke: var(--faint); }
-    .line { fill: none; stroke: var(--line); stroke-width: 2.5; }
-    .dot { fill: var(--line); }
-    .oracle { fill: none; stroke: var(--dash); stroke-width: 2; stroke-dasharray: 6 4; }`;
-
-export const escapeXml = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-
-/** One self-contained picture: no script, no font, nothing fetched. */
+/** The informed share over the rounds, beside the expected share if that is known. */
 export const svgChart = (title: string, { rounds, correct, expected }: Played): string => {
   const last = Math.max(1, rounds.length, expected?.length ?? 0);
   const x = (round: number): number => LEFT + (round / last) * (WIDTH - LEFT - RIGHT);
@@ -84,29 +63,23 @@ export const svgChart = (title: string, { rounds, correct, expected }: Played): 
   const shares = rounds.map(({ informed }) => informed / correct);
   const step = Math.ceil(last / 12);
   const ticks = Array.from({ length: Math.floor(last / step) + 1 }, (_, index) => index * step);
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escapeXml(title).replaceAll('"', '&quot;')}">`,
-    `  <title>${escapeXml(title)}</title>`,
-    `  <style>${STYLE}`,
-    '  </style>',
-    `  <rect class="ground" width="${WIDTH}" height="${HEIGHT}"/>`,
-    `  <text x="${LEFT}" y="24">${escapeXml(title)}</text>`,
+  const attributes = `role="img" aria-label="${escapeXml(title).replaceAll('"', '&quot;')}"`;
+  return svgDocument({ width: WIDTH, height: HEIGHT, title, attributes }, [
+    `<text x="${LEFT}" y="24">${escapeXml(title)}</text>`,
     ...[0, 0.25, 0.5, 0.75, 1].flatMap((share) => [
-      `  <path class="grid" d="M${LEFT} ${y(share)}H${WIDTH - RIGHT}"/>`,
-      `  <text x="${LEFT - 8}" y="${y(share) + 4}" text-anchor="end">${share * 100} %</text>`,
+      `<path class="grid" d="M${LEFT} ${y(share)}H${WIDTH - RIGHT}"/>`,
+      `<text x="${LEFT - 8}" y="${y(share) + 4}" text-anchor="end">${share * 100} %</text>`,
     ]),
     ...ticks.map(
       (round) =>
-        `  <text x="${x(round).toFixed(1)}" y="${HEIGHT - BOTTOM + 20}" text-anchor="middle">${round}</text>`,
+        `<text x="${x(round).toFixed(1)}" y="${HEIGHT - BOTTOM + 20}" text-anchor="middle">${round}</text>`,
     ),
-    `  <text x="${WIDTH - RIGHT}" y="${HEIGHT - 6}" text-anchor="end">round; solid: agents that know, dashed: as expected</text>`,
-    ...(expected ? [`  <polyline class="oracle" points="${line(expected)}"/>`] : []),
-    `  <polyline class="line" points="${line(shares)}"/>`,
+    `<text x="${WIDTH - RIGHT}" y="${HEIGHT - 6}" text-anchor="end">round; solid: agents that know, dashed: as expected</text>`,
+    ...(expected ? [`<polyline class="oracle" points="${line(expected)}"/>`] : []),
+    `<polyline class="line" points="${line(shares)}"/>`,
     ...shares.map(
       (share, index) =>
-        `  <circle class="dot" cx="${x(index + 1).toFixed(1)}" cy="${y(share).toFixed(1)}" r="3"/>`,
+        `<circle class="dot" cx="${x(index + 1).toFixed(1)}" cy="${y(share).toFixed(1)}" r="3"/>`,
     ),
-    '</svg>',
-    '',
-  ].join('\n');
+  ]);
 };

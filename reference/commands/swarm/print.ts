@@ -2,9 +2,10 @@
 import chalk from 'chalk';
 import { closedFormRounds } from '#reference/swarm/sizing/oracle.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
-import { table } from '../../terminal/text.ts';
+import { sizeText } from '../../terminal/printable.ts';
+import { counted, table } from '../../terminal/text.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
-import { grouped, percent, sizeOf, textChart } from './chart.ts';
+import { grouped, percent, textChart } from './chart.ts';
 import { COMMITTEE_CHANCE_MAX, replayWords, type Plan } from './plan.ts';
 import type { Played } from './play.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
@@ -27,7 +28,7 @@ export const titleOf = ({ agents, fanOut, engine, rule, lie, liars, groups }: Pl
   [
     `${grouped(agents)} agents, fan-out ${fanOut}`,
     groups
-      ? `groups of ${groups.size}, ${groups.ambassadors} ${groups.ambassadors === 1 ? 'ambassador' : 'ambassadors'}`
+      ? `groups of ${groups.size}, ${counted(groups.ambassadors, 'ambassador', 'ambassadors')}`
       : 'flat',
     `engine ${engine}`,
     ...(rule ? [`rule ${rule}`] : []),
@@ -65,7 +66,7 @@ const figureRows = (
     ['contacts', grouped(contacts), `${(contacts / plan.agents).toFixed(1)} per agent`],
     [
       'bytes, at most',
-      sizeOf(bytes),
+      sizeText(bytes),
       plan.engine === 'messages'
         ? 'as the messages would be on a wire'
         : 'a digest each way, and the state if one side lacks it',

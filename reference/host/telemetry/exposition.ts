@@ -1,5 +1,5 @@
 /**
- * The exposition: the book as OpenTelemetry has metrics, and as Prometheus reads them.
+ * The exposition: the metric store as OpenTelemetry has metrics, and as Prometheus reads them.
  *
  * `collect` is OpenTelemetry's MetricProducer, the way in for numbers that were counted elsewhere; any
  * of its exporters can be fed from it. The SDK is loaded when somebody looks for the first time, because
@@ -82,7 +82,7 @@ const histogramOf = ({ bounds, counts, count, sum }: Distribution) => ({
   sum,
 });
 
-/** A reading of the node's book, with its description. */
+/** A reading of the metric store, with its description. */
 const described = (reading: Reading): Metric => {
   if ('distributions' in reading) {
     return { ...histograms[reading.name], ...reading, instrument: 'histogram' };

@@ -1,6 +1,6 @@
 /**
- * What each metric is: unit, label and buckets. `registry.yaml` says the same for programs and people
- * who know no TypeScript, and a test holds the two equal.
+ * What each metric is: unit, label and buckets. The metrics in `telemetry/registry.yaml` are generated from these
+ * tables, for programs and people who read no TypeScript.
  */
 import type { Counter, Histogram, Observed } from '#contracts/telemetry.ts';
 
@@ -124,15 +124,15 @@ export interface HistogramInstrument extends Instrument {
 }
 
 export const histograms: { readonly [Name in Histogram]: HistogramInstrument } = {
-  icn_gossip_bloom_fp_rate: {
-    unit: '1',
-    brief: 'Expected rate of false positives of each filter that a peer sent.',
-    bounds: [0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5],
-  },
   icn_store_commit_duration_seconds: {
     unit: 's',
     brief: 'Time that the store takes to make the writes of one step durable.',
     bounds: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5],
+  },
+  icn_gossip_bloom_fp_rate: {
+    unit: '1',
+    brief: 'Expected rate of false positives of each filter that a peer sent.',
+    bounds: [0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5],
   },
   icn_store_commit_writes: {
     unit: '{write}',

@@ -1,8 +1,8 @@
 /**
- * The book: everything counted, as plain numbers in memory.
+ * The metric store: everything that is counted, as plain numbers in memory.
  *
  * A count is an addition to a map: 0.1 us, a measure 0.2 us and a span 2 us, where an entry costs a node
- * some 500 us. OpenTelemetry reads the book when somebody looks (`exposition.ts`).
+ * some 500 us. OpenTelemetry reads the store when somebody looks (`exposition.ts`).
  *
  * Bounded: a metric remembers so many values of its label, what comes beyond is added up as `other`; a
  * value has so many characters; of each kind of span the last ones are kept.
@@ -79,12 +79,12 @@ const createRing = () => {
   };
 };
 
-export interface BookOptions {
+export interface MetricStoreOptions {
   /** Milliseconds since 1970, with a fraction, that never go back. */
   readonly now: () => number;
 }
 
-export const createBook = ({ now }: BookOptions): Telemetry => {
+export const createMetricStore = ({ now }: MetricStoreOptions): Telemetry => {
   const counts = new Map<Counter, Map<string, number>>(COUNTERS.map((name) => [name, new Map()]));
   const distributions = new Map<Histogram, Map<string, MutableDistribution>>(
     HISTOGRAMS.map((name) => [name, new Map()]),

@@ -25,7 +25,7 @@ export interface Reached {
 export type Reach = (ip: string, givenUp: AbortSignal) => Promise<Reached | Refusal>;
 
 /** The refusal that says most: another peer was there, then a peer that declined, then nobody. */
-const mostTelling = (refusals: readonly Refusal[]): Refusal => {
+const mostSpecific = (refusals: readonly Refusal[]): Refusal => {
   for (const status of ['wrong_identity', 'refused', 'unreachable'] as const) {
     const reasons = refusals.filter((each) => each.status === status).map(({ reason }) => reason);
     if (reasons.length > 0) return { status, reason: [...new Set(reasons)].join('; ') };
@@ -53,7 +53,7 @@ export const race = (
       for (const attempt of underWay) if (attempt !== its) attempt.abort();
       // Other addresses no longer matter.
       if (winner) dial.foresee(undefined);
-      resolve(winner?.greet() ?? mostTelling(refusals));
+      resolve(winner?.greet() ?? mostSpecific(refusals));
     };
 
     const attempt = async (ip: string): Promise<void> => {
@@ -66,8 +66,8 @@ export const race = (
       if (outcome.status === 'reached') return settle(outcome, abandoned);
       underWay.delete(abandoned);
       refusals.push(outcome);
-      const telling = mostTelling(refusals);
-      if (telling.status !== 'unreachable') dial.foresee(telling);
+      const refusal = mostSpecific(refusals);
+      if (refusal.status !== 'unreachable') dial.foresee(refusal);
       attemptNext();
     };
 

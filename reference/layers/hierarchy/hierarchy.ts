@@ -1,9 +1,11 @@
 /**
- * The reference implementation of layer 13: neighbours by number in groups, ambassadors by hash.
+ * Layer 13: an overlay in levels. Agents with neighbouring numbers form the groups of level 0. Each group sends a few
+ * ambassadors to the level above, where they form groups again, until one group is left.
  *
- * A leader by number (the first of each hundred) is known to a liar before the run, and silent with
- * its share of chance; several ambassadors by a seeded hash are neither. Each costs one contact in a
- * hundred across groups.
+ * `overlayBy` builds the levels. `trafficOf` and the functions after it only compute what an overlay costs.
+ *
+ * Rejected: the first agent of each group as its only leader. A liar knows that agent before the run, and one silent
+ * agent cuts its group off. Several ambassadors that are drawn by a seeded hash have neither weakness.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import {
@@ -16,10 +18,10 @@ import {
 } from '#contracts/hierarchy.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
 
-/** BLAKE3, or what equals it and is faster for 32 bytes. */
+/** BLAKE3. A caller may pass an implementation that is faster for short inputs. */
 export type Hash = (bytes: Uint8Array) => Uint8Array;
 
-/** The place of an agent in a draw: those with the smallest ranks are ambassadors. */
+/** An agent's number in a draw. The members of a group with the smallest ranks are its ambassadors. */
 export type Rank = (agent: AgentNumber) => number;
 
 export const create = (hash: Hash = blake3): Hierarchy => ({
@@ -30,7 +32,7 @@ export const create = (hash: Hash = blake3): Hierarchy => ({
 
 const TAG = new TextEncoder().encode('murmuration/ambassador/1');
 
-/** A rank for each agent: the first 48 bits of its hash. Equal ones go by the agent's number. */
+/** The rank of an agent is the first 48 bits of the hash of (seed, level, agent), so anybody can recompute it. */
 export const rankBy = (seed: number, level: number, hash: Hash): Rank => {
   const message = new Uint8Array(TAG.length + 16);
   message.set(TAG);
@@ -43,15 +45,18 @@ export const rankBy = (seed: number, level: number, hash: Hash): Rank => {
   };
 };
 
-/** Where groups of a size begin among so many places, and where the last one ends. */
-export const startsOf = (places: number, groupSize: number): Uint32Array =>
-  Uint32Array.from({ length: Math.ceil(places / groupSize) + 1 }, (_, group) =>
-    Math.min(places, group * groupSize),
+/**
+ * Cuts `count` members into groups. It returns the index at which each group starts, and then `count`: 250 members in
+ * groups of 100 give [0, 100, 200, 250]. A level is one array with these indices, not an array for each group.
+ */
+export const startsOf = (count: number, groupSize: number): Uint32Array =>
+  Uint32Array.from({ length: Math.ceil(count / groupSize) + 1 }, (_, group) =>
+    Math.min(count, group * groupSize),
   );
 
-const groupsOf = (level: Level): number => level.groupStarts.length - 1;
+const groupCountOf = (level: Level): number => level.groupStarts.length - 1;
 
-/** Who is in one group of a level, in the level's order. */
+/** The members of one group. Level 0 has no array `members`, because there the index of an agent is its number. */
 export const membersOf = (
   { members, groupStarts }: Level,
   group: number,
@@ -61,7 +66,7 @@ export const membersOf = (
   return Array.from({ length: end - start }, (_, index) => start + index);
 };
 
-/** The members with the smallest ranks; of equal ones, those with the smallest numbers. */
+/** The `count` members with the smallest ranks. Of two with the same rank, the smaller number comes first. */
 export const firstBy = (
   rankOf: Rank,
   members: readonly AgentNumber[],
@@ -74,19 +79,19 @@ export const firstBy = (
 
 type Shape = Omit<HierarchyOptions, 'seed'>;
 
-/** An overlay whose ambassadors are drawn by these ranks, others for each level. */
+/** Builds levels until one has a single group. `rankAt` gives the ranks for the draw in each level. */
 export const overlayBy = (options: Shape, rankAt: (level: number) => Rank): Overlay => {
   const { agents, groupSize } = options;
   const levels: Level[] = [{ members: undefined, groupStarts: startsOf(agents, groupSize) }];
-  while (groupsOf(levels.at(-1)!) > 1) {
+  while (groupCountOf(levels.at(-1)!) > 1) {
     levels.push(levelAbove(levels, options, rankAt(levels.length - 1)));
   }
   return { agents, levels };
 };
 
 /**
- * The ambassadors of all groups below, `groupSize` groups to a group. The last level that is allowed
- * takes them all in one.
+ * The next level. The ambassadors of `groupSize` groups below form one group in it. The highest level that LEVELS_MAX
+ * allows puts all ambassadors into one group.
  */
 const levelAbove = (
   levels: readonly Level[],
@@ -95,56 +100,58 @@ const levelAbove = (
 ): Level => {
   const below = levels.at(-1)!;
   const isLast = levels.length + 1 === LEVELS_MAX;
-  const perGroup = isLast ? groupsOf(below) : groupSize;
+  const groupsPerGroup = isLast ? groupCountOf(below) : groupSize;
   const members: AgentNumber[] = [];
   const groupStarts: number[] = [];
-  for (let group = 0; group < groupsOf(below); group++) {
-    if (group % perGroup === 0) groupStarts.push(members.length);
+  for (let group = 0; group < groupCountOf(below); group++) {
+    if (group % groupsPerGroup === 0) groupStarts.push(members.length);
     members.push(...firstBy(rankOf, membersOf(below, group), ambassadors));
   }
   groupStarts.push(members.length);
   return { members: Uint32Array.from(members), groupStarts: Uint32Array.from(groupStarts) };
 };
 
+/** The members of a group that are also in the level above, sorted by number. */
 const ambassadorsOf: Hierarchy['ambassadors'] = (overlay, level, group) => {
   const [below, above] = [overlay.levels[level], overlay.levels[level + 1]];
   if (!below || !above?.members) return [];
-  const sent = new Set(above.members);
+  const promoted = new Set(above.members);
   return membersOf(below, group)
-    .filter((agent) => sent.has(agent))
+    .filter((agent) => promoted.has(agent))
     .toSorted((left, right) => left - right);
 };
 
+/** The contacts of one round, if each agent makes `fanOut` of them in every group that it belongs to. */
 const trafficOf = ({ agents, levels }: Overlay, fanOut: number): Traffic => {
   const homes = homesOf(levels[0]!, agents);
-  const callsOf = new Uint32Array(agents);
+  const contactsOf = new Uint32Array(agents);
   let [contacts, across] = [0, 0];
   for (const [index, level] of levels.entries()) {
-    for (let group = 0; group < groupsOf(level); group++) {
+    for (let group = 0; group < groupCountOf(level); group++) {
       const members = membersOf(level, group);
       if (members.length < 2) continue;
-      for (const agent of members) callsOf[agent]! += fanOut;
+      for (const agent of members) contactsOf[agent]! += fanOut;
       contacts += members.length * fanOut;
       if (index > 0) across += fanOut * expectedAcross(members, homes);
     }
   }
   return {
     contactsPerAgent: contacts / agents,
-    contactsMax: callsOf.reduce((most, calls) => Math.max(most, calls), 0),
+    contactsMax: contactsOf.reduce((most, each) => Math.max(most, each), 0),
     crossGroupShare: across / contacts,
   };
 };
 
-/** In which group of level 0 each agent is. */
+/** For each agent, its home: the group of level 0 that it belongs to. */
 const homesOf = (level: Level, agents: number): Uint32Array => {
   const homes = new Uint32Array(agents);
-  for (let group = 0; group < groupsOf(level); group++) {
+  for (let group = 0; group < groupCountOf(level); group++) {
     for (const agent of membersOf(level, group)) homes[agent] = group;
   }
   return homes;
 };
 
-/** Of one call of each member, how many are expected to reach another home. */
+/** If each member contacts one other member at random, this many contacts are expected to reach another home. */
 const expectedAcross = (members: readonly AgentNumber[], homes: Uint32Array): number => {
   const perHome = new Map<number, number>();
   for (const agent of members) {

@@ -3,7 +3,7 @@
  *
  * The definition is the library's (@noble/hashes), and whatever is longer than one chunk goes there.
  * For one chunk its general machinery costs far more than the work: this compression, seven rounds
- * over sixteen local words, is some twenty times faster, so that a million agents can check what they
+ * over sixteen local words, is about ten times faster, so that a million agents can check what they
  * accept. A test holds it equal to the official vectors and to the library at every length.
  *
  * After the specification (O'Connor, Aumasson, Neves, Wilcox-O'Hearn, 2020), sections 2.1 to 2.4.
@@ -16,7 +16,6 @@ const CHUNK_BYTES = 1_024;
 
 const CHUNK_START = 1;
 const CHUNK_END = 2;
-const PARENT = 4;
 const ROOT = 8;
 
 /** The fractional parts of the square roots of the first eight primes, as in SHA-256. */
@@ -228,21 +227,6 @@ const hashChunk = (bytes: Uint8Array): void => {
 export const blake3 = (bytes: Uint8Array): Uint8Array => {
   if (bytes.length > CHUNK_BYTES) return ofAnyLength(bytes);
   hashChunk(bytes);
-  return digest();
-};
-
-/**
- * The chaining value of a parent node over two hashes, as inside BLAKE3's own tree: one block, where
- * a tag byte before the two would make it two. No input of `blake3` has it for its hash, since that
- * is mixed under other flags.
- */
-export const blake3Parent = (left: Uint8Array, right: Uint8Array): Uint8Array => {
-  begin();
-  for (let word = 0; word < 8; word++) {
-    block[word] = wordAt(left, 4 * word);
-    block[word + 8] = wordAt(right, 4 * word);
-  }
-  compress(BLOCK_BYTES, PARENT);
   return digest();
 };
 

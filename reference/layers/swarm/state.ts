@@ -1,7 +1,7 @@
 /**
- * A state, its name, and who signed it.
+ * A state, its id, and who signed it.
  *
- * The name is BLAKE3 over every field in a fixed layout, behind a tag: in the original the hash covers
+ * The id is BLAKE3 over every field in a fixed layout, behind a tag: in the original the hash covers
  * the value alone, and anybody may rewrite version, source and time. No clock is among the fields.
  */
 import assert from 'node:assert/strict';
@@ -41,9 +41,6 @@ export const STATE_STATUSES = [
   /** One above the accepted version is expected. */
   'version_jumps',
   'link_differs',
-  /** The id is not the hash of the fields. */
-  'id_differs',
-  'signature_invalid',
 ] as const;
 export type StateStatus = (typeof STATE_STATUSES)[number];
 
@@ -64,7 +61,7 @@ export const stateBytes = (state: VersionedState): Uint8Array => {
 /** See the contract. */
 export const stateId = (state: VersionedState): StateId => toHex(blake3(stateBytes(state)));
 
-/** The writer puts its name to a state. */
+/** Signs a state with the key of its writer. */
 export const signState = (keys: SwarmKeys, state: VersionedState): SignedState => {
   const id = stateId(state);
   return { ...state, id, signature: keys.sign(state.writer, stateMessage(id)) };
@@ -72,22 +69,12 @@ export const signState = (keys: SwarmKeys, state: VersionedState): SignedState =
 
 /** Whether the id is that of the fields and the writer signed it; where it fits is not asked. */
 export const isAuthentic = (keys: SwarmKeys, state: SignedState): boolean =>
-  isWellFormed(state) && state.id === stateId(state) && isSigned(keys, state);
+  isWellFormed(state) &&
+  state.id === stateId(state) &&
+  keys.verify(state.writer, stateMessage(state.id), state.signature);
 
-/** Whether a state may follow what was accepted: the cheap checks first, the signature last. */
-export const judgeState = (
-  keys: SwarmKeys,
-  standing: Standing,
-  state: SignedState,
-): StateStatus => {
-  const place = judgePlace(standing, state);
-  if (place !== 'fits') return place;
-  if (state.id !== stateId(state)) return 'id_differs';
-  return isSigned(keys, state) ? 'fits' : 'signature_invalid';
-};
-
-/** The part of it that costs no hash: whether it is the next version, linked, by the writer whose turn it is. */
-export const judgePlace = (standing: Standing, state: SignedState): StateStatus => {
+/** Whether a state is the next version, linked, by the right writer. It costs no hash: `isAuthentic` does the rest. */
+export const judgeSuccessor = (standing: Standing, state: SignedState): StateStatus => {
   if (!isWellFormed(state)) return 'malformed';
   if (state.epoch !== standing.epoch) return 'epoch_differs';
   if (state.writer !== standing.writer) return 'writer_differs';
@@ -112,9 +99,6 @@ export const stateMessage = (id: StateId): Uint8Array =>
 /** A whole number from 0 up to a bound. */
 export const isCount = (value: unknown, max: number): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
-
-const isSigned = (keys: SwarmKeys, { writer, id, signature }: SignedState): boolean =>
-  keys.verify(writer, stateMessage(id), signature);
 
 const STATE_TAG = Buffer.from('murmuration/swarm/state/1\0');
 const STATE_SIGNATURE_TAG = Buffer.from('murmuration/swarm/state-signature/1\0');

@@ -1,14 +1,17 @@
 /**
- * Counts votes by (epoch, version, id). What it answers depends on the set of votes that it was given,
- * never on their order: a member that votes for two states of one version counts for both, and is named.
+ * Counts votes by (epoch, version, id). The result depends only on the set of votes, never on their order. That is why
+ * a member that votes for two states of one version counts for both. It is also listed as an equivocator.
  *
- * It holds one number for each member and state that it is told of. Who asks it bounds that: an agent
- * takes votes for the states it knows, two of a version at most, and drops the tally with the version.
+ * A tally grows by one number for each vote, and its caller must bound that. An agent adds votes only for the states
+ * that it knows, at most two of a version, and drops the tally with the version.
  */
 import assert from 'node:assert/strict';
 import type { AgentNumber, Tally, Vote } from '#contracts/swarm.ts';
 
-/** An empty tally. The signatures of what is added were checked before. */
+/** The votes of one version: for the id of each state, the members that voted for it. */
+type VotersById = Map<string, Set<AgentNumber>>;
+
+/** Creates an empty tally. The caller checks the signature of a vote before it adds the vote. */
 export const createTally: (electorate: {
   readonly members: number;
   readonly votesMin: number;
@@ -17,15 +20,15 @@ export const createTally: (electorate: {
     Number.isSafeInteger(votesMin) && votesMin >= 1,
     `expected at least one vote to decide, came ${votesMin}`,
   );
-  /** By version, by id: who voted for it. */
-  const versions = new Map<string, Map<string, Set<AgentNumber>>>();
+  const versions = new Map<string, VotersById>();
   const liars = new Set<AgentNumber>();
 
-  const ofVersion = (epoch: number, version: number) => versions.get(`${epoch}/${version}`);
+  const ofVersion = (epoch: number, version: number): VotersById | undefined =>
+    versions.get(`${epoch}/${version}`);
 
-  const open = ({ epoch, version, id }: Pick<Vote, 'epoch' | 'version' | 'id'>) => {
+  const getOrCreate = ({ epoch, version, id }: Pick<Vote, 'epoch' | 'version' | 'id'>) => {
     const key = `${epoch}/${version}`;
-    const ids = versions.get(key) ?? new Map<string, Set<AgentNumber>>();
+    const ids: VotersById = versions.get(key) ?? new Map();
     versions.set(key, ids);
     const voters = ids.get(id) ?? new Set<AgentNumber>();
     ids.set(id, voters);
@@ -36,7 +39,7 @@ export const createTally: (electorate: {
     add(vote) {
       const { voter } = vote;
       if (!Number.isSafeInteger(voter) || voter < 0 || voter >= members) return 'not_a_member';
-      const { ids, voters } = open(vote);
+      const { ids, voters } = getOrCreate(vote);
       if (voters.has(voter)) return 'duplicate';
       const isSecond = hasVoted(ids, voter);
       voters.add(voter);
@@ -45,6 +48,7 @@ export const createTally: (electorate: {
       return 'equivocation';
     },
     voters: (epoch, version, id) => sorted(ofVersion(epoch, version)?.get(id) ?? []),
+    // Returns the states that have a quorum. There are two only if more members lie than the quorum tolerates.
     decided(epoch, version) {
       const found: string[] = [];
       for (const [id, { size }] of ofVersion(epoch, version) ?? []) {
@@ -56,11 +60,8 @@ export const createTally: (electorate: {
   };
 };
 
-/** It is asked for every vote: no list is made of it. */
-const hasVoted = (
-  ids: ReadonlyMap<string, ReadonlySet<AgentNumber>>,
-  voter: AgentNumber,
-): boolean => {
+/** This runs for every vote, so it builds no array. */
+const hasVoted = (ids: VotersById, voter: AgentNumber): boolean => {
   for (const voters of ids.values()) if (voters.has(voter)) return true;
   return false;
 };

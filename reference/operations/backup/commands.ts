@@ -1,11 +1,12 @@
 /** Backups at a terminal: `backup`, `restore`. */
+import { execFile } from 'node:child_process';
+import { dirname, resolve as absolute } from 'node:path';
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { pairs, quoted } from '#reference/terminal/text.ts';
 import type { Home } from '../home/home.ts';
 import { show, subcommand } from '../subcommand.ts';
 import type { Made } from './backup.ts';
-import { wouldBeTaken } from './git.ts';
 
 /** What to know about the key in a backup. */
 const aboutKey = ({ key, file }: Made, { directory }: Home): readonly string[] =>
@@ -15,6 +16,17 @@ const aboutKey = ({ key, file }: Made, { directory }: Home): readonly string[] =
         'The key in it is plain: anybody with this file can sign as its owner.',
         `To seal it with a passphrase: npm run node backup ${quoted(file)} sealed data ${quoted(directory)}`,
       ];
+
+/** The exit code of `git check-ignore` for a file in a repository that no rule names. */
+const NOT_IGNORED = 1;
+
+/** Whether `git add` would take the file. It resolves to false where there is no git, or no repository. */
+const wouldBeTaken = (file: string): Promise<boolean> =>
+  new Promise((resolve) => {
+    const path = absolute(file);
+    const words = ['-C', dirname(path), 'check-ignore', '--quiet', path];
+    execFile('git', words, (error) => resolve(error?.code === NOT_IGNORED));
+  });
 
 const TAKEN_BY_GIT =
   '"git add" would take this file: move it out of the repository, or add its name to .gitignore.';

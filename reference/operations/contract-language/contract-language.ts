@@ -30,7 +30,7 @@ import type { Did, Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { linesOf } from './entry.ts';
 import { Flaw, readExpression, type Evaluate, type Scope } from './expressions.ts';
-import { needType, spend, type Run } from './run.ts';
+import { needType, spend, type Execution } from './run.ts';
 import { readBody, readName, type Execute } from './statements.ts';
 import { Halt, decode, encode, type Value } from './values.ts';
 
@@ -163,7 +163,7 @@ const execute = (
     throw new Halt('argument_invalid', `${rule.name} has no parameter ${extra.slice(0, 64)}`);
   }
   const fuelMax = Math.min(call.fuelMax ?? FUEL_MAX, FUEL_MAX);
-  const run: Run = {
+  const run: Execution = {
     caller: call.caller,
     time: call.time,
     fuel: fuelMax,

@@ -10,12 +10,12 @@
 import { NODES_MAX, type ContractStatus } from '#contracts/contract-language.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { OPERATORS } from './operators.ts';
-import { needType, spend, type Run } from './run.ts';
+import { needType, spend, type Execution } from './run.ts';
 import * as values from './values.ts';
 import { Halt, soleEntry, type Value } from './values.ts';
 
 /** An expression that was read: gives its value in a run, and burns its fuel. */
-export type Evaluate = (run: Run) => Value;
+export type Evaluate = (run: Execution) => Value;
 
 /** Ends the reading of a document. It never leaves the interpreter: `read` turns it into a refusal. */
 export class Flaw extends Error {

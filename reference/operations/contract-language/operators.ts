@@ -1,9 +1,9 @@
 /** Operators: what an expression may do with values. New ones go into the table, and nowhere else. */
-import { needType, spend, type Run } from './run.ts';
+import { needType, spend, type Execution } from './run.ts';
 import * as values from './values.ts';
 import { Halt, isEqual, type Value } from './values.ts';
 
-type Operator = (parts: readonly Value[], run: Run, name: string) => Value;
+type Operator = (parts: readonly Value[], run: Execution, name: string) => Value;
 
 const arithmetic =
   (compute: (left: bigint, right: bigint) => bigint): Operator =>

@@ -10,7 +10,7 @@ export interface Transfer {
 }
 
 /** What changes while a rule runs; thrown away if it comes to nothing. */
-export interface Run {
+export interface Execution {
   readonly caller: Did;
   readonly time: number;
   fuel: number;
@@ -19,7 +19,7 @@ export interface Run {
   readonly transfers: Transfer[];
 }
 
-export const spend = (run: Run, fuel: number): void => {
+export const spend = (run: Execution, fuel: number): void => {
   run.fuel -= fuel;
   if (run.fuel < 0) throw new Halt('fuel_exhausted', 'the rule takes too many steps');
 };

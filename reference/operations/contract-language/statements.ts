@@ -12,11 +12,11 @@
 import { NAME_PATTERN } from '#contracts/contract-language.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { Flaw, countNode, readExpression, type Evaluate, type Scope } from './expressions.ts';
-import { needType, spend, type Run } from './run.ts';
+import { needType, spend, type Execution } from './run.ts';
 import { Halt, soleEntry, string, type Value } from './values.ts';
 
 /** A statement that was read: changes the run, and burns its fuel. */
-export type Execute = (run: Run) => void;
+export type Execute = (run: Execution) => void;
 
 const readList = (json: Json, where: string, min: number, max: number): readonly Json[] => {
   if (Array.isArray(json) && json.length >= min && json.length <= max) return json as Json[];

@@ -5,9 +5,8 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
-import { BY_HAND } from './by-hand.ts';
 import { gist } from './decisions.ts';
-import { splitBy } from './votes.ts';
+import { BY_HAND, splitBy } from './votes.ts';
 
 /** Proposals of others for which this node does not vote by itself. */
 const waitingHere = (node: Node): readonly OpenProposal[] =>

@@ -11,10 +11,9 @@ import type { ResultOf } from '../methods.ts';
 import { short } from '../phrases.ts';
 import { readNamedText } from '../read-input.ts';
 import { choice, show, subcommand, type Older } from '../subcommand.ts';
-import { BY_HAND } from './by-hand.ts';
 import type { Proven } from './certificate-file.ts';
-import { showHere } from './here.ts';
-import { proposalWords, propose } from './propose.ts';
+import { showWithDataWords, proposalWords, propose } from './propose.ts';
+import { BY_HAND } from './votes.ts';
 
 type Status = ResultOf<'council.status'>;
 type Proposal = Status['open'][number];
@@ -170,7 +169,7 @@ export const council = choice({
     status: subcommand({
       summary: 'shows stewards, certificates, open proposals',
       run: async (home, args) =>
-        showHere(home, await ask(home, 'council.status'), args, printStatus),
+        showWithDataWords(home, await ask(home, 'council.status'), args, printStatus),
     }),
     propose,
     vote: subcommand({
@@ -179,7 +178,12 @@ export const council = choice({
       restMin: 1,
       restMax: 1,
       run: async (home, args) =>
-        showHere(home, await ask(home, 'council.vote', { id: args.rest[0]! }), args, printVoted),
+        showWithDataWords(
+          home,
+          await ask(home, 'council.vote', { id: args.rest[0]! }),
+          args,
+          printVoted,
+        ),
     }),
     verify: subcommand({
       summary: 'checks the certificates in FILE; without FILE, checks the store of this node',

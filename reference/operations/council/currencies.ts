@@ -7,7 +7,6 @@ import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/cu
 import { ok } from '../method.ts';
 import { creditOf, limits } from './grants.ts';
 import { announce } from './notices.ts';
-import { sure } from './sure.ts';
 
 const DECIMALS_DEFAULT = 2;
 
@@ -18,7 +17,7 @@ export const currencyWish = z.strictObject({
   decimals: z.int().min(0).max(8).optional(),
   shown: z.string().max(64).optional(),
   ...limits,
-  ...sure,
+  anyway: z.boolean().optional(),
 });
 
 export const addCurrency = async (node: Node, asked: z.infer<typeof currencyWish>) => {

@@ -17,16 +17,15 @@ import { memberOf } from './member.ts';
 import { memberWish, membersWish } from './members.ts';
 import { noticeGist } from './notices.ts';
 import { replaceWish } from './replacements.ts';
-import { sure } from './sure.ts';
 
-/** What a steward may ask the council to decide. */
+/** What a steward may ask the council to decide. With `anyway`, the steward confirms an unusual proposal. */
 export const wish = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('checkpoint'),
     /** An added currency. The founding ones have one checkpoint. */
     currency,
     deciding: z.array(idPrefix).max(64).optional(),
-    ...sure,
+    anyway: z.boolean().optional(),
   }),
   grantWish,
   z.strictObject({
@@ -36,13 +35,13 @@ export const wish = z.discriminatedUnion('kind', [
     to: person,
     amount: z.string().max(64),
     reason: z.string().min(1).refine((text) => Buffer.byteLength(text) <= MEMO_BYTES_MAX, `at most ${MEMO_BYTES_MAX} bytes`), // prettier-ignore
-    ...sure,
+    anyway: z.boolean().optional(),
   }),
   z.strictObject({
     kind: z.literal('stewards'),
     stewards: z.array(person).min(1).max(64),
     quorum: z.int().min(1),
-    ...sure,
+    anyway: z.boolean().optional(),
   }),
   replaceWish,
   memberWish,

@@ -14,7 +14,6 @@ import { formatAmount, parseAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
 import { currency, currencyOf, person } from '../method.ts';
 import { memberOf } from './member.ts';
-import { sure } from './sure.ts';
 
 /** Leases of one decision that its gist names; of the others it says how many. */
 const LEASES_NAMED = 3;
@@ -33,7 +32,7 @@ export const grantWish = z.strictObject({
   cap: amount,
   /** The last number of their own chains in which it counts; no end unless told. */
   until: z.int().min(1).max(Number.MAX_SAFE_INTEGER).optional(),
-  ...sure,
+  anyway: z.boolean().optional(),
 });
 export type GrantWish = z.infer<typeof grantWish>;
 

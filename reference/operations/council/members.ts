@@ -12,7 +12,6 @@ import { personNamed } from '../people.ts';
 import { creditOf, limits } from './grants.ts';
 import { memberOf } from './member.ts';
 import { announce } from './notices.ts';
-import { sure } from './sure.ts';
 
 const member = z.strictObject({ account: person, name: z.string().max(256) });
 
@@ -22,7 +21,7 @@ export const memberWish = z.strictObject({
   ...member.shape,
   currency,
   ...limits,
-  ...sure,
+  anyway: z.boolean().optional(),
 });
 
 /** A list. Accounts that have a name are left out, so the same list can be proposed again. */
@@ -31,7 +30,7 @@ export const membersWish = z.strictObject({
   members: z.array(member).min(1, 'nobody is named').max(10_000),
   currency,
   ...limits,
-  ...sure,
+  anyway: z.boolean().optional(),
 });
 
 type Claim = Omit<GivenName, 'look'>;

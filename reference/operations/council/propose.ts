@@ -4,12 +4,27 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { listed, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
+import type { Home } from '../home/home.ts';
+import type { Answer } from '../method.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
+import { withDataWords } from '../network/link-advice.ts';
 import { newer } from '../newer.ts';
 import { short } from '../phrases.ts';
 import { readNamedText } from '../read-input.ts';
-import { subcommand, type Older } from '../subcommand.ts';
-import { showHere } from './here.ts';
+import { show, subcommand, type Older, type Printer } from '../subcommand.ts';
+
+/** The same as `show`, but each command in the answer names the directory of the node. */
+export const showWithDataWords = <Value>(
+  home: Home,
+  answer: Answer<Value>,
+  args: ParsedArgs,
+  print: Printer<Value>,
+): number =>
+  show(
+    answer.ok ? answer : { ...answer, reason: withDataWords(home, answer.reason) },
+    args,
+    (value) => print(value).map((line) => withDataWords(home, line)),
+  );
 
 export const proposalWords: OptionSpec = {
   deciding: {
@@ -174,6 +189,6 @@ export const propose = subcommand({
       ...(args.values.has('anyway') && { anyway: true }),
     };
     const answer = newer(await ask(home, 'council.propose', asked));
-    return showHere(home, answer, args, printProposed);
+    return showWithDataWords(home, answer, args, printProposed);
   },
 });

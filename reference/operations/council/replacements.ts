@@ -10,13 +10,12 @@ import { nameOf } from '../people.ts';
 import { ok, person, who } from '../method.ts';
 import { notFollowed } from '../units.ts';
 import { announce, warningOf } from './notices.ts';
-import { sure } from './sure.ts';
 
 export const replaceWish = z.strictObject({
   kind: z.literal('replace'),
   replaces: person,
   account: person,
-  ...sure,
+  anyway: z.boolean().optional(),
 });
 
 /** Amounts of an account, one for each currency in which there is something. */

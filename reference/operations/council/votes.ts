@@ -1,7 +1,11 @@
 /** Votes that people give. */
+import type { Abstention } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
+
+/** The reasons for which a node leaves a vote to its steward. */
+export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork', 'votes_by_hand'];
 
 /** What the other stewards do next; nothing where one steward decides alone. */
 export const callToVote = (node: Node, proposal: RecordId): readonly string[] => {

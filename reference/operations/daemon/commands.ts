@@ -16,10 +16,9 @@ import {
   type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';
-import { commandsHere } from '../council/here.ts';
 import type { Home } from '../home/home.ts';
-import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
-import { adviseLonely } from '../network/no-peers-warning.ts';
+import { withDataWords, foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
+import { warnIfNoPeers } from '../network/no-peers-warning.ts';
 import { isOffline, ownHosts, reachableAt } from '../network/reachable.ts';
 import { eventView } from '../serving/events.ts';
 import { createPrinter } from '../serving/printing.ts';
@@ -102,14 +101,14 @@ const printAdvice = ([line = '', ...advice]: readonly string[]): void => {
 };
 
 /** One line an event, on standard output. What to do about other networks follows when it has changed. */
-const createTelling = (
+const createEventPrinter = (
   node: Node,
   home: Home,
   json: boolean,
-  tellCalls: () => boolean,
+  printCalls: () => boolean,
 ): ((event: NodeEvent) => void) => {
   const print = createPrinter(printLine);
-  let told = '';
+  let lastAdvice = '';
 
   const advise = (): void => {
     const { genesis, id } = node.network;
@@ -117,8 +116,8 @@ const createTelling = (
     const advice = joiningLines(foreign, { name: genesis.name, id }, home)
       .map(printable)
       .join('\n');
-    if (advice !== '' && advice !== told) printLine(advice);
-    told = advice;
+    if (advice !== '' && advice !== lastAdvice) printLine(advice);
+    lastAdvice = advice;
   };
 
   return (event) => {
@@ -130,7 +129,7 @@ const createTelling = (
     // The last line of the command names the reason.
     if (event.event === 'failed') return;
     const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
-    if ((isOfCouncil || event.event === 'certified') && tellCalls() && isOfCouncil) return;
+    if ((isOfCouncil || event.event === 'certified') && printCalls() && isOfCouncil) return;
     print(view);
     if (event.event === 'foreign') advise();
   };
@@ -184,19 +183,19 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
       );
       const calls = createCalls(node);
       /** Whether there was a new one. */
-      const tellCalls = (): boolean => {
+      const printCalls = (): boolean => {
         const lines = calls();
-        for (const line of lines) printAdvice([commandsHere(home, line)]);
+        for (const line of lines) printAdvice([withDataWords(home, line)]);
         return lines.length > 0;
       };
-      const tell = createTelling(node, home, values.has('json'), tellCalls);
+      const printEvent = createEventPrinter(node, home, values.has('json'), printCalls);
       // What happened before anybody listened.
-      for (const { did } of node.peers()) tell({ event: 'connected', peer: did });
-      for (const foreigner of node.foreigners()) tell({ event: 'foreign', foreigner });
-      node.watch(tell);
+      for (const { did } of node.peers()) printEvent({ event: 'connected', peer: did });
+      for (const foreigner of node.foreigners()) printEvent({ event: 'foreign', foreigner });
+      node.watch(printEvent);
       if (!values.has('json')) {
-        tellCalls();
-        endAdvice = adviseLonely({ node, home, after, print: printAdvice });
+        printCalls();
+        endAdvice = warnIfNoPeers({ node, home, after, print: printAdvice });
       }
     },
   ).finally(() => endAdvice?.());

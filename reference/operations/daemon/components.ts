@@ -2,7 +2,7 @@
  * What a running node is made of, in the order in which it opens: one entry a component. To add one, write
  * it beside those it needs and put it into the list.
  *
- * The node's papers come before its store, so that a directory without them is left as it was found. Trust,
+ * The key and the genesis come before its store, so that a directory without them is left as it was found. Trust,
  * the ledger and gossip are cores inside `node`: they hold nothing open, and begin with what the store gives
  * them. What others on the machine or the network see comes last, and goes first.
  */
@@ -30,7 +30,7 @@ import { portOf } from '../serving/client.ts';
 import { startControl, type ControlServer } from '../serving/control.ts';
 import { createComponent } from '#reference/host/supervision/component.ts';
 import type { RestartPolicy } from '#reference/host/supervision/supervision.ts';
-import { createBook } from '#reference/host/telemetry/metric-store.ts';
+import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
 import type { Home } from '../home/home.ts';
@@ -107,7 +107,9 @@ export const componentsOf = (options: DaemonOptions) => {
     name: 'host',
     needs: [storage, transport],
     open() {
-      const telemetry = createBook({ now: () => performance.timeOrigin + performance.now() });
+      const telemetry = createMetricStore({
+        now: () => performance.timeOrigin + performance.now(),
+      });
       observeProcess(telemetry);
       return createHost({
         store: storage.value,

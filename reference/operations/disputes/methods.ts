@@ -4,7 +4,7 @@ import type { Currency } from '#contracts/genesis.ts';
 import { HASH_PATTERN, ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Chronicle, DisputeView, HistoryRow, Node } from '#contracts/node.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
-import { refused } from '#contracts/outcome.ts';
+import { refused, type Refused } from '#contracts/outcome.ts';
 import type { DisputeBody, EntryBody, SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
@@ -12,10 +12,32 @@ import { nameOf } from '../people.ts';
 import { dateOf } from '../entry-date.ts';
 import { entryOf, idPrefix, refundableOf } from '../entries.ts';
 import { change, currencyOf, currency, memo, method, none, ok } from '../method.ts';
+import { gist } from '../council/decisions.ts';
 import { replacedAlready } from '../council/replacements.ts';
+import { rulingsIn } from '../payments/journal.ts';
 import { short } from '../phrases.ts';
 import { notFollowed, unitOf, unitText } from '../units.ts';
-import { ruledAlready } from './ruled.ts';
+
+/** Refuses an entry about which the stewards have ruled, because to give it back as well moves the amount twice. */
+const ruledAlready = (
+  node: Node,
+  { id, topic }: SignedRecord,
+): Refused<'ruled_already'> | undefined => {
+  const disputes = new Set(
+    node
+      .disputes(topic)
+      .filter(({ dispute }) => dispute.entry === id && dispute.state === 'ruled')
+      .map(({ dispute }) => dispute.id),
+  );
+  const found = rulingsIn(node, topic).find(({ ruling }) => disputes.has(ruling.dispute));
+  return (
+    found &&
+    refused(
+      'ruled_already',
+      `the stewards have decided about this entry (${gist(node, found.ruling)}). To give it back as well, add the word "anyway"`,
+    )
+  );
+};
 
 const objection = z.strictObject({
   entry: idPrefix,

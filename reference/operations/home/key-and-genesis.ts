@@ -1,4 +1,4 @@
-/** The papers of a home: the key of its owner, and the founding document of its network. */
+/** Reads and writes the key of a home's owner, and the genesis: the founding document of its network. */
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -33,7 +33,7 @@ const hintFor = ({ directory }: Home): string => {
   return `Join one with "npm run node join FILE ${data}", where FILE is the network.json of its founder. Or found one with "npm run node init ${data} network NAME"`;
 };
 
-/** Content and DIDs without a network: for reading the papers of one. */
+/** Content and DIDs without a network: for reading a key or a genesis. */
 export const contentLayer = (): Content => createContent();
 export const publicKeyOf: Records['publicKey'] = decodeDid;
 

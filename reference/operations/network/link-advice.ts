@@ -161,6 +161,13 @@ export const SEPARATED = [
 export const dataWords = ({ directory }: Home): string =>
   directory === homeAt('.murmuration').directory ? '' : ` data ${quoted(directory)}`;
 
+/** A command in quotes, or one that ends its line. What "the other stewards type" is for their directories. */
+const COMMAND = /(?<!stewards type )"npm run node [^"]*(?=")|(?<!")npm run node .*$/gm;
+
+/** Adds the directory to every command in a text that its reader types. */
+export const withDataWords = (home: Home, text: string): string =>
+  text.replaceAll(COMMAND, (command) => `${command}${dataWords(home)}`);
+
 /** How to link two nodes by hand. Others can dial this one at `addresses`. */
 export const dialLines = (addresses: readonly string[], home: Home): readonly string[] => {
   const isUsual = dataWords(home) === '';

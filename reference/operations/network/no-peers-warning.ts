@@ -5,9 +5,9 @@ import type { Home } from '../home/home.ts';
 import { dataWords } from './link-advice.ts';
 
 /** Nodes of one network usually find each other within 2 s. */
-export const LONELY_MS = 15_000;
+export const NO_PEERS_WARNING_MS = 15_000;
 
-export interface LonelyOptions {
+export interface NoPeersWarningOptions {
   readonly node: Pick<Node, 'watch' | 'peers' | 'foreigners' | 'search'>;
   readonly home: Home;
   readonly after: Host['after'];
@@ -15,12 +15,12 @@ export interface LonelyOptions {
 }
 
 /** Prints after `LONELY_MS`, unless another node was met or mDNS gave a reason before. Gives what ends the wait. */
-export const adviseLonely = ({ node, home, after, print }: LonelyOptions): Cancel => {
+export const warnIfNoPeers = ({ node, home, after, print }: NoPeersWarningOptions): Cancel => {
   let isMet = node.peers().length > 0;
   const unwatch = node.watch(({ event }) => {
     isMet ||= event === 'connected';
   });
-  const cancel = after(LONELY_MS, () => {
+  const cancel = after(NO_PEERS_WARNING_MS, () => {
     unwatch();
     // What is wrong was printed already.
     if (isMet || node.foreigners().length > 0 || node.search?.reason !== undefined) return;

@@ -7,6 +7,7 @@ import type { DisputeBody } from '#contracts/records.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
+import { BY_HAND } from '../council/votes.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
@@ -147,12 +148,9 @@ const disputes: Check = (node, { council }) => {
   );
 };
 
-/** The reasons for which a node leaves a vote to its member. */
-const BY_HAND: readonly string[] = ['decides_a_fork', 'needs_a_person', 'votes_by_hand'];
-
 const votes: Check = (_node, { council }) => {
-  const { length } = council.open.filter(({ abstention }) =>
-    BY_HAND.includes(abstention?.why ?? ''),
+  const { length } = council.open.filter(
+    ({ abstention }) => abstention && BY_HAND.includes(abstention.why),
   );
   if (length === 0) return undefined;
   return notice(

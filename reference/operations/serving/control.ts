@@ -32,7 +32,7 @@ import {
   type Route,
   startGuarded,
 } from './guard.ts';
-import { answerBody, type Run } from './json-rpc.ts';
+import { answerBody, type RunMethod } from './json-rpc.ts';
 import { methodNamed, methods, runMethod } from '../methods.ts';
 import { servePage } from './page/page.ts';
 import { createScenes, wishShape } from './scenes.ts';
@@ -76,7 +76,7 @@ export const startControl = async (
   /** An iteration keeps the files of the store as they were: one at a time costs that once. */
   let isStoreRead = false;
 
-  const run: Run = async (method, params) => {
+  const run: RunMethod = async (method, params) => {
     const name = methodNamed(method);
     const span = telemetry.span('rpc.request', { 'rpc.method': name ?? 'unknown' });
     try {

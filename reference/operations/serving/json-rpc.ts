@@ -23,7 +23,7 @@ const CODES = {
 };
 
 /** Runs a method; a Fault keeps its code, anything else that is thrown is a defect. */
-export type Run = (method: string, params: unknown) => Promise<Answer>;
+export type RunMethod = (method: string, params: unknown) => Promise<Answer>;
 
 type Id = string | number | null;
 
@@ -62,7 +62,7 @@ const broken = (id: Id, error: unknown): Json =>
     : failure(id, CODES.internal, messageOf(error), { status: 'defect' });
 
 /** One request; undefined for a notification. */
-const answerOne = async (run: Run, request: unknown): Promise<Json | undefined> => {
+const answerOne = async (run: RunMethod, request: unknown): Promise<Json | undefined> => {
   if (!isRequest(request)) return failure(null, CODES.request, 'not a JSON-RPC 2.0 request');
   const { id = null, method, params } = request;
   const answer = await run(method, params).then(
@@ -75,7 +75,10 @@ const answerOne = async (run: Run, request: unknown): Promise<Json | undefined> 
   return request.id === undefined ? undefined : answer;
 };
 
-const answerBatch = async (run: Run, batch: readonly unknown[]): Promise<Json | undefined> => {
+const answerBatch = async (
+  run: RunMethod,
+  batch: readonly unknown[],
+): Promise<Json | undefined> => {
   if (batch.length === 0 || batch.length > BATCH_REQUESTS_MAX) {
     const expected = `expected a batch of 1 to ${BATCH_REQUESTS_MAX} requests, got ${batch.length}`;
     return failure(null, CODES.request, expected);
@@ -89,7 +92,7 @@ const answerBatch = async (run: Run, batch: readonly unknown[]): Promise<Json | 
 };
 
 /** Answers one body; undefined where there is nothing to say. */
-export const answerBody = async (run: Run, body: Buffer): Promise<Json | undefined> => {
+export const answerBody = async (run: RunMethod, body: Buffer): Promise<Json | undefined> => {
   let parsed: unknown;
   try {
     if (!isUtf8(body)) throw new Error('invalid UTF-8');

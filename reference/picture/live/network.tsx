@@ -8,7 +8,7 @@ import { SlotBlock } from '../page/cards.tsx';
 import { lookOf, type Look } from '../page/look.ts';
 import type { Link, Overview } from './scene.ts';
 import { namesOf } from './sides.ts';
-import { placesOf, travelsOf, wiresOf, type Place, type Travel, type Wire } from './wires.ts';
+import { placesOf, travelsOf, wiresOf, type Position, type Travel, type Wire } from './wires.ts';
 
 interface NetworkProps {
   readonly nodes: readonly Overview[];
@@ -73,12 +73,12 @@ interface CircleProps extends NetworkProps {
   readonly wires: readonly Wire[];
 }
 
-const styleAt = ({ x, y }: Place) => ({ left: `${x}%`, top: `${y}%` });
+const styleAt = ({ x, y }: Position) => ({ left: `${x}%`, top: `${y}%` });
 
 const Circle = ({ nodes, names, wires, look }: CircleProps) => {
   const { travels, arrive } = useTravels(nodes);
   const places = placesOf(names.length);
-  const placeOf = (name: string): Place => places[names.indexOf(name)] ?? { x: 50, y: 50 };
+  const placeOf = (name: string): Position => places[names.indexOf(name)] ?? { x: 50, y: 50 };
   // Among many nodes, each one passes an entry on. Then blocks are short: `a1`.
   const short = { ...look, textOf: lookOf(names, names.length > 3).textOf };
   const broken = wires.filter(({ state }) => state !== 'open');

@@ -17,7 +17,7 @@ export interface Travel {
 }
 
 /** A place in a picture, in percent of its width and height. */
-export interface Place {
+export interface Position {
   readonly x: number;
   readonly y: number;
 }
@@ -63,7 +63,7 @@ const travelOf = (from: string, to: string, now: Carried, was?: Carried): readon
 };
 
 /** Places on a circle that fills the picture. The first half of them is on the left. */
-export const placesOf = (count: number): readonly Place[] => {
+export const placesOf = (count: number): readonly Position[] => {
   const left = Math.ceil(count / 2);
   const points = Array.from({ length: count }, (_, index) => {
     const angle = Math.PI + (2 * Math.PI * (index - (left - 1) / 2)) / count;

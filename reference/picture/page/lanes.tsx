@@ -1,5 +1,6 @@
 /** The drawing: lanes of nodes, and what happens between them. Only rows near the window are drawn. */
 import type { ComponentChildren, Ref } from 'preact';
+import { counted } from '#reference/terminal/printable.ts';
 import { momentAt, type Moment, type Moments } from '../moments.ts';
 import { ArrowLabel, ArrowLines } from './arrows.tsx';
 import type { Action } from './buttons.tsx';
@@ -181,7 +182,7 @@ const RowWords = ({
   );
   if (row.isFolded) {
     const count = row.last - row.first + 1;
-    return across('pause', `${count} ${count === 1 ? 'moment' : 'moments'} at other nodes`);
+    return across('pause', `${counted(count, 'moment', 'moments')} at other nodes`);
   }
   if (kind === 'step') return across(isWait(moment, all) ? 'pause strong' : 'step', text);
   if (kind === 'pause' || kind === 'quiet' || kind === 'code') return across(kind, text);

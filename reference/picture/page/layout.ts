@@ -1,6 +1,5 @@
 /** Where everything of a drawing stands, in pixels: a lane for each node, and time runs down. Pure. */
-import { momentAt, type Moment, type Moments } from '../moments.ts';
-import { shownNames } from './shown.ts';
+import { momentAt, partsOf, type Moment, type Moments } from '../moments.ts';
 
 export interface Lane {
   readonly name: string;
@@ -185,4 +184,28 @@ const shownIn = ({ moments, recording: { events } }: Moments, names: ReadonlySet
     const asked = events[said.of];
     return asked?.on === 'say' && names.has(asked.node);
   };
+};
+
+/**
+ * The nodes that get a lane, where there are more nodes than lanes: the node that a finding is about, the author of its
+ * entry, then those that exchange the most messages with them.
+ */
+const shownNames = ({ recording }: Moments, max: number): readonly string[] => {
+  const { names, events, finding } = recording;
+  if (names.length <= max) return names;
+  const { node = '', entry = '' } = finding?.about ?? {};
+  const chosen = new Set([node, partsOf(entry).author].filter((name) => names.includes(name)));
+  const weights = new Map(names.map((name) => [name, chosen.has(name) ? Infinity : 0]));
+  const add = (name: string, weight: number): void =>
+    void (weights.has(name) && weights.set(name, weights.get(name)! + weight));
+  for (const event of events) {
+    if (event.on === 'write') add(event.node, 1);
+    if (event.on !== 'say') continue;
+    const weight = event.said.entries.length > 0 ? 10 : 1;
+    if (chosen.size === 0 || chosen.has(event.to)) add(event.node, weight);
+    if (chosen.size === 0 || chosen.has(event.node)) add(event.to, weight);
+  }
+  const best = [...names].sort((left, right) => weights.get(right)! - weights.get(left)! || 0);
+  const shown = new Set(best.slice(0, max));
+  return names.filter((name) => shown.has(name));
 };

@@ -4,6 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { counted } from '#reference/terminal/printable.ts';
 import { momentAt } from '../moments.ts';
 import type { Recording } from '../recording.ts';
 import { Bar } from './bar.tsx';
@@ -156,7 +157,7 @@ export const View = (props: ViewProps) => {
         </div>
         {layout.folded > 0 && (
           <p class="folded">
-            {layout.folded === 1 ? '1 more node has' : `${layout.folded} more nodes have`} no lane.
+            {counted(layout.folded, 'more node has', 'more nodes have')} no lane.
           </p>
         )}
         <Text recording={recording} isPrinted={isPrinting} />

@@ -12,7 +12,7 @@ import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 import type { Link } from '#contracts/transport.ts';
 import { createSession, type Session } from '#reference/node/peers/session.ts';
-import { TOPIC, type Cluster, type Place } from '../cluster.ts';
+import { TOPIC, type Cluster, type NodePlace } from '../cluster.ts';
 import type { Random } from '../random.ts';
 
 /** A payment that no ledger of its author has judged. */
@@ -33,7 +33,7 @@ export interface Heard {
 export interface LiarOptions {
   readonly cluster: Cluster;
   /** The node of that place must be down, or never have been: the liar takes its address and its key. */
-  readonly place: Place;
+  readonly place: NodePlace;
   readonly layers: NodeLayers;
   readonly settings: SessionSettings;
 }
@@ -46,9 +46,9 @@ export interface Liar {
   /** Listens at its address and keeps whoever dials as a peer. */
   listen(): void;
   /** Dials a place, proves who it is, says these messages and hangs up. */
-  tell(to: Place, messages: readonly GossipMessage[]): void;
+  tell(to: NodePlace, messages: readonly GossipMessage[]): void;
   /** Dials a place and proves who it is; gives the way to say something there, again and again. */
-  talk(to: Place, begun: (say: (message: GossipMessage) => void) => void): void;
+  talk(to: NodePlace, begun: (say: (message: GossipMessage) => void) => void): void;
   /** Those who keep a session with it, in the order of their coming. */
   peers(): readonly Did[];
   say(peer: Did, message: GossipMessage): void;
@@ -110,7 +110,7 @@ export const createLiar = (options: LiarOptions): Liar => {
       count: () => {},
     });
 
-  const visit = (to: Place, greet: (session: Session) => void): void =>
+  const visit = (to: NodePlace, greet: (session: Session) => void): void =>
     transport.dial(to.address, to.did, (result) => {
       if (result.status === 'open') begin(result.link, to.did, greet);
     });

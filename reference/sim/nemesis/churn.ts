@@ -6,7 +6,7 @@
  */
 import { createRandom, type Random } from '../random.ts';
 import { AMOUNT_MAX, between } from './draw.ts';
-import { inOrder, type Action, type Deed, type Plan } from './plan.ts';
+import { inOrder, type Action, type FaultAction, type Plan } from './plan.ts';
 
 /** The number of addresses that a node gets in a run with churn, by default. */
 export const PEERS_DEFAULT = 3;
@@ -48,7 +48,7 @@ const drawRoles = (random: Random, nodes: number, share: number): Roles => {
 };
 
 const drawActions = (random: Random, roles: Roles, spanMs: number): Action[] => {
-  const action = (atMs: number, deed: Deed): Action => ({ atMs, nemesis: 'churn', deed });
+  const action = (atMs: number, deed: FaultAction): Action => ({ atMs, nemesis: 'churn', deed });
   const drawMs = (): number => between(random, 0, spanMs * 0.9);
   const paymentOf = (payer: number) => ({
     to: random.pick(roles.founders.filter((other) => other !== payer)),

@@ -1,20 +1,23 @@
 /**
  * The nemeses: each a small thing with a name that draws from the seed what it will do to a cluster.
  *
- * A run draws which of them take part and how hard they strike ("swarm testing": Groce et al., ISSTA
+ * A run draws which of them take part and how strong their faults are ("swarm testing": Groce et al., ISSTA
  * 2012), so that many runs try many mixtures, and what one fault would hide from another comes to light
  * in a run without it. The knobs follow the testers of other systems: weather and partitions Jepsen,
  * swizzle-clogging FoundationDB, faults of disks TigerBeetle.
  */
 import { LIES } from '../adversary/lies.ts';
 import { createRandom, type Random } from '../random.ts';
-import { inOrder, type Action, type Cut, type Deed, type Plan, type Scene } from './plan.ts';
+import { inOrder, type Action, type Cut, type FaultAction, type Plan, type Scene } from './plan.ts';
 import { alone, halves, majoritiesRing, minorityThird, oneWay } from './shapes.ts';
 
 export interface Nemesis {
   readonly summary: string;
-  /** What it does in one run: deeds and their times. */
-  draw(random: Random, scene: Scene): readonly { readonly atMs: number; readonly deed: Deed }[];
+  /** What it does in one run: faults and their times. */
+  draw(
+    random: Random,
+    scene: Scene,
+  ): readonly { readonly atMs: number; readonly deed: FaultAction }[];
 }
 
 /** Payments come at this rate, so that faults and payments mix. */
@@ -31,9 +34,9 @@ const nodeOf = (random: Random, { nodes }: Scene): number => random.integer(node
 const orderOf = (random: Random, { nodes }: Scene): number[] =>
   random.shuffle(Array.from({ length: nodes }, (_, index) => index));
 
-/** One to `countMax` deeds at drawn times. */
+/** One to `countMax` faults at drawn times. */
 const some =
-  (countMax: number, draw: (random: Random, scene: Scene) => Deed): Nemesis['draw'] =>
+  (countMax: number, draw: (random: Random, scene: Scene) => FaultAction): Nemesis['draw'] =>
   (random, scene) =>
     Array.from({ length: 1 + random.integer(countMax) }, () => ({
       atMs: between(random, 0, scene.spanMs * 0.9),
@@ -41,7 +44,7 @@ const some =
     }));
 
 /** A change of the weather that lasts for a part of the run, or all of it. */
-const weather = (draw: (random: Random) => Extract<Deed, { do: 'weather' }>['conditions']) =>
+const weather = (draw: (random: Random) => Extract<FaultAction, { do: 'weather' }>['conditions']) =>
   some(2, (random, { spanMs }) => ({
     do: 'weather',
     forMs: random.next() < 0.4 ? spanMs : between(random, 2_000, 30_000),
@@ -69,7 +72,7 @@ const size = (random: Random, order: readonly number[]): number =>
 
 const swizzle: Nemesis['draw'] = (random, scene) => {
   const clog = orderOf(random, scene).slice(0, 1 + random.integer(scene.nodes));
-  const deed: Deed = {
+  const deed: FaultAction = {
     do: 'swizzle',
     clog,
     free: random.shuffle(clog),
@@ -84,7 +87,7 @@ const liar =
   (lie: string): Nemesis['draw'] =>
   (random, { spanMs }) => {
     const lasting = random.next() < 1 / 3;
-    const deed: Deed = {
+    const deed: FaultAction = {
       do: 'lie',
       liar: 0,
       lie,
@@ -224,7 +227,7 @@ export const payments = (
   });
 
 /** What these nemeses do in one run; each draws from a stream of its own. */
-export const strikes = (random: Random, scene: Scene, names: readonly string[]): Action[] =>
+export const drawFaults = (random: Random, scene: Scene, names: readonly string[]): Action[] =>
   names.flatMap((name) =>
     NEMESES[name]!.draw(random.fork(name), scene).map(({ atMs, deed }) => ({
       atMs,
@@ -262,7 +265,7 @@ export interface Knobs {
   readonly partitions: number;
   /** Crashes with a restart from disk. */
   readonly crashes: number;
-  /** Nemeses that strike besides, by name. */
+  /** Further nemeses that take part, by name. */
   readonly nemeses?: readonly string[];
   /** The largest payment, in minor units. 2 000. */
   readonly amountMax?: number;
@@ -271,7 +274,7 @@ export interface Knobs {
 /** So many times what a nemesis would do once. */
 const times = (name: string, count: number, random: Random, scene: Scene): Action[] =>
   Array.from({ length: count }, (_, index) =>
-    strikes(random.fork(`${name} ${index}`), scene, [name]).slice(0, 1),
+    drawFaults(random.fork(`${name} ${index}`), scene, [name]).slice(0, 1),
   ).flat();
 
 /** The plan of chosen faults: the weather holds for all of the run. */
@@ -294,7 +297,7 @@ export const planWith = (knobs: Knobs): Plan => {
     ...payments(random.fork('payments'), scene, entries, amountMax),
     ...times('halves', knobs.partitions, random, scene),
     ...times('crash', knobs.crashes, random, scene),
-    ...strikes(random, scene, knobs.nemeses ?? []),
+    ...drawFaults(random, scene, knobs.nemeses ?? []),
   ]);
 };
 
@@ -312,6 +315,6 @@ export const drawMixture = (seed: string, forced: readonly string[] = []): Plan 
   );
   return planOf(seed, scene, [
     ...payments(random.fork('payments'), scene, entries, AMOUNT_MAX),
-    ...strikes(random, scene, drawn),
+    ...drawFaults(random, scene, drawn),
   ]);
 };

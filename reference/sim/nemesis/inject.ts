@@ -1,36 +1,36 @@
 /**
- * Strikes: deeds of a plan become things done to a cluster, and are undone when their time is over.
+ * Fault injection: applies the actions of a plan to a cluster, and undoes each when its time is over.
  *
- * Deeds overlap as they like. Weather is a stack: what several of them change, the latest that still
- * lasts rules, and when all are over the sky is clear. `heal` ends everything that lasts but the lies
- * that were to last.
+ * Actions may overlap. Network conditions (`weather`) form a stack: where several actions change the same condition,
+ * the latest one that still lasts wins, and when all are over the network is calm again. `heal` ends every fault,
+ * except the lies that are to last.
  */
 import { LIES } from '../adversary/lies.ts';
 import type { Liar } from '../adversary/liar.ts';
-import type { Cluster, Place } from '../cluster.ts';
+import type { Cluster, NodePlace } from '../cluster.ts';
 import type { Members } from '../members.ts';
 import type { Conditions } from '../network/conditions.ts';
-import type { Action, Deed } from './plan.ts';
+import type { Action, FaultAction } from './plan.ts';
 
-export interface StrikeOptions {
+export interface InjectorOptions {
   readonly cluster: Cluster;
   readonly members: Members;
   /** Who speaks for the liar of this number. */
   readonly liarAt: (index: number) => Liar;
-  /** The sky when nothing is wrong. */
+  /** The network conditions without faults. */
   readonly calm: Partial<Conditions>;
   /** Calls `run` later, between two steps of the simulation. */
   readonly later: (delayMs: number, run: () => void | Promise<void>) => void;
 }
 
-export interface Strikes {
-  strike(action: Action): void;
+export interface Injector {
+  inject(action: Action): void;
   heal(): void;
 }
 
 type Undo = () => void;
 
-export const createStrikes = (options: StrikeOptions): Strikes => {
+export const createInjector = (options: InjectorOptions): Injector => {
   const { cluster, members, later, calm } = options;
   const { network, honest } = cluster;
   /** What lasts, and ends with `heal` at the latest. */
@@ -38,7 +38,7 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
   const everywhere: Partial<Conditions>[] = [];
   const atNode = new Map<number, Partial<Conditions>[]>();
 
-  const placeAt = (index: number): Place => honest[index]!;
+  const placeAt = (index: number): NodePlace => honest[index]!;
 
   /** Does something for a while. Undone once, whoever is first. */
   const lastFor = (forMs: number, undo: Undo): void => {
@@ -52,7 +52,7 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
   const merged = (layers: readonly Partial<Conditions>[]): Partial<Conditions> =>
     Object.assign({}, ...layers) as Partial<Conditions>;
 
-  const setSky = (): void => network.set(merged([calm, ...everywhere]));
+  const setEverywhere = (): void => network.set(merged([calm, ...everywhere]));
 
   /** A pair suffers from what is wrong at either end. */
   const setNode = (index: number): void => {
@@ -78,7 +78,12 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
     if (members.isPresent(index) && placeAt(index).node === undefined) await cluster.start(index);
   };
 
-  const crash = ({ node, point, survivors, downMs }: Extract<Deed, { do: 'crash' }>): void => {
+  const crash = ({
+    node,
+    point,
+    survivors,
+    downMs,
+  }: Extract<FaultAction, { do: 'crash' }>): void => {
     const strikeNow = (): void => {
       if (placeAt(node).node === undefined) return;
       cluster.crash(node, survivors);
@@ -88,7 +93,7 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
     else placeAt(node).disk.atNext(point, strikeNow);
   };
 
-  const leave = ({ node, forMs }: Extract<Deed, { do: 'leave' }>): void => {
+  const leave = ({ node, forMs }: Extract<FaultAction, { do: 'leave' }>): void => {
     members.leave(node, forMs === undefined);
     if (forMs === undefined) return;
     lastFor(forMs, () => {
@@ -100,7 +105,12 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
   const addressesOf = (indices: readonly number[]): string[] =>
     indices.map((index) => placeAt(index).address);
 
-  const swizzle = ({ clog, free, stepMs, holdMs }: Extract<Deed, { do: 'swizzle' }>): void => {
+  const swizzle = ({
+    clog,
+    free,
+    stepMs,
+    holdMs,
+  }: Extract<FaultAction, { do: 'swizzle' }>): void => {
     const everybody = cluster.places.map(({ address }) => address);
     const spanMs = (2 * clog.length - 1) * stepMs + holdMs;
     for (const [turn, index] of clog.entries()) {
@@ -113,69 +123,69 @@ export const createStrikes = (options: StrikeOptions): Strikes => {
     }
   };
 
-  const strike = ({ deed }: Action): void => {
-    switch (deed.do) {
+  const inject = ({ deed: fault }: Action): void => {
+    switch (fault.do) {
       case 'pay':
-        if (members.mayPay(deed.from)) cluster.pay(deed.from, deed.to, BigInt(deed.amount));
+        if (members.mayPay(fault.from)) cluster.pay(fault.from, fault.to, BigInt(fault.amount));
         break;
       case 'join':
-        members.join(deed);
-        later(0, () => restart(deed.node));
+        members.join(fault);
+        later(0, () => restart(fault.node));
         break;
       case 'leave':
-        leave(deed);
+        leave(fault);
         break;
       case 'weather':
-        lastFor(deed.forMs, stack(everywhere, deed.conditions, setSky));
+        lastFor(fault.forMs, stack(everywhere, fault.conditions, setEverywhere));
         break;
       case 'slow': {
-        const layers = atNode.get(deed.node) ?? [];
-        atNode.set(deed.node, layers);
+        const layers = atNode.get(fault.node) ?? [];
+        atNode.set(fault.node, layers);
         lastFor(
-          deed.forMs,
-          stack(layers, deed.conditions, () => setNode(deed.node)),
+          fault.forMs,
+          stack(layers, fault.conditions, () => setNode(fault.node)),
         );
         break;
       }
       case 'part': {
-        const heals = deed.cuts.map(({ from, to }) =>
+        const heals = fault.cuts.map(({ from, to }) =>
           network.block(addressesOf(from), addressesOf(to)),
         );
-        lastFor(deed.forMs, () => heals.forEach((heal) => heal()));
+        lastFor(fault.forMs, () => heals.forEach((heal) => heal()));
         break;
       }
       case 'swizzle':
-        swizzle(deed);
+        swizzle(fault);
         break;
       case 'pause':
-        cluster.pause(deed.node);
-        lastFor(deed.forMs, () => cluster.resume(deed.node));
+        cluster.pause(fault.node);
+        lastFor(fault.forMs, () => cluster.resume(fault.node));
         break;
       case 'crash':
-        crash(deed);
+        crash(fault);
         break;
       case 'disk':
-        placeAt(deed.node).disk.fail(new Error(deed.error), deed.kept);
+        placeAt(fault.node).disk.fail(new Error(fault.error), fault.kept);
         // Of two faults of one disk the one that ends first ends both.
-        lastFor(deed.forMs, () => placeAt(deed.node).disk.repair());
+        lastFor(fault.forMs, () => placeAt(fault.node).disk.repair());
         break;
       case 'clock':
-        cluster.setClock(deed.node, deed.offsetMs);
+        cluster.setClock(fault.node, fault.offsetMs);
         break;
       case 'freeze':
-        cluster.freezeClock(deed.node, true);
-        lastFor(deed.forMs, () => cluster.freezeClock(deed.node, false));
+        cluster.freezeClock(fault.node, true);
+        lastFor(fault.forMs, () => cluster.freezeClock(fault.node, false));
         break;
       case 'lie': {
-        const stop = LIES[deed.lie]!.tell(options.liarAt(deed.liar));
-        if (deed.forMs !== undefined) lastFor(deed.forMs, stop);
+        const stop = LIES[fault.lie]!.tell(options.liarAt(fault.liar));
+        if (fault.forMs !== undefined) lastFor(fault.forMs, stop);
         break;
       }
     }
   };
 
   return {
-    strike,
+    inject,
     heal() {
       for (const end of lasting) end();
       for (const { disk } of honest) disk.repair();

@@ -3,6 +3,7 @@
  * begins, so it can be printed, counted, and made smaller: an action that is taken out takes its own end
  * with it and leaves every other as it was.
  */
+import { counted } from '#reference/terminal/printable.ts';
 import type { Conditions } from '../network/conditions.ts';
 import type { DiskOperation } from '../disk.ts';
 
@@ -13,7 +14,7 @@ export interface Cut {
 }
 
 /** What may be done. Nodes are named by their place, from 0; times are virtual milliseconds. */
-export type Deed =
+export type FaultAction =
   | { readonly do: 'pay'; readonly from: number; readonly to: number; readonly amount: number }
   /** Changes the weather of the whole network for a while; what two of them change the later one rules. */
   | { readonly do: 'weather'; readonly forMs: number; readonly conditions: Partial<Conditions> }
@@ -71,7 +72,7 @@ export interface Action {
   readonly atMs: number;
   /** Whose work it is, by name. */
   readonly nemesis: string;
-  readonly deed: Deed;
+  readonly deed: FaultAction;
 }
 
 export interface Plan {
@@ -117,42 +118,41 @@ const conditionsText = (conditions: Partial<Conditions>): string =>
     )
     .join(', ');
 
-/** A deed in words: nodes are counted from 1 here, as everywhere people read them. */
-export const describeDeed = (deed: Deed): string => {
-  switch (deed.do) {
+/** An action in words: nodes are counted from 1 here, as everywhere people read them. */
+export const describeFault = (fault: FaultAction): string => {
+  switch (fault.do) {
     case 'pay':
-      return `node ${deed.from + 1} acknowledges ${deed.amount} to node ${deed.to + 1}`;
+      return `node ${fault.from + 1} acknowledges ${fault.amount} to node ${fault.to + 1}`;
     case 'weather':
-      return `for ${seconds(deed.forMs)} everywhere: ${conditionsText(deed.conditions)}`;
+      return `for ${seconds(fault.forMs)} everywhere: ${conditionsText(fault.conditions)}`;
     case 'slow':
-      return `for ${seconds(deed.forMs)} at node ${deed.node + 1}: ${conditionsText(deed.conditions)}`;
+      return `for ${seconds(fault.forMs)} at node ${fault.node + 1}: ${conditionsText(fault.conditions)}`;
     case 'part':
-      return `for ${seconds(deed.forMs)} nothing goes ${deed.cuts
+      return `for ${seconds(fault.forMs)} nothing goes ${fault.cuts
         .map(({ from, to }) => `${names(from)} > ${names(to)}`)
         .join(', ')}`;
     case 'swizzle':
-      return `clogs ${names(deed.clog)}, a node every ${seconds(deed.stepMs)}, holds for ${seconds(deed.holdMs)}, frees ${names(deed.free)}`;
+      return `clogs ${names(fault.clog)}, a node every ${seconds(fault.stepMs)}, holds for ${seconds(fault.holdMs)}, frees ${names(fault.free)}`;
     case 'pause':
-      return `node ${deed.node + 1} is stopped for ${seconds(deed.forMs)}`;
+      return `node ${fault.node + 1} is stopped for ${seconds(fault.forMs)}`;
     case 'crash': {
       const point = { now: '', asked: ' at its next commit', durable: ' after its next commit' };
-      const count = deed.survivors;
-      const kept =
-        count === 1 ? '1 commit under way survives' : `${count} commits under way survive`;
-      return `node ${deed.node + 1} loses power${point[deed.point]}, back after ${seconds(deed.downMs)}${count === 0 ? '' : `; ${kept}`}`;
+      const count = fault.survivors;
+      const kept = counted(count, 'commit under way survives', 'commits under way survive');
+      return `node ${fault.node + 1} loses power${point[fault.point]}, back after ${seconds(fault.downMs)}${count === 0 ? '' : `; ${kept}`}`;
     }
     case 'disk':
-      return `for ${seconds(deed.forMs)} the disk of node ${deed.node + 1} says ${deed.error}${deed.kept ? ', and keeps what it was given' : ''}`;
+      return `for ${seconds(fault.forMs)} the disk of node ${fault.node + 1} says ${fault.error}${fault.kept ? ', and keeps what it was given' : ''}`;
     case 'clock':
-      return `the clock of node ${deed.node + 1} is ${seconds(Math.abs(deed.offsetMs))} ${deed.offsetMs < 0 ? 'behind' : 'ahead'}`;
+      return `the clock of node ${fault.node + 1} is ${seconds(Math.abs(fault.offsetMs))} ${fault.offsetMs < 0 ? 'behind' : 'ahead'}`;
     case 'freeze':
-      return `the clock of node ${deed.node + 1} stands still for ${seconds(deed.forMs)}`;
+      return `the clock of node ${fault.node + 1} stands still for ${seconds(fault.forMs)}`;
     case 'join':
-      return `node ${deed.node + 1} joins, catches up, then acknowledges ${deed.amount} to node ${deed.to + 1}`;
+      return `node ${fault.node + 1} joins, catches up, then acknowledges ${fault.amount} to node ${fault.to + 1}`;
     case 'leave':
-      return `node ${deed.node + 1} leaves${deed.forMs === undefined ? ' for good' : `, back after ${seconds(deed.forMs)}`}`;
+      return `node ${fault.node + 1} leaves${fault.forMs === undefined ? ' for good' : `, back after ${seconds(fault.forMs)}`}`;
     case 'lie':
-      return `liar ${deed.liar + 1} tells "${deed.lie}" ${deed.forMs === undefined ? 'to the end' : `for ${seconds(deed.forMs)}`}`;
+      return `liar ${fault.liar + 1} tells "${fault.lie}" ${fault.forMs === undefined ? 'to the end' : `for ${seconds(fault.forMs)}`}`;
   }
 };
 
@@ -164,7 +164,7 @@ export const describePlan = ({ actions }: Plan): string[] => {
       String(index + 1).padStart(4),
       seconds(atMs).padStart(8),
       nemesis.padEnd(width),
-      describeDeed(deed),
+      describeFault(deed),
     ].join('  '),
   );
 };

@@ -1,5 +1,5 @@
 /**
- * A party of a simulated network: one start of a node, from its transport to the end of it.
+ * An endpoint of a simulated network: one start of a node, from its transport to the end of it.
  *
  * It listens at addresses, dials others, and has an end of each of its links. It ends by closing, which
  * takes leave of every peer, or by a crash, of which nobody is told.
@@ -10,7 +10,7 @@ import type { DialResult, Link, Transport } from '#contracts/transport.ts';
 import { createLinkEnd, type LinkEnd, type LinkSettings } from './link.ts';
 import type { Topology } from './topology.ts';
 
-/** What the parties of one network share. */
+/** What the endpoints of one network share. */
 export interface Common {
   readonly settings: LinkSettings;
   readonly dialTimeoutMs: number;
@@ -22,29 +22,32 @@ export interface Common {
 }
 
 export interface Listener {
-  readonly party: Party;
+  readonly endpoint: Endpoint;
   readonly accepted: (link: Link) => void;
   isOpen: boolean;
 }
 
-export interface PartyOptions {
+export interface EndpointOptions {
   readonly address: string;
   /** What its handshakes prove. */
   readonly did: Did | undefined;
-  /** Nothing is left of it: another party may start at this address. */
+  /** Nothing is left of it: another endpoint may start at this address. */
   readonly gone: () => void;
 }
 
-export interface Party extends Pick<PartyOptions, 'address' | 'did'> {
+export interface Endpoint extends Pick<EndpointOptions, 'address' | 'did'> {
   readonly transport: Transport;
   readonly ends: ReadonlySet<LinkEnd>;
-  /** Its end of a new link with another party. */
-  createEnd(other: Party, side: Link['side'], binding: string): LinkEnd;
+  /** Its end of a new link with another endpoint. */
+  createEnd(other: Endpoint, side: Link['side'], binding: string): LinkEnd;
   /** The node is gone without a word. */
   crash(): void;
 }
 
-export const createParty = (common: Common, { address, did, gone }: PartyOptions): Party => {
+export const createEndpoint = (
+  common: Common,
+  { address, did, gone }: EndpointOptions,
+): Endpoint => {
   const { settings, dialTimeoutMs, topology, listeners, newBinding } = common;
   const { scheduler } = settings;
   const ends = new Set<LinkEnd>();
@@ -60,7 +63,7 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
     for (const resolve of waiting.splice(0)) resolve();
   };
 
-  const createEnd: Party['createEnd'] = (other, side, binding) => {
+  const createEnd: Endpoint['createEnd'] = (other, side, binding) => {
     const end = createLinkEnd(settings, {
       side,
       proven: other.did,
@@ -79,8 +82,8 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
   /** The dialler knows who answered; the listener is told when the last leg arrives. */
   const connect = (listener: Listener): Link => {
     const binding = newBinding();
-    const near = createEnd(listener.party, 'dialler', binding);
-    const far = listener.party.createEnd(party, 'listener', binding);
+    const near = createEnd(listener.endpoint, 'dialler', binding);
+    const far = listener.endpoint.createEnd(endpoint, 'listener', binding);
     near.join(far);
     far.join(near);
     near.path.carryFirst((arrived) => {
@@ -104,13 +107,13 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
       settle(unreachable(wanted, waitMs > 0 ? `${waitMs} ms passed` : 'this transport is closed')),
     );
     dials.add(settle);
-    const there = listeners.get(wanted)?.party.address ?? wanted;
+    const there = listeners.get(wanted)?.endpoint.address ?? wanted;
     topology.travel(address, there, () => {
       const listener = listeners.get(wanted);
       if (listener === undefined) return;
       topology.travel(there, address, () => {
         if (!dials.has(settle) || state !== 'open' || !listener.isOpen) return;
-        const proven = listener.party.did;
+        const proven = listener.endpoint.did;
         if (expected === undefined || expected === proven) {
           settle({ status: 'open', link: connect(listener) });
         } else settle(wrongIdentity(wanted, expected, proven));
@@ -125,7 +128,7 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
 
   const withdrawAll = (): void => {
     for (const [from, listener] of listeners) {
-      if (listener.party === party) withdraw(from, listener);
+      if (listener.endpoint === endpoint) withdraw(from, listener);
     }
   };
 
@@ -140,7 +143,7 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
     if (listeners.has(at)) {
       throw new Fault('port_in_use', `Somebody listens on ${at} already: choose another port.`);
     }
-    const listener: Listener = { party, accepted, isOpen: true };
+    const listener: Listener = { endpoint, accepted, isOpen: true };
     listeners.set(at, listener);
     return { address: at, close: async () => withdraw(at, listener) };
   };
@@ -159,7 +162,7 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
     return closed;
   };
 
-  const party: Party = {
+  const endpoint: Endpoint = {
     address,
     did,
     transport: { listen, dial, close },
@@ -172,7 +175,7 @@ export const createParty = (common: Common, { address, did, gone }: PartyOptions
       leave('crashed');
     },
   };
-  return party;
+  return endpoint;
 };
 
 const unreachable = (address: string, why: string): DialResult => ({

@@ -24,7 +24,7 @@ export interface Path {
   cutOff(): boolean;
   bytesPerSecondMax(): number;
   /** Puts one frame on the way. False: it is dropped, and nothing else happens. */
-  carry(frame: Uint8Array, journey: Journey): boolean;
+  carry(frame: Uint8Array, delivery: Delivery): boolean;
   /** The last leg of the handshake: before any frame. It is repeated, so only a cut-off fails it. */
   carryFirst(done: (arrived: boolean) => void): void;
   /** A goodbye: behind all that is on the way. Lost as frames are, and nobody is told. */
@@ -38,7 +38,7 @@ export interface Path {
 }
 
 /** How a frame's time on the way may end. */
-export interface Journey {
+export interface Delivery {
   /** It is there, or a second copy of it is. False: nobody was there to take it. */
   arrive(duplicate: boolean): boolean;
   /** The frame itself (not a copy) was dropped on the way. */

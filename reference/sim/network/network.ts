@@ -34,7 +34,7 @@ import type { Transport } from '#contracts/transport.ts';
 import type { Random } from '../random.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { Conditions } from './conditions.ts';
-import { createParty, type Common, type Party } from './endpoint.ts';
+import { createEndpoint, type Common, type Endpoint } from './endpoint.ts';
 import { createTopology, type Topology } from './topology.ts';
 import { createTrafficBook, type Traffic } from './traffic.ts';
 
@@ -74,7 +74,7 @@ export interface Network extends Omit<Topology, 'path' | 'travel'> {
 export const createNetwork = (options: NetworkOptions): Network => {
   const { scheduler, conditions = {} } = options;
   /** Nodes that run, by their addresses. */
-  const parties = new Map<string, Party>();
+  const endpoints = new Map<string, Endpoint>();
   const traffic = createTrafficBook();
   const { path, travel, ...faults } = createTopology({
     scheduler,
@@ -82,7 +82,7 @@ export const createNetwork = (options: NetworkOptions): Network => {
     conditions,
     traffic,
     changed() {
-      for (const { ends } of parties.values()) for (const end of ends) end.reviewSilence();
+      for (const { ends } of endpoints.values()) for (const end of ends) end.reviewSilence();
     },
   });
   let linkCount = 0;
@@ -103,16 +103,16 @@ export const createNetwork = (options: NetworkOptions): Network => {
   return {
     ...faults,
     transport(address, did) {
-      assert(!parties.has(address), `a node runs at ${address}: crash or close it first`);
-      const gone = (): void => void parties.delete(address);
-      const party = createParty(common, { address, did, gone });
-      parties.set(address, party);
-      return party.transport;
+      assert(!endpoints.has(address), `a node runs at ${address}: crash or close it first`);
+      const gone = (): void => void endpoints.delete(address);
+      const endpoint = createEndpoint(common, { address, did, gone });
+      endpoints.set(address, endpoint);
+      return endpoint.transport;
     },
-    crash: (address) => parties.get(address)?.crash(),
+    crash: (address) => endpoints.get(address)?.crash(),
     traffic: (address) => traffic.of(address),
     load(address) {
-      const ends = [...(parties.get(address)?.ends ?? [])];
+      const ends = [...(endpoints.get(address)?.ends ?? [])];
       const unsentBytes = ends.reduce((sum, { link }) => sum + link.unsentBytes, 0);
       return { links: ends.length, unsentBytes };
     },

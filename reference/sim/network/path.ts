@@ -48,7 +48,7 @@ export const createPath = (options: PathOptions): Path => {
   return {
     cutOff,
     bytesPerSecondMax: () => conditions().bytesPerSecondMax,
-    carry(frame, journey) {
+    carry(frame, delivery) {
       const size = frame.byteLength;
       const { duplicateRate, reorder } = conditions();
       if (dropped()) {
@@ -57,8 +57,8 @@ export const createPath = (options: PathOptions): Path => {
       }
       const copy = (duplicate: boolean): void => {
         scheduler.at(arrivalMs(!reorder), () => {
-          const taken = !blocked() && journey.arrive(duplicate);
-          if (!taken && !duplicate) journey.vanish();
+          const taken = !blocked() && delivery.arrive(duplicate);
+          if (!taken && !duplicate) delivery.vanish();
           if (taken) traffic.count('delivered', to, size);
           else traffic.count('dropped', from, size);
         });

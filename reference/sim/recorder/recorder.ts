@@ -4,7 +4,7 @@
  *
  *   names.ts     short names of nodes and entries
  *   said.ts      messages in words
- *   deeds.ts     what the plan does, as steps
+ *   steps.ts     what the plan does, as steps
  *   words.ts     the same in words
  *   letters.ts   which message is heard where, and which was lost
  *   finding.ts   the law that was broken, and where
@@ -22,7 +22,7 @@ import { foundCooperative, TOPIC } from '../founding.ts';
 import type { Move } from '../members.ts';
 import type { Plan } from '../nemesis/plan.ts';
 import { SETTLE_MS, type SimulationReport } from '../simulation.ts';
-import { stepsOf, type IsDown } from './deeds.ts';
+import { stepsOf, type IsDown } from './steps.ts';
 import { findingOf } from './finding.ts';
 import { fitting } from './fitting.ts';
 import { createLetters } from './letters.ts';

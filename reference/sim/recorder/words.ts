@@ -1,10 +1,10 @@
-/** Deeds of a plan, and payments, as sentences of a recording: without a capital at the beginning and a full stop. */
+/** Actions of a plan, and payments, as sentences of a recording: without a capital at the beginning and a full stop. */
 import { amountOf, type SignedRecord } from '#contracts/records.ts';
 import { listed, spanned } from '#reference/picture/sentences.ts';
 import { LIES } from '../adversary/lies.ts';
 import { CURRENCY } from '../founding.ts';
 import type { Conditions } from '../network/conditions.ts';
-import type { Cut, Deed } from '../nemesis/plan.ts';
+import type { Cut, FaultAction } from '../nemesis/plan.ts';
 import type { Names } from './names.ts';
 
 type NameOf = (index: number) => string;
@@ -38,35 +38,35 @@ const conditionsText = (conditions: Partial<Conditions>): string => {
   ]);
 };
 
-/** A deed that writes nothing, changes no link and stops no node. */
-export const deedText = (
-  deed: Exclude<
-    Deed,
+/** An action that writes nothing, changes no link and stops no node. */
+export const faultText = (
+  fault: Exclude<
+    FaultAction,
     { readonly do: 'pay' | 'part' | 'swizzle' | 'pause' | 'crash' | 'join' | 'leave' }
   >,
   nameOf: NameOf,
   liarOf: NameOf,
 ): string => {
-  switch (deed.do) {
+  switch (fault.do) {
     case 'weather':
-      return `for ${spanned(deed.forMs)}, ${conditionsText(deed.conditions)}`;
+      return `for ${spanned(fault.forMs)}, ${conditionsText(fault.conditions)}`;
     case 'slow':
-      return `for ${spanned(deed.forMs)}, at ${nameOf(deed.node)}, ${conditionsText(deed.conditions)}`;
+      return `for ${spanned(fault.forMs)}, at ${nameOf(fault.node)}, ${conditionsText(fault.conditions)}`;
     case 'disk': {
-      const kept = deed.kept ? ', although it stores everything' : '';
-      return `for ${spanned(deed.forMs)}, the disk of ${nameOf(deed.node)} reports ${deed.error}${kept}`;
+      const kept = fault.kept ? ', although it stores everything' : '';
+      return `for ${spanned(fault.forMs)}, the disk of ${nameOf(fault.node)} reports ${fault.error}${kept}`;
     }
     case 'clock': {
-      const direction = deed.offsetMs < 0 ? 'behind' : 'ahead';
-      return `the wall clock of ${nameOf(deed.node)} is now ${spanned(Math.abs(deed.offsetMs))} ${direction}`;
+      const direction = fault.offsetMs < 0 ? 'behind' : 'ahead';
+      return `the wall clock of ${nameOf(fault.node)} is now ${spanned(Math.abs(fault.offsetMs))} ${direction}`;
     }
     case 'freeze':
-      return `for ${spanned(deed.forMs)}, the wall clock of ${nameOf(deed.node)} stands still`;
+      return `for ${spanned(fault.forMs)}, the wall clock of ${nameOf(fault.node)} stands still`;
     case 'lie': {
       const span =
-        deed.forMs === undefined ? 'to the end of the run' : `for ${spanned(deed.forMs)}`;
-      const summary = LIES[deed.lie]?.summary ?? deed.lie;
-      return `${span}, ${summary.replace(/^a liar/, liarOf(deed.liar))}`;
+        fault.forMs === undefined ? 'to the end of the run' : `for ${spanned(fault.forMs)}`;
+      const summary = LIES[fault.lie]?.summary ?? fault.lie;
+      return `${span}, ${summary.replace(/^a liar/, liarOf(fault.liar))}`;
     }
   }
 };

@@ -1,4 +1,4 @@
-/** What an agent knows and stands on: the half of it that depends on the rule of acceptance. */
+/** The part of an agent that depends on the rule of acceptance: what it stores, sends and accepts. */
 import type {
   AgentNumber,
   Equivocation,
@@ -13,48 +13,49 @@ import type {
 } from '#contracts/swarm.ts';
 import type { Checks } from '../engines/checks.ts';
 
-export interface Goods {
+/** The states and votes that one message carries. */
+export interface Payload {
   readonly proposals: readonly Proposal[];
   readonly votes: readonly Vote[];
 }
 
-/** What became of something that was handed over. */
-export const TAKEN = ['news', 'nothing_new', 'false'] as const;
-export type Taken = (typeof TAKEN)[number];
+/** What a payload brought. 'false' means that no correct agent would have sent it. */
+export type MergeResult = 'news' | 'nothing_new' | 'false';
 
-export interface Holding {
-  /** What is known now is what will be told, until the next time. */
+export interface Acceptance {
+  /** Takes a snapshot at the start of a round. Until the next call, the agent sends only what is in the snapshot. */
   freeze(): void;
-  /** Of what was frozen. */
+  /** The digest of the snapshot. */
   digest(): SwarmDigest;
-  /** What the other lacks of what was frozen. */
-  lackedBy(other: SwarmDigest, whom: AgentNumber): Goods | undefined;
-  /** Whether the other may have something that is lacking here, learned in this round included. */
+  /** What the other agent lacks of the snapshot, if anything. */
+  lackedBy(other: SwarmDigest, whom: AgentNumber): Payload | undefined;
+  /** Whether the other agent may have something that this one lacks now. */
   wants(other: SwarmDigest, from: AgentNumber): boolean;
-  /** Checks and keeps. False: no correct agent would have handed it over. */
-  take(from: AgentNumber, goods: Goods): Taken;
+  /** Checks a payload, and stores what is valid and new. */
+  take(from: AgentNumber, payload: Payload): MergeResult;
+  /** The accepted state. */
   held(): Standing;
-  /** Who signed two words for one version. */
+  /** The proofs that an agent has signed two states or two votes for one version. */
   evidence(): readonly Equivocation[];
-  /** What convinces others of the accepted state; undefined: nothing accepted, or a rule without votes. */
+  /** The proof of the accepted state; undefined if nothing is accepted, or if the rule has no votes. */
   certificate(): QuorumCertificate | undefined;
 }
 
-/** Of whom an agent is one, and what it may do. */
-export interface Seat {
+/** Who an agent is, and what it knows of the swarm. */
+export interface AgentConfig {
   readonly number: AgentNumber;
   readonly agents: number;
   readonly start: Standing;
-  /** Who votes; undefined: everybody. */
+  /** The agents that vote; undefined if all do. */
   readonly committee: ReadonlySet<AgentNumber> | undefined;
   readonly quorum: Quorum;
   readonly keys: SwarmKeys;
   readonly checks: Checks;
-  /** Around the counting of a vote. */
+  /** Starts a span of telemetry before a vote is counted, and returns the function that ends it. */
   readonly counting?: () => () => void;
 }
 
-/** Nobody voted. */
+/** An empty set of voters, with one bit for each agent. */
 export const noVoters = (agents: number): Uint8Array => new Uint8Array(Math.ceil(agents / 8));
 
 export const hasVoter = (voters: Uint8Array, agent: AgentNumber): boolean =>
@@ -64,7 +65,7 @@ export const addVoter = (voters: Uint8Array, agent: AgentNumber): void => {
   voters[agent >> 3]! |= 1 << (agent & 7);
 };
 
-/** Those who are in the one and not in the other. */
+/** The voters that are in `ours` and not in `theirs`. */
 export const votersLacking = (ours: Uint8Array, theirs: Uint8Array): readonly AgentNumber[] => {
   const lacking: AgentNumber[] = [];
   for (let at = 0; at < ours.length; at++) {
@@ -74,11 +75,12 @@ export const votersLacking = (ours: Uint8Array, theirs: Uint8Array): readonly Ag
   return lacking;
 };
 
+/** Whether there is such a voter. */
 export const hasMore = (ours: Uint8Array, theirs: Uint8Array): boolean => {
   for (let at = 0; at < ours.length; at++) if (ours[at]! & ~(theirs[at] ?? 0)) return true;
   return false;
 };
 
-/** One of the two states of a digest. */
+/** Whether the digest lists this state as a candidate. */
 export const isKnownIn = (digest: SwarmDigest, id: StateId): boolean =>
   digest.candidates.some((candidate) => candidate.id === id);

@@ -17,7 +17,7 @@ import type {
   SwarmMessage,
   Vote,
 } from '#contracts/swarm.ts';
-import { addVoter, noVoters, type Goods } from './acceptance.ts';
+import { addVoter, noVoters, type Payload } from './acceptance.ts';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import { signState, stateId, stateMessage, VERSION_MAX } from '#reference/layers/swarm/state.ts';
 import { signVote, voteMessage } from '../vote.ts';
@@ -93,7 +93,7 @@ export const propose = (keys: SwarmKeys, standing: Standing, value: Uint8Array):
 /** What a liar shows to one agent in one round. */
 interface Show {
   readonly digest: SwarmDigest;
-  readonly goods: Goods;
+  readonly payload: Payload;
 }
 
 interface Script {
@@ -102,7 +102,7 @@ interface Script {
   overheard?: (message: SwarmMessage) => void;
 }
 
-/** A liar that keeps to the form of a contact: it lures with a digest and hands over its goods. */
+/** A liar that keeps to the form of a contact: it lures with a digest and sends its payload. */
 const createLiar = ({ start }: Scene, { show, calls, overheard }: Script): Liar => {
   let now = 0;
   return {
@@ -117,7 +117,7 @@ const createLiar = ({ start }: Scene, { show, calls, overheard }: Script): Liar 
       overheard?.(message);
       const shown = show(from, now);
       if (shown === undefined || message.type === 'ack' || message.type === 'push') return [];
-      const push: SwarmMessage = { type: 'push', ...shown.goods };
+      const push: SwarmMessage = { type: 'push', ...shown.payload };
       return message.type === 'pull' ? [push] : [push, { type: 'pull', digest: shown.digest }];
     },
     held: () => start,
@@ -155,8 +155,8 @@ const createForgers = (
   const votes = voters.map((voter): Vote =>
     Object.freeze({ epoch, version, id, voter, signature }),
   );
-  const goods: Goods = { proposals: [Object.freeze({ state, value })], votes };
-  const shown: Show = { digest: digestOf(agents, goods), goods };
+  const payload: Payload = { proposals: [Object.freeze({ state, value })], votes };
+  const shown: Show = { digest: digestOf(agents, payload), payload };
   return liars.map(() => createLiar(scene, { show: () => shown, calls: () => calls }));
 };
 
@@ -169,8 +169,8 @@ const createSwapper = (scene: Scene): Liar => {
       const [heard] = message.type === 'push' ? message.proposals : [];
       if (shown !== undefined || heard === undefined) return;
       const proposal = Object.freeze({ state: heard.state, value: Buffer.from('swapped') });
-      const goods: Goods = { proposals: [proposal], votes: [] };
-      shown = { digest: digestOf(scene.agents, goods), goods };
+      const payload: Payload = { proposals: [proposal], votes: [] };
+      shown = { digest: digestOf(scene.agents, payload), payload };
     },
   });
 };
@@ -219,8 +219,8 @@ const createStory = ({ agents }: Scene, proposal: Proposal, own: readonly Vote[]
       }
     },
     show(): Show {
-      const goods: Goods = { proposals: [proposal], votes: [...votes.values()] };
-      return (shown ??= { digest: digestOf(agents, goods), goods });
+      const payload: Payload = { proposals: [proposal], votes: [...votes.values()] };
+      return (shown ??= { digest: digestOf(agents, payload), payload });
     },
   };
 };
@@ -242,8 +242,8 @@ export const pairOf = (
   return one.state.id < other.state.id ? [one, other] : [other, one];
 };
 
-/** The digest of an agent that would hold these goods. */
-const digestOf = (agents: number, { proposals, votes }: Goods): SwarmDigest => {
+/** The digest of an agent that would hold this payload. */
+const digestOf = (agents: number, { proposals, votes }: Payload): SwarmDigest => {
   const { version, id } = proposals[0]!.state;
   const voters = noVoters(agents);
   for (const { voter } of votes) addVoter(voters, voter);

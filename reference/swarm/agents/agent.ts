@@ -1,42 +1,41 @@
 /**
- * A correct agent: digests first, bodies where they differ, and a bound on everything that others may
- * cause. What it knows, and when that is enough, is its holding.
+ * A correct agent: it exchanges digests first, and payloads only where the digests differ. Its `Acceptance` decides
+ * what it stores and when it accepts a state.
  *
- * Bounds in one round: one contact opened by each sender, `inboxMax` of them in all; one push from whom
- * it asked, and nothing from whom it did not; one pull served to whom it asked. Contacts that it opens
- * itself are not counted in the inbox: liars that fill it cannot keep the agent from asking
- * (Bortnikov et al., "Brahms", 2009, limit pushes for this reason).
+ * The work that others can cause in one round is bounded. Each sender may open one contact, and all together
+ * `inboxMax`. The agent takes one push from each agent that it asked and none from others, and it serves one pull for
+ * each contact that it opened. Those contacts do not count against the inbox, so liars that fill it cannot keep the
+ * agent from asking (Bortnikov et al., "Brahms", 2009, limit pushes for this reason).
  */
 import type { AgentNumber, SwarmAgent, SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
-import type { Goods, Holding, Taken } from './acceptance.ts';
+import type { Payload, Acceptance, MergeResult } from './acceptance.ts';
 
-/** Why something was not listened to. */
+/** Why a message was ignored. */
 export const DROPS = ['shunned', 'inbox_full', 'repeated', 'unasked'] as const;
 export type Drop = (typeof DROPS)[number];
 
 export interface CorrectAgent extends SwarmAgent {
-  readonly holding: Holding;
-  /** Who handed over what no correct agent would: it is not listened to any more. */
+  readonly acceptance: Acceptance;
+  /** The agents that have sent what no correct agent would. Their messages are ignored. */
   shunned(): ReadonlySet<AgentNumber>;
 }
 
 export interface AgentOptions {
-  readonly holding: Holding;
+  readonly acceptance: Acceptance;
   /** Contacts that others may open in one round. */
   readonly inboxMax: number;
   /** If messages take time, an answer is also accepted in a later round than its question. */
   readonly isPatient?: boolean;
   readonly dropped?: (why: Drop) => void;
   readonly shuns?: (whom: AgentNumber) => void;
-  /** Around what is handed over: begins a piece of work, and is told when it is over. */
-  readonly merging?: (from: AgentNumber) => (taken: Taken) => void;
+  /** Starts a span of telemetry before a payload is merged, and returns the function that ends it. */
+  readonly merging?: (from: AgentNumber) => (result: MergeResult) => void;
 }
 
-/** See the head of the file. */
 export const createAgent = (options: AgentOptions): CorrectAgent => {
-  const { holding, inboxMax, isPatient, dropped, shuns, merging } = options;
+  const { acceptance, inboxMax, isPatient, dropped, shuns, merging } = options;
   const shunned = new Set<AgentNumber>();
-  /** Of this round: who opened a contact, who owes a push, who may pull. */
+  /** The agents that have opened a contact in this round, that owe a push, and that may pull. */
   const openers = new Set<AgentNumber>();
   const pushers = new Set<AgentNumber>();
   const pullers = new Set<AgentNumber>();
@@ -53,32 +52,32 @@ export const createAgent = (options: AgentOptions): CorrectAgent => {
   };
 
   const push = (from: AgentNumber, digest: SwarmDigest): readonly SwarmMessage[] => {
-    const goods = holding.lackedBy(digest, from);
-    return goods === undefined ? [] : [{ type: 'push', ...goods }];
+    const payload = acceptance.lackedBy(digest, from);
+    return payload === undefined ? [] : [{ type: 'push', ...payload }];
   };
 
-  const take = (from: AgentNumber, goods: Goods): void => {
+  const take = (from: AgentNumber, payload: Payload): void => {
     const done = merging?.(from);
-    const taken = holding.take(from, goods);
-    if (taken === 'false') shun(from);
-    done?.(taken);
+    const result = acceptance.take(from, payload);
+    if (result === 'false') shun(from);
+    done?.(result);
   };
 
   const answer = (from: AgentNumber, digest: SwarmDigest): readonly SwarmMessage[] => {
     const answers = [...push(from, digest)];
-    if (holding.wants(digest, from)) {
+    if (acceptance.wants(digest, from)) {
       pushers.add(from);
-      answers.push({ type: 'pull', digest: holding.digest() });
+      answers.push({ type: 'pull', digest: acceptance.digest() });
     }
     if (answers.length > 0) return answers;
-    return [{ type: 'ack', version: holding.digest().version }];
+    return [{ type: 'ack', version: acceptance.digest().version }];
   };
 
   return {
-    holding,
+    acceptance,
     begin() {
-      holding.freeze();
-      for (const { by } of holding.evidence()) shun(by);
+      acceptance.freeze();
+      for (const { by } of acceptance.evidence()) shun(by);
       openers.clear();
       if (isPatient) return;
       pushers.clear();
@@ -88,7 +87,7 @@ export const createAgent = (options: AgentOptions): CorrectAgent => {
       if (shunned.has(to)) return undefined;
       pushers.add(to);
       pullers.add(to);
-      return { type: 'push_pull', digest: holding.digest() };
+      return { type: 'push_pull', digest: acceptance.digest() };
     },
     hear(from, message) {
       if (shunned.has(from)) return drop('shunned');
@@ -108,7 +107,7 @@ export const createAgent = (options: AgentOptions): CorrectAgent => {
           return [];
       }
     },
-    held: holding.held,
+    held: acceptance.held,
     shunned: () => shunned,
   };
 };

@@ -1,6 +1,6 @@
 /**
- * Rungs 0 to 2: to hear is to accept, or to count holders. None of them survives a liar; they are here
- * to be seen falling. Each adds one thing to the one before.
+ * The three rules without votes: an agent accepts what it receives, or counts who holds a version. Each rule adds one
+ * check to the one before. None of them survives a liar: they are here to show how they fail.
  */
 import type {
   AcceptanceRule,
@@ -10,27 +10,27 @@ import type {
   Standing,
 } from '#contracts/swarm.ts';
 import { isValueOf } from '../engines/checks.ts';
-import type { Holding, Seat } from './acceptance.ts';
-import { isWellFormed, judgePlace, stateId } from '#reference/layers/swarm/state.ts';
+import type { Acceptance, AgentConfig } from './acceptance.ts';
+import { isWellFormed, judgeSuccessor, stateId } from '#reference/layers/swarm/state.ts';
 
 type PlainRule = Extract<AcceptanceRule, 'highest-version' | 'signed-writer' | 'version-votes'>;
 
-/** An agent's knowledge under one of the three. `first`: what it holds before the first round. */
-export const createPlainHolding = (
+/** Creates the memory of one agent. `first` is a state that the agent has before the first round. */
+export const createPlainAcceptance = (
   rule: PlainRule,
-  { start, quorum, checks, agents }: Seat,
+  { start, quorum, checks, agents }: AgentConfig,
   first: Proposal | undefined,
-): Holding => {
+): Acceptance => {
   let held: Proposal | undefined = first;
-  let told: Proposal | undefined;
-  /** Who said to hold what; an agent counts once. */
+  let frozen: Proposal | undefined;
+  /** The state that each agent claims to hold. An agent counts once. */
   const claims = new Map<AgentNumber, Proposal>();
   const evidence: Equivocation[] = [];
 
   const standingOf = (proposal: Proposal | undefined): Standing =>
     proposal === undefined ? start : { ...proposal.state, writer: start.writer };
 
-  /** Whether the rule puts what came in the place of what is held. */
+  /** Whether a received state replaces the one that is held. */
   const isBetter = ({ state }: Proposal): boolean => {
     const { version, id } = standingOf(held);
     if (rule === 'highest-version') return state.version > version;
@@ -43,7 +43,7 @@ export const createPlainHolding = (
     if (rule === 'highest-version') {
       return isWellFormed(state) && isValueOf(proposal) && state.id === stateId(state);
     }
-    return judgePlace(start, state) === 'fits' && checks.proposal(proposal);
+    return judgeSuccessor(start, state) === 'fits' && checks.proposal(proposal);
   };
 
   const noteEquivocation = ({ state }: Proposal): void => {
@@ -52,7 +52,7 @@ export const createPlainHolding = (
     evidence.push({ by: state.writer, states: [held.state, state] });
   };
 
-  /** Rung 2: as many as a quorum hold some state of that version; which one is not asked. */
+  /** Under `version-votes`, it is enough that a quorum holds some state of that version, whichever it is. */
   const adoptByVersion = (): void => {
     if (held !== undefined) return;
     const claimed = [...claims.values()];
@@ -61,17 +61,17 @@ export const createPlainHolding = (
 
   return {
     freeze: () => {
-      told = held;
+      frozen = held;
     },
     digest: () => {
-      const { version, id } = standingOf(told);
+      const { version, id } = standingOf(frozen);
       return { version, id, candidates: [] };
     },
     lackedBy(other) {
-      if (told === undefined) return undefined;
-      const { version, id } = told.state;
+      if (frozen === undefined) return undefined;
+      const { version, id } = frozen.state;
       const isNews = version > other.version || (version === other.version && id !== other.id);
-      return isNews || rule === 'version-votes' ? { proposals: [told], votes: [] } : undefined;
+      return isNews || rule === 'version-votes' ? { proposals: [frozen], votes: [] } : undefined;
     },
     wants(other, from) {
       if (rule === 'version-votes') return other.version > 0 && !claims.has(from);
@@ -82,7 +82,7 @@ export const createPlainHolding = (
       return other.version > version || (other.version === version && other.id > id);
     },
     take(from, { proposals }) {
-      let taken: 'news' | 'nothing_new' = 'nothing_new';
+      let merged: 'news' | 'nothing_new' = 'nothing_new';
       for (const proposal of proposals.slice(0, 1)) {
         if (!isGenuine(proposal)) return 'false';
         noteEquivocation(proposal);
@@ -91,10 +91,10 @@ export const createPlainHolding = (
           adoptByVersion();
         } else if (isBetter(proposal)) {
           held = proposal;
-          taken = 'news';
+          merged = 'news';
         }
       }
-      return taken;
+      return merged;
     },
     held: () => standingOf(held),
     evidence: () => evidence,

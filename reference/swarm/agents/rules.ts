@@ -1,34 +1,34 @@
 /**
- * The ladder of acceptance: six rules, each with the liar that fells it, or its price.
+ * The six rules of acceptance, the weakest first, each with the liar that breaks it or with its price.
  *
- *   0 highest-version   falls to one forger: a hash proves integrity, never authority
- *   1 signed-writer     falls to a writer that signs twice: who hears later is rewritten
- *   2 version-votes     never begins, and where it has begun mixes votes for two values
- *   3 direct-votes      holds; every vote from its voter's mouth: 7, 79, 745 rounds at 10, 100, 1 000
- *   4 relayed-votes     holds; 4, 7, 8 rounds, and 64 bytes a voter in every agent's memory
- *   5 committee         holds while few enough lie; the votes of a sample, for swarms of any size
+ *   highest-version   one forger breaks it: a hash proves integrity, never authority
+ *   signed-writer     a writer that signs twice breaks it: an agent replaces the state that it had accepted
+ *   version-votes     never begins, and where it has begun it mixes votes for two values
+ *   direct-votes      is safe; each vote comes from its voter: 7, 79, 745 rounds at 10, 100, 1 000 agents
+ *   relayed-votes     is safe; 4, 7, 8 rounds, and 64 bytes for each voter in every agent's memory
+ *   committee         is safe while few enough lie; only a sample votes, so it suits swarms of any size
  */
 import type { AcceptanceRule, Proposal } from '#contracts/swarm.ts';
-import type { Holding, Seat } from './acceptance.ts';
-import { createPlainHolding } from './plain-acceptance.ts';
-import { createVotingHolding } from './voting-acceptance.ts';
+import type { Acceptance, AgentConfig } from './acceptance.ts';
+import { createPlainAcceptance } from './plain-acceptance.ts';
+import { createVotingAcceptance } from './voting-acceptance.ts';
 
-/** What an agent under that rule knows. `first`: what it holds or is given before the first round. */
-export const createHolding = (
+/** Creates the memory of one agent under a rule. `first` is a state that the agent has before the first round. */
+export const createAcceptance = (
   rule: AcceptanceRule,
-  seat: Seat,
+  config: AgentConfig,
   first: Proposal | undefined,
-): Holding => {
+): Acceptance => {
   switch (rule) {
     case 'highest-version':
     case 'signed-writer':
     case 'version-votes':
-      return createPlainHolding(rule, seat, first);
+      return createPlainAcceptance(rule, config, first);
     case 'direct-votes':
-      return createVotingHolding(false, seat, first);
+      return createVotingAcceptance(false, config, first);
     case 'relayed-votes':
     case 'committee':
-      return createVotingHolding(true, seat, first);
+      return createVotingAcceptance(true, config, first);
   }
 };
 

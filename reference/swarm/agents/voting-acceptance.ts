@@ -1,10 +1,12 @@
 /**
- * Rungs 3 to 5: vouching and accepting are two things. A correct voter vouches once for a version, for
- * the first state that fits; a state is accepted when enough have vouched for that very id.
+ * Acceptance by votes. A correct voter votes once for a version, for the first valid state that it receives. An agent
+ * accepts a state when a quorum has voted for that very id, and never changes its mind.
  *
- * On rung 3 a vote counts only from the voter's own mouth. From rung 4 on it is handed on, because a
- * signature needs no mouth: the votes of a quorum are a certificate. On rung 5 a committee votes, and
- * all the others carry.
+ * Under `direct-votes`, a vote counts only if it comes from its voter. Under `relayed-votes`, anybody may pass it on,
+ * because the signature proves who voted. Under `committee`, only a sample votes, and all the others relay.
+ *
+ * This file decides, and sends nothing. In a contact, two agents exchange their `digest`. Each gets what it lacks from
+ * the other's `lackedBy`, and passes that to its own `take`.
  */
 import type {
   AgentNumber,
@@ -12,9 +14,13 @@ import type {
   Proposal,
   Standing,
   StateId,
+  SwarmDigest,
   Vote,
 } from '#contracts/swarm.ts';
+import { judgeSuccessor } from '#reference/layers/swarm/state.ts';
+import { createTally } from '#reference/layers/swarm/tally.ts';
 import { certify } from '../certificate.ts';
+import { signVote } from '../vote.ts';
 import {
   addVoter,
   hasMore,
@@ -22,121 +28,134 @@ import {
   isKnownIn,
   noVoters,
   votersLacking,
-  type Goods,
-  type Holding,
-  type Seat,
-  type Taken,
+  type Acceptance,
+  type AgentConfig,
+  type MergeResult,
 } from './acceptance.ts';
-import { judgePlace } from '#reference/layers/swarm/state.ts';
-import { createTally } from '#reference/layers/swarm/tally.ts';
-import { signVote } from '../vote.ts';
 
-/** The second state of a version is evidence against its writer; a third would add nothing. */
+/** A second state for one version proves that the writer lies. A third would add nothing. */
 const CANDIDATES_MAX = 2;
 
+/** A proposed state, with the votes for it. */
 interface Candidate {
   readonly proposal: Proposal;
   readonly votes: Map<AgentNumber, Vote>;
+  /** The keys of `votes` as a bit set, which is what a digest carries. */
   readonly voters: Uint8Array;
-  /** The voters when the round began; undefined: it was not known then. */
-  told: Uint8Array | undefined;
+  /** `voters` at the start of the round; undefined if the state has arrived since. */
+  frozenVoters: Uint8Array | undefined;
 }
 
-/** An agent's knowledge under votes. `first`: what it is given before the first round. */
-export const createVotingHolding = (
+/** Creates the memory of one agent. `first` is a state that the agent has before the first round. */
+export const createVotingAcceptance = (
   isRelayed: boolean,
-  seat: Seat,
+  config: AgentConfig,
   first: Proposal | undefined,
-): Holding => {
-  const { number, agents, start, committee, quorum, keys, checks } = seat;
+): Acceptance => {
+  const { number: self, agents, start, committee, quorum, keys, checks } = config;
   const candidates = new Map<StateId, Candidate>();
   const tally = createTally({ members: agents, votesMin: quorum.votesMin });
   const evidence: Equivocation[] = [];
+  /** It is `start`, the previous version, until the agent accepts a state. */
   let accepted: Standing = start;
-  let told: Standing = start;
+  /** `accepted` at the start of the round. */
+  let frozen: Standing = start;
 
   const isVoter = (agent: AgentNumber): boolean =>
     committee === undefined ? agent < agents : committee.has(agent);
 
-  const keep = (candidate: Candidate, vote: Vote): void => {
-    candidate.votes.set(vote.voter, vote);
-    addVoter(candidate.voters, vote.voter);
-    const done = seat.counting?.();
-    if (tally.add(vote) === 'equivocation') noteDoubleVote(vote);
-    const { epoch, version } = candidate.proposal.state;
-    // What was accepted stays, whatever comes.
-    const [id] = accepted === start ? tally.decided(epoch, version) : [];
-    if (id !== undefined) accepted = { epoch, version, id, writer: start.writer };
-    done?.();
-  };
-
-  const noteDoubleVote = (vote: Vote): void => {
-    const other = [...candidates.values()]
-      .map(({ votes }) => votes.get(vote.voter))
-      .find((word) => word !== undefined && word.id !== vote.id);
-    if (other !== undefined) evidence.push({ by: vote.voter, votes: [other, vote] });
-  };
-
-  const learn = (proposal: Proposal): void => {
+  /** Stores a valid state. The agent votes for the first one, and keeps a second one as evidence. */
+  const addCandidate = (proposal: Proposal): void => {
     const { state } = proposal;
-    const others = [...candidates.values()];
-    const candidate: Candidate = {
-      proposal,
-      votes: new Map(),
-      voters: noVoters(agents),
-      told: undefined,
-    };
+    const [earlier] = candidates.values();
+    const voters = noVoters(agents);
+    const candidate: Candidate = { proposal, votes: new Map(), voters, frozenVoters: undefined };
     candidates.set(state.id, candidate);
-    if (others.length > 0) {
-      evidence.push({ by: state.writer, states: [others[0]!.proposal.state, state] });
-    } else if (isVoter(number)) {
-      keep(candidate, Object.freeze(signVote(keys, number, state)));
+    if (earlier !== undefined) {
+      evidence.push({ by: state.writer, states: [earlier.proposal.state, state] });
+    } else if (isVoter(self)) {
+      countVote(candidate, Object.freeze(signVote(keys, self, state)));
     }
   };
 
-  const isAgreed = (ours: Standing, other: { readonly id: StateId }): boolean =>
-    ours !== start && ours.id === other.id;
+  /** Stores a valid vote, and accepts the first state that reaches a quorum. */
+  const countVote = (candidate: Candidate, vote: Vote): void => {
+    candidate.votes.set(vote.voter, vote);
+    addVoter(candidate.voters, vote.voter);
+    const endSpan = config.counting?.(); // This is only for telemetry.
+    if (tally.add(vote) === 'equivocation') recordDoubleVote(vote);
+    const { epoch, version } = candidate.proposal.state;
+    const [id] = accepted === start ? tally.decided(epoch, version) : [];
+    if (id !== undefined) accepted = { epoch, version, id, writer: start.writer };
+    endSpan?.();
+  };
 
-  const isTold = ({ told: voters }: Candidate): boolean => voters !== undefined;
+  const recordDoubleVote = (vote: Vote): void => {
+    const other = [...candidates.values()]
+      .map(({ votes }) => votes.get(vote.voter))
+      .find((each) => each !== undefined && each.id !== vote.id);
+    if (other !== undefined) evidence.push({ by: vote.voter, votes: [other, vote] });
+  };
 
-  const takeVote = (from: AgentNumber, vote: Vote): Taken => {
+  const onProposal = (proposal: Proposal): MergeResult => {
+    if (candidates.has(proposal.state.id)) return 'nothing_new';
+    // It must be the next version, name the previous one by its hash, and come from the right writer.
+    if (judgeSuccessor(start, proposal.state) !== 'fits') return 'false';
+    if (candidates.size >= CANDIDATES_MAX) return 'nothing_new';
+    // Hashes and the signature are checked last, because they cost the most.
+    if (!checks.proposal(proposal)) return 'false';
+    addCandidate(proposal);
+    return 'news';
+  };
+
+  const onVote = (from: AgentNumber, vote: Vote): MergeResult => {
     const candidate = candidates.get(vote.id);
     if (candidate === undefined) return 'nothing_new';
     if (!isVoter(vote.voter)) return 'false';
     if (!isRelayed && vote.voter !== from) return 'nothing_new';
     if (candidate.votes.has(vote.voter)) return 'nothing_new';
-    if (!isFor(candidate.proposal, vote) || !checks.vote(vote)) return 'false';
-    keep(candidate, vote);
+    if (!isSameVersion(candidate.proposal, vote) || !checks.vote(vote)) return 'false';
+    countVote(candidate, vote);
     return 'news';
   };
 
-  if (first !== undefined) learn(first);
+  /** Two agents that have accepted the same state have nothing more to exchange. */
+  const isAgreed = (ours: Standing, other: SwarmDigest): boolean =>
+    ours !== start && ours.id === other.id;
+
+  if (first !== undefined) addCandidate(first);
 
   return {
+    // What arrives during a round is passed on only in the next one, so news travels one hop in a round.
     freeze() {
-      told = accepted;
-      for (const candidate of candidates.values()) candidate.told = candidate.voters.slice();
+      frozen = accepted;
+      for (const candidate of candidates.values())
+        candidate.frozenVoters = candidate.voters.slice();
     },
     digest: () => ({
-      version: told.version,
-      id: told.id,
+      version: frozen.version,
+      id: frozen.id,
       candidates: [...candidates]
-        .filter(([, candidate]) => isTold(candidate))
-        .map(([id, candidate]) => ({ id, voters: candidate.told! })),
+        .filter(([, candidate]) => isFrozen(candidate))
+        .map(([id, candidate]) => ({ id, voters: candidate.frozenVoters! })),
     }),
+    // Returns the states and votes that the other agent's digest does not list.
     lackedBy(other) {
-      if (isAgreed(told, other)) return undefined;
-      const known = [...candidates.values()].filter(isTold);
+      if (isAgreed(frozen, other)) return undefined;
+      const known = [...candidates.values()].filter(isFrozen);
       const proposals = known
         .map(({ proposal }) => proposal)
         .filter(({ state }) => !isKnownIn(other, state.id));
       const votes = known.flatMap((candidate) => {
         const { id } = candidate.proposal.state;
-        const theirs = other.candidates.find((each) => each.id === id)?.voters;
-        return votesLacking(candidate, theirs ?? NO_VOTERS, isRelayed ? undefined : number);
+        const theirs = other.candidates.find((each) => each.id === id)?.voters ?? NO_VOTERS;
+        return isRelayed
+          ? votesLacking(candidate, theirs)
+          : ownVoteLacking(candidate, theirs, self);
       });
       return proposals.length + votes.length > 0 ? { proposals, votes } : undefined;
     },
+    // Returns whether the other agent's digest lists a state or a vote that this agent can use.
     wants(other, from) {
       if (isAgreed(accepted, other)) return false;
       return other.candidates.some(({ id, voters }) => {
@@ -147,25 +166,24 @@ export const createVotingHolding = (
           : hasVoter(voters, from) && !hasVoter(ours.voters, from);
       });
     },
-    take(from, { proposals, votes }: Goods) {
-      let taken: Taken = 'nothing_new';
+    // 'false' means that no correct agent would have sent this. The caller ignores the sender from then on.
+    take(from, { proposals, votes }) {
+      let merged: MergeResult = 'nothing_new';
       for (const proposal of proposals.slice(0, CANDIDATES_MAX)) {
-        if (candidates.has(proposal.state.id)) continue;
-        if (judgePlace(start, proposal.state) !== 'fits') return 'false';
-        if (candidates.size >= CANDIDATES_MAX) continue;
-        if (!checks.proposal(proposal)) return 'false';
-        learn(proposal);
-        taken = 'news';
+        const result = onProposal(proposal);
+        if (result === 'false') return result;
+        if (result === 'news') merged = result;
       }
       for (const vote of votes.slice(0, CANDIDATES_MAX * agents)) {
-        const one = takeVote(from, vote);
-        if (one === 'false') return one;
-        if (one === 'news') taken = one;
+        const result = onVote(from, vote);
+        if (result === 'false') return result;
+        if (result === 'news') merged = result;
       }
-      return taken;
+      return merged;
     },
     held: () => accepted,
     evidence: () => evidence,
+    // A quorum certificate is the accepted state with its votes, sorted by voter.
     certificate() {
       const candidate = candidates.get(accepted.id);
       return candidate && certify(candidate.proposal.state, candidate.votes.values());
@@ -175,15 +193,19 @@ export const createVotingHolding = (
 
 const NO_VOTERS = new Uint8Array();
 
-/** The votes that the other has not: all of them, or the speaker's own alone. */
-const votesLacking = (
-  { told, votes }: Candidate,
-  theirs: Uint8Array,
-  speaker: AgentNumber | undefined,
-): readonly Vote[] => {
-  if (speaker === undefined) return votersLacking(told!, theirs).map((voter) => votes.get(voter)!);
-  return hasVoter(told!, speaker) && !hasVoter(theirs, speaker) ? [votes.get(speaker)!] : [];
-};
+const isFrozen = ({ frozenVoters }: Candidate): boolean => frozenVoters !== undefined;
 
-const isFor = ({ state }: Proposal, vote: Vote): boolean =>
+/** The votes from the start of the round whose voters are not in the bit set `theirs`. */
+const votesLacking = ({ frozenVoters, votes }: Candidate, theirs: Uint8Array): readonly Vote[] =>
+  votersLacking(frozenVoters!, theirs).map((voter) => votes.get(voter)!);
+
+/** The same for an agent that sends only its own vote. */
+const ownVoteLacking = (
+  { frozenVoters, votes }: Candidate,
+  theirs: Uint8Array,
+  self: AgentNumber,
+): readonly Vote[] =>
+  hasVoter(frozenVoters!, self) && !hasVoter(theirs, self) ? [votes.get(self)!] : [];
+
+const isSameVersion = ({ state }: Proposal, vote: Vote): boolean =>
   vote.epoch === state.epoch && vote.version === state.version;

@@ -12,7 +12,7 @@ export interface Message {
 }
 
 /** Everything that an agent can use. */
-export interface Seat<Sent extends Message = Message> extends Signing {
+export interface ReplicaContext<Sent extends Message = Message> extends Signing {
   readonly self: AgentNumber;
   readonly agents: number;
   /** The size of a quorum. */
@@ -47,7 +47,7 @@ export interface Replica<Received extends Message = Message, Disk = unknown> {
 
 export interface Algorithm<Sent extends Message = Message, Disk = unknown> {
   /** Starts an agent. After a crash, `saved` is its disk. */
-  start(seat: Seat<Sent>, saved?: Disk): Replica<Sent, Disk>;
+  start(context: ReplicaContext<Sent>, saved?: Disk): Replica<Sent, Disk>;
   /** The size of a message on a wire. */
   bytesOf(message: Sent): number;
 }

@@ -1,6 +1,6 @@
 /** Collects the signatures of statements until each statement has a quorum. PBFT and HotStuff use it. */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import type { Seat } from './algorithm.ts';
+import type { ReplicaContext } from './algorithm.ts';
 import type { Signature } from './signing.ts';
 
 export interface Ballots {
@@ -15,7 +15,10 @@ export interface Ballots {
   quorum(statement: string): readonly Signature[] | undefined;
 }
 
-export const createBallots = ({ votesMin, verify }: Pick<Seat, 'votesMin' | 'verify'>): Ballots => {
+export const createBallots = ({
+  votesMin,
+  verify,
+}: Pick<ReplicaContext, 'votesMin' | 'verify'>): Ballots => {
   const statements = new Map<string, Map<AgentNumber, Signature>>();
 
   const add = (statement: string, signature: Signature, isChecked: boolean): boolean => {

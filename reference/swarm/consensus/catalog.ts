@@ -1,7 +1,7 @@
 /** The four algorithms: what each one promises, how a liar plays it, and the bugs that can be planted in it. */
 import { MESSAGE_AGENTS_MAX } from '../engines/options.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
-import type { Algorithm, Seat } from './algorithm.ts';
+import type { Algorithm, ReplicaContext } from './algorithm.ts';
 import { createGossip, GOSSIP_RULES } from './gossip.ts';
 import { createHotStuff, HOTSTUFF_RULES } from './hotstuff.ts';
 import { createPbft } from './pbft.ts';
@@ -40,9 +40,12 @@ const byzantine = (agents: number): Bounds => {
   return { votesMin, silentMax: agents - votesMin, liarsMax: faultsMax };
 };
 
-const withSeat = (algorithm: Algorithm, change: (seat: Seat) => Partial<Seat>): Algorithm => ({
+const withContext = (
+  algorithm: Algorithm,
+  change: (context: ReplicaContext) => Partial<ReplicaContext>,
+): Algorithm => ({
   ...algorithm,
-  start: (seat, saved) => algorithm.start({ ...seat, ...change(seat) }, saved),
+  start: (context, saved) => algorithm.start({ ...context, ...change(context) }, saved),
 });
 
 const PBFT_WITHOUT_HISTORY = createPbft({ carriedOver: () => undefined });
@@ -58,7 +61,7 @@ export const CATALOG: Readonly<Record<AlgorithmName, Entry>> = {
     replacesLeader: true,
     bounds: majority,
     honest: createRaft(),
-    lying: withSeat(createRaft(), () => ({ votesMin: 1 })),
+    lying: withContext(createRaft(), () => ({ votesMin: 1 })),
   },
   pbft: {
     title: 'PBFT',
@@ -86,10 +89,10 @@ export const CATALOG: Readonly<Record<AlgorithmName, Entry>> = {
     bounds: byzantine,
     honest: createGossip(),
     lying: createGossip({
-      contacts: (seat, round) =>
+      contacts: (context, round) =>
         RUSH_ROUNDS.includes(round)
-          ? [...Array(seat.agents).keys()].filter((peer) => peer !== seat.self)
-          : GOSSIP_RULES.contacts(seat, round),
+          ? [...Array(context.agents).keys()].filter((peer) => peer !== context.self)
+          : GOSSIP_RULES.contacts(context, round),
     }),
   },
 };
@@ -120,17 +123,17 @@ export const CANARIES = {
   'small-quorum': {
     summary: 'a quorum has one vote too few',
     algorithms: ALGORITHMS,
-    plant: (honest) => withSeat(honest, ({ votesMin }) => ({ votesMin: votesMin - 1 })),
+    plant: (honest) => withContext(honest, ({ votesMin }) => ({ votesMin: votesMin - 1 })),
   },
   amnesia: {
     summary: 'an agent restarts with an empty disk',
     algorithms: ['raft', 'pbft', 'hotstuff'],
-    plant: (honest) => ({ ...honest, start: (seat) => honest.start(seat) }),
+    plant: (honest) => ({ ...honest, start: (context) => honest.start(context) }),
   },
   credulous: {
     summary: "an agent does not check the client's signature",
     algorithms: ['pbft', 'hotstuff', 'gossip'],
-    plant: (honest) => withSeat(honest, () => ({ isGenuine: () => true })),
+    plant: (honest) => withContext(honest, () => ({ isGenuine: () => true })),
   },
 } as const satisfies Readonly<Record<string, Canary>>;
 export type CanaryName = keyof typeof CANARIES;

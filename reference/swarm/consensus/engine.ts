@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { CALLS_PER_VICTIM_DEFAULT } from '../agents/adversaries.ts';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
-import type { Algorithm, Message, Replica, Seat } from './algorithm.ts';
+import type { Algorithm, Message, Replica, ReplicaContext } from './algorithm.ts';
 import { CANARIES, CATALOG, type Canary } from './catalog.ts';
 import { chanceOf } from './faults.ts';
 import { createJudge } from './laws.ts';
@@ -18,7 +18,7 @@ import {
   roundsMaxOf,
   TIMEOUT_ROUNDS_DEFAULT,
   type Happening,
-  type Run,
+  type ConsensusRun,
   type RunOptions,
   type RunRound,
 } from './run.ts';
@@ -44,7 +44,7 @@ interface Parcel {
 }
 
 /** Plays a run, and yields each round as it ends. */
-export function* playConsensus(options: RunOptions): Generator<RunRound, Run> {
+export function* playConsensus(options: RunOptions): Generator<RunRound, ConsensusRun> {
   const { agents, seed, faults, observe } = options;
   const { agentsMax, bounds, honest, lying } = CATALOG[options.algorithm];
   assert(agents >= 2 && agents <= agentsMax, `expected 2 to ${agentsMax} agents, got ${agents}`);
@@ -69,7 +69,7 @@ export function* playConsensus(options: RunOptions): Generator<RunRound, Run> {
     observe?.({ round, ...happening });
   };
 
-  const seatOf = (actor: Actor): Seat => {
+  const contextOf = (actor: Actor): ReplicaContext => {
     const { agent, lie, request } = actor;
     return {
       ...signatures.signingOf(agent, (count) => (actor.checks += count)),
@@ -111,7 +111,7 @@ export function* playConsensus(options: RunOptions): Generator<RunRound, Run> {
     for (const actor of actors) {
       if (!actor.replica && (round === 1 || !down.has(actor.agent))) {
         if (round > 1) happen({ kind: 'restart', agent: actor.agent });
-        actor.replica = actor.algorithm.start(seatOf(actor), actor.disk);
+        actor.replica = actor.algorithm.start(contextOf(actor), actor.disk);
         actor.disk = actor.replica.disk;
         hearSelf(actor);
       }
@@ -189,15 +189,6 @@ export function* playConsensus(options: RunOptions): Generator<RunRound, Run> {
     traceHash: toHex(blake3(Buffer.from(JSON.stringify([rounds, totals])))),
   };
 }
-
-/** Plays a run to its end. */
-export const runConsensus = (options: RunOptions): Run => {
-  const rounds = playConsensus(options);
-  for (;;) {
-    const step = rounds.next();
-    if (step.done === true) return step.value;
-  }
-};
 
 /** With a spread of the role, V8 gives each actor a shape of its own, and a large run of PBFT takes twice as long. */
 const actorOf = ({ agent, lie, side, request }: Role, algorithm: Algorithm): Actor => ({

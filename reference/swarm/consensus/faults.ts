@@ -46,17 +46,6 @@ export interface Faults extends Disturbances {
 /** With the default time-out, this delay is short enough that no algorithm replaces the leader. */
 export const SLOW_ROUNDS = 2;
 
-export const NO_FAULTS: Faults = {
-  loss: 0,
-  delayRounds: 0,
-  partitions: [],
-  crashes: [],
-  isolates: false,
-  calmRound: 0,
-  liars: [],
-  slow: [],
-};
-
 /** Returns numbers from 0 to below 1. Each purpose has its own stream, so a new fault does not change other draws. */
 export const chanceOf = (
   seed: number,

@@ -7,24 +7,24 @@
 import type { AgentNumber, Proposal, StateId, SwarmMessage } from '#contracts/swarm.ts';
 import { propose } from '../agents/adversaries.ts';
 import { createAgent } from '../agents/agent.ts';
-import type { Holding } from '../agents/acceptance.ts';
-import { createHolding } from '../agents/rules.ts';
+import type { Acceptance } from '../agents/acceptance.ts';
+import { createAcceptance } from '../agents/rules.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
 import { messageBytes } from '../engines/messages.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { genesis } from '#reference/layers/swarm/state.ts';
-import type { Algorithm, Replica, Seat } from './algorithm.ts';
+import type { Algorithm, Replica, ReplicaContext } from './algorithm.ts';
 import type { Request } from './signing.ts';
 
 interface Disk {
   /** The states and votes that the agent knows. */
-  readonly holding: Holding;
+  readonly acceptance: Acceptance;
   readonly requests: ReadonlyMap<StateId, Request>;
 }
 
 export interface GossipRules {
   /** The agents that an agent contacts in this round after its start. */
-  contacts(seat: Seat, round: number): readonly AgentNumber[];
+  contacts(context: ReplicaContext, round: number): readonly AgentNumber[];
 }
 
 export const GOSSIP_RULES: GossipRules = {
@@ -45,20 +45,20 @@ const requestIn = ({ value }: Proposal): Request => ({
   signature: value.subarray(0, SIGNATURE_BYTES),
 });
 
-const createDisk = (seat: Seat): Disk => {
-  const { self, agents, votesMin, keys, checks } = seat;
+const createDisk = (context: ReplicaContext): Disk => {
+  const { self, agents, votesMin, keys, checks } = context;
   const requests = new Map<StateId, Request>();
-  const first = self === START.writer ? propose(keys, START, valueOf(seat.request)) : undefined;
-  if (first) requests.set(first.state.id, seat.request);
+  const first = self === START.writer ? propose(keys, START, valueOf(context.request)) : undefined;
+  if (first) requests.set(first.state.id, context.request);
 
   const isValid = (proposal: Proposal): boolean => {
     const request = requestIn(proposal);
-    if (!checks.proposal(proposal) || !seat.isGenuine(request)) return false;
+    if (!checks.proposal(proposal) || !context.isGenuine(request)) return false;
     requests.set(proposal.state.id, request);
     return true;
   };
 
-  const holding = createHolding(
+  const acceptance = createAcceptance(
     'relayed-votes',
     {
       number: self,
@@ -71,34 +71,38 @@ const createDisk = (seat: Seat): Disk => {
     },
     first,
   );
-  return { holding, requests };
+  return { acceptance, requests };
 };
 
 const start = (
   rules: GossipRules,
-  seat: Seat<SwarmMessage>,
-  disk: Disk = createDisk(seat),
+  context: ReplicaContext<SwarmMessage>,
+  disk: Disk = createDisk(context),
 ): Replica<SwarmMessage, Disk> => {
-  const agent = createAgent({ holding: disk.holding, inboxMax: seat.agents, isPatient: true });
+  const agent = createAgent({
+    acceptance: disk.acceptance,
+    inboxMax: context.agents,
+    isPatient: true,
+  });
   let round = 0;
   return {
     disk,
     tick() {
       agent.begin(++round);
-      for (const peer of rules.contacts(seat, round)) {
+      for (const peer of rules.contacts(context, round)) {
         const opening = agent.open(peer);
-        if (opening) seat.send(peer, opening);
+        if (opening) context.send(peer, opening);
       }
     },
     hear(from, message) {
-      for (const answer of agent.hear(from, message)) seat.send(from, answer);
+      for (const answer of agent.hear(from, message)) context.send(from, answer);
       const request = disk.requests.get(agent.held().id);
-      if (request) seat.decide(request);
+      if (request) context.decide(request);
     },
   };
 };
 
 export const createGossip = (rules: GossipRules = GOSSIP_RULES): Algorithm<SwarmMessage, Disk> => ({
-  start: (seat, saved) => start(rules, seat, saved),
+  start: (context, saved) => start(rules, context, saved),
   bytesOf: messageBytes,
 });

@@ -14,7 +14,7 @@ import {
   viewRounds,
   type Algorithm,
   type Replica,
-  type Seat,
+  type ReplicaContext,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
 import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
@@ -73,12 +73,12 @@ const voteText = (phase: Phase, view: number, branch: Branch): string =>
 
 const start = (
   rules: HotStuffRules,
-  seat: Seat<HotStuffMessage>,
+  context: ReplicaContext<HotStuffMessage>,
   saved: Disk | undefined,
 ): Replica<HotStuffMessage, Disk> => {
-  const { self, agents, votesMin, timeoutRounds } = seat;
+  const { self, agents, votesMin, timeoutRounds } = context;
   const disk: Disk = saved ?? { view: 1, votedView: 0, prepared: GENESIS, locked: GENESIS };
-  const ballots = createBallots(seat);
+  const ballots = createBallots(context);
   /** The last message of each agent for a view that this agent has not reached. */
   const early = new Map<AgentNumber, HotStuffMessage>();
   let waitedRounds = 0;
@@ -88,7 +88,7 @@ const start = (
   const leader = (): AgentNumber => leaderOf(disk.view, agents);
 
   const isCertified = (phase: Phase, { view, branch, signatures }: Certificate): boolean =>
-    seat.verifyQuorum(voteText(phase, view, branch), signatures, votesMin);
+    context.verifyQuorum(voteText(phase, view, branch), signatures, votesMin);
 
   const isPrepared = (certificate: Certificate): boolean =>
     (certificate.view === 0 && certificate.branch.length === 0) ||
@@ -96,14 +96,14 @@ const start = (
 
   const vote = (phase: Phase, branch: Branch): void => {
     const { view } = disk;
-    const signature = seat.sign(voteText(phase, view, branch));
-    seat.send(leader(), { type: `${phase}-vote`, view, phase, signature });
+    const signature = context.sign(voteText(phase, view, branch));
+    context.send(leader(), { type: `${phase}-vote`, view, phase, signature });
   };
 
   const beginView = (): void => {
     waitedRounds = 0;
     leading = { senders: new Set(), high: GENESIS };
-    seat.send(leader(), { type: 'new-view', view: disk.view, justify: disk.prepared });
+    context.send(leader(), { type: 'new-view', view: disk.view, justify: disk.prepared });
     for (const [from, message] of early) if (message.view === disk.view) hear(from, message);
   };
 
@@ -112,9 +112,9 @@ const start = (
     if (self !== leader() || leading.branch !== undefined || disk.votedView === disk.view) return;
     if (rules.isHigher(justify, leading.high) && isPrepared(justify)) leading.high = justify;
     if (leading.senders.add(from).size < votesMin) return;
-    const { request } = seat;
+    const { request } = context;
     leading.branch = [...leading.high.branch, request];
-    seat.broadcast({ type: 'prepare', view: disk.view, justify: leading.high, request });
+    context.broadcast({ type: 'prepare', view: disk.view, justify: leading.high, request });
   };
 
   /** A quorum of votes starts the next phase. */
@@ -125,13 +125,13 @@ const start = (
     const text = voteText(phase, view, branch);
     if (!ballots.add(text, signature)) return;
     const justify: Certificate = { view, branch, signatures: ballots.quorum(text)! };
-    seat.broadcast({ type: AFTER[phase], view, justify });
+    context.broadcast({ type: AFTER[phase], view, justify });
   };
 
   const prepare = (justify: Certificate, request: Request): void => {
     const branch = [...justify.branch, request];
     if (disk.votedView === disk.view || !rules.isSafe(branch, justify, disk.locked)) return;
-    if (!isPrepared(justify) || !seat.isGenuine(request)) return;
+    if (!isPrepared(justify) || !context.isGenuine(request)) return;
     disk.votedView = disk.view;
     vote('prepare', branch);
   };
@@ -141,14 +141,15 @@ const start = (
     if (committed) {
       const isBehind =
         message.type === 'fetch' || (message.type === 'new-view' && message.view > committed.view);
-      if (isBehind) seat.send(from, { type: 'decide', view: committed.view, justify: committed });
+      if (isBehind)
+        context.send(from, { type: 'decide', view: committed.view, justify: committed });
       return;
     }
     if (message.type === 'fetch') return;
     if (message.type === 'decide') {
       if (!isCertified('commit', message.justify)) return;
       disk.committed = message.justify;
-      return seat.decide(message.justify.branch[0]!);
+      return context.decide(message.justify.branch[0]!);
     }
     if (message.view > view) early.set(from, message);
     if (message.view !== view) return;
@@ -174,10 +175,10 @@ const start = (
     tick() {
       if (disk.committed) return;
       if (waitedRounds === viewRounds(disk.view, timeoutRounds)) {
-        seat.enter(++disk.view);
+        context.enter(++disk.view);
         beginView();
       } else if (waitedRounds > 0 && waitedRounds % timeoutRounds === 0) {
-        seat.send(seat.random(agents), { type: 'fetch', view: disk.view });
+        context.send(context.random(agents), { type: 'fetch', view: disk.view });
       }
       waitedRounds++;
     },
@@ -207,6 +208,6 @@ const bytesOf = (message: HotStuffMessage): number => {
 export const createHotStuff = (
   rules: HotStuffRules = HOTSTUFF_RULES,
 ): Algorithm<HotStuffMessage, Disk> => ({
-  start: (seat, saved) => start(rules, seat, saved),
+  start: (context, saved) => start(rules, context, saved),
   bytesOf,
 });

@@ -15,7 +15,7 @@ import {
   viewRounds,
   type Algorithm,
   type Replica,
-  type Seat,
+  type ReplicaContext,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
 import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
@@ -90,12 +90,12 @@ const changeText = (view: number, prepared: Certificate | undefined): string =>
 
 const start = (
   rules: PbftRules,
-  seat: Seat<PbftMessage>,
+  context: ReplicaContext<PbftMessage>,
   saved: Disk | undefined,
 ): Replica<PbftMessage, Disk> => {
-  const { self, agents, votesMin, timeoutRounds } = seat;
+  const { self, agents, votesMin, timeoutRounds } = context;
   const disk: Disk = saved ?? { view: 1 };
-  const ballots = createBallots(seat);
+  const ballots = createBallots(context);
   /** The newest view-change of each agent. */
   const changes = new Map<AgentNumber, ViewChange>();
   let waitedRounds = 0;
@@ -107,25 +107,30 @@ const start = (
     [...changes.values()].filter((change) => change.view >= view);
 
   const isCertified = (phase: Phase, { view, request, signatures }: Certificate): boolean =>
-    seat.verifyQuorum(voteText(phase, view, digestOf(request)), signatures, votesMin);
+    context.verifyQuorum(voteText(phase, view, digestOf(request)), signatures, votesMin);
 
   const isValidChange = ({ view, prepared, signature }: ViewChange): boolean =>
-    seat.verify(changeText(view, prepared), signature) &&
+    context.verify(changeText(view, prepared), signature) &&
     (prepared === undefined || isCertified('prepare', prepared));
 
   const propose = (request: Request): PrePrepare => {
-    const signature = seat.sign(voteText('prepare', disk.view, digestOf(request)));
+    const signature = context.sign(voteText('prepare', disk.view, digestOf(request)));
     return { type: 'pre-prepare', view: disk.view, request, signature };
   };
 
   const vote = (type: Phase, { view, request }: PrePrepare): void => {
     const digest = digestOf(request);
-    seat.broadcast({ type, view, digest, signature: seat.sign(voteText(type, view, digest)) });
+    context.broadcast({
+      type,
+      view,
+      digest,
+      signature: context.sign(voteText(type, view, digest)),
+    });
   };
 
   const decide = (certificate: Certificate): void => {
     disk.committed = certificate;
-    seat.decide(certificate.request);
+    context.decide(certificate.request);
   };
 
   /** With a quorum of prepares, the agent is prepared. If it then has a quorum of commits, it decides. */
@@ -144,7 +149,7 @@ const start = (
 
   const enter = (view: number): void => {
     [disk.view, waitedRounds] = [view, 0];
-    seat.enter(view);
+    context.enter(view);
   };
 
   const accept = (proposal: PrePrepare): void => {
@@ -152,7 +157,7 @@ const start = (
     const text = voteText('prepare', view, digestOf(request));
     if (view < disk.view || view === disk.accepted?.view) return;
     if (signature.signer !== leaderOf(view, agents)) return;
-    if (!seat.verify(text, signature) || !seat.isGenuine(request)) return;
+    if (!context.verify(text, signature) || !context.isGenuine(request)) return;
     if (view > disk.view) enter(view);
     disk.accepted = proposal;
     ballots.addChecked(text, signature);
@@ -162,8 +167,8 @@ const start = (
 
   const sendChange = (): void => {
     const { view, prepared } = disk;
-    const signature = seat.sign(changeText(view, prepared));
-    seat.broadcast({ type: 'view-change', view, prepared, signature });
+    const signature = context.sign(changeText(view, prepared));
+    context.broadcast({ type: 'view-change', view, prepared, signature });
     unsentRounds = 0;
   };
 
@@ -182,8 +187,8 @@ const start = (
   const startView = (): void => {
     const quorum = changesFrom(disk.view).filter(({ view }) => view === disk.view);
     if (quorum.length < votesMin) return;
-    const proposal = propose(rules.carriedOver(quorum) ?? seat.request);
-    seat.broadcast({ type: 'new-view', changes: quorum, proposal });
+    const proposal = propose(rules.carriedOver(quorum) ?? context.request);
+    context.broadcast({ type: 'new-view', changes: quorum, proposal });
   };
 
   const hearChange = (change: ViewChange): void => {
@@ -200,7 +205,7 @@ const start = (
     quorum.every((change) => change.view === view && isValidChange(change)) &&
     digestOf(rules.carriedOver(quorum) ?? request) === digestOf(request);
 
-  if (saved === undefined && self === 0) seat.broadcast(propose(seat.request));
+  if (saved === undefined && self === 0) context.broadcast(propose(context.request));
 
   return {
     disk,
@@ -216,7 +221,7 @@ const start = (
     hear(from, message) {
       if (disk.committed) {
         if (message.type !== 'view-change') return;
-        return seat.send(from, { type: 'committed', certificate: disk.committed });
+        return context.send(from, { type: 'committed', certificate: disk.committed });
       }
       switch (message.type) {
         case 'pre-prepare':
@@ -260,6 +265,6 @@ const bytesOf = (message: PbftMessage): number => {
 
 /** Makes PBFT, by default with the rules of the paper. */
 export const createPbft = (rules: PbftRules = PBFT_RULES): Algorithm<PbftMessage, Disk> => ({
-  start: (seat, saved) => start(rules, seat, saved),
+  start: (context, saved) => start(rules, context, saved),
   bytesOf,
 });

@@ -6,7 +6,7 @@
  * elected leader of term 1. Snapshots and changes of membership are left out.
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { HEADER_BYTES, type Algorithm, type Replica, type Seat } from './algorithm.ts';
+import { HEADER_BYTES, type Algorithm, type Replica, type ReplicaContext } from './algorithm.ts';
 import { requestBytes, type Request } from './signing.ts';
 
 interface Entry {
@@ -58,10 +58,10 @@ const NUMBER_BYTES = 4;
 
 const start = (
   rules: RaftRules,
-  seat: Seat<RaftMessage>,
+  context: ReplicaContext<RaftMessage>,
   saved: Disk | undefined,
 ): Replica<RaftMessage, Disk> => {
-  const { self, votesMin, timeoutRounds } = seat;
+  const { self, votesMin, timeoutRounds } = context;
   const disk: Disk = saved ?? { term: 1, votedFor: 0, log: [] };
   const { log } = disk;
   let role: 'follower' | 'candidate' | 'leader' = 'follower';
@@ -77,25 +77,25 @@ const start = (
 
   /** Time-outs are random, so that one candidate is usually first (5.2). */
   const resetTimer = (): void => {
-    roundsLeft = timeoutRounds + seat.random(timeoutRounds);
+    roundsLeft = timeoutRounds + context.random(timeoutRounds);
   };
 
   const commit = (index: number): void => {
     if (index <= commitIndex) return;
     commitIndex = index;
-    seat.decide(log[0]!.request);
+    context.decide(log[0]!.request);
   };
 
   const replicate = (to: AgentNumber): void => {
     const previous = positionAt(sentAfter[to]!);
     const entries = log.slice(previous.index);
-    seat.send(to, { type: 'append', term: disk.term, previous, entries, commitIndex });
+    context.send(to, { type: 'append', term: disk.term, previous, entries, commitIndex });
   };
 
   const lead = (): void => {
     role = 'leader';
-    sentAfter = Array.from({ length: seat.agents }, () => log.length);
-    log.push({ term: disk.term, request: seat.request });
+    sentAfter = Array.from({ length: context.agents }, () => log.length);
+    log.push({ term: disk.term, request: context.request });
     supporters = new Set([self]);
     roundsLeft = 0;
   };
@@ -106,8 +106,8 @@ const start = (
     disk.votedFor = self;
     supporters = new Set();
     resetTimer();
-    seat.enter(disk.term);
-    seat.broadcast({ type: 'request-vote', term: disk.term, last: positionAt(log.length) });
+    context.enter(disk.term);
+    context.broadcast({ type: 'request-vote', term: disk.term, last: positionAt(log.length) });
   };
 
   const vote = (candidate: AgentNumber, last: Position): boolean => {
@@ -147,7 +147,7 @@ const start = (
       if (roundsLeft-- > 0) return;
       if (role !== 'leader') return campaign();
       roundsLeft = Math.floor(timeoutRounds / HEARTBEATS_PER_TIMEOUT);
-      for (let to = 0; to < seat.agents; to++) if (to !== self) replicate(to);
+      for (let to = 0; to < context.agents; to++) if (to !== self) replicate(to);
     },
     hear(from, message) {
       if (message.term > disk.term) {
@@ -159,7 +159,7 @@ const start = (
       switch (message.type) {
         case 'request-vote': {
           const isGranted = isCurrent && vote(from, message.last);
-          return seat.send(from, { type: 'vote', term, isGranted });
+          return context.send(from, { type: 'vote', term, isGranted });
         }
         case 'vote':
           if (!isCurrent || role !== 'candidate' || !message.isGranted) return;
@@ -169,7 +169,7 @@ const start = (
           const isAccepted = isCurrent && append(message);
           const { previous, entries } = message;
           const index = Math.max(0, previous.index + (isAccepted ? entries.length : -1));
-          return seat.send(from, { type: 'append-reply', term, isAccepted, index });
+          return context.send(from, { type: 'append-reply', term, isAccepted, index });
         }
         case 'append-reply':
           if (!isCurrent || role !== 'leader') return;
@@ -199,6 +199,6 @@ const bytesOf = (message: RaftMessage): number => {
 
 /** Makes Raft, by default with the rules of the paper. */
 export const createRaft = (rules: RaftRules = RAFT_RULES): Algorithm<RaftMessage, Disk> => ({
-  start: (seat, saved) => start(rules, seat, saved),
+  start: (context, saved) => start(rules, context, saved),
   bytesOf,
 });

@@ -55,7 +55,7 @@ export interface RunRound {
   readonly decided: number;
 }
 
-export interface Run {
+export interface ConsensusRun {
   readonly rounds: readonly RunRound[];
   readonly correct: number;
   /** For each value, how many correct agents decided it. */
@@ -88,7 +88,7 @@ export const excuseOf = ({
 };
 
 /** Whether the run broke a law that the algorithm promises with these liars. */
-export const breaksPromise = (options: RunOptions, { violation }: Run): boolean => {
+export const breaksPromise = (options: RunOptions, { violation }: ConsensusRun): boolean => {
   if (violation === undefined) return false;
   const excuse = excuseOf(options);
   return violation.law === 'progress' ? excuse === undefined : excuse !== 'too-many-liars';

@@ -1,13 +1,11 @@
 /** How many bytes a message takes: the engine hands objects over, and counts what a wire would carry. */
 import type { SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
 import { HASH_BYTES } from '#reference/layers/swarm/blake3.ts';
-import { SIGNATURE_BYTES } from '../certificate.ts';
+import { SIGNATURE_BYTES, STATE_BYTES } from '../certificate.ts';
 
 /** Type, length, epoch. */
 const FRAME_BYTES = 4;
 const VERSION_BYTES = 4;
-/** Epoch, version, two hashes, writer, signature: what a certificate begins with. */
-const STATE_BYTES = 2 * 8 + 2 * HASH_BYTES + 4 + SIGNATURE_BYTES;
 /** Voter and signature; which state it is for is said once. */
 const VOTE_BYTES = 4 + SIGNATURE_BYTES;
 

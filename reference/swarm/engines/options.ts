@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber, Proposal } from '#contracts/swarm.ts';
 import type { Adversary } from '../agents/adversaries.ts';
-import type { Holding, Seat } from '../agents/acceptance.ts';
+import type { Acceptance, AgentConfig } from '../agents/acceptance.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 /** More agents than that are for the bulk engine. */
@@ -30,7 +30,7 @@ export interface MessageOptions {
   readonly inboxMax?: number;
   readonly telemetry?: SwarmTelemetry;
   /** What correct agents know and accept; by default that of the rule. */
-  readonly holding?: (seat: Seat, first: Proposal | undefined) => Holding;
+  readonly holding?: (config: AgentConfig, first: Proposal | undefined) => Acceptance;
 }
 
 /** Stops where a run would mean nothing. */

@@ -41,8 +41,8 @@ export const summarize = (
   let certificate: QuorumCertificate | undefined;
   for (const agent of correct.values()) {
     const { version, id } = agent.held();
-    certificate ??= agent.holding.certificate();
-    for (const each of agent.holding.evidence()) {
+    certificate ??= agent.acceptance.certificate();
+    for (const each of agent.acceptance.evidence()) {
       if (!evidence.has(each.by)) evidence.set(each.by, each);
     }
     if (version === start.version) continue;

@@ -3,9 +3,9 @@ import type { AgentNumber, Proposal, Standing, SwarmAgent, SwarmKeys } from '#co
 import { createLiars, pairOf, propose, type Liar } from '../agents/adversaries.ts';
 import { createAgent, type CorrectAgent, type Drop } from '../agents/agent.ts';
 import { createChecks, type Checks } from './checks.ts';
-import type { Seat } from '../agents/acceptance.ts';
+import type { AgentConfig } from '../agents/acceptance.ts';
 import { createKeys, keysOf } from './keys.ts';
-import { createHolding, isFinal } from '../agents/rules.ts';
+import { createAcceptance, isFinal } from '../agents/rules.ts';
 import { refuseNonsense, type MessageOptions } from './options.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { genesis } from '#reference/layers/swarm/state.ts';
@@ -55,12 +55,12 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
   const holders = new Set([writer, ...(options.holders ?? [])]);
   const drops = new Map<Drop, number>();
   const electorate = committee && new Set(committee);
-  const holdingOf =
+  const acceptanceOf =
     options.holding ??
-    ((seat: Seat, first: Proposal | undefined) => createHolding(rule, seat, first));
+    ((config: AgentConfig, first: Proposal | undefined) => createAcceptance(rule, config, first));
 
   const createCorrect = (number: AgentNumber): CorrectAgent => {
-    const seat: Seat = {
+    const config: AgentConfig = {
       number,
       agents,
       start,
@@ -71,7 +71,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
       counting: () => telemetry.span('swarm.vote.count', { agent: number }),
     };
     return createAgent({
-      holding: holdingOf(seat, holders.has(number) ? held : undefined),
+      acceptance: acceptanceOf(config, holders.has(number) ? held : undefined),
       inboxMax: options.inboxMax ?? inboxOf(fanOut),
       dropped(why) {
         drops.set(why, (drops.get(why) ?? 0) + 1);

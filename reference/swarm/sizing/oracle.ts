@@ -73,10 +73,6 @@ export const idleChance = ({ agents, fanOut, silentShare }: Spreading): number =
 export const lateChance = (spreading: Spreading, rounds: number): number =>
   Math.min(1, rounds * idleChance(spreading) ** (rounds - 1));
 
-/** Rounds by which a run may be earlier than the oracle. */
-export const earlyMax = ({ silentShare }: Spreading): number =>
-  silentShare > 0 ? 2 * ORACLE_ROUNDS_OFF_MAX : ORACLE_ROUNDS_OFF_MAX;
-
 /** Of a million runs among silent agents, fewer than one is cut short. */
 const CUT_SHORT_CHANCE = 1e-6;
 

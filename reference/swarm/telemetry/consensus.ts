@@ -1,12 +1,12 @@
 /** Turns the events of a run of a consensus algorithm into signals. An agent is informed when it has decided. */
-import type { Run, RunEvent, RunOptions } from '../consensus/run.ts';
+import type { ConsensusRun, RunEvent, RunOptions } from '../consensus/run.ts';
 import { reportBrokenLaw, roundReporter } from './reports.ts';
 import type { SwarmTelemetry } from './signals.ts';
 
 export interface ConsensusReporter {
   observe(event: RunEvent): void;
   /** `run` is undefined if the run was stopped. */
-  finish(run: Run | undefined): void;
+  finish(run: ConsensusRun | undefined): void;
 }
 
 export const consensusReporter = (

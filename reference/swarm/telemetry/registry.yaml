@@ -100,6 +100,8 @@ attributes:
     brief: 'Agents that were cut off.'
     stability: development
 
+# The metrics are generated from signals.ts. Edit that file, then run:
+#   UPDATE_MANUAL=1 npx vitest run test/docs/manual/registries.test.ts
 metrics:
   - name: swarm_informed_ratio
     instrument: gauge

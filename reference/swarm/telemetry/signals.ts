@@ -1,6 +1,7 @@
 /**
  * The metrics, spans and events of a swarm, and the interface through which an engine reports them.
- * `registry.yaml` has the same signals with their attributes. A test compares both with real runs.
+ * `registry.yaml` has the same signals with their attributes; its metrics are generated from the tables here. A test
+ * compares both with real runs.
  *
  * No metric has an agent or a round as its label, because a million agents would be a million series.
  */

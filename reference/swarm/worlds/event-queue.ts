@@ -1,14 +1,14 @@
 /** Virtual time in whole milliseconds. Actions of the same millisecond run in the order in which they were added. */
 
-export interface Agenda {
+export interface EventQueue {
   /** Adds an action. Its time must be after the time that was reached. */
   at(timeMs: number, act: () => void): void;
   /** Runs all actions up to and including this time. */
   runUntil(endMs: number): void;
 }
 
-/** An empty agenda that has reached `startMs`. */
-export const createAgenda = (startMs: number): Agenda => {
+/** An empty queue that has reached `startMs`. */
+export const createEventQueue = (startMs: number): EventQueue => {
   const due = new Map<number, (() => void)[]>();
   let reachedMs = startMs;
   return {

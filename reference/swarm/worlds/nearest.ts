@@ -2,7 +2,7 @@
 import type { AgentNumber } from '#contracts/swarm.ts';
 
 /** A point of the unit square. Both coordinates are below 1. */
-export interface Place {
+export interface Point {
   readonly x: number;
   readonly y: number;
 }
@@ -12,7 +12,7 @@ const CELL_AGENTS = 4;
 
 /** Returns a function that lists up to `count` other agents, by distance and then by number. */
 export const nearestAmong = (
-  places: readonly Place[],
+  places: readonly Point[],
 ): ((agent: AgentNumber, count: number) => readonly AgentNumber[]) => {
   const side = Math.ceil(Math.sqrt(places.length / CELL_AGENTS));
   const lineOf = (coordinate: number): number =>

@@ -6,7 +6,7 @@
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { nextWord, peerAt, streamOf } from '../engines/draws.ts';
-import { createAgenda } from './event-queue.ts';
+import { createEventQueue } from './event-queue.ts';
 import type { Members } from './members.ts';
 import { createNearPeers, type PeerChoice } from './peers.ts';
 import { fractionOf, seedFor, type World } from './worlds.ts';
@@ -20,7 +20,7 @@ export const QUIET_MS = 3_000;
 /** An agent waits this many round trips for an answer. */
 const TIMEOUT_ROUND_TRIPS = 2;
 
-export interface JourneyOptions {
+export interface SpreadOptions {
   readonly world: World;
   readonly members: Members;
   readonly fanOut: number;
@@ -48,7 +48,7 @@ export interface Traffic {
   betweenAreas: number;
 }
 
-export interface Journey {
+export interface Spread {
   /**
    * Plays the run, and yields once for each round. The moments begin with time 0; a round of the warm-up yields
    * undefined. The run ends when the churn is over and all present agents hold the state, or after QUIET_MS.
@@ -60,7 +60,7 @@ export interface Journey {
 }
 
 /** Prepares a run. The same options give the same run. */
-export const createJourney = (options: JourneyOptions): Journey => {
+export const createSpread = (options: SpreadOptions): Spread => {
   const { world, members, fanOut, peers, seed } = options;
   const receivedMs = new Float64Array(world.agents).fill(Infinity);
   const groups = options.groups ?? [[...receivedMs.keys()]];
@@ -68,7 +68,7 @@ export const createJourney = (options: JourneyOptions): Journey => {
   // Without faults, every rate stays at 1.
   const learner = options.learning && members.hasFaults ? near : undefined;
   const startMs = learner ? -WARM_UP_MS : 0;
-  const agenda = createAgenda(startMs);
+  const events = createEventQueue(startMs);
   const traffic: Traffic = { contacts: 0, unanswered: 0, betweenAreas: 0 };
   let lastReceivedMs = 0;
   let word = 0;
@@ -90,17 +90,17 @@ export const createJourney = (options: JourneyOptions): Journey => {
     const isAnswered = arrives && isDelivered(to, from, backMs);
     if (isNear && learner) {
       const knownMs = isAnswered ? backMs : nowMs + TIMEOUT_ROUND_TRIPS * 2 * delayMs;
-      agenda.at(knownMs, () => learner.record(from, to, isAnswered, knownMs));
+      events.at(knownMs, () => learner.record(from, to, isAnswered, knownMs));
     }
     if (nowMs < 0) return;
     traffic.contacts++;
     if (!isAnswered) traffic.unanswered++;
     if (world.areaOf(from) !== world.areaOf(to)) traffic.betweenAreas++;
     if (holds(from)) {
-      if (arrives && !holds(to)) agenda.at(thereMs, () => receive(to, thereMs));
+      if (arrives && !holds(to)) events.at(thereMs, () => receive(to, thereMs));
     } else if (isAnswered) {
-      agenda.at(thereMs, () => {
-        if (holds(to)) agenda.at(backMs, () => receive(from, backMs));
+      events.at(thereMs, () => {
+        if (holds(to)) events.at(backMs, () => receive(from, backMs));
       });
     }
   };
@@ -121,7 +121,7 @@ export const createJourney = (options: JourneyOptions): Journey => {
         }
       }
     }
-    agenda.runUntil(nowMs + INTERVAL_MS);
+    events.runUntil(nowMs + INTERVAL_MS);
   };
 
   return {
@@ -145,7 +145,7 @@ export const createJourney = (options: JourneyOptions): Journey => {
 };
 
 const momentOf = (
-  { world, members }: JourneyOptions,
+  { world, members }: SpreadOptions,
   holds: (agent: AgentNumber) => boolean,
   timeMs: number,
 ): Moment => {

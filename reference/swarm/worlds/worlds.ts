@@ -1,7 +1,7 @@
 /** Worlds: where the agents are, and how long a message takes from one agent to another. */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { nextWord, peerAt, streamOf } from '../engines/draws.ts';
-import { nearestAmong, type Place } from './nearest.ts';
+import { nearestAmong, type Point } from './nearest.ts';
 
 export const WORLDS = ['regions', 'plane'] as const;
 export type WorldName = (typeof WORLDS)[number];
@@ -11,7 +11,7 @@ export interface World {
   /** The number of areas. An area is a region, or a cell of the plane. Cells are numbered row by row. */
   readonly areas: number;
   /** The place of each agent. Only the plane has places. */
-  readonly places?: readonly Place[];
+  readonly places?: readonly Point[];
   areaOf(agent: AgentNumber): number;
   /** The time of one message, in whole milliseconds. It is the same in both directions. */
   delayMs(from: AgentNumber, to: AgentNumber): number;
@@ -82,7 +82,7 @@ const CELL_AGENTS_MIN = 4;
 export const createPlane = ({ agents, delayMs, seed }: WorldOptions): World => {
   const placesSeed = seedFor('places', seed);
   const drawn = (index: number): number => fractionOf(streamOf(placesSeed, index));
-  const places = Array.from({ length: agents }, (_, agent): Place =>
+  const places = Array.from({ length: agents }, (_, agent): Point =>
     agent === 0 ? { x: 0.5, y: 0.5 } : { x: drawn(2 * agent), y: drawn(2 * agent + 1) },
   );
   const side = Math.min(SIDE_MAX, Math.ceil(Math.sqrt(agents / CELL_AGENTS_MIN)));

@@ -632,7 +632,7 @@ it('has the numbers and formulas of the code in its sentences', () => {
     `more than ${WEBTRANSPORT_SETTINGS.unreadBytesMax / 2 ** 20} MiB`,
     `pieces of ${WEBTRANSPORT_SETTINGS.writeBytesMax / 2 ** 10} KiB`,
     `${pingMissesMax} missed pings, which take ${(pingMissesMax * pingIntervalMs) / 1_000} s`,
-    `The TTL is ${inSource('host/mdns/mdns', /ttlSeconds \?\? (\w+)/)} s`,
+    `The TTL is ${inSource('host/mdns/mdns', /ttlSeconds = (\w+)/)} s`,
     `\`addr\` is \`${/addr=(\S+) cert=HASH/.exec(announced('HASH').join('\n'))![1]}\``,
   ];
   expect(claims.filter((claim) => !page.includes(claim))).toEqual([]);

@@ -35,10 +35,8 @@ import { CLOSE_REASONS, SEND_STATUSES } from '#contracts/transport.ts';
 import { ATTESTATION_STATUSES } from '#contracts/trust.ts';
 import { VERIFY_STATUSES } from '#reference/operations/council/certificate-file.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { answerBody, type Run } from '#reference/operations/serving/json-rpc.ts';
+import { answerBody, type RunMethod } from '#reference/operations/serving/json-rpc.ts';
 import { AUDIT_STATUSES } from '#reference/swarm/audit.ts';
-import { CERTIFICATE_STATUSES } from '#reference/swarm/certificate.ts';
-import { EVIDENCE_STATUSES } from '#reference/swarm/evidence.ts';
 import { STATE_STATUSES } from '#reference/layers/swarm/state.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { nodeOf, startCluster, run } from '#test/support/clusters.ts';
@@ -82,9 +80,7 @@ const REARRANGED: Lists = { FAULT_CODES, ABSTENTIONS };
 /** Answers of one layer to another. No command, method or message passes them on. */
 const BETWEEN_LAYERS: Lists = {
   ATTESTATION_STATUSES,
-  CERTIFICATE_STATUSES,
   COUNCIL_STATUSES,
-  EVIDENCE_STATUSES,
   POST_STATUSES,
   SEND_STATUSES,
   STATE_STATUSES,
@@ -105,7 +101,6 @@ const NO_REFUSALS: Words = [
   'taken',
   'waiting',
   // The caller drops the status, or passes on only the reason.
-  'certificate_malformed',
   'inbox_full',
   'liars_too_many',
   'payment_malformed',
@@ -249,7 +244,7 @@ describe('the page', () => {
   });
 
   it('has the error codes of JSON-RPC and HTTP', async () => {
-    const codeOf = async (body: string, method: Run): Promise<string> => {
+    const codeOf = async (body: string, method: RunMethod): Promise<string> => {
       const answer = (await answerBody(method, Buffer.from(body))) as { error: { code: number } };
       return String(answer.error.code);
     };

@@ -1,16 +1,11 @@
-/** Votes and certificates: what is enough, what is not, and the bytes of it. */
+/** Votes and certificates: what is enough, what is not, and their size. */
 import { describe, expect, it } from 'vitest';
 import type { QuorumCertificate } from '#contracts/swarm.ts';
-import {
-  certificateBytes,
-  certify,
-  checkCertificate,
-  decodeCertificate,
-  encodeCertificate,
-} from '#reference/swarm/certificate.ts';
+import { certificateBytes, certify } from '#reference/swarm/certificate.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { isVoteAuthentic } from '#reference/swarm/vote.ts';
-import { firstState, KEYS, numbersBelow, votesFor, withBitTurned } from './support.ts';
+import { firstState, KEYS, votesFor } from './support.ts';
+import { checkCertificate } from './verify.ts';
 
 const TEN = quorumOf(10);
 const state = firstState();
@@ -70,44 +65,5 @@ describe('a quorum certificate', () => {
     ] as const) {
       expect(certificateBytes(members, quorumOf(members).votesMin)).toBe(bytes);
     }
-    expect(encodeCertificate(10, good)).toHaveLength(602);
   });
-
-  it('is the same after a journey as bytes', () => {
-    for (const voters of [[], [0], [9], numbersBelow(10)]) {
-      const sent = certify(state, votesFor(state, voters));
-      const came = decodeCertificate(10, encodeCertificate(10, sent));
-      expect(came).toEqual({ ok: true, value: normal(sent) });
-    }
-    expect(() => encodeCertificate(10, certify(state, votesFor(state, [10])))).toThrow(/no member/);
-  });
-
-  it('convinces nobody with any bit of its bytes turned over', () => {
-    const three = certify(state, votesFor(state, [0, 1, 3]));
-    const bytes = encodeCertificate(4, three);
-    expect(checkCertificate(KEYS, quorumOf(4), three)).toBe('valid');
-    for (let at = 0; at < bytes.length; at++) {
-      const came = decodeCertificate(4, withBitTurned(bytes, at, at % 8));
-      const status = came.ok ? checkCertificate(KEYS, quorumOf(4), came.value) : 'malformed';
-      expect(status, `byte ${at}`).not.toBe('valid');
-    }
-  });
-
-  it('has one form: cut, continued, of another electorate, or with a member too many it is none', () => {
-    const bytes = encodeCertificate(10, good);
-    for (const length of [0, 151, 152, 153, bytes.length - 1]) {
-      expect(decodeCertificate(10, bytes.subarray(0, length)).ok).toBe(false);
-    }
-    expect(decodeCertificate(10, Buffer.concat([bytes, Buffer.of(0)])).ok).toBe(false);
-    expect(decodeCertificate(11, bytes).ok).toBe(false);
-    const eleventh = encodeCertificate(16, certify(state, votesFor(state, [12])));
-    Buffer.from(eleventh.buffer, eleventh.byteOffset).writeUInt32BE(10, 148);
-    expect(decodeCertificate(10, eleventh).ok).toBe(false);
-  });
-});
-
-/** The reader gives plain copies of the bytes: buffers, as the writer gave them. */
-const normal = ({ state: { ...fields }, votes }: QuorumCertificate): unknown => ({
-  state: fields,
-  votes: votes.map((vote) => ({ ...vote })),
 });

@@ -5,7 +5,7 @@ import type { SignedState, Standing } from '#contracts/swarm.ts';
 import {
   genesis,
   isAuthentic,
-  judgeState,
+  judgeSuccessor,
   signState,
   stateBytes,
   stateId,
@@ -16,7 +16,7 @@ import { firstState, hashOf, KEYS, stateAfter, withBitTurned } from './support.t
 const GENESIS = genesis(0);
 const first = firstState();
 
-describe('the name of a state', () => {
+describe('the id of a state', () => {
   it('is over every field: change one, and it is another state', () => {
     const changes: readonly Partial<SignedState>[] = [
       { epoch: 1 },
@@ -28,7 +28,6 @@ describe('the name of a state', () => {
     const ids = [first, ...changes.map((change) => ({ ...first, ...change }))].map(stateId);
     expect(new Set(ids).size).toBe(6);
     for (const change of changes) {
-      expect(judgeState(KEYS, GENESIS, { ...first, ...change })).not.toBe('fits');
       expect(isAuthentic(KEYS, { ...first, ...change })).toBe(false);
     }
   });
@@ -51,7 +50,7 @@ describe('the name of a state', () => {
       { valueHash: 'ab' },
     ]) {
       expect(() => stateId({ ...first, ...change })).toThrow(/no state/);
-      expect(judgeState(KEYS, GENESIS, { ...first, ...change })).toBe('malformed');
+      expect(judgeSuccessor(GENESIS, { ...first, ...change })).toBe('malformed');
     }
   });
 });
@@ -60,35 +59,36 @@ describe('what may follow an accepted state', () => {
   const standing: Standing = first;
 
   it('is the next version, linked, signed by its writer', () => {
-    expect(judgeState(KEYS, GENESIS, first)).toBe('fits');
-    expect(judgeState(KEYS, standing, stateAfter(first))).toBe('fits');
+    expect(judgeSuccessor(GENESIS, first)).toBe('fits');
+    expect(judgeSuccessor(standing, stateAfter(first))).toBe('fits');
   });
 
   it('is not the highest number a liar can think of', () => {
     const jump = { ...first, version: Number.MAX_SAFE_INTEGER };
-    expect(judgeState(KEYS, GENESIS, jump)).toBe('malformed');
+    expect(judgeSuccessor(GENESIS, jump)).toBe('malformed');
     const { id: _id, signature: _signature, ...fields } = first;
     const high = signState(KEYS, { ...fields, version: VERSION_MAX });
-    expect(judgeState(KEYS, GENESIS, high)).toBe('version_jumps');
+    expect(judgeSuccessor(GENESIS, high)).toBe('version_jumps');
   });
 
   it('is not what came before, what hangs elsewhere, or what another epoch or writer says', () => {
-    expect(judgeState(KEYS, standing, first)).toBe('stale');
+    expect(judgeSuccessor(standing, first)).toBe('stale');
     const elsewhere = stateAfter({ ...first, id: hashOf('elsewhere') });
-    expect(judgeState(KEYS, standing, elsewhere)).toBe('link_differs');
-    expect(judgeState(KEYS, { ...standing, epoch: 1 }, stateAfter(first))).toBe('epoch_differs');
-    expect(judgeState(KEYS, { ...standing, writer: 1 }, stateAfter(first))).toBe('writer_differs');
+    expect(judgeSuccessor(standing, elsewhere)).toBe('link_differs');
+    expect(judgeSuccessor({ ...standing, epoch: 1 }, stateAfter(first))).toBe('epoch_differs');
+    expect(judgeSuccessor({ ...standing, writer: 1 }, stateAfter(first))).toBe('writer_differs');
   });
 
   it('is not signed by another, or with a signature that changed on the way', () => {
     const next = stateAfter(first);
-    expect(judgeState(KEYS, standing, { ...next, id: hashOf('a name') })).toBe('id_differs');
+    expect(isAuthentic(KEYS, next)).toBe(true);
+    expect(isAuthentic(KEYS, { ...next, id: hashOf('a name') })).toBe(false);
     const taken = { ...next, signature: KEYS.sign(1, Buffer.from(next.id)) };
-    expect(judgeState(KEYS, standing, taken)).toBe('signature_invalid');
+    expect(isAuthentic(KEYS, taken)).toBe(false);
     const turned = { ...next, signature: withBitTurned(next.signature, 5) };
-    expect(judgeState(KEYS, standing, turned)).toBe('signature_invalid');
+    expect(isAuthentic(KEYS, turned)).toBe(false);
     const short = { ...next, signature: next.signature.subarray(1) };
-    expect(judgeState(KEYS, standing, short)).toBe('signature_invalid');
+    expect(isAuthentic(KEYS, short)).toBe(false);
   });
 
   it('whatever is offered, accepted versions rise by exactly one, each linked to the one before', () => {
@@ -110,7 +110,8 @@ describe('what may follow an accepted state', () => {
           const fields = { epoch, version, previousHash, valueHash: hashOf('value'), writer };
           const signed = signState(KEYS, fields);
           const state = isSigned ? signed : { ...signed, signature: new Uint8Array(64) };
-          if (judgeState(KEYS, standing, state) === 'fits') chain.push(state);
+          if (judgeSuccessor(standing, state) === 'fits' && isAuthentic(KEYS, state))
+            chain.push(state);
         }
         accepted += chain.length - 1;
         for (const [at, state] of chain.entries()) {

@@ -2,8 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ALGORITHMS, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
-import { runConsensus } from '#reference/swarm/consensus/engine.ts';
-import { NO_FAULTS } from '#reference/swarm/consensus/faults.ts';
 import { createSharedKeys } from '#reference/swarm/consensus/signing.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';
 import {
@@ -15,6 +13,7 @@ import {
   STRATEGY_AGENTS_MAX,
   type Demand,
 } from '#reference/swarm/sizing/strategy.ts';
+import { NO_FAULTS, runConsensus } from './consensus/runs.ts';
 
 const size = fc.integer({ min: 2, max: STRATEGY_AGENTS_MAX });
 const demand = fc.record({

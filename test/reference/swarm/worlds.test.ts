@@ -1,6 +1,6 @@
 /** The parts of a world: delays, near peers, members, and the way of one state. */
 import { describe, expect, it } from 'vitest';
-import { createJourney, type JourneyOptions } from '#reference/swarm/worlds/spread.ts';
+import { createSpread, type SpreadOptions } from '#reference/swarm/worlds/spread.ts';
 import { createMembers, type MembersOptions } from '#reference/swarm/worlds/members.ts';
 import { nearestAmong } from '#reference/swarm/worlds/nearest.ts';
 import { createNearPeers, PAUSE_MS, type NearPeers } from '#reference/swarm/worlds/peers.ts';
@@ -120,16 +120,16 @@ describe('members', () => {
   });
 });
 
-describe('a journey', () => {
-  const played = (options: Pick<JourneyOptions, 'world' | 'members'>) => {
-    const journey = createJourney({
+describe('the spread of a state', () => {
+  const played = (options: Pick<SpreadOptions, 'world' | 'members'>) => {
+    const spread = createSpread({
       fanOut: 1,
       peers: 'uniform',
       learning: false,
       seed: 1,
       ...options,
     });
-    return { ...journey, moments: [...journey.play()] };
+    return { ...spread, moments: [...spread.play()] };
   };
   const pair = { ...createPlane({ ...SETTING, agents: 2 }), delayMs: () => 70 };
 

@@ -1,6 +1,6 @@
 /** What Prometheus reads, whatever has been counted. */
 import { describe, expect, it } from 'vitest';
-import { createBook } from '#reference/host/telemetry/metric-store.ts';
+import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { createExposition } from '#reference/host/telemetry/exposition.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { promtool, promtoolMissing } from '#test/support/promtool.ts';
@@ -15,24 +15,24 @@ const HOSTILE = [
   'x'.repeat(4_096),
 ];
 
-const bookOf = () => {
-  const book = createBook({ now: () => 0 });
-  const exposition = createExposition(book, { 'service.name': 'murmuration' });
-  return { book, exposition };
+const storeOf = () => {
+  const store = createMetricStore({ now: () => 0 });
+  const exposition = createExposition(store, { 'service.name': 'murmuration' });
+  return { store, exposition };
 };
 
 describe('the exposition', () => {
   it('has a counter at zero before anything happened', async () => {
-    const text = await bookOf().exposition.render();
+    const text = await storeOf().exposition.render();
     expect(text).toContain('# TYPE icn_gossip_digests_sent_total counter\n');
     expect(text).toContain('\nicn_gossip_digests_sent_total 0\n');
     expect(text.endsWith('\n')).toBe(true);
   });
 
   it('tells hostile labels apart and lets none of them out of its quotes', async () => {
-    const { book, exposition } = bookOf();
-    for (const label of HOSTILE) book.count('icn_node_mishaps_total', 1, label);
-    book.measure('icn_store_commit_writes', 3);
+    const { store, exposition } = storeOf();
+    for (const label of HOSTILE) store.count('icn_node_mishaps_total', 1, label);
+    store.measure('icn_store_commit_writes', 3);
     const lines = (await exposition.render()).split('\n');
     const told = lines.filter((line) => line.startsWith('icn_node_mishaps_total'));
     expect(told).toHaveLength(HOSTILE.length);
@@ -44,23 +44,23 @@ describe('the exposition', () => {
   });
 
   it('answers fifty at once with one rendering', async () => {
-    const { exposition } = bookOf();
+    const { exposition } = storeOf();
     const texts = await Promise.all(Array.from({ length: 50 }, () => exposition.render()));
     expect(new Set(texts).size).toBe(1);
   });
 
   it.skipIf(promtoolMissing)('is what promtool check metrics takes, empty and full', async () => {
-    const { book, exposition } = bookOf();
+    const { store, exposition } = storeOf();
     expect(promtool(['check', 'metrics'], await exposition.render())).toEqual({
       code: 0,
       said: '',
     });
-    for (const label of HOSTILE) book.count('icn_node_mishaps_total', 1, label);
+    for (const label of HOSTILE) store.count('icn_node_mishaps_total', 1, label);
     for (const seconds of [0.001, 1, 100]) {
-      book.measure('icn_store_commit_duration_seconds', seconds);
+      store.measure('icn_store_commit_duration_seconds', seconds);
     }
-    book.observe('icn_gossip_entries', () => new Map([['ledger:hours', 7]]));
-    book.observe('process_cpu_seconds_total', () => 1.5);
+    store.observe('icn_gossip_entries', () => new Map([['ledger:hours', 7]]));
+    store.observe('process_cpu_seconds_total', () => 1.5);
     expect(promtool(['check', 'metrics'], await exposition.render())).toEqual({
       code: 0,
       said: '',
@@ -70,11 +70,11 @@ describe('the exposition', () => {
 
 describe('spans as OTLP', () => {
   it('have ids of their own that stay, times in nanoseconds, and say what failed', () => {
-    const book = createBook({ now: () => 1_795_822_628_216.5 });
-    book.span('rpc.request', { 'rpc.method': 'ledger.balance' }).end({}, 'params_invalid');
-    book.span('store.commit', { writes: 6 }).end();
-    const told = otlpOf(book.spans(), 'did:key:me');
-    expect(otlpOf(book.spans(), 'did:key:me')).toEqual(told);
+    const store = createMetricStore({ now: () => 1_795_822_628_216.5 });
+    store.span('rpc.request', { 'rpc.method': 'ledger.balance' }).end({}, 'params_invalid');
+    store.span('store.commit', { writes: 6 }).end();
+    const told = otlpOf(store.spans(), 'did:key:me');
+    expect(otlpOf(store.spans(), 'did:key:me')).toEqual(told);
     const { resourceSpans } = told as unknown as {
       resourceSpans: { scopeSpans: { spans: Record<string, unknown>[] }[] }[];
     };

@@ -22,8 +22,7 @@ import { startControl } from '#reference/operations/serving/control.ts';
 import { eventView } from '#reference/operations/serving/events.ts';
 import { fill } from '#reference/layers/reconciliation/filter.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
-import { createBook } from '#reference/host/telemetry/metric-store.ts';
-import { counters, histograms, observed } from '#reference/host/telemetry/instruments.ts';
+import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
@@ -32,26 +31,6 @@ import { readAlerts, readRegistry } from '#test/support/registry.ts';
 const registry = readRegistry();
 
 describe('the registry and the code', () => {
-  it('have the same metrics, each with its instrument, unit, brief and label', () => {
-    const rows = [
-      ...Object.entries(counters).map(([name, each]) => ({ name, instrument: 'counter', ...each })),
-      ...Object.entries(histograms).map(([name, { bounds: _bounds, ...each }]) => ({
-        name,
-        instrument: 'histogram',
-        ...each,
-      })),
-      ...Object.entries(observed).map(([name, each]) => ({ name, ...each })),
-    ];
-    const declared = registry.metrics.map(({ name, instrument, unit, brief, attributes }) => {
-      expect(attributes.length).toBeLessThanOrEqual(1);
-      const label = attributes[0]?.ref;
-      return { name, instrument, unit, brief, ...(label === undefined ? {} : { label }) };
-    });
-    const byName = (left: { name: string }, right: { name: string }): number =>
-      left.name < right.name ? -1 : 1;
-    expect(declared.sort(byName)).toEqual(rows.sort(byName));
-  });
-
   it('have the same spans', () => {
     expect(registry.spans.map(({ type }) => type).sort()).toEqual([...SPANS].sort());
     for (const { type, name } of registry.spans) expect(name.note).toBe(type);
@@ -121,7 +100,7 @@ const lie = async (cluster: Cluster): Promise<void> => {
 
 describe('a node that has been through everything', () => {
   const beganAt = performance.now();
-  const book: Telemetry = createBook({ now: () => performance.now() - beganAt });
+  const store: Telemetry = createMetricStore({ now: () => performance.now() - beganAt });
   const events = new Map<string, Set<string>>();
   const spoken = new Set<string>();
   let spans: readonly FinishedSpan[] = [];
@@ -139,7 +118,7 @@ describe('a node that has been through everything', () => {
 
   beforeAll(async () => {
     const settings = readSettings({ pushBytesMax: 0, pullBytesMax: 1_024 });
-    const cluster = await startCluster('telemetry', 4, { telemetry: book, settings });
+    const cluster = await startCluster('telemetry', 4, { telemetry: store, settings });
     const node = nodeOf(cluster.places[0]);
     node.watch((event) => note(eventView(node, event)));
     await run(cluster, 3_000);
@@ -179,11 +158,11 @@ describe('a node that has been through everything', () => {
       body: JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'network.status' }),
     });
     await control.close();
-    observeProcess(book);
-    listen(book.readings());
+    observeProcess(store);
+    listen(store.readings());
     // Parts that not every node has: what they would be asked.
     registerGauges({
-      telemetry: book,
+      telemetry: store,
       gossips: new Map(),
       ledger: { balances: () => new Map() } as never,
       peers: () => [node.did],
@@ -191,8 +170,8 @@ describe('a node that has been through everything', () => {
       council: { chain: { next: { number: 3 }, evidence: () => [] } as never, accepted: [] },
       quotaLeft: () => -60_000,
     });
-    listen(book.readings());
-    spans = book.spans();
+    listen(store.readings());
+    spans = store.spans();
   });
 
   it('has emitted every metric that is declared, and none that is not', () => {

@@ -12,7 +12,7 @@ import {
 } from '#reference/sim/nemesis/shapes.ts';
 import { planOf } from '#reference/sim/nemesis/draw.ts';
 import { createMembers } from '#reference/sim/members.ts';
-import { createStrikes } from '#reference/sim/nemesis/inject.ts';
+import { createInjector } from '#reference/sim/nemesis/inject.ts';
 import { allAgree, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import {
   balancesTextOf,
@@ -205,7 +205,7 @@ describe('F7: one who is slow', () => {
     const cluster = await settled('swizzle', NODES);
     const later = (delayMs: number, act: () => unknown): void =>
       void cluster.scheduler.after(delayMs, () => void act());
-    const strikes = createStrikes({
+    const strikes = createInjector({
       cluster,
       members: createMembers({ cluster, later, newcomers: 0, storedOnlyBy: () => new Set() }),
       calm,
@@ -220,7 +220,7 @@ describe('F7: one who is slow', () => {
         deed: { do: 'swizzle', clog: order, free: [1, 3, 0, 4], stepMs: 2_000, holdMs: 3_000 },
       },
     ]).actions;
-    strikes.strike(action!);
+    strikes.inject(action!);
     await trade(cluster, 60);
     expect(cluster.acknowledged.size).toBe(60);
     expect(await runUntil(cluster, () => allAgree(cluster))).toBeLessThanOrEqual(TWO_ROUNDS_MS);

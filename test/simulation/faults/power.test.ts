@@ -1,6 +1,6 @@
 /** F2: a process ends at any operation of its disk, whatever the disk then turns out to have kept. */
 import { describe, expect, it } from 'vitest';
-import type { Place } from '#reference/sim/cluster.ts';
+import type { NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
   createNumbering,
@@ -12,12 +12,12 @@ import {
 } from '#test/support/clusters.ts';
 import { sumOf } from '#test/support/lives.ts';
 
-type Strike = (place: Place, crash: (survivors: number) => void) => void;
+type Strike = (place: NodePlace, crash: (survivors: number) => void) => void;
 
 /** Two nodes pay each other a few times, and something happens to the disk of the first. */
 const live = async (strike: Strike) => {
   const cluster = await startCluster('power', 2);
-  const [first, second] = cluster.places as [Place, Place];
+  const [first, second] = cluster.places as [NodePlace, NodePlace];
   const numbering = createNumbering();
   for (const { node } of cluster.places) numbering.watch(node);
   let strikes = 0;

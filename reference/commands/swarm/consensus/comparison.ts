@@ -1,7 +1,8 @@
 /** The runs that `compare` plays with each algorithm, and the table of their results. */
 import { CATALOG, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
-import type { Run } from '#reference/swarm/consensus/run.ts';
-import { grouped, sizeOf } from '../chart.ts';
+import type { ConsensusRun } from '#reference/swarm/consensus/run.ts';
+import { sizeText } from '../../../terminal/printable.ts';
+import { grouped } from '../chart.ts';
 import type { Setup } from './setup.ts';
 
 export const TRIALS = [
@@ -18,7 +19,7 @@ export type Trial = (typeof TRIALS)[number];
 
 export interface Column {
   readonly algorithm: AlgorithmName;
-  readonly trials: Readonly<Record<Trial, { readonly setup: Setup; readonly run: Run }>>;
+  readonly trials: Readonly<Record<Trial, { readonly setup: Setup; readonly run: ConsensusRun }>>;
 }
 
 /** The runs at the bounds have no other fault, so the number of liars is the only cause of a broken law. */
@@ -77,16 +78,16 @@ const rowOf = (label: string, figures: readonly (number | Cell)[], format = grou
 };
 
 /** `1020 KiB` fits a cell, and `1020.9 KiB` does not. */
-const shortSize = (bytes: number): string => sizeOf(bytes).replace(/(?<=\d{4})\.\d/, '');
+const shortSize = (bytes: number): string => sizeText(bytes).replace(/(?<=\d{4})\.\d/, '');
 
-const lawOf = ({ violation }: Run): Cell =>
+const lawOf = ({ violation }: ConsensusRun): Cell =>
   violation ? { text: violation.law, isBroken: true } : { text: 'none' };
 
 export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
-  const runsOf = (trial: Trial): Run[] => columns.map(({ trials }) => trials[trial].run);
+  const runsOf = (trial: Trial): ConsensusRun[] => columns.map(({ trials }) => trials[trial].run);
 
   /** A run that broke a law has no cost of a decision. */
-  const costs = (trial: Trial, figure: (run: Run) => number): (number | Cell)[] =>
+  const costs = (trial: Trial, figure: (run: ConsensusRun) => number): (number | Cell)[] =>
     runsOf(trial).map((run) => (run.violation ? { text: '-' } : figure(run)));
 
   const decision = (trial: Trial): Row[] => [

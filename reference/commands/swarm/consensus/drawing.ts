@@ -1,7 +1,8 @@
 /** The table of `compare` with a bar for each figure: as lines for a terminal, and as SVG. */
 import chalk from 'chalk';
 import { terminalColumns } from '../../../terminal/fitted.ts';
-import { barOf, escapeXml, STYLE } from '../chart.ts';
+import { barOf } from '../chart.ts';
+import { escapeXml, svgDocument } from '../svg.ts';
 import type { Cell, Section } from './comparison.ts';
 
 const LABEL_WIDTH = 18;
@@ -76,14 +77,9 @@ export const tableSvg = (
     }
   }
   const height = y + 2 * MARGIN;
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" style="max-width: 640px" role="img">`,
-    `  <title>${escapeXml(captions.join(' '))}</title>`,
-    `  <style>${STYLE}${TABLE_STYLE}`,
-    '  </style>',
-    `  <rect class="ground" width="${width}" height="${height}"/>`,
-    ...shapes.map((shape) => `  ${shape}`),
-    '</svg>',
-    '',
-  ].join('\n');
+  const attributes = 'style="max-width: 640px" role="img"';
+  return svgDocument(
+    { width, height, title: captions.join(' '), attributes, style: TABLE_STYLE },
+    shapes,
+  );
 };

@@ -1,7 +1,7 @@
 /** Plays a run of a consensus algorithm, so that Ctrl-C can stop it between two rounds. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { playConsensus } from '#reference/swarm/consensus/engine.ts';
-import type { Run, RunOptions } from '#reference/swarm/consensus/run.ts';
+import type { ConsensusRun, RunOptions } from '#reference/swarm/consensus/run.ts';
 import { giveReason, printJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import type { Watching } from '../play.ts';
@@ -10,7 +10,7 @@ import type { Watching } from '../play.ts';
 export const playRun = async (
   options: RunOptions,
   watching: Watching,
-): Promise<Run | undefined> => {
+): Promise<ConsensusRun | undefined> => {
   const correct = options.agents - options.faults.liars.length;
   const rounds = playConsensus(options);
   for (;;) {

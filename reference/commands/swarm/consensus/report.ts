@@ -6,19 +6,20 @@ import {
   breaksPromise,
   excuseOf,
   TIMEOUT_ROUNDS_DEFAULT,
-  type Run,
+  type ConsensusRun,
   type RunOptions,
 } from '#reference/swarm/consensus/run.ts';
+import { sizeText } from '../../../terminal/printable.ts';
 import { commandsHere } from '../../../terminal/commands-here.ts';
 import { EXIT } from '../../../terminal/exit.ts';
 import { explained, fitted } from '../../../terminal/fitted.ts';
 import { counted } from '../../../terminal/text.ts';
-import { grouped, percent, sizeOf } from '../chart.ts';
+import { grouped, percent } from '../chart.ts';
 import { commandOf, type Setup } from './setup.ts';
 import { agentsText, timelineOf } from './timeline.ts';
 
 /** With a canary, the run succeeds if the bug is caught. */
-export const exitOfRun = (options: RunOptions, run: Run): number => {
+export const exitOfRun = (options: RunOptions, run: ConsensusRun): number => {
   if (options.canary) return breaksPromise(options, run) ? EXIT.ok : EXIT.failed;
   if (run.violation === undefined) return EXIT.ok;
   return run.violation.law === 'progress' ? EXIT.stalled : EXIT.failed;
@@ -47,7 +48,7 @@ const causeOf = (options: RunOptions): string | undefined => {
 };
 
 /** The verdict, and then its explanation. */
-export const reasonOf = (options: RunOptions, run: Run): string[] => {
+export const reasonOf = (options: RunOptions, run: ConsensusRun): string[] => {
   const { violation, correct, decisions, rounds } = run;
   const { canary } = options;
   const caught = breaksPromise(options, run) ? 'was caught' : 'was not caught in this run';
@@ -80,13 +81,13 @@ export const faultsText = (faults: Faults): string => {
   return texts.join('; ') || 'none';
 };
 
-export const printRun = (setup: Setup, options: RunOptions, run: Run): void => {
+export const printRun = (setup: Setup, options: RunOptions, run: ConsensusRun): void => {
   const { algorithm, agents } = setup;
   const { title, source, bounds } = CATALOG[algorithm];
   const [verdict = '', ...causes] = reasonOf(options, run);
   const figures = {
     messages: grouped(run.messages),
-    bytes: sizeOf(run.bytes),
+    bytes: sizeText(run.bytes),
     'peak load': `${grouped(run.peakLoad)} messages at one agent`,
     'peak checks': `${grouped(run.peakChecks)} signatures at one agent`,
   };
@@ -109,12 +110,12 @@ export const printRun = (setup: Setup, options: RunOptions, run: Run): void => {
 };
 
 /** The figures of a run for `json`. */
-export const figuresOf = (setup: Setup, run: Run): object => {
+export const figuresOf = (setup: Setup, run: ConsensusRun): object => {
   const { rounds, violation, decisions: _decisions, ...figures } = run;
   return { again: commandOf(setup), broken: violation?.law ?? null, rounds: rounds.length, ...figures }; // prettier-ignore
 };
 
-export const jsonOf = (setup: Setup, options: RunOptions, run: Run): object => ({
+export const jsonOf = (setup: Setup, options: RunOptions, run: ConsensusRun): object => ({
   ok: exitOfRun(options, run) === EXIT.ok,
   reason: reasonOf(options, run),
   plan: setup,

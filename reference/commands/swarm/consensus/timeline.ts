@@ -14,7 +14,7 @@ export const agentsText = (agents: readonly AgentNumber[]): string =>
     : `${agents.length === 1 ? 'agent' : 'agents'} ${agents.toSorted((a, b) => a - b).join(', ')}`;
 
 /** The rest of a sentence about agents. `view` is the algorithm's word for a view. */
-const deedOf = (happening: Extract<Happening, { agent: AgentNumber }>, view: string): string => {
+const actionOf = (happening: Extract<Happening, { agent: AgentNumber }>, view: string): string => {
   switch (happening.kind) {
     case 'view':
       return `started ${view} ${happening.view}`;
@@ -31,17 +31,20 @@ const deedOf = (happening: Extract<Happening, { agent: AgentNumber }>, view: str
 
 const notesOf = (happenings: readonly Happening[], view: string): string[] => {
   const ofNetwork: string[] = [];
-  const doers = new Map<string, AgentNumber[]>();
+  const agentsByAction = new Map<string, AgentNumber[]>();
   for (const happening of happenings) {
     if (happening.kind === 'calm') ofNetwork.push('the network is calm');
     else if (happening.kind === 'partition') {
       ofNetwork.push(`a partition separates ${agentsText(happening.apart)} until round ${happening.until}`); // prettier-ignore
     } else {
-      const deed = deedOf(happening, view);
-      doers.set(deed, [...(doers.get(deed) ?? []), happening.agent]);
+      const action = actionOf(happening, view);
+      agentsByAction.set(action, [...(agentsByAction.get(action) ?? []), happening.agent]);
     }
   }
-  return [...ofNetwork, ...[...doers].map(([deed, agents]) => `${agentsText(agents)} ${deed}`)];
+  return [
+    ...ofNetwork,
+    ...[...agentsByAction].map(([action, agents]) => `${agentsText(agents)} ${action}`),
+  ];
 };
 
 /** A round stands alone if something happened in it, or if it has the first message of a type in its view. */

@@ -1,6 +1,6 @@
 /** Plays and records one run of a consensus algorithm. */
 import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
-import type { Run, RunOptions } from '#reference/swarm/consensus/run.ts';
+import type { ConsensusRun, RunOptions } from '#reference/swarm/consensus/run.ts';
 import { consensusReporter } from '#reference/swarm/telemetry/consensus.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
 import { playRun } from '../consensus/play.ts';
@@ -16,7 +16,7 @@ export const playRecorded = async (
   setup: Setup,
   options: RunOptions,
   watching: Watching,
-): Promise<{ readonly run: Run | undefined; readonly saved?: Addition }> => {
+): Promise<{ readonly run: ConsensusRun | undefined; readonly saved?: Addition }> => {
   const observation = await startObservation(args);
   if (!observation) return { run: await playRun(options, watching) };
   const { observe, finish } = consensusReporter(observation.telemetry, options);

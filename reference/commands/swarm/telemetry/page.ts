@@ -9,6 +9,7 @@ import type {
 import { EVENTS, SPANS, type SwarmEvent } from '#reference/swarm/telemetry/signals.ts';
 import { commandsHere } from '../../../terminal/commands-here.ts';
 import { grouped, percent } from '../chart.ts';
+import { escapeXml } from '../svg.ts';
 
 export interface Heading {
   readonly title: string;
@@ -34,9 +35,6 @@ th, td { text-align: left; padding: 0.15rem 0.5rem 0.15rem 0; } th[scope] { font
 .bar { width: 30%; } .bar div { height: 0.8rem; background: var(--bar); }
 svg { display: block; width: 100%; height: 9rem; fill: var(--bar); border-block: 1px solid var(--faint); }
 .axis { display: flex; justify-content: space-between; gap: 1rem; }`;
-
-const escaped = (text: string | number | boolean): string =>
-  String(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 const panel = (heading: string, name: string, body: string): string =>
   `<section><h3>${heading}</h3><small><code>${name}</code></small>${body}</section>`;
@@ -71,10 +69,10 @@ const chartOf = (metric: RecordedMetric): string => {
   const isSingle =
     metric.label === undefined || (metric.label === 'phase' && !metric.values.has('committee'));
   if (isSingle) {
-    return `<p class="figure">${escaped(metric.unit === '1' ? percent(value) : grouped(value))}</p>`;
+    return `<p class="figure">${escapeXml(metric.unit === '1' ? percent(value) : grouped(value))}</p>`;
   }
   return bars(
-    [...metric.values].map(([label, each]) => [`${metric.label}: ${escaped(label)}`, each]),
+    [...metric.values].map(([label, each]) => [`${metric.label}: ${escapeXml(label)}`, each]),
   );
 };
 
@@ -91,9 +89,9 @@ const columnsOf = (phase: string, rounds: readonly RecordedEvent[]): string => {
     (share, at) => `<rect x="${at}" y="${(1 - share).toFixed(4)}" width="${width}" height="1"/>`,
   );
   const end = (at: number): string =>
-    `<span>round ${at + 1}: ${escaped(percent(shares[at]!))}</span>`;
+    `<span>round ${at + 1}: ${escapeXml(percent(shares[at]!))}</span>`;
   return (
-    `<p>In the ${escaped(phase)}, from 0 to 100 %:</p>` +
+    `<p>In the ${escapeXml(phase)}, from 0 to 100 %:</p>` +
     `<svg viewBox="0 0 ${shares.length} 1" preserveAspectRatio="none" role="img" aria-label="informed agents after each round">${columns.join('')}</svg>` +
     `<div class="axis">${end(0)}${end(shares.length - 1)}</div>`
   );
@@ -117,7 +115,7 @@ const progressPanel = ({ events, eventTotals }: Recording): string => {
 const eventPanel = ({ events }: Recording, name: SwarmEvent, total: Total): string => {
   const listed = events.filter((event) => event.name === name).slice(0, LISTED_MAX);
   const rowOf = (tag: string, cells: readonly (string | number | boolean)[]): string =>
-    `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join('')}</tr>`;
+    `<tr>${cells.map((cell) => `<${tag}>${escapeXml(String(cell))}</${tag}>`).join('')}</tr>`;
   const rows = [
     rowOf('th', Object.keys(listed[0]!.attributes)),
     ...listed.map(({ attributes }) => rowOf('td', Object.values(attributes))),
@@ -146,11 +144,11 @@ export const pageOf = ({ title, reason, command }: Heading, recording: Recording
     '<html lang="en">',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${escaped(title)}</title>`,
+    `<title>${escapeXml(title)}</title>`,
     `<style>${STYLE}</style>`,
-    `<h1>${escaped(title)}</h1>`,
-    `<p>${escaped(reason)}</p>`,
-    `<p><code>${escaped(commandsHere(command))}</code></p>`,
+    `<h1>${escapeXml(title)}</h1>`,
+    `<p>${escapeXml(reason)}</p>`,
+    `<p><code>${escapeXml(commandsHere(command))}</code></p>`,
     progressPanel(recording),
     '<h2>Metrics</h2><div class="panels">',
     ...recording.metrics.map((metric) => panel(metric.brief, metric.name, chartOf(metric))),

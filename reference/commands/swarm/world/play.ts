@@ -2,9 +2,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import {
-  createJourney,
+  createSpread,
   INTERVAL_MS,
-  type JourneyOptions,
+  type SpreadOptions,
   type Moment,
 } from '#reference/swarm/worlds/spread.ts';
 import { createMembers, type Members } from '#reference/swarm/worlds/members.ts';
@@ -46,18 +46,18 @@ export interface Played extends Run {
   readonly interrupted: boolean;
 }
 
-const travel = async (options: JourneyOptions, watching: Watching): Promise<Run> => {
+const travel = async (options: SpreadOptions, watching: Watching): Promise<Run> => {
   const { world, members } = options;
-  const journey = createJourney(options);
+  const spread = createSpread(options);
   const moments: Moment[] = [];
-  for (const moment of journey.play()) {
+  for (const moment of spread.play()) {
     if (moment) moments.push(moment);
     const { timeMs = 0, informed = 0, present = 1 } = moment ?? {};
     watching.progressed({ round: timeMs / INTERVAL_MS, of: undefined, share: informed / present });
     await turn(); // Signals are handled only between rounds.
     if (watching.isEnding()) break;
   }
-  const { receivedMs, traffic } = journey;
+  const { receivedMs, traffic } = spread;
   const { timeMs = 0, present = 0, informed = 0 } = moments.at(-1) ?? {};
   let [lastMs, waitsMs] = [0, 0];
   for (const [agent, atMs] of receivedMs.entries()) {

@@ -1,7 +1,8 @@
 /** Where the state is, as SVG: a curve over time for each region, or a map of the plane with the times of arrival. */
 import wrapAnsi from 'wrap-ansi';
-import type { Place } from '#reference/swarm/worlds/nearest.ts';
-import { escapeXml, grouped, percent, STYLE } from '../chart.ts';
+import type { Point } from '#reference/swarm/worlds/nearest.ts';
+import { grouped, percent } from '../chart.ts';
+import { escapeXml, svgDocument } from '../svg.ts';
 import type { Played } from './play.ts';
 
 /** Narrow enough that the text can be read on a phone. */
@@ -9,6 +10,10 @@ const WIDTH = 420;
 const MARGIN = 16;
 const LINE = 18;
 const LINE_CHARACTERS = 52;
+
+const STYLE = `
+    svg { background: var(--ground); } .lacking { fill: var(--faint); opacity: 0.5; }
+    .never { stroke: var(--dash); } .mark { fill: none; stroke: var(--ink); stroke-width: 1.5; }`;
 
 /** The elements of a part of the picture, whose top is at y = 0. */
 interface Part {
@@ -64,7 +69,7 @@ const DOTS_MAX = 3_000;
 /** One for each span of time, the earliest first. */
 const OPACITIES = [1, 0.7, 0.45, 0.25];
 
-const map = (played: Played, places: readonly Place[]): Part[] => {
+const map = (played: Played, places: readonly Point[]): Part[] => {
   const { receivedMs, members, moments, figures } = played;
   const side = WIDTH - 2 * MARGIN;
   const radius = round(Math.min(5, 110 / Math.sqrt(Math.min(places.length, DOTS_MAX))));
@@ -110,16 +115,5 @@ export const svgChart = (title: string, played: Played): string => {
       return [`<g transform="translate(0 ${top - height})">`, ...elements, '</g>'];
     },
   );
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${top}" role="img">`,
-    `<title>${escapeXml(title)}</title>`,
-    `<style>${STYLE}`,
-    '    svg { background: var(--ground); } .lacking { fill: var(--faint); opacity: 0.5; }',
-    '    .never { stroke: var(--dash); } .mark { fill: none; stroke: var(--ink); stroke-width: 1.5; }',
-    '</style>',
-    `<rect class="ground" width="${WIDTH}" height="${top}"/>`,
-    ...parts,
-    '</svg>',
-    '',
-  ].join('\n');
+  return svgDocument({ width: WIDTH, height: top, title, style: STYLE, indent: '' }, parts);
 };

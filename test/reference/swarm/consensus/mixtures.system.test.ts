@@ -6,10 +6,9 @@ import {
   type Canary,
   type CanaryName,
 } from '#reference/swarm/consensus/catalog.ts';
-import { runConsensus } from '#reference/swarm/consensus/engine.ts';
 import { breaksPromise } from '#reference/swarm/consensus/run.ts';
 import { describeLaws, seedsUpTo } from './mixtures.ts';
-import { mixtureOf } from './runs.ts';
+import { runConsensus, mixtureOf } from './runs.ts';
 
 describeLaws(4, 100);
 describeLaws(7, 20);

@@ -1,8 +1,7 @@
 /** Each algorithm keeps its laws under mixtures of faults. */
 import { describe, expect, it } from 'vitest';
 import { ALGORITHMS } from '#reference/swarm/consensus/catalog.ts';
-import { runConsensus } from '#reference/swarm/consensus/engine.ts';
-import { mixtureOf } from './runs.ts';
+import { runConsensus, mixtureOf } from './runs.ts';
 
 export const seedsUpTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createDisk } from '#reference/sim/disk.ts';
-import { createGate } from '#reference/sim/pause.ts';
+import { createPauser } from '#reference/sim/pause.ts';
 import { createSimulatedHost } from '#reference/sim/host.ts';
 import { createNetwork } from '#reference/sim/network/network.ts';
 import { shrink } from '#reference/sim/nemesis/shrink.ts';
@@ -19,13 +19,13 @@ const world = () => {
     store: disk.open(),
     transport: network.transport('a'),
   });
-  const gate = createGate();
-  return { scheduler, disk, network, own, gate, host: gate.wrap(own) };
+  const pauser = createPauser();
+  return { scheduler, disk, network, own, pauser, host: pauser.wrap(own) };
 };
 
-describe('a gate', () => {
-  it('holds timers, bytes and confirmations back while it is shut, and gives them in order', () => {
-    const { scheduler, network, gate, host } = world();
+describe('a pauser', () => {
+  it('holds timers, bytes and confirmations back during a pause, and gives them in order', () => {
+    const { scheduler, network, pauser, host } = world();
     const seen: string[] = [];
     void network.transport('b').listen('b', (link) => {
       link.open({ received: () => {}, drained: () => {}, closed: () => {} });
@@ -40,33 +40,33 @@ describe('a gate', () => {
         closed: () => {},
       });
     });
-    gate.shut();
+    pauser.pause();
     host.after(100, () => seen.push('timer'));
     const cancel = host.after(101, () => seen.push('cancelled'));
     host.store.commit([{ key: 'a', value: '1' }], () => seen.push('durable'));
     scheduler.runUntil(1_000);
     expect(seen).toEqual([]);
     cancel();
-    gate.open();
+    pauser.resume();
     expect(seen.slice(0, 3).sort()).toEqual(['durable', 'open', 'timer']);
     scheduler.runUntil(2_000);
     expect(seen.at(-1)).toBe('bytes 1');
     expect(host.now()).toBe(2_000);
   });
 
-  it('keeps what comes while it hands over behind what waited, and stays shut if it is shut again', () => {
-    const { scheduler, gate, host } = world();
+  it('keeps what comes while it hands over behind what waited, and stays paused if it is paused again', () => {
+    const { scheduler, pauser, host } = world();
     const seen: number[] = [];
-    gate.shut();
+    pauser.pause();
     host.after(1, () => {
       seen.push(1);
-      gate.shut();
+      pauser.pause();
     });
     host.after(2, () => seen.push(2));
     scheduler.runUntil(10);
-    gate.open();
-    expect([seen, gate.isShut]).toEqual([[1], true]);
-    gate.open();
+    pauser.resume();
+    expect([seen, pauser.isPaused]).toEqual([[1], true]);
+    pauser.resume();
     expect(seen).toEqual([1, 2]);
   });
 

@@ -1,13 +1,13 @@
 /** What a plan does to nodes and network, as steps of a recording. */
-import type { Deed as Step, Pair } from '#reference/picture/recording.ts';
-import type { Action, Deed, Plan } from '../nemesis/plan.ts';
+import type { StepEvent, Pair } from '#reference/picture/recording.ts';
+import type { Action, FaultAction, Plan } from '../nemesis/plan.ts';
 import { placeName } from './names.ts';
-import { deedText, partingText } from './words.ts';
+import { faultText, partingText } from './words.ts';
 
 /** A step with its time from the beginning of the faults. */
 export interface Timed {
   readonly atMs: number;
-  readonly step: Step;
+  readonly step: StepEvent;
 }
 
 /** Whether a node was down at some time between these two, counted as the plan counts. */
@@ -30,7 +30,7 @@ const overAt = (atMs: number, forMs: number, { spanMs }: Plan): number =>
   atMs < spanMs ? Math.min(atMs + forMs, spanMs) : atMs + forMs;
 
 const partingIn = (
-  { cuts, forMs }: Extract<Deed, { do: 'part' }>,
+  { cuts, forMs }: Extract<FaultAction, { do: 'part' }>,
   atMs: number,
   plan: Plan,
   nameOf: (index: number) => string,
@@ -47,7 +47,7 @@ const partingIn = (
 
 /** The same times as in `nemesis/inject.ts`. */
 const swizzleIn = (
-  { clog, free, stepMs, holdMs }: Extract<Deed, { do: 'swizzle' }>,
+  { clog, free, stepMs, holdMs }: Extract<FaultAction, { do: 'swizzle' }>,
   atMs: number,
   plan: Plan,
   nameOf: (index: number) => string,
@@ -70,19 +70,19 @@ const swizzleIn = (
   });
 
 const changesOf = (
-  { atMs, deed }: Action,
+  { atMs, deed: fault }: Action,
   plan: Plan,
   nameOf: (index: number) => string,
   isDown: IsDown,
 ): readonly Change[] => {
-  switch (deed.do) {
+  switch (fault.do) {
     case 'part':
-      return partingIn(deed, atMs, plan, nameOf);
+      return partingIn(fault, atMs, plan, nameOf);
     case 'swizzle':
-      return swizzleIn(deed, atMs, plan, nameOf);
+      return swizzleIn(fault, atMs, plan, nameOf);
     case 'pause': {
-      const { node } = deed;
-      const overMs = overAt(atMs, deed.forMs, plan);
+      const { node } = fault;
+      const overMs = overAt(atMs, fault.forMs, plan);
       if (isDown(node, atMs, atMs)) return [];
       const begins = { atMs, words: `${nameOf(node)} is paused`, stopped: node };
       const ends = { atMs: overMs, words: `${nameOf(node)} goes on`, started: node };
@@ -97,7 +97,7 @@ const changesOf = (
       return [];
     default: {
       const liarOf = (liar: number): string => nameOf(plan.nodes + liar);
-      return [{ atMs, words: deedText(deed, nameOf, liarOf) }];
+      return [{ atMs, words: faultText(fault, nameOf, liarOf) }];
     }
   }
 };
@@ -135,7 +135,7 @@ export const stepsOf = (plan: Plan, isDown: IsDown): readonly Timed[] => {
     .map(({ atMs, words, blocked, freed, stopped, started }) => {
       const cut = blocked ? change(blocked, 1) : [];
       const mended = freed ? change(freed, -1) : [];
-      const step: Step = {
+      const step: StepEvent = {
         on: 'step',
         step: words,
         words,

@@ -1,19 +1,18 @@
 /**
- * The ladder of acceptance, rung by rung, as stories: who lies, how, and what the correct agents end up
- * believing. Rungs 0 to 2 fall; from rung 3 on it is a matter of price.
+ * The rules of acceptance, one by one: who lies, how, and what the correct agents accept in the end. The first three
+ * rules fail; the others differ in their price.
  */
 import { describe, expect, it } from 'vitest';
-import { checkCertificate } from '#reference/swarm/certificate.ts';
-import { checkEvidence } from '#reference/swarm/evidence.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { adversaryOf, run, shares, told } from './runs.ts';
 import { KEYS, numbersBelow } from './support.ts';
+import { checkCertificate, checkEvidence } from './verify.ts';
 
 const SEEDS = numbersBelow(5);
 const inHonestTimes = (rule: Parameters<typeof run>[0]['rule']) =>
   SEEDS.map((seed) => run({ agents: 10, rule, seed }));
 
-describe('rung 0: the highest version whose hash is right', () => {
+describe('highest-version: the highest version whose hash is right', () => {
   it('in honest times everybody soon has the state', () => {
     for (const played of inHonestTimes('highest-version')) expect(played.isLive).toBe(true);
   });
@@ -43,8 +42,8 @@ describe('rung 0: the highest version whose hash is right', () => {
   });
 });
 
-describe("rung 1: and the writer's signature, one above, linked", () => {
-  it('the forger of rung 0 is believed by nobody, and all have the state', () => {
+describe("signed-writer: and the writer's signature, one above, linked", () => {
+  it('the forger that breaks highest-version is believed by nobody, and all have the state', () => {
     for (const seed of SEEDS) {
       const setting = { agents: 10, rule: 'signed-writer', lie: 'forge', liars: 3 } as const;
       const played = run({ ...setting, seed });
@@ -64,7 +63,7 @@ describe("rung 1: and the writer's signature, one above, linked", () => {
   });
 });
 
-describe('rung 2: and a quorum of holders of that version', () => {
+describe('version-votes: and a quorum of holders of that version', () => {
   it('never begins: nobody can be the first to see enough holders', () => {
     for (const played of inHonestTimes('version-votes')) {
       expect(played.rounds).toHaveLength(60);
@@ -85,7 +84,7 @@ describe('rung 2: and a quorum of holders of that version', () => {
   });
 });
 
-describe('rung 3: a quorum of votes for that very id, each from its voter', () => {
+describe('direct-votes: a quorum of votes for that very id, each from its voter', () => {
   it('three silent of ten stop nobody, and three forgers convince nobody', () => {
     for (const seed of SEEDS) {
       for (const lie of ['silent', 'forge'] as const) {
@@ -107,7 +106,7 @@ describe('rung 3: a quorum of votes for that very id, each from its voter', () =
   });
 });
 
-describe('rung 4: signed votes, from whomever', () => {
+describe('relayed-votes: signed votes, from whomever', () => {
   it('leaves everybody with a proof for those who were not there', () => {
     const { certificate } = run({ agents: 10, rule: 'relayed-votes', lie: 'silent', liars: 3 });
     expect(checkCertificate(KEYS, quorumOf(10), certificate!)).toBe('valid');
@@ -138,7 +137,7 @@ describe('rung 4: signed votes, from whomever', () => {
   });
 });
 
-describe('rung 5: a committee votes, everybody carries', () => {
+describe('committee: a committee votes, everybody carries', () => {
   const committee = numbersBelow(10).map((member) => 3 + 17 * member);
   const setting = { agents: 200, rule: 'committee', committee, fanOut: 3 } as const;
 
