@@ -32,7 +32,14 @@ const chapters = (await readdir(new URL('modules/', ROOT)))
   .map((name) => `modules/${name}`)
   .sort();
 const labPages = LABS.map(({ name }) => `labs/${name}/README.md`);
-const pages = ['README.md', 'manual.md', ...MANUAL_PAGES, ...chapters, ...labPages];
+const pages = [
+  'README.md',
+  'manual.md',
+  'reference/README.md',
+  ...MANUAL_PAGES,
+  ...chapters,
+  ...labPages,
+];
 
 const FOLDERS = ['labs', 'modules', 'reference', 'solutions', 'test'];
 const filesIn = async (folder: string): Promise<string[]> => {

@@ -1,4 +1,6 @@
 /** `npm run lab 07`: grades, prints, remembers. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -7,6 +9,7 @@ import type { CommandContext } from '../context/context.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
 import { field } from '../context/layout.ts';
+import { shown, type Places } from '../context/places.ts';
 import { changeNote } from '../context/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
 import { signalsHandled } from '../context/signals.ts';
@@ -45,11 +48,20 @@ const mayAnswerOthers = ({ subject, student }: Grading, { checks }: Result): boo
 
 const OTHERS = `questions are drawn for each learner; without ${SEED_FILE} these may be another learner's`;
 
+/** Names the lab's row on the page that leads into the reference. A teacher's lab may have none. */
+const readingLines = (lab: Lab, places: Places): string[] => {
+  const page = join(places.root, 'reference/README.md');
+  const hasRow = existsSync(page) && readFileSync(page, 'utf8').includes(`## Lab ${lab.number}`);
+  return hasRow
+    ? field('read', `your functions in the node: ${shown(places, page)}#lab-${lab.number}`)
+    : [];
+};
+
 /** The verdict in words; the last line is the next command. */
 export const linesOf = (
   grading: Grading,
   result: Result,
-  { state, paint }: CommandContext,
+  { places, state, paint }: CommandContext,
   watching: boolean,
 ): string[] => {
   const { lab, subject, check } = grading;
@@ -62,6 +74,9 @@ export const linesOf = (
     watching,
     paint,
   });
+  if (check === undefined && isPass(result)) {
+    return lines.toSpliced(-1, 0, ...readingLines(lab, places));
+  }
   return mayAnswerOthers(grading, result)
     ? lines.toSpliced(-1, 0, ...field('answers', OTHERS))
     : lines;
