@@ -104,7 +104,8 @@ export const createBatch = <Result>(
   const received = new Map<RecordId, Received>();
   const displaced = new Set<RecordId>();
   const discarded: Discard[] = [];
-  const pending: RecordId[] = [];
+  /** The entries that gossip has put into its waiting room. */
+  const waited: RecordId[] = [];
   const refusedByGossip: ((now: number) => Candidate)[] = [];
 
   const itemOf = (
@@ -169,7 +170,7 @@ export const createBatch = <Result>(
       const id = idIn(claim);
       if (disposition.kind === 'discarded') discarded.push({ id, status: disposition.status });
       if (id === null) return;
-      if (disposition.kind === 'pending') pending.push(id);
+      if (disposition.kind === 'pending') waited.push(id);
       if (disposition.kind !== 'quarantined') return;
       const { status, proven } = disposition;
       refusedByGossip.push((now) => itemOf(now, claim, { id, status, proven }, peer, detail));
@@ -178,6 +179,8 @@ export const createBatch = <Result>(
     // The counterpart of `merge` in lab 09: each entry of the batch goes into exactly one list.
     close(now) {
       const accepted: RecordId[] = [];
+      // An ancestor may have come later in the same batch.
+      const pending = waited.filter((id) => !received.has(id));
       const items = refusedByGossip.map((make) => make(now));
       for (const [id, each] of received) {
         const item = itemIfRefused(now, each);

@@ -310,3 +310,13 @@ describe('a damaged inbox', () => {
     expect(fresh.lastDecision()).toBeUndefined();
   });
 });
+
+it('reports an entry once if it waited in gossip for a later entry of the same batch', () => {
+  const first = pay(alice, bob, 1);
+  const second = pay(alice, bob, 1, { after: first });
+  const { ledger, quarantine } = world([first, second]);
+  const batch = quarantine.begin();
+  batch.note('ancestors_missing', second as unknown as Json, bob, HOURS);
+  for (const entry of [first, second]) batch.added(entry, ledger.add(entry));
+  expect(batch.close(NOW).decision).toMatchObject({ accepted: [first.id, second.id], pending: [] });
+});
