@@ -97,7 +97,7 @@ export interface Draw {
   readonly random: Random;
   /** Of this learner, the same in every run: for questions that are answered by hand. */
   readonly own: Random;
-  /** The folder began with 5a07bab: its answers belong to the questions of that time. */
+  /** The folder began with the first release: its answers belong to the questions of that time. */
   readonly isEarlier?: boolean;
 }
 

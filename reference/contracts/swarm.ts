@@ -10,7 +10,7 @@
  *
  * Time is counted in rounds. No order of events depends on a clock.
  *
- * A round is the same in both engines. Every agent contacts `fanOut` other agents, chosen uniformly at random. In a
+ * A round is the same in all engines. Every agent contacts `fanOut` other agents, chosen uniformly at random. In a
  * contact, each side sends what it knew at the end of the previous round.
  */
 

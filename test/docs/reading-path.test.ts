@@ -23,7 +23,8 @@ const declarationOf = (name: string): RegExp =>
   );
 
 /** The start of a function or a method, with its name. */
-const FUNCTION = /^ *(?:export )?(?:const |async )?(\w+)(?:\(|(?:: \w+)? = (?:async )?[(<]|: \()/gm;
+const FUNCTION =
+  /^ *(?:export )?(?:const |async )?(\w+)(?:\(|(?:: [^=\n]+)? = (?:async )?[(<]|: \()/gm;
 
 /** The functions of a stub that call `todo`. */
 const tasksOf = ({ name, files }: Lab): readonly string[] =>
@@ -34,7 +35,7 @@ const tasksOf = ({ name, files }: Lab): readonly string[] =>
         .split(/\btodo\(/)
         .slice(0, -1),
     )
-    .flatMap((before) => [...before.matchAll(FUNCTION)].at(-1)?.[1] ?? []);
+    .map((before) => [...before.matchAll(FUNCTION)].at(-1)![1]!);
 
 // A teacher's lab needs no row.
 describe.each(LABS.slice(0, 13))('the row of lab $number', (lab) => {

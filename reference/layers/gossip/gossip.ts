@@ -8,7 +8,7 @@
  * Every input returns a list of effects. The host makes the `store` effects of a step durable before it sends
  * anything, so no peer receives a record that a crash could lose here.
  *
- * This file routes the inputs and does the push. Read admission.ts and pull/anti-entropy.ts next. The other files:
+ * This file routes the inputs. Read admission.ts and pull/anti-entropy.ts next. The other files:
  *
  *   inbound.ts     turns the results of admission into effects
  *   outbound.ts    sends announcements and digests

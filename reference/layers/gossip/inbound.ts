@@ -11,7 +11,7 @@ import { claimedId } from './claim.ts';
 import type { Outbound } from './outbound.ts';
 import type { State } from './state.ts';
 
-/** Refusals of a genuine record. Another copy would be refused too, so no other peer is asked for it. */
+/** Refusals of a genuine record. Any copy would be refused, so it leaves the want list unless a record waits for it. */
 const FINAL: ReadonlySet<GossipEvent> = new Set([
   'record_not_permitted',
   'record_links_malformed',

@@ -56,7 +56,7 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
     bytesMax: Math.floor(bytesMax / QUARANTINE_SHARES),
   };
 
-  /** The shares that an item belongs to, the smallest first. */
+  /** The shares that an item belongs to, the smallest first. It is `proven` if its author really signed it. */
   const sharesOf = ({ author, proven, peer }: QuarantineRecord): readonly Share[] => [
     ...(proven
       ? [{ ...quarter, has: ({ record }: Slot) => record.proven && record.author === author }]
@@ -96,14 +96,14 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
   const purgeExpired = (now: number): Write[] =>
     [...slots.values()].filter((slot) => isExpired(now, slot)).map(remove);
 
-  const live = (now: number, key: string): Slot | undefined => {
+  const findUnexpired = (now: number, key: string): Slot | undefined => {
     const slot = slots.get(key);
     return slot && !isExpired(now, slot) ? slot : undefined;
   };
 
   return {
     add(now, record) {
-      if (live(now, record.key)) return [];
+      if (findUnexpired(now, record.key)) return [];
       // Expired items leave first, so that no valid one has to leave for them.
       const expired = purgeExpired(now);
       const { number } = put(nextNumber, record);
@@ -120,9 +120,9 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
         .filter((slot) => !isExpired(now, slot))
         .map(({ record }) => record)
         .reverse(),
-    get: (now, key) => live(now, key)?.record,
+    get: (now, key) => findUnexpired(now, key)?.record,
     drop(now, key) {
-      const slot = live(now, key);
+      const slot = findUnexpired(now, key);
       return slot && [remove(slot)];
     },
     purgeExpired,

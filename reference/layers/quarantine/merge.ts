@@ -3,6 +3,10 @@
  *
  * The ledger takes the entries one by one, and a later entry may displace an earlier one of the same batch. So the
  * report reads the standings from the ledger at the end of the batch, and the order of the entries does not matter.
+ *
+ * Begin with `close`, at the end of this file: it is `merge` of lab 09. The node calls `added` for each entry, and then
+ * `close` once. `ledger.standing(id)` applies the rule for forks to one entry: it is `'stands'`, `'fork'` if a fork
+ * excludes the entry, or undefined if the entry waits or is unknown.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -80,15 +84,18 @@ const authorsIn = (
   return authors;
 };
 
-/** The pairs of rivals that prove a fork. The winner is the settled one, or else one that stands, or the smallest. */
+/**
+ * The pairs of rivals that prove a fork. The winner is the one that the council has chosen (it is _settled_), or else
+ * the one that stands. If an earlier fork excludes them all (`below_fork`), it is the one with the smallest id.
+ */
 const pairsOf = (
   { topic, author, previous, children }: Conflict,
   { standing, isSettled }: Pick<Ledger, 'standing' | 'isSettled'>,
 ): ConflictPair[] => {
   const settled = children.find((id) => isSettled(id));
   const winner = settled ?? children.find((id) => standing(id) === 'stands') ?? children[0]!;
-  const unsettled = standing(winner) === 'stands' ? 'smaller_id' : 'below_fork';
-  const resolution = settled === undefined ? unsettled : 'settled';
+  const byRule = standing(winner) === 'stands' ? 'smaller_id' : 'below_fork';
+  const resolution = settled === undefined ? byRule : 'settled';
   return children
     .filter((id) => id !== winner)
     .map((loser) => ({ topic, author, previous, winner, loser, resolution }));
@@ -164,7 +171,7 @@ export const createBatch = <Result>(
       for (const id of ids) displaced.add(id);
     },
 
-    // Gossip did not deliver this claim to the ledger. DISPOSITIONS has the list for each such event.
+    // Gossip did not deliver this claim to the ledger. DISPOSITIONS says in which list of the report it belongs.
     note(event, claim, peer, detail) {
       const disposition = DISPOSITIONS[event];
       const id = idIn(claim);
@@ -176,7 +183,7 @@ export const createBatch = <Result>(
       refusedByGossip.push((now) => itemOf(now, claim, { id, status, proven }, peer, detail));
     },
 
-    // The counterpart of `merge` in lab 09: each entry of the batch goes into exactly one list.
+    // Each entry of the batch goes into exactly one list.
     close(now) {
       const accepted: RecordId[] = [];
       // An ancestor may have come later in the same batch.

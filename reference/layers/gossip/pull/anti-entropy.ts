@@ -5,6 +5,9 @@
  *
  * A digest is unverified, so it is only a reason to ask. At most one pull is open at a time, because three peers that
  * are all ahead would send the same records three times.
+ *
+ * A _search_ is a pull for differences that clocks do not show, and may take several rounds (lab 08). A first reading
+ * can skip it, and the lines about `feeders` and `window`, which is undefined unless the topic removes old records.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
@@ -18,7 +21,7 @@ import type { State } from '../state.ts';
 import type { Pull } from './active-pull.ts';
 import { createRequester } from './requester.ts';
 
-/** A search of several rounds ends after so many in a row without a new record. No honest search is that deep. */
+/** A search ends after so many rounds in a row without a new record. An honest peer needs fewer. */
 const EMPTY_ROUNDS_MAX = 16;
 /** If more records than this wait, one pull is cheaper than requesting their ancestors one by one. */
 const WAITING_FEW = 16;

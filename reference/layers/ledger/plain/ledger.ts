@@ -10,7 +10,6 @@
  * This ledger keeps entries with their verdicts, and computes everything else again after each change. So it is easy
  * to check, and each entry costs more than the one before. A node runs the incremental ledger in the folder above.
  * Tests give both the same entries and compare the answers, which is why the two must not import each other's code.
- * The plain ledger always uses its own rule for forks, and ignores the option `standing`.
  */
 import type { Decision } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -33,6 +32,7 @@ const withReason = ({ sequence, author }: SignedRecord, status: LedgerStatus): V
   reason: `record ${sequence} of ${author} is ${status}`,
 });
 
+/** It always uses its own rule for forks, whatever rule its options have. */
 export const create: CreateLedger = ({ genesis }) => {
   const decided = new Map<RecordId, Decided>();
   /** The oldest entry comes first. */
@@ -40,7 +40,7 @@ export const create: CreateLedger = ({ genesis }) => {
   /** The credit limits: from the genesis, and from certificates of the council. */
   const grants = createGrants(genesis);
   /** What the council has decided, by the id of the certificate. */
-  const decisions = new Map<RecordId, Decision>();
+  const councilDecisions = new Map<RecordId, Decision>();
   let state = fold(new Map());
 
   const isReady = (entry: SignedRecord): boolean =>
@@ -59,12 +59,13 @@ export const create: CreateLedger = ({ genesis }) => {
     const previous = entry.previous && decided.get(entry.previous);
     if (previous && entry.timestamp < previous.timestamp) return 'timestamp_conflict';
 
-    // A grant can end, so an author may owe more than its limit. It can still sign what costs it nothing.
+    // A limit can fall below an author's debt. So only an entry that lowers its balance can be over the limit.
     const change = balanceOf([entry], entry.author);
     const after = balanceBefore(entry, past) + change;
     return change < 0n && after < -grants.limitOf(entry, past) ? 'over_limit' : 'accepted';
   };
 
+  /** `verdictOf` with a reason, or `duplicate`. It changes nothing. */
   const judge = (entry: SignedRecord): Verdict => {
     const isKnown = decided.has(entry.id) || waiting.has(entry.id);
     return withReason(entry, isKnown ? 'duplicate' : verdictOf(entry));
@@ -83,7 +84,7 @@ export const create: CreateLedger = ({ genesis }) => {
       verdicts.push({ id, verdict: withReason(next, status) });
     }
     const before = state;
-    state = fold(new Map(decided), [...decisions.values()]);
+    state = fold(new Map(decided), [...councilDecisions.values()]);
     return { verdicts, ...changesBetween(before, state) };
   };
 
@@ -128,7 +129,7 @@ export const create: CreateLedger = ({ genesis }) => {
       return update();
     },
     certify({ id, decision }) {
-      decisions.set(id, decision);
+      councilDecisions.set(id, decision);
       return update();
     },
     ...createQueries(() => state, grants),

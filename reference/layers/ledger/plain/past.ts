@@ -33,12 +33,14 @@ export interface State {
 }
 
 /**
- * The function `F` of the contract. `decisions` are those of the council. A past is folded without them, because
- * they reach each node at another time, and a verdict must be the same on all nodes.
+ * Computes which of these entries count (`F` in contracts/ledger.ts). Without forks, they are the accepted ones.
+ *
+ * A past is folded without the decisions of the council, because these reach each node at another time, and a verdict
+ * must be the same on all nodes.
  */
-export const fold = (entries: Entries, decisions: readonly Decision[] = []): State => {
-  const heads = decisions.flatMap((each) => (each.kind === 'checkpoint' ? each.heads : []));
-  const rulings = decisions.filter((each) => each.kind === 'ruling');
+export const fold = (entries: Entries, councilDecisions: readonly Decision[] = []): State => {
+  const heads = councilDecisions.flatMap((each) => (each.kind === 'checkpoint' ? each.heads : []));
+  const rulings = councilDecisions.filter((each) => each.kind === 'ruling');
   const settled = coveredBy(heads, entries);
   const linked = [...entries.values()].filter(({ isLinked }) => isLinked);
   // The council has decided the forks at settled entries. `standing`, the subject of lab 09, decides all others.
