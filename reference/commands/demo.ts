@@ -28,7 +28,7 @@ import {
   pad,
   pay,
   tellOfDeliveries,
-  type Stage,
+  type LocalCluster,
 } from './local-cluster.ts';
 import { commandsHere } from '../terminal/commands-here.ts';
 import { describeWords, readWords, type OptionSpec } from '../terminal/words.ts';
@@ -48,7 +48,7 @@ Type: npm run lab 01`;
 /** mDNS answers within milliseconds where multicast works; beyond this addresses are handed over. */
 const MULTICAST_MS = 1_500;
 
-interface Cast extends Stage {
+interface Cast extends LocalCluster {
   /** What they link over, for people. */
   readonly transport: 'QUIC' | 'WebTransport';
   readonly alice: Actor;
@@ -60,7 +60,7 @@ interface Cast extends Stage {
  * Waits until everybody is linked with everybody: by mDNS where the machine has multicast, by addresses
  * handed over where it has not.
  */
-const findEachOther = async ({ actors }: Stage): Promise<'mDNS' | 'addresses'> => {
+const findEachOther = async ({ actors }: LocalCluster): Promise<'mDNS' | 'addresses'> => {
   try {
     await allLinked(actors, MULTICAST_MS);
     return 'mDNS';
@@ -146,7 +146,7 @@ const epilogue = async (
 const rehearse = async (
   directory: string,
   transport: Cast['transport'],
-  say: Stage['say'],
+  say: LocalCluster['say'],
 ): Promise<Cast> => {
   const heard = tellOfDeliveries(say);
   const make = (name: string): Promise<Actor> =>

@@ -17,13 +17,13 @@ const AGREE_MS = 10_000;
 /** Balances by name, and their `sum`. */
 export type Sums = { readonly [name: string]: string };
 
-export interface Stage {
+export interface LocalCluster {
   readonly actors: readonly Actor[];
   say(line: string): void;
 }
 
 /** Seconds since now, before each line. */
-export const createTeller = (): Stage['say'] => {
+export const createTeller = (): LocalCluster['say'] => {
   const beganAt = performance.now();
   return (line) => {
     const seconds = (performance.now() - beganAt) / 1_000;
@@ -33,7 +33,7 @@ export const createTeller = (): Stage['say'] => {
 
 /** Says what a node takes in that others wrote; for `createActor`. */
 export const tellOfDeliveries =
-  (say: Stage['say']) =>
+  (say: LocalCluster['say']) =>
   (name: string, event: { readonly [name: string]: Json }): void => {
     if (event['event'] !== 'delivered' || event['author'] === name) return;
     const { author, sequence, status } = event;
@@ -76,7 +76,7 @@ const same = (left: Sums, right: Sums): boolean => {
 
 /** `payer` acknowledges that `provider` worked for so many hours. */
 export const pay = async (
-  { say }: Stage,
+  { say }: LocalCluster,
   payer: Actor,
   provider: Actor,
   hours: string,
@@ -87,7 +87,7 @@ export const pay = async (
 
 /** Waits until every node shows these balances, then prints them side by side. */
 export const agree = async (
-  { actors, say }: Stage,
+  { actors, say }: LocalCluster,
   expected: Sums,
   timeoutMs = AGREE_MS,
 ): Promise<void> => {

@@ -19,7 +19,7 @@ import type { Queries } from './operator/queries.ts';
 import type { Clocks } from './peers/clocks.ts';
 import type { Foreigners } from './peers/foreigners.ts';
 import type { Peering } from './peers/peering.ts';
-import type { Named } from './topics/private/named.ts';
+import type { NamedTopics } from './topics/private/named.ts';
 import type { PrivateTopics } from './topics/private/private-topics.ts';
 
 export interface ApiOptions {
@@ -40,7 +40,7 @@ export interface ApiOptions {
   readonly freeze: Node['freeze'];
   readonly steward: Node['council'];
   readonly queries: Queries;
-  readonly named: Named;
+  readonly named: NamedTopics;
   readonly coordination: Node['coordination'];
   readonly privateTopics: Pick<PrivateTopics, 'saved'>;
   readonly snapshotter: Pick<Snapshotter, 'save'>;

@@ -128,7 +128,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     council,
     gossips,
     history: stack.history,
-    openBooks: stack.openBooks,
+    createLedgerAndCouncil: stack.createLedgerAndCouncil,
     latestNow: () => clocks.possible().latest,
   });
   const topics = createTopics({

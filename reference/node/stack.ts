@@ -27,14 +27,14 @@ import {
 } from './topics/policies.ts';
 
 /** The results of entries and certificates. `verify` makes them a second time, and compares. */
-export interface Books {
+export interface LedgerAndCouncil {
   readonly ledger: Ledgers;
   readonly council: CouncilLayer;
   readonly history: Node['history'];
 }
 
 /** The layers, and what they need. */
-export interface Stack extends Books {
+export interface Stack extends LedgerAndCouncil {
   readonly content: Content;
   readonly frames: Frames;
   readonly records: Records;
@@ -48,8 +48,8 @@ export interface Stack extends Books {
   readonly quarantine: Quarantine;
   /** Makes the gossip of one topic. */
   readonly gossipFor: (policy: TopicPolicy) => Gossip;
-  /** Makes empty books, to which all records can be added again. */
-  readonly openBooks: () => Books;
+  /** Makes an empty ledger and council, to which all records can be added again. */
+  readonly createLedgerAndCouncil: () => LedgerAndCouncil;
   /** Whether a text is the DID of a key. */
   readonly isDid: (text: string) => boolean;
 }
@@ -91,7 +91,7 @@ export const createStack = (options: StackOptions): Stack => {
   const { read } = store;
 
   const swarm = layers.swarm();
-  const openBooks = (): Books => {
+  const createLedgerAndCouncil = (): LedgerAndCouncil => {
     const rules = (): AddedCurrencyRules => council.addedCurrencies;
     const ledger = createLedgers({ create: layers.ledger, genesis, rules });
     const history = createHistory(ledger, read);
@@ -107,7 +107,7 @@ export const createStack = (options: StackOptions): Stack => {
     });
     return { ledger, council, history };
   };
-  const { ledger, council, history } = openBooks();
+  const { ledger, council, history } = createLedgerAndCouncil();
 
   const policies = createPolicies(self, [
     ...founding.map(ledgerPolicy),
@@ -165,7 +165,7 @@ export const createStack = (options: StackOptions): Stack => {
     reconciliation,
     quarantine,
     gossipFor,
-    openBooks,
+    createLedgerAndCouncil,
     isDid,
   };
 };

@@ -10,7 +10,7 @@ import { refused } from '#contracts/outcome.ts';
 import { printError } from '#reference/terminal/print.ts';
 import type { Home } from './home/home.ts';
 import { nobodyRuns, otherMeant } from './home/running-nodes.ts';
-import type { Answer } from './method.ts';
+import type { MethodAnswer } from './method.ts';
 import type { MethodName, ParamsOf, ResultOf } from './methods.ts';
 import { callNode, readControl, type Control } from './serving/client.ts';
 
@@ -76,7 +76,7 @@ type Ask = <Name extends MethodName>(
   method: Name,
   params?: ParamsOf<Name>,
   onlyRunning?: boolean,
-) => Promise<Answer<ResultOf<Name>>>;
+) => Promise<MethodAnswer<ResultOf<Name>>>;
 
 /** Methods that report or repair a loss. They wait for the check of the records that a quick start skipped. */
 const NEED_ALL_RECORDS: ReadonlySet<MethodName> = new Set([
@@ -143,7 +143,7 @@ export const ask = async <Name extends MethodName>(
   method: Name,
   params?: ParamsOf<Name>,
   onlyRunning = false,
-): Promise<Answer<ResultOf<Name>>> => {
+): Promise<MethodAnswer<ResultOf<Name>>> => {
   const node = openNode(home, despiteInterrupt);
   try {
     return await node.ask(method, params, onlyRunning);

@@ -10,13 +10,16 @@ import { knownTo } from './accounts.ts';
 import { resolvePerson, type PersonStatus } from './resolve-person.ts';
 
 /** An answer is JSON; a refusal carries a status, of the method's own or of the ledger's. */
-export type Answer<Value = Json, Status extends string = string> = Outcome<Value, Status>;
+export type MethodAnswer<Value = Json, Status extends string = string> = Outcome<Value, Status>;
 
 /**
  * Something that may be asked of a node. Its parameters are checked before it runs. What it may answer is part of its
  * type, so that whoever prints an answer knows every field.
  */
-export interface Method<Params extends z.ZodType = z.ZodType, Given extends Answer = Answer> {
+export interface Method<
+  Params extends z.ZodType = z.ZodType,
+  Given extends MethodAnswer = MethodAnswer,
+> {
   readonly summary: string;
   readonly params: Params;
   /** It changes something: on a running node one such runs at a time. */
@@ -25,14 +28,14 @@ export interface Method<Params extends z.ZodType = z.ZodType, Given extends Answ
 }
 
 /** A question. */
-export const method = <Params extends z.ZodType, Given extends Answer>(
+export const method = <Params extends z.ZodType, Given extends MethodAnswer>(
   summary: string,
   params: Params,
   run: Method<Params, Given>['run'],
 ): Method<Params, Given> => ({ summary, params, changes: false, run });
 
 /** What changes something. */
-export const change = <Params extends z.ZodType, Given extends Answer>(
+export const change = <Params extends z.ZodType, Given extends MethodAnswer>(
   summary: string,
   params: Params,
   run: Method<Params, Given>['run'],

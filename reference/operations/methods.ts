@@ -15,7 +15,7 @@ import { councilMethods } from './council/methods.ts';
 import { currencyMethods } from './currencies/methods.ts';
 import { disputeMethods } from './disputes/methods.ts';
 import { homeMethods } from './home/methods.ts';
-import type { Answer, Method } from './method.ts';
+import type { MethodAnswer, Method } from './method.ts';
 import { networkMethods } from './network/methods.ts';
 import { currentName } from './old-names.ts';
 import { paymentMethods } from './payments/methods.ts';
@@ -68,7 +68,7 @@ export const runMethod = async <Name extends string>(
   node: Node,
   name: Name,
   params: unknown,
-): Promise<Answer<ResultOf<Name>>> => {
+): Promise<MethodAnswer<ResultOf<Name>>> => {
   const known = methodNamed(name);
   if (!known) return refused('method_unknown', `no method ${name.slice(0, 64)}`);
   const found: Method = methods[known];
@@ -78,5 +78,5 @@ export const runMethod = async <Name extends string>(
     return refused('params_invalid', `${issue?.path.join('.') || 'params'}: ${issue?.message}`);
   }
   // The table's type says what each name answers; a look-up by name forgets it.
-  return (await found.run(node, checked.data)) as Answer<ResultOf<Name>>;
+  return (await found.run(node, checked.data)) as MethodAnswer<ResultOf<Name>>;
 };

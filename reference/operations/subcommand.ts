@@ -10,7 +10,7 @@ import { allPrintable, printable } from '#reference/terminal/text.ts';
 import { nearest, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from './ask.ts';
 import type { Home } from './home/home.ts';
-import type { Answer } from './method.ts';
+import type { MethodAnswer } from './method.ts';
 import type { MethodName, ParamsOf, ResultOf } from './methods.ts';
 import { newer } from './newer.ts';
 
@@ -64,7 +64,7 @@ export type Older<Value, Field extends keyof Value> = Omit<Value, Field> &
 
 /** Prints an answer, for people or as JSON, and gives the exit code. A refusal needs no printer. */
 export const show = <Value>(
-  answer: Answer<Value>,
+  answer: MethodAnswer<Value>,
   args: ParsedArgs,
   print: Printer<Value> = () => [],
 ): number => {

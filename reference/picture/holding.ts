@@ -2,7 +2,7 @@
 import type { Claimed, Entry } from './recording.ts';
 
 /** Entries of one author: the numbers `from` to `upTo` without a gap, and those `beyond` the first gap. */
-export interface Row {
+export interface HeldRange {
   readonly author: string;
   /** 1, unless the topic forgets old entries. */
   readonly from: number;
@@ -17,7 +17,7 @@ export interface NodeState {
   readonly runs: boolean;
   /** Nodes from which nothing arrives now, and to which nothing gets. */
   readonly cutFrom: readonly string[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly HeldRange[];
   /** Entries that arrived and wait for others. */
   readonly waiting: readonly Entry[];
   /** Entries that arrived and that the node neither holds nor lets wait. */
@@ -41,7 +41,7 @@ export const holds = ({ rows }: Pick<NodeState, 'rows'>, entry: Entry): boolean 
 };
 
 /** Rows with one more entry. */
-export const withEntry = (rows: readonly Row[], entry: Entry): readonly Row[] => {
+export const withEntry = (rows: readonly HeldRange[], entry: Entry): readonly HeldRange[] => {
   if (holds({ rows }, entry)) return rows;
   const { author, number } = partsOf(entry);
   const at = rows.findIndex((each) => each.author === author);
@@ -54,16 +54,16 @@ export const withEntry = (rows: readonly Row[], entry: Entry): readonly Row[] =>
 };
 
 /** Rows of a topic that forgets: an old entry leaves no gap. */
-export const afterForgetting = (rows: readonly Row[], entry: Entry): readonly Row[] => {
+export const afterForgetting = (rows: readonly HeldRange[], entry: Entry): readonly HeldRange[] => {
   const { author, number } = partsOf(entry);
-  const isOldest = (row: Row): boolean =>
+  const isOldest = (row: HeldRange): boolean =>
     row.author === author && row.from === number && number <= row.upTo;
   if (!rows.some(isOldest)) return withoutEntry(rows, entry);
   return rows.map((row) => (isOldest(row) ? { ...row, from: number + 1 } : row));
 };
 
 /** Rows with a gap in place of this entry. */
-export const withoutEntry = (rows: readonly Row[], entry: Entry): readonly Row[] => {
+export const withoutEntry = (rows: readonly HeldRange[], entry: Entry): readonly HeldRange[] => {
   const { author, number } = partsOf(entry);
   return rows.map((row) => {
     if (row.author !== author) return row;
@@ -79,7 +79,7 @@ export const withoutEntry = (rows: readonly Row[], entry: Entry): readonly Row[]
 };
 
 /** A row in which entries from beyond the gap belong to the rest, if the gap is closed. */
-const joined = (row: Row): Row => {
+const joined = (row: HeldRange): HeldRange => {
   if (row.beyond.length === 0) return row;
   let { upTo } = row;
   while (row.beyond.includes(`${row.author}#${upTo + 1}`)) upTo++;

@@ -2,7 +2,7 @@
 import type { NodeState } from './holding.ts';
 import type { Entry, Recording } from './recording.ts';
 
-export type Kind =
+export type MomentKind =
   /** Something done from outside. */
   | 'step'
   /** An entry is written; one moment with the step that asked for it. */
@@ -28,7 +28,7 @@ export interface Landed {
 }
 
 export interface Moment {
-  readonly kind: Kind;
+  readonly kind: MomentKind;
   /** One sentence, or two short ones. */
   readonly words: string;
   readonly atMs: number;

@@ -15,7 +15,7 @@
 import { badIn, isOverdue } from './fault.ts';
 import { saidIn } from './lookahead.ts';
 import type { Landed, Moment, Moments } from './moment.ts';
-import { createNodes, type Outcome } from './nodes.ts';
+import { createNodes, type EventOutcome } from './nodes.ts';
 import { hasNoNews, quietSentence, withTold, type Told } from './quiet.ts';
 import type { Recording } from './recording.ts';
 import {
@@ -28,8 +28,8 @@ import {
   stepSentence,
 } from './sentences.ts';
 
-export { holds, partsOf, type NodeState, type Row } from './holding.ts';
-export { momentAt, type Kind, type Landed, type Moment, type Moments } from './moment.ts';
+export { holds, partsOf, type NodeState, type HeldRange } from './holding.ts';
+export { momentAt, type MomentKind, type Landed, type Moment, type Moments } from './moment.ts';
 
 const NONE: readonly never[] = [];
 /** Shorter pauses are no moments: messages take some time in a network. */
@@ -170,7 +170,7 @@ export const momentsOf = (recording: Recording): Moments => {
   return { recording, moments, bad: badIn(recording, moments, overdue) };
 };
 
-const landedIn = ({ taken, waiting, dropped }: Outcome): readonly Landed[] => [
+const landedIn = ({ taken, waiting, dropped }: EventOutcome): readonly Landed[] => [
   ...taken.map((entry) => ({ entry, as: 'held' }) as const),
   ...waiting.map((entry) => ({ entry, as: 'waiting' }) as const),
   ...dropped.map((entry) => ({ entry, as: 'dropped' }) as const),

@@ -4,7 +4,7 @@ import { afterForgetting, holds, withEntry, withoutEntry, type NodeState } from 
 import type { Claimed, StepEvent, Entry, Event, Pair, Recording } from './recording.ts';
 
 /** What follows at one node from one event. */
-export interface Outcome {
+export interface EventOutcome {
   readonly taken: readonly Entry[];
   readonly waiting: readonly Entry[];
   readonly dropped: readonly Entry[];
@@ -21,7 +21,7 @@ export interface Nodes {
   /** A node says what it holds. */
   readonly claim: (name: string, claimed: Claimed) => void;
   /** What happens to a node from the event `at` on, before something else happens. */
-  readonly settle: (name: string, at: number) => Outcome;
+  readonly settle: (name: string, at: number) => EventOutcome;
 }
 
 /** Events that begin something new. */

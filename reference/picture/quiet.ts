@@ -1,5 +1,5 @@
 /** Digests that tell their receivers nothing new: any number of them is one moment, and it says who sent them. */
-import type { NodeState, Row } from './holding.ts';
+import type { NodeState, HeldRange } from './holding.ts';
 import type { Said } from './recording.ts';
 import { listed } from './sentences.ts';
 
@@ -9,7 +9,7 @@ export type Told = ReadonlyMap<string, ReadonlySet<string>>;
 /** A digest that names exactly what its receiver holds. */
 export const hasNoNews = ({ type, clock }: Said, receiver: NodeState | undefined): boolean => {
   if (type !== 'digest' || !clock || !receiver) return false;
-  const isSame = ({ author, upTo, beyond }: Row): boolean =>
+  const isSame = ({ author, upTo, beyond }: HeldRange): boolean =>
     beyond.length === 0 && upTo === (Object.hasOwn(clock, author) ? clock[author] : 0);
   const known = receiver.rows.filter(({ upTo }) => upTo > 0).length;
   const claimed = Object.values(clock).filter((count) => count > 0).length;

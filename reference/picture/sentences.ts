@@ -1,6 +1,6 @@
 /** Moments of a run as sentences. */
 import { holds, type NodeState } from './holding.ts';
-import type { Outcome } from './nodes.ts';
+import type { EventOutcome } from './nodes.ts';
 import type { Counters, StepEvent, Event, Fate, Recording, Said } from './recording.ts';
 
 type Say = Extract<Event, { readonly on: 'say' }>;
@@ -68,7 +68,7 @@ export const arrivalSentence = (
   state: NodeState,
   from: string,
   said: Said,
-  outcome: Outcome,
+  outcome: EventOutcome,
   written: Recording['written'],
 ): string => {
   const node = state.name;
@@ -91,7 +91,7 @@ export const arrivalSentence = (
   return `${node} receives the ${what} from ${from}.`;
 };
 
-export const changeSentence = (node: string, { taken, forgotten }: Outcome): string => {
+export const changeSentence = (node: string, { taken, forgotten }: EventOutcome): string => {
   const parts = [
     ...(taken.length > 0 ? [`takes ${listed(taken)}`] : []),
     ...(forgotten.length > 0 ? [`gives up ${listed(forgotten)}`] : []),

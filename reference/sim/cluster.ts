@@ -14,7 +14,7 @@ import type { Network as Cooperative } from '#contracts/node.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { foundCooperative, type Membership } from './founding.ts';
 import { createMachine, type Machine, type NodePlace, type Programs } from './machine.ts';
-import { createNetwork, type Conditions, type Network } from './network/network.ts';
+import { createNetwork, type Conditions, type SimulatedNetwork } from './network/network.ts';
 import { createRandom, type Random } from './random.ts';
 import { createScheduler, type Scheduler } from './scheduler.ts';
 
@@ -34,7 +34,7 @@ export interface ClusterOptions extends Membership, Programs {
 /** A cooperative in virtual time: nodes, liars, a network and disks, driven from outside. */
 export interface Cluster {
   readonly scheduler: Scheduler;
-  readonly network: Network;
+  readonly network: SimulatedNetwork;
   readonly random: Random;
   /** Nodes first, then liars. */
   readonly places: readonly NodePlace[];

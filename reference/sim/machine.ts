@@ -18,7 +18,7 @@ import { createDisk, type Disk } from './disk.ts';
 import { CURRENCY } from './founding.ts';
 import { createPauser, type Pauser } from './pause.ts';
 import { createSimulatedHost, type LogLine, type SimulatedHost } from './host.ts';
-import type { Network } from './network/network.ts';
+import type { SimulatedNetwork } from './network/network.ts';
 import { createNotes, type SimulatedNotes } from './notes.ts';
 import type { Random } from './random.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -67,7 +67,7 @@ export interface Programs {
 export interface Surroundings {
   readonly scheduler: Scheduler;
   readonly random: Random;
-  readonly network: Network;
+  readonly network: SimulatedNetwork;
   readonly cooperative: Cooperative;
   readonly verify: Records['verify'];
   /** Counts the starts of all machines: each has chance of its own. */

@@ -86,18 +86,18 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
   let port: number;
   let open: Mdns[];
   let sockets: Socket[];
-  let voices: MulticastDNS[];
+  let strangers: MulticastDNS[];
 
   beforeEach(async () => {
     port = await freePort();
     open = [];
     sockets = [];
-    voices = [];
+    strangers = [];
   });
   afterEach(async () => {
     await Promise.all(open.map((mdns) => mdns.close()));
     for (const socket of sockets) socket.close();
-    for (const voice of voices) voice.destroy();
+    for (const sender of strangers) sender.destroy();
   });
 
   const arrive = async (options: Partial<MdnsOptions> = {}) => {
@@ -108,12 +108,12 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
   };
   /** Somebody who speaks DNS and says what it likes. */
   const stranger = (): MulticastDNS => {
-    const voice = multicastDns({ bind: '0.0.0.0', interface: LOOPBACK, port });
-    voices.push(voice);
-    return voice;
+    const sender = multicastDns({ bind: '0.0.0.0', interface: LOOPBACK, port });
+    strangers.push(sender);
+    return sender;
   };
-  const claim = (voice: MulticastDNS, did: Did, host: string, ttl: number): void =>
-    voice.respond(recordsOf({ did, version: '1', host, port: 9 }, ttl));
+  const claim = (sender: MulticastDNS, did: Did, host: string, ttl: number): void =>
+    sender.respond(recordsOf({ did, version: '1', host, port: 9 }, ttl));
   /** Somebody who sends bytes. */
   const vandal = async (): Promise<(bytes: Uint8Array) => Promise<void>> => {
     const socket = createSocket('udp4');
@@ -204,10 +204,10 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     while (searches.at(-1)!.places.length === 0) await pass(1_000);
     systemTells(refuse);
     const did = newDid();
-    const voice = stranger();
+    const sender = stranger();
     // Whether this computer has sent the first one, only the system could tell.
-    claim(voice, newDid(), '127.0.0.9', 60);
-    claim(voice, did, LOOPBACK, 60);
+    claim(sender, newDid(), '127.0.0.9', 60);
+    claim(sender, did, LOOPBACK, 60);
     await until(() => node.events.length > 0, 'the second one');
     await pass(3_000);
     expect(node.events).toEqual([{ event: 'found', did, address: `${LOOPBACK}:9` }]);
@@ -243,10 +243,10 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     await send(Buffer.from('000084000000000100000000c00c', 'hex'));
     await until(() => node.mdns.warningCount > 0, 'a warning');
     const did = newDid();
-    const voice = stranger();
+    const sender = stranger();
     const isFound = (): boolean => {
       // Again and again, since the kernel drops what comes while the garbage fills the socket.
-      claim(voice, did, LOOPBACK, 60);
+      claim(sender, did, LOOPBACK, 60);
       return node.events.length > 0;
     };
     await until(isFound, 'a good announcement after the garbage');
@@ -255,19 +255,19 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
 
   it('an address that its sender does not have is ignored', async () => {
     const node = await arrive();
-    const voice = stranger();
-    claim(voice, newDid(), '10.9.9.9', 60);
+    const sender = stranger();
+    claim(sender, newDid(), '10.9.9.9', 60);
     const did = newDid();
-    claim(voice, did, LOOPBACK, 60);
+    claim(sender, did, LOOPBACK, 60);
     await until(() => node.events.length > 0, 'the honest one');
     expect(node.events).toEqual([{ event: 'found', did, address: `${LOOPBACK}:9` }]);
   });
 
   it('a thousand peers that are not there take 256 places, and an honest one keeps its own', async () => {
     const node = await arrive();
-    const voice = stranger();
+    const sender = stranger();
     const honest = newDid();
-    claim(voice, honest, LOOPBACK, 120);
+    claim(sender, honest, LOOPBACK, 120);
     await until(() => node.events.length === 1, 'the honest one');
     const isFull = (): boolean => node.discovery.candidates().length === CANDIDATES_MAX;
     for (let round = 0; round < 20 || !isFull(); round++) {
@@ -277,7 +277,7 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
       );
       // A datagram holds a few; what the kernel drops is no loss.
       for (let at = 0; at < answers.length; at += 20)
-        await new Promise<void>((sent) => voice.respond(answers.slice(at, at + 20), () => sent()));
+        await new Promise<void>((sent) => sender.respond(answers.slice(at, at + 20), () => sent()));
       await sleep(1);
     }
     expect(node.events.length).toBe(CANDIDATES_MAX);
@@ -287,12 +287,12 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
   it('one name told twice, from two places, is one peer with two addresses', async () => {
     const node = await arrive();
     const did = newDid();
-    const voice = stranger();
+    const sender = stranger();
     const twice = [7_101, 7_102].map((port) =>
       recordsOf({ did, version: '1', host: LOOPBACK, port }, 60),
     );
     for (const [index, answers] of twice.entries()) {
-      voice.respond(answers);
+      sender.respond(answers);
       await until(() => node.events.length === index + 1, `announcement ${index + 1}`);
     }
     expect(node.discovery.candidates()).toEqual(
@@ -302,11 +302,11 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
 
   it('its own announcement, echoed and changed, is nobody', async () => {
     const node = await arrive();
-    const voice = stranger();
-    claim(voice, node.self, LOOPBACK, 60);
-    claim(voice, node.self, LOOPBACK, 0);
+    const sender = stranger();
+    claim(sender, node.self, LOOPBACK, 60);
+    claim(sender, node.self, LOOPBACK, 0);
     const did = newDid();
-    claim(voice, did, LOOPBACK, 60);
+    claim(sender, did, LOOPBACK, 60);
     await until(() => node.events.length > 0, 'somebody else');
     expect(node.events).toEqual([{ event: 'found', did, address: `${LOOPBACK}:9` }]);
   });
@@ -317,9 +317,9 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     const unlike = (did: Did, address: string): void => void met.add(`${did} ${address}`);
     const quic = await arrive({ unlike });
     const web = await arrive({ certificate: () => hash });
-    const voice = stranger();
+    const sender = stranger();
     const tell = (did: Did, certificate?: string): void =>
-      voice.respond(recordsOf({ did, version: '1', host: LOOPBACK, port: 9, certificate }, 60));
+      sender.respond(recordsOf({ did, version: '1', host: LOOPBACK, port: 9, certificate }, 60));
     const [plain, pinned] = [newDid(), newDid()];
     tell(plain);
     tell(pinned, hash);
@@ -339,11 +339,11 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     const node = await arrive(time);
     let questions = 0;
     let answers = 0;
-    const voice = stranger();
-    voice.on('query', () => (questions += 1));
-    voice.on('response', () => (answers += 1));
+    const sender = stranger();
+    sender.on('query', () => (questions += 1));
+    sender.on('response', () => (answers += 1));
     for (let round = 0; round < 500; round++) {
-      await new Promise<void>((sent) => voice.query('_ICN._tcp.local', 'PTR', () => sent()));
+      await new Promise<void>((sent) => sender.query('_ICN._tcp.local', 'PTR', () => sent()));
       await pass(1);
     }
     await pass(2_000);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { createActiveNetworks } from '#reference/host/mdns/active-networks.ts';
-import type { Network } from '#reference/host/mdns/interfaces.ts';
+import type { Subnet } from '#reference/host/mdns/interfaces.ts';
 import { createRecordCache } from '#reference/host/mdns/record-cache.ts';
 import { createSchedule } from '#reference/host/mdns/schedule.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -141,7 +141,7 @@ describe('what a node has heard', () => {
 });
 
 describe('the networks on which a node speaks', () => {
-  const networkAt = (address: string): Network => ({
+  const networkAt = (address: string): Subnet => ({
     id: address,
     name: address,
     address,

@@ -66,7 +66,7 @@ const verifying = (
     council: { accepted: [] },
     history: () => [],
     latestNow: () => 0,
-    openBooks() {
+    createLedgerAndCouncil() {
       const fresh = freshLedger();
       return { ledger: fresh, council: councilOver({ self: ann.did, genesis, ledger: fresh }) };
     },

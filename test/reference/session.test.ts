@@ -34,7 +34,7 @@ import {
   type Session,
 } from '#reference/node/peers/session.ts';
 import { createSimulatedHost } from '#reference/sim/host.ts';
-import { createNetwork, type Network } from '#reference/sim/network/network.ts';
+import { createNetwork, type SimulatedNetwork } from '#reference/sim/network/network.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createScheduler, type Scheduler } from '#reference/sim/scheduler.ts';
 import { createDisk } from '#reference/sim/disk.ts';
@@ -450,7 +450,7 @@ const createSpots = (
 ) => {
   const scheduler: Scheduler = createScheduler(0);
   const random = createRandom(seed);
-  const network: Network = createNetwork({ scheduler, random });
+  const network: SimulatedNetwork = createNetwork({ scheduler, random });
   const spots = names.map((name, index): Spot => {
     const signer = signerOf(name);
     const address = `10.0.0.${index + 1}:7000`;

@@ -3,7 +3,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { DialResult, Link, Transport } from '#contracts/transport.ts';
 import {
   createNetwork,
-  type Network,
+  type SimulatedNetwork,
   type NetworkOptions,
 } from '#reference/sim/network/network.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -14,7 +14,7 @@ const didOf = (name: string): Did => `did:key:${name}` as Did;
 
 interface World {
   readonly scheduler: Scheduler;
-  readonly network: Network;
+  readonly network: SimulatedNetwork;
   start(name: string): Transport;
   /** Links of these two, both ends opened. */
   connect(left: string, right: string): { near: Witness; far: Witness };

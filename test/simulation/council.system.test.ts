@@ -21,7 +21,7 @@ import {
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { verifyCertificates } from '#reference/operations/council/certificate-file.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import type { Answer } from '#reference/operations/method.ts';
+import type { MethodAnswer } from '#reference/operations/method.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { startMixed } from '#test/support/mixed.ts';
@@ -261,7 +261,7 @@ describe('a steward whose home was restored from a backup', () => {
 
 describe('what an operator asks', () => {
   const asked = async (cluster: Cluster, index: number, method: string, params: Json = {}) => {
-    let answer: Answer | undefined;
+    let answer: MethodAnswer | undefined;
     void runMethod(nodeOf(cluster.places[index]), method, params).then((each) => (answer = each));
     await runUntil(cluster, () => answer !== undefined);
     return answer!;

@@ -2,7 +2,7 @@
 import { render } from 'preact';
 import { Live } from '../../../reference/picture/live/live.tsx';
 import type { Act } from '../../../reference/picture/live/scene.ts';
-import type { Source } from '../../../reference/picture/live/source.ts';
+import type { SceneSource } from '../../../reference/picture/live/source.ts';
 import { Nav } from '../nav.tsx';
 
 /** Short, because simulated time passes only between two requests. */
@@ -30,7 +30,7 @@ const ask = <Answer,>(act?: Act): Promise<Answer> =>
     worker.postMessage(act, [port2]);
   });
 
-const source: Source = { scene: () => ask(), act: ask, pauseMs: () => PAUSE_MS };
+const source: SceneSource = { scene: () => ask(), act: ask, pauseMs: () => PAUSE_MS };
 
 const INTRODUCTION =
   'Five neighbours pay each other in hours of work. Each of them runs a node with its own copy of the ledger.';

@@ -2,7 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import { counted, listed } from '../context/layout.ts';
 import { createTally, type Calls } from '../graft/calls.ts';
-import { playNodes, type Ending } from '../graft/graft.ts';
+import { playNodes, type StoryEnding } from '../graft/graft.ts';
 import { tellSwarm } from '../graft/swarm.ts';
 import { survey } from '../graft/survey.ts';
 import { troubleWords, type Grafted, type Trouble } from '../graft/trouble.ts';
@@ -212,7 +212,7 @@ const blamed = (trouble: Trouble, grafts: readonly Grafted[]): Grafted | undefin
   );
 };
 
-const sawIn = (ending: Ending, grafts: readonly Grafted[]): string => {
+const sawIn = (ending: StoryEnding, grafts: readonly Grafted[]): string => {
   if (ending.how === 'trouble') return troubleWords(ending.trouble, grafts);
   if (ending.how === 'failed' && ending.error instanceof Fault) return ending.error.message;
   throw ending.how === 'failed' ? ending.error : new Error(ending.how);

@@ -9,7 +9,7 @@ import { seedFor } from '../context/seed.ts';
 import type { Sandbox } from '../grading/sandbox.ts';
 import { notPassed } from '../grading/check.ts';
 import { grade } from '../grading/grade.ts';
-import type { CheckResult, Result, Verdict } from '../grading/result.ts';
+import type { CheckResult, Result, CheckVerdict } from '../grading/result.ts';
 import { hashOf } from '../grading/subject.ts';
 import { totalsOf, type Grade } from './document.ts';
 import { kitHere } from './kit.ts';
@@ -46,7 +46,7 @@ const isUntouched = (lab: Lab, folder: string): boolean => {
 const withoutRun = async (
   lab: Lab,
   ownSeed: string,
-  verdict: Verdict,
+  verdict: CheckVerdict,
   reason: string,
 ): Promise<Result> => {
   const { checks, notCovered } = await lab.checkpoint();

@@ -7,7 +7,7 @@ import type { CommandContext } from '../context/context.ts';
 import { quoted, shown, subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { classSeed, questionsOf, seedOfStudent } from '../context/questions.ts';
 import { seedFor, seedIn } from '../context/seed.ts';
-import type { Request } from './request.ts';
+import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
 /** The reference is spread over the node: what wants a folder cannot have it. */
@@ -30,7 +30,7 @@ const asStudent = (subject: Subject, student: string, { places }: CommandContext
  * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody
  * else is graded with this learner's, if there is any: nothing is recorded.
  */
-export const gradingOf = (lab: Lab, request: Request, context: CommandContext): Grading => {
+export const gradingOf = (lab: Lab, request: LabRequest, context: CommandContext): Grading => {
   const { as: student, action } = request;
   const found = subjectOf(context.places, lab, request.of);
   const seedOf = ({ name, folder }: Subject): string => {

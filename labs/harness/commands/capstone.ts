@@ -31,14 +31,14 @@ import {
 } from '../context/layout.ts';
 import { subjectOf } from '../context/places.ts';
 import { CAPSTONE, statusOf } from './map.ts';
-import type { Request } from './request.ts';
+import type { LabRequest } from './request.ts';
 
 const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
   listed(labs.map(({ lab }) => lab.layer));
 
 /** The learner's labs that take part: those that were named, or else all that passed when they were last graded. */
 const chosenBy = (
-  { of, only, without }: Request,
+  { of, only, without }: LabRequest,
   { places, state }: CommandContext,
 ): readonly Naming[] => {
   const isReady = (lab: Lab): boolean =>
@@ -53,7 +53,7 @@ const chosenBy = (
 };
 
 /** Labs that were begun and do not take part, because a check failed when they were last graded. */
-const leftOut = ({ of, only, without }: Request, { state }: CommandContext) =>
+const leftOut = ({ of, only, without }: LabRequest, { state }: CommandContext) =>
   of !== undefined || only
     ? []
     : LABS.flatMap((lab) => {
@@ -130,7 +130,7 @@ const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Atte
 };
 
 /** Plays all stages, one after the other; each begins after the one before has passed. Gives the exit code. */
-export const capstone = async (request: Request, context: CommandContext): Promise<number> => {
+export const capstone = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { say, note, paint, state } = context;
   const { json, of } = request;
   const chosen = chosenBy(request, context);

@@ -10,7 +10,7 @@ import type { CommandContext } from '../context/context.ts';
 import { eventLines } from './verdict/feedback.ts';
 import type { Grading } from './verdict/grader.ts';
 import { hanging, nextLine } from '../context/layout.ts';
-import type { Request } from './request.ts';
+import type { LabRequest } from './request.ts';
 
 /** The questions of a check; none for one that looks at code. */
 const questionsOf = (check: Check, grading: Grading): readonly Question[] =>
@@ -52,7 +52,7 @@ const asked = (
 /** Prints what is asked; the exit code. Throws Fault `usage` for a check that asks nothing. */
 export const showCase = async (
   grading: Grading,
-  { check: id, who, form, to }: Request,
+  { check: id, who, form, to }: LabRequest,
   context: CommandContext,
 ): Promise<number> => {
   const { lab, subject } = grading;

@@ -13,14 +13,14 @@ import { LABS } from '#labs/catalog.ts';
 import { shown, type Places } from '../context/places.ts';
 
 /** One thing that was looked for. */
-export interface Finding {
+export interface Probe {
   readonly name: string;
   /** undefined: it is there. Otherwise what is missing, what that means, and the fix. */
   readonly problem?: string;
 }
 
 /** Whether a version of Node, such as `20.20.2`, is new enough. */
-export const nodeFinding = (version: string): Finding => {
+export const nodeFinding = (version: string): Probe => {
   const name = `Node ${version}`;
   return isNewEnough(version)
     ? { name }
@@ -29,7 +29,7 @@ export const nodeFinding = (version: string): Finding => {
 
 const GIT_MS_MAX = 500;
 
-const git = (): Promise<Finding> =>
+const git = (): Promise<Probe> =>
   new Promise((resolve) => {
     execFile('git', ['--version'], { timeout: GIT_MS_MAX }, (error) => {
       const problem = 'only diff needs it: install it from https://git-scm.com';
@@ -39,7 +39,7 @@ const git = (): Promise<Finding> =>
   });
 
 /** Where the kit keeps what it remembers, and where the learner's files are. */
-const folder = ({ state, learners }: Places): Finding => {
+const folder = ({ state, learners }: Places): Probe => {
   const name = 'writable folder';
   try {
     tryWriting(state);
@@ -50,7 +50,7 @@ const folder = ({ state, learners }: Places): Finding => {
   }
 };
 
-const quic = async (): Promise<Finding> => {
+const quic = async (): Promise<Probe> => {
   const name = 'QUIC';
   try {
     const { loadNative } = await import('#reference/host/transport/quic/native.ts');
@@ -67,12 +67,12 @@ const LOOPBACK = '127.0.0.1';
 const MULTICAST_MS_MAX = 150;
 
 /** Sends a datagram to a group on the loopback interface and waits for it to come back. */
-const multicast = (places: Places): Promise<Finding> =>
+const multicast = (places: Places): Promise<Probe> =>
   new Promise((resolve) => {
     const name = 'multicast';
     const page = shown(places, join(places.root, 'modules/manual/running.md'));
     const socket = createSocket({ type: 'udp4', reuseAddr: true });
-    const end = (finding: Finding): void => {
+    const end = (finding: Probe): void => {
       clearTimeout(timer);
       socket.removeAllListeners('message');
       try {
@@ -104,7 +104,7 @@ const multicast = (places: Places): Promise<Finding> =>
   });
 
 /** Looks for everything at once. */
-export const examine = (places: Places): Promise<Finding[]> =>
+export const examine = (places: Places): Promise<Probe[]> =>
   Promise.all([
     Promise.resolve(nodeFinding(process.versions.node)),
     git(),

@@ -15,7 +15,7 @@ import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.t
 import { counted, nextLine } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { SEED_FILE } from '../context/seed.ts';
-import type { Progress } from '../context/state.ts';
+import type { LabProgress } from '../context/state.ts';
 import { SCHEDULES_FILE } from '../gossip-world/own.ts';
 
 /** Files that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
@@ -86,7 +86,7 @@ const swapped = ({
   points = 0,
   passed = false,
   aside = {},
-}: Progress): Progress => ({
+}: LabProgress): LabProgress => ({
   verdicts: {},
   points: 0,
   passed: false,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
-import { exitCodeOf, type Result, type Verdict } from '../grading/result.ts';
+import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
@@ -23,7 +23,7 @@ const isPass = ({ checks, problem }: Result): boolean =>
   !problem && checks.length > 0 && checks.every(({ verdict }) => verdict === 'pass');
 
 /** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
-export const UNTRIED: readonly Verdict[] = ['blocked', 'environment', 'defect'];
+export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defect'];
 
 /** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
 export const remember = (lab: Lab, result: Result, { state }: CommandContext): void => {

@@ -57,7 +57,7 @@ export const optionSpec: OptionSpec = {
 
 /** The forms in which a run can be drawn: a page, lines of text, a Mermaid diagram. */
 export const FORMS = ['html', 'text', 'mermaid'] as const;
-export type Form = (typeof FORMS)[number];
+export type PictureForm = (typeof FORMS)[number];
 
 /** An operand is a typed word that `optionSpec` does not have: `07`, `07.4`, `ann`. A `?` marks it as optional. */
 type Operand = 'lab' | 'lab?' | 'check?' | 'node?';
@@ -95,6 +95,6 @@ const SPECS = {
 } satisfies { readonly [action: string]: ActionSpec };
 
 /** `grade` and `map` are not typed: without another action, the command grades the named lab, or shows the map. */
-export type Action = keyof typeof SPECS;
+export type LabAction = keyof typeof SPECS;
 
-export const ACTIONS: { readonly [Name in Action]: ActionSpec } = SPECS;
+export const ACTIONS: { readonly [Name in LabAction]: ActionSpec } = SPECS;

@@ -9,10 +9,10 @@ import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, hanging, nextLine } from '../context/layout.ts';
 import { firstOpen } from './verdict/feedback.ts';
 import { shown } from '../context/places.ts';
-import type { Progress } from '../context/state.ts';
+import type { LabProgress } from '../context/state.ts';
 
 /** The first check that did not pass in the last grading; without a grading the first of all. */
-const openCheck = ({ checks, own }: Checkpoint, { verdicts }: Progress): Check | undefined => {
+const openCheck = ({ checks, own }: Checkpoint, { verdicts }: LabProgress): Check | undefined => {
   if (verdicts === undefined) return checks[0];
   // The learner's own inputs are tried only where there are any.
   const tried = own && own.check.id in verdicts ? [...checks, own.check] : checks;

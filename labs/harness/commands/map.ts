@@ -7,12 +7,12 @@ import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';
-import type { Progress } from '../context/state.ts';
+import type { LabProgress } from '../context/state.ts';
 
 /** How far a lab is, by its last grading: nothing is graded here. */
 export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
 
-export const statusOf = ({ verdicts, points = 0, gaveUp = false }: Progress): LabStatus => {
+export const statusOf = ({ verdicts, points = 0, gaveUp = false }: LabProgress): LabStatus => {
   const found = Object.values(verdicts ?? {});
   if (found.length > 0 && found.every((verdict) => verdict === 'pass')) return 'yours';
   if (gaveUp) return 'gave up';
@@ -27,7 +27,7 @@ const hoursText = (minutes: number): string => {
   return counted(hours, 'hour');
 };
 
-const describe = (progress: Progress, minutes: number): string => {
+const describe = (progress: LabProgress, minutes: number): string => {
   const status = statusOf(progress);
   const { points = 0, pointsMax = 0 } = progress;
   if (status === 'yours') return `${status}, ${counted(points, 'point')}`;
@@ -44,7 +44,7 @@ export const CAPSTONE = 'capstone';
 /** What is known of the learner. */
 interface Known {
   readonly labs: readonly Lab[];
-  readonly progressOf: (lab: Lab) => Progress;
+  readonly progressOf: (lab: Lab) => LabProgress;
   readonly hasPassed: (phase: Phase) => boolean;
   /** A node with all layers of the learner's has passed. */
   readonly hasCapstone: boolean;
@@ -111,7 +111,7 @@ const doneText = (places: Places): string =>
   `every layer here is yours, and all of them ran in one real node. To go on: the last part of ${shown(places, join(places.root, 'modules/15-capstone.md'))}`;
 
 /** After a pass: the layer in the real node, once; then the map. */
-export const afterPass = (lab: Lab, { grafted = false }: Progress): string =>
+export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
   grafted ? 'npm run lab' : `npm run lab ${lab.number} graft`;
 
 /** What was begun comes first, then the gate of what is done, then the next lab. */
@@ -164,7 +164,7 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   const { examine } = await import('./doctor.ts');
   const findings = await examine(places);
   const { labs: remembered, student } = state.read();
-  const progressOf = (lab: Lab): Progress => remembered[lab.name] ?? {};
+  const progressOf = (lab: Lab): LabProgress => remembered[lab.name] ?? {};
   const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
   const hasCapstone = remembered[CAPSTONE]?.passed === true;
   const known: Known = { labs, progressOf, hasPassed, hasCapstone };

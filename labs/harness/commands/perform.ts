@@ -11,8 +11,8 @@ import type { GradedLab } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
-import { optionSpec, type Action } from './grammar.ts';
-import type { Request } from './request.ts';
+import { optionSpec, type LabAction } from './grammar.ts';
+import type { LabRequest } from './request.ts';
 
 const help = ({ say }: CommandContext): number => {
   const words = describeWords(optionSpec);
@@ -37,7 +37,7 @@ const help = ({ say }: CommandContext): number => {
 /** The learner's other labs, if they were asked for; says whose layers are in place. */
 const othersFor = async (
   lab: Lab,
-  { withMine, action }: Request,
+  { withMine, action }: LabRequest,
   context: CommandContext,
 ): Promise<readonly Naming[]> => {
   if (!withMine) return [];
@@ -49,7 +49,7 @@ const othersFor = async (
   return others;
 };
 
-const grade = async (lab: Lab, request: Request, context: CommandContext): Promise<number> => {
+const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Promise<number> => {
   const { gradeLab } = await import('./grade-lab.ts');
   const { openGrader } = await import('./verdict/open-grader.ts');
   const others = await othersFor(lab, request, context);
@@ -74,7 +74,7 @@ const grade = async (lab: Lab, request: Request, context: CommandContext): Promi
   return watch({ ...grading, subject }, context, openGrader);
 };
 
-const replay = async (request: Request, context: CommandContext): Promise<number> => {
+const replay = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { readToken } = await import('../grading/token.ts');
   const { replay } = await import('../grading/replay.ts');
   const { sourceOf } = await import('./verdict/open-grader.ts');
@@ -135,7 +135,7 @@ const versus = async (
 const graft = async (
   lab: Lab,
   subject: FolderSubject,
-  request: Request,
+  request: LabRequest,
   context: CommandContext,
 ): Promise<number> => {
   const { graft } = await import('../graft/graft.ts');
@@ -146,7 +146,11 @@ const graft = async (
 };
 
 /** The gate of a phase: every lab so far, then all of its layers in one node. */
-const gate = async (phase: Phase, request: Request, context: CommandContext): Promise<number> => {
+const gate = async (
+  phase: Phase,
+  request: LabRequest,
+  context: CommandContext,
+): Promise<number> => {
   const { gate, labsOf, ofWord } = await import('./gate.ts');
   const { gradeOnce } = await import('./grade-lab.ts');
   const { openGrader } = await import('./verdict/open-grader.ts');
@@ -166,7 +170,11 @@ const gate = async (phase: Phase, request: Request, context: CommandContext): Pr
 };
 
 /** Everything that is done to one lab. */
-const performOn = async (lab: Lab, request: Request, context: CommandContext): Promise<number> => {
+const performOn = async (
+  lab: Lab,
+  request: LabRequest,
+  context: CommandContext,
+): Promise<number> => {
   const { action, of, check } = request;
   const subject = (): Subject => subjectOf(context.places, lab, of);
   switch (action) {
@@ -199,10 +207,10 @@ const performOn = async (lab: Lab, request: Request, context: CommandContext): P
 };
 
 /** The commands that ask the learner's questions. */
-const ASKING: readonly Action[] = ['grade', 'watch', 'case', 'gate', 'replay'];
+const ASKING: readonly LabAction[] = ['grade', 'watch', 'case', 'gate', 'replay'];
 
 /** Does it, and gives the exit code. */
-export const perform = async (request: Request, context: CommandContext): Promise<number> => {
+export const perform = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { action, lab, phase, json, of, as } = request;
   if (action === 'help') return help(context);
   if (action === 'name') return (await import('./name.ts')).name(request.name!, context);

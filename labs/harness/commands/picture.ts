@@ -23,11 +23,11 @@ import { whereText } from '../naming.ts';
 import type { Grading } from './verdict/grader.ts';
 import { openGrader, sourceOf } from './verdict/open-grader.ts';
 import { gradeOnce, linesOf } from './grade-lab.ts';
-import type { Form } from './grammar.ts';
+import type { PictureForm } from './grammar.ts';
 
 /** How it is drawn, and where a page is written. */
 interface Wish {
-  readonly form: Form;
+  readonly form: PictureForm;
   readonly to: string | undefined;
 }
 

@@ -8,12 +8,12 @@ import { gradingOf, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
 import { sceneOfToken } from './picture.ts';
-import type { Request } from './request.ts';
+import type { LabRequest } from './request.ts';
 
 /** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */
 export const play = async (
   lab: Lab,
-  request: Request,
+  request: LabRequest,
   context: CommandContext,
 ): Promise<number> => {
   const { own } = await lab.checkpoint();

@@ -3,10 +3,10 @@ import { Fault } from '#contracts/faults.ts';
 import { wantsJson } from '#reference/terminal/envelope.ts';
 import { nearest, readWords, type ParsedArgs } from '#reference/terminal/words.ts';
 import { LABS, PHASES, findLab, type Lab, type Phase } from '#labs/catalog.ts';
-import { ACTIONS, FORMS, optionSpec, type Action, type Form } from './grammar.ts';
+import { ACTIONS, FORMS, optionSpec, type LabAction, type PictureForm } from './grammar.ts';
 
-export interface Request {
-  readonly action: Action;
+export interface LabRequest {
+  readonly action: LabAction;
   readonly lab: Lab | undefined;
   /** The one check that is meant. */
   readonly check: string | undefined;
@@ -20,7 +20,7 @@ export interface Request {
   readonly seed: string | undefined;
   readonly token: string | undefined;
   /** How a run is drawn, if that is wanted. */
-  readonly form: Form | undefined;
+  readonly form: PictureForm | undefined;
   /** Where the page is written. */
   readonly to: string | undefined;
   /** The run of a token is played on. */
@@ -40,7 +40,7 @@ export interface Request {
 type Values = ParsedArgs['values'];
 
 /** The actions that are words of the command, in the order of the help. */
-const TYPED_ACTIONS = Object.keys(optionSpec).filter((word): word is Action =>
+const TYPED_ACTIONS = Object.keys(optionSpec).filter((word): word is LabAction =>
   Object.hasOwn(ACTIONS, word),
 );
 
@@ -113,7 +113,7 @@ const operandsMaxOf = (typed: readonly string[]): number => {
   return Math.max(typed.some(isCheck) ? 2 : 1, ...allowed);
 };
 
-const actionOf = ({ values, rest }: ParsedArgs): Action => {
+const actionOf = ({ values, rest }: ParsedArgs): LabAction => {
   const typed = TYPED_ACTIONS.filter((word) => values.has(word));
   if (typed.includes('help')) return 'help';
   if (typed.join() === 'replay,play') return 'replay';
@@ -134,7 +134,7 @@ const capstoneHelp = (word: string, values: Values): string => {
 
 /** The lab that the operands name, or else the lab of the check. */
 const labIn = (
-  action: Action,
+  action: LabAction,
   [name, extra]: readonly string[],
   check: string | undefined,
 ): Lab | undefined => {
@@ -153,9 +153,9 @@ const labIn = (
 
 /** The check may stand anywhere among the operands. Of the others, the first is the lab and the second the node. */
 const readOperands = (
-  action: Action,
+  action: LabAction,
   { values, rest }: ParsedArgs,
-): Pick<Request, 'lab' | 'check' | 'who'> => {
+): Pick<LabRequest, 'lab' | 'check' | 'who'> => {
   if (action === 'capstone' && rest.length > 0) throw usage(capstoneHelp(rest[0]!, values));
   const { takes } = ACTIONS[action];
   const typedCheck = takes.includes('check?') ? rest.find(isCheck) : undefined;
@@ -172,7 +172,7 @@ const needsLab = (word: string): Fault =>
   usage(`"${word}" needs a lab: type ${LABS[0]!.number} ${word}`);
 
 /** Refuses what the action does not take, and the lack of a lab that it needs. */
-const refuseUnfit = (action: Action, lab: Lab | undefined, values: Values): void => {
+const refuseUnfit = (action: LabAction, lab: Lab | undefined, values: Values): void => {
   const { takes, words, whyNoLab } = ACTIONS[action];
   for (const word of values.keys()) {
     if (word === action || words.includes(word === 'envelope' ? 'json' : word)) continue;
@@ -183,7 +183,7 @@ const refuseUnfit = (action: Action, lab: Lab | undefined, values: Values): void
 };
 
 /** Refuses two kinds of output at once, and a file for any output but a page. */
-const readForm = (values: Values): Form | undefined => {
+const readForm = (values: Values): PictureForm | undefined => {
   const outputs = [...FORMS, values.has('json') ? 'json' : 'envelope', 'play'];
   const [output, other] = outputs.filter((word) => values.has(word));
   if (other !== undefined) throw usage(`use "${output}" or "${other}", not both`);
@@ -194,7 +194,7 @@ const readForm = (values: Values): Form | undefined => {
 };
 
 /** The list of layers after `with`, which only the capstone takes. `with mine` is no list. */
-const layersAfterWith = (action: Action, values: Values): string | undefined => {
+const layersAfterWith = (action: LabAction, values: Values): string | undefined => {
   const value = values.get('with');
   if (value === undefined) return undefined;
   if (value !== 'mine' && action !== 'capstone') throw usage(`with: expected mine, got ${value}`);
@@ -203,7 +203,7 @@ const layersAfterWith = (action: Action, values: Values): string | undefined => 
 };
 
 /** Reads what was typed after `npm run lab`. Throws Fault `usage`. */
-export const readRequest = (typed: readonly string[]): Request => {
+export const readRequest = (typed: readonly string[]): LabRequest => {
   const [beforeGraft, words] = splitGraft(typed);
   const own = joinNames(beforeGraft);
   const args = readWords(own, optionSpec, operandsMaxOf(own));

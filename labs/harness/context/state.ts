@@ -9,12 +9,12 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { PROJECT } from '#start/typed-in-clone.mjs';
-import type { Verdict } from './verdict.ts';
+import type { CheckVerdict } from './verdict.ts';
 
 /** Of one lab. */
-export interface Progress {
+export interface LabProgress {
   /** Of the last grading. */
-  readonly verdicts?: { readonly [check: string]: Verdict };
+  readonly verdicts?: { readonly [check: string]: CheckVerdict };
   readonly points?: number;
   readonly pointsMax?: number;
   /** Hash of the code that was graded. */
@@ -29,25 +29,25 @@ export interface Progress {
   /** Number of the copy that `undo` brings back. */
   readonly attic?: number;
   /** What was known of the files in it. */
-  readonly aside?: Pick<Progress, 'verdicts' | 'points' | 'passed'>;
+  readonly aside?: Pick<LabProgress, 'verdicts' | 'points' | 'passed'>;
 }
 
-export interface State {
+export interface LearnerState {
   /** Drawn once: the chance of this learner. */
   readonly ownSeed?: string;
   /** The learner's name in a class, as it was typed. */
   readonly student?: string;
   /** By the lab's name. */
-  readonly labs: { readonly [lab: string]: Progress };
+  readonly labs: { readonly [lab: string]: LabProgress };
 }
 
 export interface StateFile {
-  read(): State;
-  progress(lab: string): Progress;
+  read(): LearnerState;
+  progress(lab: string): LabProgress;
   /** The learner's own seed; drawn and remembered if there is none yet. */
   ownSeed(): string;
   /** Remembers, or says in one line that it cannot. */
-  update(lab: string, change: Progress): void;
+  update(lab: string, change: LabProgress): void;
   /** Remembers the learner's name in a class; false: it cannot, which is said in one line. */
   name(student: string): boolean;
 }
@@ -59,7 +59,9 @@ const ABSENT = ['ENOENT', 'ENOTDIR'];
 const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const TYPES: { readonly [Name in keyof Progress]-?: 'number' | 'string' | 'boolean' | 'object' } = {
+const TYPES: {
+  readonly [Name in keyof LabProgress]-?: 'number' | 'string' | 'boolean' | 'object';
+} = {
   verdicts: 'object',
   points: 'number',
   pointsMax: 'number',
@@ -72,7 +74,7 @@ const TYPES: { readonly [Name in keyof Progress]-?: 'number' | 'string' | 'boole
   aside: 'object',
 };
 
-const isProgress = (value: unknown): value is Progress =>
+const isProgress = (value: unknown): value is LabProgress =>
   isRecord(value) &&
   Object.entries(TYPES).every(([name, type]) => {
     const found = value[name];
@@ -80,7 +82,7 @@ const isProgress = (value: unknown): value is Progress =>
     return type === 'object' ? isRecord(found) : typeof found === type;
   });
 
-const isState = (value: unknown): value is State =>
+const isState = (value: unknown): value is LearnerState =>
   isRecord(value) &&
   ['ownSeed', 'student'].every((name) => ['undefined', 'string'].includes(typeof value[name])) &&
   isRecord(value['labs']) &&
@@ -124,7 +126,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
     }
   };
 
-  const read = (): State => {
+  const read = (): LearnerState => {
     let text: string;
     try {
       text = readFileSync(path, 'utf8');
@@ -142,7 +144,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
     return { labs: {} };
   };
 
-  const write = (state: State): boolean => {
+  const write = (state: LearnerState): boolean => {
     const draft = `${path}.${process.pid}.tmp`;
     try {
       makeStateFolder(directory);
@@ -158,7 +160,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
     }
   };
 
-  const seedOf = (state: State): string => state.ownSeed ?? randomBytes(6).toString('hex');
+  const seedOf = (state: LearnerState): string => state.ownSeed ?? randomBytes(6).toString('hex');
 
   return {
     read,

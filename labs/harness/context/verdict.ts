@@ -8,4 +8,4 @@
  *   environment  this machine cannot run it
  *   defect       the kit is at fault
  */
-export type Verdict = 'pass' | 'fail' | 'unfinished' | 'blocked' | 'environment' | 'defect';
+export type CheckVerdict = 'pass' | 'fail' | 'unfinished' | 'blocked' | 'environment' | 'defect';

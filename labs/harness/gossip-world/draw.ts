@@ -15,13 +15,14 @@ export const wholePlay = (schedule: Schedule): Play => ({
 });
 
 /** Steps that may be drawn: each kind as often as it is listed. */
-export type Kind = 'write' | 'cut' | 'mend' | 'part' | 'meet' | 'lose' | 'twice' | 'late' | 'wait';
+export type StepKind =
+  'write' | 'cut' | 'mend' | 'part' | 'meet' | 'lose' | 'twice' | 'late' | 'wait';
 
 /** So many steps among these nodes. */
 export const drawSteps = (
   random: Random,
   names: readonly Name[],
-  kinds: readonly Kind[],
+  kinds: readonly StepKind[],
   count: number,
 ): Step[] =>
   Array.from({ length: count }, (): Step => {

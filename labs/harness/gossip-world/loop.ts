@@ -3,7 +3,7 @@
  * goes on to what is due next: a message that comes late, or a timer.
  */
 import type { Member } from './member.ts';
-import type { InFlightMessage, Network } from './network.ts';
+import type { InFlightMessage, WorldNetwork } from './network.ts';
 import type { Timeline } from './timeline.ts';
 
 /** With more messages and timers than this within ten seconds, the members never stop sending. */
@@ -21,7 +21,7 @@ export interface Loop {
 
 export interface LoopOptions {
   readonly timeline: Timeline;
-  readonly network: Pick<Network, 'next' | 'nextLate' | 'takeLate'>;
+  readonly network: Pick<WorldNetwork, 'next' | 'nextLate' | 'takeLate'>;
   /** Members that run: the timers of a stopped one do not. */
   readonly running: () => readonly Member[];
   readonly deliver: (inFlight: InFlightMessage) => void;

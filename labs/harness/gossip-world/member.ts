@@ -17,9 +17,9 @@ import { createRandom } from '#reference/sim/random.ts';
 import { createBooks } from './books.ts';
 import { watchCalls } from './calls.ts';
 import { TOPIC, content, nameOf, records, signerOf } from './entries.ts';
-import type { Network } from './network.ts';
+import type { WorldNetwork } from './network.ts';
 import type { Registry } from './registry.ts';
-import type { Play, State } from './run.ts';
+import type { Play, NodeState } from './run.ts';
 import { countersOf } from './describe-message.ts';
 import type { Name } from './step.ts';
 import type { Timeline } from './timeline.ts';
@@ -76,7 +76,7 @@ export interface Member {
   /** This timer runs out. */
   elapse(timer: string): void;
   /** What the member answers when it is asked. */
-  state(): State;
+  state(): NodeState;
   /** Notes the state, if it changed since it was last noted. */
   noteState(): void;
 }
@@ -88,7 +88,7 @@ export interface MemberOptions {
   readonly play: Omit<Play, 'steps'>;
   readonly timeline: Timeline;
   readonly registry: Registry;
-  readonly network: Pick<Network, 'send'>;
+  readonly network: Pick<WorldNetwork, 'send'>;
   /** Called whenever the core has returned effects: the state may have changed. */
   readonly acted: (member: Member) => void;
 }

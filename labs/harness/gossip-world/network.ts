@@ -31,7 +31,7 @@ export interface LateMessage extends InFlightMessage {
   readonly atMs: number;
 }
 
-export interface Network {
+export interface WorldNetwork {
   link(left: string, right: string): void;
   /** The link ends; messages that wait on it are lost. */
   unlink(left: string, right: string): void;
@@ -66,7 +66,7 @@ export const createNetwork = (
   timeline: Timeline,
   entryOf: Registry['entryOf'],
   pieceMax: number,
-): Network => {
+): WorldNetwork => {
   const linked = new Set<string>();
   const cuts = new Set<string>();
   /** By direction, `ann ben`: about the next messages. Nothing is decided where a place is empty. */

@@ -1,6 +1,6 @@
 /** Who runs in a world, and who is linked with whom: nodes meet and part, their processes stop and start. */
 import type { Member } from './member.ts';
-import type { Network } from './network.ts';
+import type { WorldNetwork } from './network.ts';
 
 export interface Presence {
   /** A member that runs; undefined for a stopped one, and for somebody from outside. */
@@ -16,7 +16,7 @@ export interface Presence {
 
 export const createPresence = (
   members: ReadonlyMap<string, Member>,
-  network: Pick<Network, 'link' | 'unlink' | 'isLinked'>,
+  network: Pick<WorldNetwork, 'link' | 'unlink' | 'isLinked'>,
 ): Presence => {
   /** Stopped members, each with those whom it meets again. */
   const stopped = new Map<string, Set<string>>();

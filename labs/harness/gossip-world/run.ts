@@ -8,15 +8,15 @@ import type { Name, Step } from './step.ts';
 export type { Counters, Entry, Fate, Said } from '#reference/picture/recording.ts';
 
 /** What can happen in a world. */
-export type Happening =
+export type WorldHappening =
   | Exclude<Recorded, { readonly on: 'state' }>
-  | { readonly on: 'state'; readonly node: string; readonly state: State };
+  | { readonly on: 'state'; readonly node: string; readonly state: NodeState };
 
 /** Something that happened, with its time since the beginning of the run. */
-export type Event = { readonly atMs: number } & Happening;
+export type Event = { readonly atMs: number } & WorldHappening;
 
 /** What a node answers when it is asked. */
-export interface State extends Claimed {
+export interface NodeState extends Claimed {
   readonly held: readonly Entry[];
 }
 
@@ -39,7 +39,7 @@ export interface WorldRun {
   readonly endless: boolean;
   /** What is wrong with it comes of a variable that the nodes share. */
   readonly shares?: boolean;
-  readonly end: { readonly [node: string]: State };
+  readonly end: { readonly [node: string]: NodeState };
 }
 
 /** A schedule, and the world it is played in. */

@@ -3,9 +3,9 @@
  * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
  */
 import type { Finding, TraceLine, Verb } from '#checkpoint';
-import type { Verdict } from '../context/verdict.ts';
+import type { CheckVerdict } from '../context/verdict.ts';
 
-export type { Verdict };
+export type { CheckVerdict };
 
 /** A line of the learner's own. */
 export interface Where {
@@ -20,7 +20,7 @@ export interface CheckResult {
   readonly id: string;
   readonly verb: Verb;
   readonly law: string;
-  readonly verdict: Verdict;
+  readonly verdict: CheckVerdict;
   readonly points: number;
   readonly pointsMax: number;
   /** Inputs tried. */
@@ -81,7 +81,7 @@ export interface Result {
 export interface Replay {
   readonly check: string;
   readonly law: string;
-  readonly verdict: Verdict;
+  readonly verdict: CheckVerdict;
   /** The code is the one that failed; otherwise the same input met other code. */
   readonly sameCode: boolean;
   /** The answer is the one that failed, from the token, whatever the code answers now. */
@@ -99,7 +99,7 @@ export interface Replay {
 }
 
 /** Exit codes by verdict, first the one that decides where several hold. */
-const EXITS: readonly (readonly [Verdict, number])[] = [
+const EXITS: readonly (readonly [CheckVerdict, number])[] = [
   ['defect', 5],
   ['environment', 4],
   ['fail', 1],
@@ -110,7 +110,7 @@ const EXITS: readonly (readonly [Verdict, number])[] = [
 /** What the exit code depends on. */
 interface Graded {
   readonly problem?: LoadProblem;
-  readonly checks: readonly { readonly verdict: Verdict }[];
+  readonly checks: readonly { readonly verdict: CheckVerdict }[];
 }
 
 /** The exit code of a result, as every command of the kit counts. */

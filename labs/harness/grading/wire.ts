@@ -67,7 +67,7 @@ export interface Question {
 }
 
 /** What came of one input, or of loading. */
-export type Outcome =
+export type ChildOutcome =
   | { readonly kind: 'observed'; readonly observation: unknown }
   | { readonly kind: 'unfinished'; readonly task: string; readonly stack: string }
   | {
@@ -108,8 +108,8 @@ export type Line =
       readonly batch: number;
       /** Processor time that the code took for it. Other work on the computer does not change it. */
       readonly spentMs: number;
-    } & Outcome &
+    } & ChildOutcome &
       Printed);
 
 /** What the grading process learns about one input. */
-export type Reply = (Outcome | Died) & Printed;
+export type Reply = (ChildOutcome | Died) & Printed;

@@ -37,13 +37,13 @@ export const createCounter = () => {
 };
 
 /** Adds up what processes report. */
-export interface Tally {
+export interface CallCounts {
   /** Takes a line of a log; false if it is about something else. */
   read(line: string): boolean;
   sum(): Calls;
 }
 
-export const createTally = (): Tally => {
+export const createTally = (): CallCounts => {
   const byProcess = new Map<number, Calls>();
   return {
     read(line) {

@@ -32,7 +32,7 @@ import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
 import { bundleOf, isBundled } from '../grading/others.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
-import type { Tally } from './calls.ts';
+import type { CallCounts } from './calls.ts';
 import type { Graft } from './guarding.ts';
 import { NODE } from './limits.ts';
 import { story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
@@ -167,14 +167,14 @@ const createNews = <Value>() => {
 };
 
 /** How a story ended. */
-export type Ending =
+export type StoryEnding =
   | { readonly how: 'told' | 'interrupted' }
   | { readonly how: 'trouble'; readonly trouble: Trouble }
   | { readonly how: 'failed'; readonly error: unknown };
 
 /** What is said of the end, and the exit code. */
 const conclude = async (
-  ending: Ending,
+  ending: StoryEnding,
   cast: Cast,
   naming: Naming,
   grafts: readonly Grafted[],
@@ -221,7 +221,7 @@ export interface Play {
   readonly grafts: readonly Grafted[];
   readonly say: Cast['say'];
   /** Told what the layers of yours did. */
-  readonly tally?: Tally;
+  readonly tally?: CallCounts;
 }
 
 /**
@@ -230,10 +230,10 @@ export interface Play {
  */
 export const playNodes = async <Value>(
   { story, grafts, say: teller, tally }: Play,
-  conclude: (ending: Ending, cast: Cast) => Promise<Value>,
+  conclude: (ending: StoryEnding, cast: Cast) => Promise<Value>,
 ): Promise<Value> => {
-  const interruption = createNews<Ending>();
-  const misfortune = createNews<Ending>();
+  const interruption = createNews<StoryEnding>();
+  const misfortune = createNews<StoryEnding>();
   const onSignal = (): void => interruption.tell({ how: 'interrupted' });
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, onSignal);
@@ -262,8 +262,8 @@ export const playNodes = async <Value>(
     cast = await rehearse(story, grafts, directory, say, logged, tally !== undefined);
     const { grafted } = cast;
     const told = story.tell(cast).then(
-      (): Ending => ({ how: 'told' }),
-      (error: unknown): Ending => ({ how: 'failed', error }),
+      (): StoryEnding => ({ how: 'told' }),
+      (error: unknown): StoryEnding => ({ how: 'failed', error }),
     );
     let ending = await Promise.race([told, interruption.told, misfortune.told]);
     if (ending.how === 'failed') {

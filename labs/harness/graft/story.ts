@@ -13,10 +13,10 @@ import {
   introduce,
   pad,
   pay,
-  type Stage,
+  type LocalCluster,
 } from '#reference/commands/local-cluster.ts';
 
-export interface Cast extends Stage {
+export interface Cast extends LocalCluster {
   readonly yours: Actor;
   readonly ann: Actor;
   readonly ben: Actor;
@@ -133,7 +133,7 @@ const waitingOn = async (actor: Actor): Promise<number> => {
 };
 
 /** What each node has of all that anybody has: a line a node, or one if they all have the same. */
-export const whoLacksWhat = async ({ actors: all }: Stage): Promise<string[]> => {
+export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<string[]> => {
   // A story can end before it has started every node.
   const actors = all.filter(({ pid }) => pid !== undefined);
   if (actors.length === 0) return ['no node has started'];

@@ -21,7 +21,14 @@ import {
 } from '#reference/terminal/words.ts';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
 import { counted } from '../context/layout.ts';
-import { isClean, isWellPlaced, runMatrix, type Kind, type Matrix, type Row } from './matrix.ts';
+import {
+  isClean,
+  isWellPlaced,
+  runMatrix,
+  type SubjectKind,
+  type Matrix,
+  type MatrixRow,
+} from './matrix.ts';
 import { playPairs, type Pair } from './pairs.ts';
 import { stop } from '../grading/grade.ts';
 
@@ -67,13 +74,13 @@ const readRequest = async (args: ParsedArgs): Promise<Request> => {
 
 const say = (...lines: readonly string[]): void => console.log(lines.join('\n'));
 
-const verdictOf = ({ kind, problems }: Row): string => {
+const verdictOf = ({ kind, problems }: MatrixRow): string => {
   if (problems.length > 0) return 'WRONG';
   if (kind === 'stub') return 'unfinished';
   return kind === 'mutant' ? 'killed' : 'pass';
 };
 
-const sayRow = (row: Row): void => {
+const sayRow = (row: MatrixRow): void => {
   const { lab, kind, name, seeds, claimedBy, problems } = row;
   const by = claimedBy === undefined ? '' : `by ${claimedBy}`;
   const verdict = `${verdictOf(row).padEnd(11)}${by.padEnd(9)}`;
@@ -87,7 +94,7 @@ const sayPair = ({ name, problem }: Pair): void =>
   say(`pair  ${name}  ${problem === undefined ? 'held' : `WRONG  ${problem}`}`);
 
 /** `wheats 4/4 x 100 seeds`. */
-const totalOf = ({ rows }: Matrix, kind: Kind, words: (seeds: number) => string): string => {
+const totalOf = ({ rows }: Matrix, kind: SubjectKind, words: (seeds: number) => string): string => {
   const graded = rows.filter((row) => row.kind === kind);
   const clean = graded.filter(({ problems }) => problems.length === 0);
   const plural = kind === 'stub' ? 'stubs' : `${kind}s`;

@@ -15,12 +15,12 @@ import type { Mutant } from './mutant.ts';
 import type { CheckResult } from '../grading/result.ts';
 import type { Target } from '../grading/target.ts';
 
-export type Kind = 'stub' | 'solution' | 'reference' | 'wheat' | 'mutant';
+export type SubjectKind = 'stub' | 'solution' | 'reference' | 'wheat' | 'mutant';
 
 /** One subject, and what is not as it should be. */
-export interface Row {
+export interface MatrixRow {
   readonly lab: string;
-  readonly kind: Kind;
+  readonly kind: SubjectKind;
   readonly name: string;
   readonly seeds: number;
   /** Of a mutant: the check that claims it. */
@@ -42,15 +42,15 @@ export interface MatrixTerms {
   /** Checks that are left out: the red control. */
   readonly without?: readonly string[];
   /** Whom to grade; everybody, if not said. */
-  readonly only?: (row: Pick<Row, 'lab' | 'kind' | 'name' | 'claimedBy'>) => boolean;
+  readonly only?: (row: Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'claimedBy'>) => boolean;
   /** Subjects that are graded at the same time. */
   readonly atOnce: number;
   /** Called as soon as a subject has been graded. */
-  readonly onRow?: (row: Row) => void;
+  readonly onRow?: (row: MatrixRow) => void;
 }
 
 export interface Matrix {
-  readonly rows: readonly Row[];
+  readonly rows: readonly MatrixRow[];
   /** Checks that caught nothing that they claim. */
   readonly idle: readonly string[];
 }
@@ -80,7 +80,7 @@ const mutantProblems =
   };
 
 /** One subject before it is graded. */
-interface Job extends Pick<Row, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
+interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
   readonly checks: readonly Check[];
   readonly untilFirst: boolean;
   problemsOf(result: SeedResult): readonly string[];
@@ -97,7 +97,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
   // It loads a compiler, which nobody waits for who mistyped a word.
   const { editedBy } = await import('./edited.ts');
 
-  const job = (kind: Kind, name: string, target: Target, more: Partial<Job> = {}): Job => ({
+  const job = (kind: SubjectKind, name: string, target: Target, more: Partial<Job> = {}): Job => ({
     lab: lab.number,
     kind,
     name,
@@ -169,7 +169,7 @@ const gather = (problems: ReadonlyMap<string, readonly string[]>): string[] =>
     return `${seeds.length === 1 ? 'seed' : `${seeds.length} seeds:`} ${few}${seeds.length > 5 ? ' ...' : ''}: ${words}`;
   });
 
-const gradeJob = async (job: Job, child: SharedChild): Promise<Row> => {
+const gradeJob = async (job: Job, child: SharedChild): Promise<MatrixRow> => {
   const { lab, kind, name, seeds, claimedBy, edited, checks, untilFirst } = job;
   const claims = claimedBy !== undefined && { claimedBy };
   const row = { lab, kind, name, seeds, ...claims, ...(edited && { edited }) };
@@ -199,7 +199,7 @@ export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
   const { labs, only = () => true, without = [], atOnce, onRow } = terms;
   const all = await Promise.all(labs.map((lab) => jobsOf(lab, terms)));
   const jobs = all.flat().filter(only);
-  const rows: Row[] = [];
+  const rows: MatrixRow[] = [];
   const open = [...jobs.entries()];
   const work = async (): Promise<void> => {
     const child = createSharedChild();
@@ -220,7 +220,7 @@ export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
 };
 
 /** Whether a learner who wrote this mutant is shown a function that it changes. */
-export const isWellPlaced = ({ first, edited = [] }: Row): boolean => {
+export const isWellPlaced = ({ first, edited = [] }: MatrixRow): boolean => {
   const where = first?.checks.at(-1)?.where;
   return edited.some(({ file, symbol }) => file === where?.file && symbol === where.symbol);
 };

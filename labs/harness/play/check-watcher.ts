@@ -7,7 +7,7 @@ import { seedFor, seedIn } from '../context/seed.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { whereText } from '../naming.ts';
 import { grade } from '../grading/grade.ts';
-import type { Verdict } from '../grading/result.ts';
+import type { CheckVerdict } from '../grading/result.ts';
 import type { OpenCheck, OpenChecks } from './world.ts';
 
 export interface CheckWatcher {
@@ -34,7 +34,7 @@ export const createCheckWatcher = (lab: Lab, subject: FolderSubject): CheckWatch
     const result = await grade({ lab, subject: name, folder, ...terms });
     // Code that cannot be loaded cannot be played either: that is said already.
     if (result.problem) return {};
-    const first = (verdict: Verdict): OpenCheck | undefined => {
+    const first = (verdict: CheckVerdict): OpenCheck | undefined => {
       const found = result.checks.find((check) => check.verdict === verdict);
       if (!found) return undefined;
       const { id, task = id, finding, reason, law, where } = found;

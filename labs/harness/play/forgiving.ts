@@ -5,9 +5,9 @@
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import { describeThrown } from '../grading/child/thrown.ts';
-import type { Outcome } from '../grading/wire.ts';
+import type { ChildOutcome } from '../grading/wire.ts';
 
-export type Thrown = Extract<Outcome, { readonly kind: 'threw' | 'unfinished' }>;
+export type Thrown = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
 
 export interface Forgiving {
   readonly create: CreateGossip;

@@ -34,9 +34,9 @@ import { lastingCheck, playCheck, type Seen } from './checkpoint.ts';
 import { createPlayer, perform, smallest } from './player.ts';
 import { withDecisions } from './decisions.ts';
 import { createCheckWatcher } from './check-watcher.ts';
-import type { Played, Problem, Whose, World } from './world.ts';
+import type { PlayedSchedule, Problem, Whose, PlayWorld } from './world.ts';
 
-export interface WorldOptions {
+export interface PlayWorldOptions {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly names?: readonly Name[];
@@ -61,7 +61,7 @@ const addLine = async (path: string, line: string): Promise<void> => {
   await writeFile(path, `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`);
 };
 
-export const openWorld = (options: WorldOptions): World => {
+export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   const { lab, subject, names = THREE_NODES, note = () => {} } = options;
   const title = `Lab ${lab.number}, a schedule of your own`;
   const players = {
@@ -134,7 +134,7 @@ export const openWorld = (options: WorldOptions): World => {
     loaded: Loaded,
     steps: readonly Step[],
     whose: Whose,
-  ): Promise<Partial<Played>> => {
+  ): Promise<Partial<PlayedSchedule>> => {
     let problem: Problem | undefined;
     for (const ending of ENDINGS) {
       const schedule = ending({ names, steps });

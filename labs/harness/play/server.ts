@@ -17,7 +17,7 @@ import { readBody, reply, type Route, startGuarded } from '#reference/operations
 import { servedPage } from '#reference/operations/serving/page/page.ts';
 import type { PageBundle } from '#reference/picture/document.ts';
 import { createLatest, REPLACED } from './latest.ts';
-import type { Beginning, World } from './world.ts';
+import type { Beginning, PlayWorld } from './world.ts';
 
 /** A schedule of the longest kind has some kilobytes. */
 export const BODY_BYTES_MAX = 65_536;
@@ -34,7 +34,7 @@ export interface PlayServer {
 }
 
 export interface PlayServerOptions {
-  readonly world: World;
+  readonly world: PlayWorld;
   readonly page: PageBundle;
   readonly beginning: Beginning;
   readonly died?: (reason: Error) => void;

@@ -4,12 +4,12 @@
  */
 import type { Take } from '#reference/picture/recording.ts';
 import { act, begin, branch, choose, leaveOut, turnOf, type Turn, type Turns } from './turns.ts';
-import type { Played, OpenChecks, Whose, World } from './world.ts';
+import type { PlayedSchedule, OpenChecks, Whose, PlayWorld } from './world.ts';
 
 /** The server as the page has it. */
-export interface Server extends Pick<World, 'keep' | 'standing'> {
+export interface Server extends Pick<PlayWorld, 'keep' | 'standing'> {
   /** undefined: a newer request took its place. @throws Ended */
-  play(steps: Turn, whose: Whose): Promise<Played | undefined>;
+  play(steps: Turn, whose: Whose): Promise<PlayedSchedule | undefined>;
 }
 
 /** Why the server answers nothing more: the command is over, or the page has no token. */
@@ -33,7 +33,7 @@ export interface RunOutcome {
   readonly text: string;
 }
 
-const outcomeOf = ({ recording, outlook, problem }: Played): RunOutcome => {
+const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome => {
   const found = recording.finding ?? outlook;
   // An error stands in the way of everything else; a task that is not written does not.
   if (problem && problem.task === undefined) return { tone: 'bad', text: problem.reason };
@@ -53,7 +53,7 @@ export interface View {
   readonly turns: Turns;
   readonly whose: Whose;
   /** Missing until the first answer. */
-  readonly played?: Played;
+  readonly played?: PlayedSchedule;
   /** What was seen before, if this is to be compared with it. */
   readonly beside?: Take & { readonly turn: Turn };
   /** What a saved file has changed, or what went wrong. */
@@ -137,7 +137,10 @@ export const createSession = (
   type Next = Pick<View, 'turns'> & Partial<Pick<View, 'whose' | 'beside' | 'isUndone'>>;
 
   /** Plays, and shows all of it at once when the answer is there. */
-  const play = (next: Next, noticeOf?: (played: Played) => RunOutcome | undefined): Promise<void> =>
+  const play = (
+    next: Next,
+    noticeOf?: (played: PlayedSchedule) => RunOutcome | undefined,
+  ): Promise<void> =>
     asking(async () => {
       const { whose } = view;
       const played = await server.play(turnOf(next.turns), next.whose ?? whose);

@@ -11,7 +11,7 @@ export interface Problem {
 }
 
 /** What a session plays, whoever's code it is. */
-export interface Played {
+export interface PlayedSchedule {
   /** With a finding, if a law is broken already. */
   readonly recording: Recording;
   /** The code could not be run, or ended in the middle, or a task of it is not written. */
@@ -46,9 +46,9 @@ export interface OpenChecks {
 
 export type Whose = 'mine' | 'reference';
 
-export interface World {
+export interface PlayWorld {
   /** @throws Fault `usage` for what is no step. */
-  play(steps: readonly string[], whose: Whose): Promise<Played>;
+  play(steps: readonly string[], whose: Whose): Promise<PlayedSchedule>;
   /**
    * Writes the shortest schedule with the same finding into the learner's schedules; the line as it stands there.
    *

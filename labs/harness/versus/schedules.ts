@@ -6,17 +6,17 @@
  *   storm   everything goes wrong; in the end all links are healed, and much time passes
  */
 import type { Random } from '#reference/sim/random.ts';
-import { drawSteps, healed, pairsOf, type Kind, type Schedule } from '../gossip-world/draw.ts';
+import { drawSteps, healed, pairsOf, type StepKind, type Schedule } from '../gossip-world/draw.ts';
 import type { Name, Step } from '../gossip-world/step.ts';
 
-export interface Trial extends Schedule {
+export interface ScheduleTrial extends Schedule {
   readonly kind: 'calm' | 'hole' | 'storm';
 }
 
 const TWO: readonly Name[] = ['ann', 'ben'];
 const THREE: readonly Name[] = ['ann', 'ben', 'cleo'];
-const CALM: readonly Kind[] = ['write', 'write', 'write', 'part', 'meet', 'meet', 'wait'];
-const STORM: readonly Kind[] = [
+const CALM: readonly StepKind[] = ['write', 'write', 'write', 'part', 'meet', 'meet', 'wait'];
+const STORM: readonly StepKind[] = [
   ...(['write', 'write', 'write', 'write', 'write', 'write'] as const),
   ...(['lose', 'lose', 'lose', 'twice', 'late', 'late'] as const),
   ...(['cut', 'mend', 'part', 'meet', 'wait', 'wait'] as const),
@@ -25,7 +25,7 @@ const STORM: readonly Kind[] = [
 /** Small enough that an answer to a late joiner takes several messages. */
 const SHORT_ANSWERS = { pullBytesMax: 1_500 };
 
-const drawCalm = (random: Random): Trial => {
+const drawCalm = (random: Random): ScheduleTrial => {
   const names = random.pick([TWO, THREE, THREE]);
   const apart = pairsOf(names).filter(() => random.next() < 0.3);
   return {
@@ -42,7 +42,7 @@ const drawCalm = (random: Random): Trial => {
 /** Less than it takes to the first digest. */
 const AFTER_HOLE: readonly Step[] = ['write ann', 'wait 7'];
 
-const drawHole = (random: Random): Trial => {
+const drawHole = (random: Random): ScheduleTrial => {
   const pushes = Array.from({ length: 1 + random.integer(5) }, (): Step[] => [
     random.pick(['lose ann ben', 'lose ann ben', 'late ann ben', 'twice ann ben'] as const),
     'write ann',
@@ -60,7 +60,7 @@ const drawHole = (random: Random): Trial => {
 
 const afterStorm = (names: readonly Name[]): Step[] => [...healed(names), 'wait 400', 'wait 300'];
 
-const drawStorm = (random: Random): Trial => {
+const drawStorm = (random: Random): ScheduleTrial => {
   const names = random.pick([TWO, THREE, THREE]);
   return {
     kind: 'storm',
@@ -72,8 +72,8 @@ const drawStorm = (random: Random): Trial => {
 };
 
 /** A few that anybody would try first. */
-const plain = (): Trial[] => {
-  const between = (names: readonly Name[], steps: readonly Step[]): Trial => ({
+const plain = (): ScheduleTrial[] => {
+  const between = (names: readonly Name[], steps: readonly Step[]): ScheduleTrial => ({
     kind: 'calm',
     names,
     steps,
@@ -97,7 +97,7 @@ const plain = (): Trial[] => {
       ending: AFTER_HOLE,
     },
     // A question about what was missed may be lost: it depends on who speaks first.
-    ...['1', '2', '3', '4'].map((seed): Trial => ({
+    ...['1', '2', '3', '4'].map((seed): ScheduleTrial => ({
       ...between(TWO, ['cut ann ben', 'write ann', 'mend ann ben', 'lose ben ann', 'wait 15']),
       kind: 'storm',
       ending: afterStorm(TWO),
@@ -109,8 +109,8 @@ const plain = (): Trial[] => {
 const COUNTS = { calm: 60, hole: 30, storm: 60 };
 
 /** The plain ones, then some of each kind. */
-export const drawTrials = (random: Random): readonly Trial[] => {
-  const many = (count: number, draw: (random: Random) => Trial): Trial[] =>
+export const drawTrials = (random: Random): readonly ScheduleTrial[] => {
+  const many = (count: number, draw: (random: Random) => ScheduleTrial): ScheduleTrial[] =>
     Array.from({ length: count }, () => draw(random));
   return [
     ...plain(),

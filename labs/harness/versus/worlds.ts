@@ -10,7 +10,7 @@ import type { Counters, Entry, WorldRun } from '../gossip-world/run.ts';
 import { type Name, readStep, type Step } from '../gossip-world/step.ts';
 import { clockText, linesOf } from '../gossip-world/describe-event.ts';
 import { createWorld, type LayersOf } from '../gossip-world/world.ts';
-import { type Trial, drawTrials } from './schedules.ts';
+import { type ScheduleTrial, drawTrials } from './schedules.ts';
 
 /** Shown of what led to a point. */
 const EVENTS_MAX = 8;
@@ -50,7 +50,7 @@ const PAUSE_SECONDS = 7;
 const LATE_SECONDS = 400;
 
 /** The links of a calm trial, and how long after a step the contract says who holds what. */
-const createLinks = ({ names, apart = [] }: Trial) => {
+const createLinks = ({ names, apart = [] }: ScheduleTrial) => {
   const nameOf = (left: Name, right: Name): string => [left, right].sort().join(' ');
   const linked = new Set(pairsOf(names).map((pair) => nameOf(...pair)));
   for (const pair of apart) linked.delete(nameOf(...pair));
@@ -82,7 +82,7 @@ const AT_THE_END = {
 } as const;
 
 /** Plays a trial with these layers. */
-const look = (trial: Trial, layersOf: LayersOf): Sight => {
+const look = (trial: ScheduleTrial, layersOf: LayersOf): Sight => {
   const { kind, steps, ending } = trial;
   const world = createWorld({ ...trial, layersOf });
   const points: Point[] = [];
@@ -100,7 +100,7 @@ const look = (trial: Trial, layersOf: LayersOf): Sight => {
   return { points, costs: { messages, copies } };
 };
 
-const scheduleText = ({ kind, steps, ending, apart = [] }: Trial): string => {
+const scheduleText = ({ kind, steps, ending, apart = [] }: ScheduleTrial): string => {
   const strangers = apart.map(([left, right]) => `${left} and ${right} have not met`);
   const all = [...strangers, ...steps, ...(kind === 'hole' ? ending : [])];
   return all.join(', ') || 'nothing, and then every link is healed';
@@ -112,7 +112,7 @@ export const inWorlds = (adapter: Adapter, place: Place): Comparison =>
     noun: 'schedule',
     place,
     inputs: ({ random }) => drawTrials(random),
-    observe(parts, trial: Trial, others) {
+    observe(parts, trial: ScheduleTrial, others) {
       const layers = { ...others, ...adapter(parts, others) };
       return look(trial, () => layers);
     },

@@ -4,7 +4,7 @@ import {
   drawSteps,
   healed,
   wholePlay,
-  type Kind,
+  type StepKind,
   type Schedule,
 } from '#labs/harness/gossip-world/draw.ts';
 import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
@@ -201,7 +201,7 @@ export const partitions = (random: Random): Schedule[] => {
 };
 
 /** Everything at once: a third of the steps write. */
-const FAULTS: readonly Kind[] = [
+const FAULTS: readonly StepKind[] = [
   ...Array.from({ length: 6 }, () => 'write' as const),
   ...([
     'lose',

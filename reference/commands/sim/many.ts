@@ -9,7 +9,7 @@ import { giveReason, isEnvelopeOpen, printJson } from '../../terminal/envelope.t
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { caughtText, giveReasonOf, jsonOf, NOTHING_TRIED, printRun, seconds } from './print.ts';
-import { createPool, type Outcome, type Pool } from './pool.ts';
+import { createPool, type TrialOutcome, type Pool } from './pool.ts';
 import { replayCommand, shrinkTrial, succeeded, type Trial } from './trial.ts';
 
 export interface ManyOptions extends ChurnOptions {
@@ -36,7 +36,7 @@ interface Tally {
   frames: number;
   /** Virtual time that passed, faults and healing. */
   virtualMs: number;
-  readonly failed: Outcome[];
+  readonly failed: TrialOutcome[];
   /** Canary -> seeds that it took; undefined: never caught. */
   readonly caught: Map<string, number | undefined>;
   /** The result of an envelope: the lines that `json` prints. Empty without an envelope. */
@@ -52,7 +52,7 @@ const mixture = (seed: string, nemeses: readonly string[], canary?: string): Tri
   kept: undefined,
 });
 
-const count = (outcome: Outcome, tally: Tally): void => {
+const count = (outcome: TrialOutcome, tally: Tally): void => {
   if ('error' in outcome) {
     tally.failed.push(outcome);
     return;
@@ -71,7 +71,7 @@ const printJsonLine = (line: object, { lines }: Tally): void => {
   else printJson(line);
 };
 
-const printOutcome = (outcome: Outcome, json: boolean, tally: Tally): void => {
+const printOutcome = (outcome: TrialOutcome, json: boolean, tally: Tally): void => {
   const { trial } = outcome;
   if ('error' in outcome) {
     if (json) {

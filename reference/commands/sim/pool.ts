@@ -10,19 +10,19 @@ import { wordsToRun } from '#start/built.mjs';
 import { runTrial, type Trial } from './trial.ts';
 
 /** A report, or what broke the run. */
-export type Outcome =
+export type TrialOutcome =
   | { readonly trial: Trial; readonly report: SimulationReport }
   | { readonly trial: Trial; readonly error: string };
 
 export interface Pool {
-  run(trial: Trial): Promise<Outcome>;
+  run(trial: Trial): Promise<TrialOutcome>;
   readonly workers: number;
   /** Ends the workers at once. */
   close(): void;
 }
 
 /** Runs a trial; a broken assertion is an outcome too. */
-export const outcomeOf = async (trial: Trial): Promise<Outcome> => {
+export const outcomeOf = async (trial: Trial): Promise<TrialOutcome> => {
   try {
     return { trial, report: await runTrial(trial) };
   } catch (error) {
@@ -45,7 +45,7 @@ const createLocalPool = (): Pool => ({
 
 interface Waiting {
   readonly trial: Trial;
-  readonly done: (outcome: Outcome) => void;
+  readonly done: (outcome: TrialOutcome) => void;
 }
 
 const createForkedPool = async (workers: number): Promise<Pool> => {
@@ -72,7 +72,7 @@ const createForkedPool = async (workers: number): Promise<Pool> => {
     const child = fork(script, { execArgv: flags });
     all.add(child);
     child.on('message', (outcome) => {
-      busy.get(child)?.done(outcome as Outcome);
+      busy.get(child)?.done(outcome as TrialOutcome);
       busy.delete(child);
       idle.push(child);
       next();

@@ -65,7 +65,7 @@ export const replayCommand = ({
   ].join(' ');
 
 /** Who watches a run: what the nodes log, everything that a picture needs, and the progress. */
-export interface Watching {
+export interface TrialObservers {
   readonly log?: SimulationOptions['log'] | undefined;
   readonly recorder?: Recorder | undefined;
   readonly progressed?: SimulationOptions['progressed'];
@@ -74,7 +74,7 @@ export interface Watching {
 /** Runs a trial. Rejects with what a broken assertion threw. */
 export const runTrial = (
   trial: Trial,
-  { log, recorder, progressed }: Watching = {},
+  { log, recorder, progressed }: TrialObservers = {},
 ): Promise<SimulationReport> => {
   const canary = canaryOf(trial.canary);
   const isHit = (index: number): boolean => canary !== undefined && index >= 0 && index < canary.on;

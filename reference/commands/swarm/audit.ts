@@ -11,9 +11,9 @@ import { printError, printLine } from '../../terminal/print.ts';
 import { printable } from '../../terminal/printable.ts';
 import { wholeNumber, type ParsedArgs } from '../../terminal/words.ts';
 import { grouped } from './chart.ts';
-import { writeNamedFile, type Addition, type Form } from './form.ts';
+import { writeNamedFile, type Addition, type SwarmForm } from './form.ts';
 import { readPlan, replayWords, type Plan } from './plan.ts';
-import type { Played } from './play.ts';
+import type { SwarmPlayed } from './play.ts';
 import { runPlan, spreading } from './spreading.ts';
 
 /** The tree takes 64 bytes of memory and two hashes for each agent. */
@@ -29,14 +29,19 @@ const quoted = (path: string): string =>
   /^[\w./:@+-]+$/.test(path) ? path : `'${printable(path).replaceAll("'", "'\\''")}'`;
 
 /** Names one agent without a state, because a user cannot guess its number. */
-const emptyLines = ({ agents }: Plan, { heldBy }: Played): string[] => {
+const emptyLines = ({ agents }: Plan, { heldBy }: SwarmPlayed): string[] => {
   for (let agent = 0; agent < agents; agent++) {
     if (heldBy(agent).version === 0) return [`the first agent with version 0 is agent ${agent}`];
   }
   return [];
 };
 
-const prove = (plan: Plan, played: Played, agent: number, file: string | undefined): Addition => {
+const prove = (
+  plan: Plan,
+  played: SwarmPlayed,
+  agent: number,
+  file: string | undefined,
+): Addition => {
   if (played.interrupted) return { lines: ['no proof: the run was stopped'], fields: {} };
   const reportOf = (each: number): Report => {
     const { version, id } = played.heldBy(each);
@@ -71,7 +76,7 @@ const audit = (args: ParsedArgs): Promise<number> => {
   return runPlan(args, plan, (played) => prove(plan, played, agent, args.values.get('proof')));
 };
 
-export const auditing: Form = {
+export const auditing: SwarmForm = {
   word: 'audit',
   summary:
     'npm run swarm [AGENTS] audit AGENT [WORDS]: runs the gossip, and then proves the state of one agent.',
@@ -125,7 +130,7 @@ const check = async (args: ParsedArgs): Promise<number> => {
   return EXIT.failed;
 };
 
-export const checking: Form = {
+export const checking: SwarmForm = {
   word: 'check',
   summary:
     'npm run swarm check FILE key HEX: checks a proof, without a run. If the proof is refused, the exit code is 1.',

@@ -1,5 +1,5 @@
 /** The informed share per round as a picture: bars for a terminal, SVG for a page. */
-import type { Played } from './play.ts';
+import type { SwarmPlayed } from './play.ts';
 import { escapeXml, svgDocument } from './svg.ts';
 
 const BAR_WIDTH = 40;
@@ -27,7 +27,7 @@ export const percent = (share: number): string => {
 const SAME_MAX = 2;
 
 /** A line a round; where a mean field is known, what it expected. Rounds that change nothing are told at once. */
-export const textChart = ({ rounds, correct, expected }: Played): string[] => {
+export const textChart = ({ rounds, correct, expected }: SwarmPlayed): string[] => {
   const lines: string[] = [];
   let same = 0;
   for (const [index, { round, informed }] of rounds.entries()) {
@@ -52,7 +52,7 @@ const HEIGHT = 360;
 const [LEFT, RIGHT, TOP, BOTTOM] = [56, 16, 44, 44];
 
 /** The informed share over the rounds, beside the expected share if that is known. */
-export const svgChart = (title: string, { rounds, correct, expected }: Played): string => {
+export const svgChart = (title: string, { rounds, correct, expected }: SwarmPlayed): string => {
   const last = Math.max(1, rounds.length, expected?.length ?? 0);
   const x = (round: number): number => LEFT + (round / last) * (WIDTH - LEFT - RIGHT);
   const y = (share: number): number => HEIGHT - BOTTOM - share * (HEIGHT - TOP - BOTTOM);

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { ParsedArgs, OptionSpec } from '../../terminal/words.ts';
 
-export interface Form {
+export interface SwarmForm {
   /** The word that selects this form. The form without such a word is the default. */
   readonly word?: string;
   /** The heading of its part of the help. */

@@ -35,7 +35,7 @@ export interface PlayedRound {
   readonly bytes: number;
 }
 
-export interface Played {
+export interface SwarmPlayed {
   readonly rounds: readonly PlayedRound[];
   /** Agents that do not lie. */
   readonly correct: number;
@@ -56,7 +56,7 @@ export interface Played {
 }
 
 /** How far a run is. */
-export interface Progress {
+export interface SwarmProgress {
   readonly round: number;
   /** About how many it will be; undefined: nobody knows. */
   readonly of: number | undefined;
@@ -64,14 +64,14 @@ export interface Progress {
   readonly share: number;
 }
 
-export interface Watching {
-  progressed(progress: Progress): void;
+export interface SwarmObservers {
+  progressed(progress: SwarmProgress): void;
   /** Whether somebody wants it to end. */
   isEnding(): boolean;
 }
 
 /** Everything that receives reports of a run. */
-interface Observers extends Watching {
+interface Observers extends SwarmObservers {
   readonly telemetry: SwarmTelemetry;
 }
 
@@ -127,7 +127,7 @@ const spread = async (
   plan: Plan,
   { source, silent, bodyBytes, state }: Spreading,
   watching: Observers,
-): Promise<Played> => {
+): Promise<SwarmPlayed> => {
   const { agents, fanOut, seed } = plan;
   const { telemetry } = watching;
   const ready = telemetry.span('swarm.setup');
@@ -244,7 +244,7 @@ const liarsOf = ({ agents, lie, liars, seed }: Plan): Uint32Array =>
     ? Uint32Array.of(0, ...chosenAgents(agents, liars - 1, seed))
     : chosenAgents(agents, liars, seed);
 
-const playAll = async (plan: Plan, watching: Observers): Promise<Played> => {
+const playAll = async (plan: Plan, watching: Observers): Promise<SwarmPlayed> => {
   const { agents, fanOut, seed, lie, liars, groups } = plan;
   const rule = plan.rule ?? 'relayed-votes';
   const decided = await decide(
@@ -263,7 +263,7 @@ const playAll = async (plan: Plan, watching: Observers): Promise<Played> => {
   return playedOf(plan, decided);
 };
 
-const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): Played => ({
+const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): SwarmPlayed => ({
   rounds,
   correct: plan.agents - plan.liars,
   informed: rounds.at(-1)?.informed ?? 0,
@@ -278,7 +278,7 @@ const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): P
 });
 
 /** The committee decides among itself by relayed votes; what it certified, the swarm spreads. */
-const playCommittee = async (plan: Plan, watching: Observers): Promise<Played> => {
+const playCommittee = async (plan: Plan, watching: Observers): Promise<SwarmPlayed> => {
   const { agents, seed, lie } = plan;
   const members = committeeOf(agents, plan.committee!, { seed, epoch: 1 });
   const liars = chosenAgents(agents, plan.liars, seed, members[0]);
@@ -303,7 +303,7 @@ const playCommittee = async (plan: Plan, watching: Observers): Promise<Played> =
   const voted = playedOf(plan, decided);
   const places = new Map(Array.from(members, (member, place) => [member, place]));
   /** A member holds the result of its own vote, also if the certificate never reaches it. */
-  const withMembers = (heldBy: Played['heldBy']) => (agent: AgentNumber) =>
+  const withMembers = (heldBy: SwarmPlayed['heldBy']) => (agent: AgentNumber) =>
     places.has(agent) ? voted.heldBy(places.get(agent)!) : heldBy(agent);
   if (decided.run?.isLive !== true)
     return { ...voted, committee, heldBy: withMembers(() => START) };
@@ -318,7 +318,7 @@ const playCommittee = async (plan: Plan, watching: Observers): Promise<Played> =
 };
 
 /** Plays a plan. */
-export const play = (plan: Plan, watching: Observers): Promise<Played> => {
+export const play = (plan: Plan, watching: Observers): Promise<SwarmPlayed> => {
   if (plan.rule === 'committee') return playCommittee(plan, watching);
   if (plan.engine === 'messages') return playAll(plan, watching);
   const silent = chosenAgents(plan.agents, plan.liars, plan.seed);

@@ -7,7 +7,7 @@ import { counted, table } from '../../terminal/text.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { grouped, percent, textChart } from './chart.ts';
 import { COMMITTEE_CHANCE_MAX, replayWords, type Plan } from './plan.ts';
-import type { Played } from './play.ts';
+import type { SwarmPlayed } from './play.ts';
 import { exitOfVerdict, explain, verdictOf } from './verdict.ts';
 
 const duration = (milliseconds: number): string =>
@@ -18,7 +18,9 @@ const duration = (milliseconds: number): string =>
 const sum = (numbers: readonly number[]): number =>
   numbers.reduce((total, each) => total + each, 0);
 
-const totalsOf = ({ rounds }: Played): { readonly contacts: number; readonly bytes: number } => ({
+const totalsOf = ({
+  rounds,
+}: SwarmPlayed): { readonly contacts: number; readonly bytes: number } => ({
   contacts: sum(rounds.map(({ contacts }) => contacts)),
   bytes: sum(rounds.map(({ bytes }) => bytes)),
 });
@@ -35,7 +37,7 @@ export const titleOf = ({ agents, fanOut, engine, rule, lie, liars, groups }: Pl
     liars > 0 ? `${grouped(liars)} ${liars === 1 ? 'liar' : 'liars'} (${lie})` : 'nobody lies',
   ].join(', ');
 
-const committeeLines = ({ committee, decision }: Played): string[] => {
+const committeeLines = ({ committee, decision }: SwarmPlayed): string[] => {
   if (!committee) return [];
   const { votesMin, faultsMax } = quorumOf(committee.members);
   const rounds = decision ? `in ${decision.rounds.length} rounds` : 'until it was stopped';
@@ -50,7 +52,7 @@ const CONTACTS_TIMED_MIN = 1_000_000;
 
 const figureRows = (
   plan: Plan,
-  played: Played,
+  played: SwarmPlayed,
   bareMs: number | undefined,
 ): (readonly string[])[] => {
   const { rounds, expected, playMs, crossGroupShare, decision } = played;
@@ -115,7 +117,7 @@ const figureRows = (
 };
 
 /** Prints a run; `bareMs` is what the calibration loop took. */
-export const printRun = (plan: Plan, played: Played, bareMs: number | undefined): void => {
+export const printRun = (plan: Plan, played: SwarmPlayed, bareMs: number | undefined): void => {
   const verdict = verdictOf(plan, played);
   console.log(titleOf(plan));
   for (const line of committeeLines(played)) console.log(line);
@@ -136,7 +138,7 @@ export const printRun = (plan: Plan, played: Played, bareMs: number | undefined)
   console.log(`again: ${commandsHere(replayWords(plan))}`);
 };
 
-const evidenceLines = ({ decision }: Played): string[] => {
+const evidenceLines = ({ decision }: SwarmPlayed): string[] => {
   const caught = decision?.evidence.map(({ by }) => by) ?? [];
   if (caught.length === 0) return [];
   const shown = caught.slice(0, 8).join(', ') + (caught.length > 8 ? ', ...' : '');
@@ -146,7 +148,7 @@ const evidenceLines = ({ decision }: Played): string[] => {
 };
 
 /** The same for `json`. */
-export const jsonOf = (plan: Plan, played: Played, bareMs: number | undefined): object => {
+export const jsonOf = (plan: Plan, played: SwarmPlayed, bareMs: number | undefined): object => {
   const { rounds, correct, informed, expected, traceHash, playMs, decision, committee } = played;
   const verdict = verdictOf(plan, played);
   return {

@@ -1,6 +1,6 @@
 /** A bar on the terminal, if there is one; and Ctrl-C, heard between two rounds. */
 import { percent } from './chart.ts';
-import type { Progress, Watching } from './play.ts';
+import type { SwarmProgress, SwarmObservers } from './play.ts';
 
 /** Nobody wants a bar that is gone before it is seen. */
 const AFTER_MS = 300;
@@ -10,7 +10,7 @@ const BAR_WIDTH_MIN = 8;
 const COLUMNS_DEFAULT = 80;
 
 /** The line, never as wide as the terminal: one that wraps cannot be wiped. */
-export const progressLine = ({ round, of, share }: Progress, columns: number): string => {
+export const progressLine = ({ round, of, share }: SwarmProgress, columns: number): string => {
   const last = of === undefined ? undefined : Math.max(round, of);
   const text = `round ${round}${last === undefined ? '' : ` of about ${last}`}, ${percent(share)} know`;
   const width = Math.min(BAR_WIDTH_MAX, columns - text.length - 4);
@@ -19,9 +19,9 @@ export const progressLine = ({ round, of, share }: Progress, columns: number): s
   return `[${'#'.repeat(done).padEnd(width, '-')}] ${text}`;
 };
 
-export interface Watcher extends Watching {
+export interface Watcher extends SwarmObservers {
   /** Watches one of several runs, and shows only its number. */
-  runOf(run: number, runs: number): Watching;
+  runOf(run: number, runs: number): SwarmObservers;
   /** Removes the bar, before the result is printed. */
   wipe(): void;
   end(): void;

@@ -4,9 +4,9 @@ import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { printLine } from '../../terminal/print.ts';
 import { svgChart } from './chart.ts';
-import { writeNamedFile, type Addition, type Form } from './form.ts';
+import { writeNamedFile, type Addition, type SwarmForm } from './form.ts';
 import { AGENTS_DEFAULT, readPlan, replayWords, optionSpec, type Plan } from './plan.ts';
-import { bareLoop, play, type Played } from './play.ts';
+import { bareLoop, play, type SwarmPlayed } from './play.ts';
 import { jsonOf, printRun, titleOf } from './print.ts';
 import { createWatching } from './progress.ts';
 import { reportResult } from './telemetry/result.ts';
@@ -32,7 +32,7 @@ const BARE_CONTACTS_MAX = 2e7;
 /** What a bare loop of as many contacts takes; scaled up where that would be long. */
 const calibrate = (
   { agents, engine }: Plan,
-  { rounds, interrupted }: Played,
+  { rounds, interrupted }: SwarmPlayed,
 ): number | undefined => {
   const contacts = rounds.reduce((sum, round) => sum + round.contacts, 0);
   if (engine === 'messages' || contacts === 0 || interrupted) return undefined;
@@ -46,12 +46,12 @@ const calibrate = (
 export const runPlan = async (
   args: ParsedArgs,
   plan: Plan,
-  additionTo?: (played: Played) => Addition,
+  additionTo?: (played: SwarmPlayed) => Addition,
 ): Promise<number> => {
   const observation = await startObservation(args);
   const telemetry = observation?.telemetry ?? noSwarmTelemetry;
   const watching = createWatching();
-  let played: Played;
+  let played: SwarmPlayed;
   try {
     played = await play(plan, { ...watching, telemetry });
   } finally {
@@ -84,7 +84,7 @@ export const runPlan = async (
   return code;
 };
 
-export const spreading: Form = {
+export const spreading: SwarmForm = {
   summary: `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
   optionSpec,
   borrowed: [],

@@ -13,12 +13,20 @@ import { auditing, checking } from './audit.ts';
 import { advise } from './consensus/advise.ts';
 import { algorithm } from './consensus/algorithm.ts';
 import { compare } from './consensus/compare.ts';
-import type { Form } from './form.ts';
+import type { SwarmForm } from './form.ts';
 import { spreading } from './spreading.ts';
 import { world } from './world/world.ts';
 
 /** In the order of the help. If the words of two forms are typed, the later form is selected. */
-const FORMS: readonly Form[] = [spreading, world, algorithm, compare, advise, auditing, checking];
+const FORMS: readonly SwarmForm[] = [
+  spreading,
+  world,
+  algorithm,
+  compare,
+  advise,
+  auditing,
+  checking,
+];
 
 /** Every word of the command. Each one may also be a value, as in `svg compare`. */
 export const optionSpec: OptionSpec = Object.fromEntries(
@@ -41,7 +49,7 @@ export const EXITS: { readonly [code: number]: string } = {
   [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 
-const helpOf = ({ summary, optionSpec, borrowed, examples }: Form): string[] => [
+const helpOf = ({ summary, optionSpec, borrowed, examples }: SwarmForm): string[] => [
   ...fitted([summary]),
   '',
   ...describeWords(optionSpec),
@@ -58,11 +66,11 @@ const help = (): string =>
     ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
   ].join('\n');
 
-const accepts = ({ optionSpec, borrowed }: Form, word: string): boolean =>
+const accepts = ({ optionSpec, borrowed }: SwarmForm, word: string): boolean =>
   Object.hasOwn(optionSpec, word) || borrowed.includes(word);
 
 /** The form that the words select. Throws Fault `usage` if one of the words belongs to another form. */
-const formOf = ({ values }: ParsedArgs): Form => {
+const formOf = ({ values }: ParsedArgs): SwarmForm => {
   const form = FORMS.findLast(({ word }) => word === undefined || values.has(word))!;
   const stray = [...values.keys()].find((word) => !accepts(form, word));
   if (stray === undefined) return form;

@@ -4,7 +4,7 @@ import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { grouped, percent } from './chart.ts';
 import type { Plan } from './plan.ts';
-import type { Played } from './play.ts';
+import type { SwarmPlayed } from './play.ts';
 
 export const VERDICTS = [
   'converged',
@@ -18,9 +18,9 @@ export const VERDICTS = [
   'partial',
   'interrupted',
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type SwarmVerdict = (typeof VERDICTS)[number];
 
-const ofDecision = ({ lie }: Plan, run: SwarmRun): Verdict => {
+const ofDecision = ({ lie }: Plan, run: SwarmRun): SwarmVerdict => {
   const accepting = [...run.accepted.values()];
   const all = accepting.reduce((sum, count) => sum + count, 0);
   if (!run.isSafe) return 'split';
@@ -30,7 +30,7 @@ const ofDecision = ({ lie }: Plan, run: SwarmRun): Verdict => {
   return accepting.length === 1 && all === run.correct ? 'converged' : 'partial';
 };
 
-export const verdictOf = (plan: Plan, played: Played): Verdict => {
+export const verdictOf = (plan: Plan, played: SwarmPlayed): SwarmVerdict => {
   const { decision, interrupted, informed, correct, committee } = played;
   if (interrupted) return 'interrupted';
   if (decision) {
@@ -40,7 +40,7 @@ export const verdictOf = (plan: Plan, played: Played): Verdict => {
   return informed === correct ? 'converged' : 'partial';
 };
 
-const EXITS: Readonly<Record<Verdict, number>> = {
+const EXITS: Readonly<Record<SwarmVerdict, number>> = {
   converged: EXIT.ok,
   split: EXIT.failed,
   felled: EXIT.failed,
@@ -49,7 +49,7 @@ const EXITS: Readonly<Record<Verdict, number>> = {
   interrupted: EXIT.interrupted,
 };
 
-export const exitOfVerdict = (verdict: Verdict): number => EXITS[verdict];
+export const exitOfVerdict = (verdict: SwarmVerdict): number => EXITS[verdict];
 
 /** How many accepted what, the most first. */
 const countsOf = ({ accepted }: SwarmRun): string =>
@@ -72,7 +72,11 @@ const whyNot = (plan: Plan, voters: number): string => {
 };
 
 /** The verdict in a sentence or two. */
-export const explain = (plan: Plan, played: Played, verdict: Verdict): readonly string[] => {
+export const explain = (
+  plan: Plan,
+  played: SwarmPlayed,
+  verdict: SwarmVerdict,
+): readonly string[] => {
   const { decision, informed, correct, rounds, committee } = played;
   const voters = committee?.members ?? plan.agents;
   switch (verdict) {

@@ -4,7 +4,7 @@
  * If the computer has slept, it can be anywhere. So all of its networks count as new then, also those that look the same.
  */
 import type { Search } from '#contracts/surroundings.ts';
-import { chooseAddress, chooseInterface, type Network } from './interfaces.ts';
+import { chooseAddress, chooseInterface, type Subnet } from './interfaces.ts';
 import type { Multicast } from './multicast.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -13,7 +13,7 @@ const SLEPT_MS = 5_000;
 
 /** A network on which this node announces itself, answers and asks. */
 export interface ActiveNetwork {
-  readonly network: Network;
+  readonly network: Subnet;
   readonly schedule: Schedule;
   /** Whether a packet of this computer has come back. The kernel sees to that, where multicast works. */
   isHeard: boolean;
@@ -29,7 +29,7 @@ export interface ActiveNetworksOptions {
   readonly interface: string | undefined;
   /** Milliseconds that go on while the computer sleeps. */
   readonly clock: () => number;
-  readonly scheduleFor: (network: Network) => Schedule;
+  readonly scheduleFor: (network: Subnet) => Schedule;
   /** A network has gone. What was heard from such hosts is worth nothing. */
   readonly left: (isAway: (host: string) => boolean) => void;
 }
@@ -37,7 +37,7 @@ export interface ActiveNetworksOptions {
 /** All of them, and where this node looks for peers. */
 export interface ActiveNetworks {
   /** Follows the computer to other networks: `present` are all that it has now. */
-  look(present: readonly Network[], multicast: Multicast): void;
+  look(present: readonly Subnet[], multicast: Multicast): void;
   readonly all: readonly ActiveNetwork[];
   /** Whether a host belongs to one of these networks. */
   include(host: string): boolean;
@@ -51,7 +51,7 @@ export interface ActiveNetworks {
 
 const chooserOf = ({ host, interface: via }: ActiveNetworksOptions) => {
   if (via !== undefined) return chooseInterface(via);
-  return host === undefined ? (all: readonly Network[]) => all : chooseAddress(host);
+  return host === undefined ? (all: readonly Subnet[]) => all : chooseAddress(host);
 };
 
 /** None, before the first look. */
@@ -62,7 +62,7 @@ export const createActiveNetworks = (options: ActiveNetworksOptions): ActiveNetw
   let all: readonly ActiveNetwork[] = [];
   let lookedAtMs = clock();
 
-  const begin = (network: Network): ActiveNetwork => ({
+  const begin = (network: Subnet): ActiveNetwork => ({
     network,
     schedule: scheduleFor(network),
     isHeard: false,

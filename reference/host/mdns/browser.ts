@@ -4,7 +4,7 @@ import type { Discovery, DiscoveryEvent } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { hostOf } from '#reference/layers/discovery/dialable.ts';
 import type { ActiveNetworks } from './active-networks.ts';
-import type { Network } from './interfaces.ts';
+import type { Subnet } from './interfaces.ts';
 import { createReader } from './read-response.ts';
 import { createRecordCache } from './record-cache.ts';
 import type { ListenAddress, ResponderOptions } from './responder.ts';
@@ -37,7 +37,7 @@ export interface BrowserContext {
 
 export interface Browser {
   /** The query for a network. It lists the linked peers as known answers (RFC 6762 section 7.1). */
-  query(network: Network): QueryOutgoingPacket;
+  query(network: Subnet): QueryOutgoingPacket;
   onResponse(packet: ResponsePacket, source: string): void;
   /** Forgets the peers whose hosts belong to none of the remaining networks. */
   onNetworkLeft(isAway: (host: string) => boolean): void;

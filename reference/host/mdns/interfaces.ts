@@ -10,7 +10,7 @@ import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 
 /** One IPv4 address of this computer, and the network that it belongs to. */
-export interface Network {
+export interface Subnet {
   /** Two networks with one id are the same one. Another interface with the same address is another network. */
   readonly id: string;
   /** Name of the interface. */
@@ -57,7 +57,7 @@ const mainAddress = (): Promise<string | undefined> =>
     socket.connect(5353, GROUP);
   });
 
-const networkOf = async (name: string, info: NetworkInterfaceInfo): Promise<Network> => {
+const networkOf = async (name: string, info: NetworkInterfaceInfo): Promise<Subnet> => {
   const { address, cidr, mac, internal } = info;
   const members = new BlockList();
   members.addSubnet(address, Number(cidr?.split('/')[1] ?? 32), 'ipv4');
@@ -77,7 +77,7 @@ const networkOf = async (name: string, info: NetworkInterfaceInfo): Promise<Netw
  *
  * Rejects if the system does not tell them, as when too many files are open.
  */
-export const listNetworks = async (): Promise<readonly Network[]> => {
+export const listNetworks = async (): Promise<readonly Subnet[]> => {
   const found = Object.entries(networkInterfaces()).flatMap(([name, list = []]) =>
     list.filter(({ family }) => family === 'IPv4').map((info) => ({ name, info })),
   );
@@ -107,7 +107,7 @@ export const ownAddresses = (): readonly string[] => {
 };
 
 /** Chooses the networks on which a node speaks, each time that they may have changed. */
-export type ChooseNetworks = (networks: readonly Network[]) => readonly Network[];
+export type ChooseNetworks = (networks: readonly Subnet[]) => readonly Subnet[];
 
 /** The network with this address. All of 127.0.0.0/8 is the loopback interface. */
 export const chooseAddress =

@@ -23,7 +23,7 @@ import type { Cancel, Host } from '#contracts/host.ts';
 import type { Search } from '#contracts/surroundings.ts';
 import { createActiveNetworks, type ActiveNetworks } from './active-networks.ts';
 import { createBrowser, type Browser, type BrowserOptions } from './browser.ts';
-import type { Network } from './interfaces.ts';
+import type { Subnet } from './interfaces.ts';
 import { openMulticast, type MulticastOptions } from './multicast.ts';
 import { createPoller, type Poller } from './poller.ts';
 import {
@@ -128,7 +128,7 @@ const timer = (delayMs: number, run: () => void): Cancel => {
 const createParts = (options: MdnsOptions, listening: ListenAddress): Parts => {
   const { now = () => performance.now(), after = timer, ttlSeconds = 120 } = options;
 
-  const scheduleFor = (network: Network): Schedule =>
+  const scheduleFor = (network: Subnet): Schedule =>
     createSchedule({
       now,
       after,

@@ -2,7 +2,7 @@
 import type { QueryPacket } from 'multicast-dns';
 import type { Did } from '#contracts/identifiers.ts';
 import type { ActiveNetwork } from './active-networks.ts';
-import type { Network } from './interfaces.ts';
+import type { Subnet } from './interfaces.ts';
 import { QUESTION, isAskedFor, kindRecord, recordsOf, type Answer } from './service.ts';
 
 /** The TC bit: the known answers do not fit into one packet, and the rest comes without a question. */
@@ -28,9 +28,9 @@ export interface ListenAddress {
 
 export interface Responder {
   /** The records to send on a network, or undefined while the node hides. */
-  announcement(network: Network): readonly Answer[] | undefined;
+  announcement(network: Subnet): readonly Answer[] | undefined;
   /** The same records with a TTL of 0, which withdraws them (RFC 6762 section 10.1). */
-  goodbye(network: Network): readonly Answer[];
+  goodbye(network: Subnet): readonly Answer[];
   /** Schedules a response on the sender's network, or cancels it if the sender knows the answer. */
   onQuery(packet: QueryPacket, source: string, networks: readonly ActiveNetwork[]): void;
   /** Whether the certificate has changed since the last call, or the node has begun or ceased to hide. */
@@ -45,12 +45,12 @@ export const createResponder = (
 ): Responder => {
   const { self, version } = options;
 
-  const serviceRecords = (network: Network, validSeconds: number): Answer[] => {
+  const serviceRecords = (network: Subnet, validSeconds: number): Answer[] => {
     const { host = network.address, port } = listening;
     const certificate = options.certificate?.();
     return recordsOf({ did: self, version, host, port, certificate }, validSeconds);
   };
-  const allRecords = (network: Network): Answer[] => [
+  const allRecords = (network: Subnet): Answer[] => [
     ...serviceRecords(network, ttlSeconds),
     kindRecord(ttlSeconds),
   ];

@@ -65,7 +65,7 @@ export interface OldEntry {
 }
 
 /** What the next step is worked out from. */
-export interface Books {
+export interface SettledLedgers {
   readonly genesis: Pick<Genesis, 'currencies' | 'grants'>;
   readonly accepted: readonly Certified[];
   readonly entriesOf: (topic: Topic, account: Did) => readonly OldEntry[];
@@ -76,7 +76,11 @@ export interface Books {
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((all, each) => all + each, 0n);
 
 /** The balance of an account by settled entries and rulings only. */
-const settledBalance = ({ accepted, entriesOf }: Books, topic: Topic, account: Did): bigint => {
+const settledBalance = (
+  { accepted, entriesOf }: SettledLedgers,
+  topic: Topic,
+  account: Did,
+): bigint => {
   const ruled = accepted.flatMap(({ decision }) =>
     decision.kind === 'ruling' && decision.topic === topic ? decision.accounts : [],
   );
@@ -89,7 +93,7 @@ const settledIn = (entries: readonly OldEntry[]): readonly OldEntry[] =>
 
 /** The lease that lets another account owe what this one could still spend; undefined if that is nothing. */
 const leaseAfter = (
-  { genesis, accepted, entriesOf }: Books,
+  { genesis, accepted, entriesOf }: SettledLedgers,
   currency: string,
   { replaces, account }: Replaced,
 ): Grant | undefined => {
@@ -129,14 +133,17 @@ const leaseAfter = (
 const movingReason = ({ replaces, account, number }: Replacement): string =>
   `certificate ${number} replaces ${replaces} by ${account}: its balance moves`;
 
-const decisionsSince = ({ accepted }: Books, { number }: Replacement): readonly Decision[] =>
+const decisionsSince = (
+  { accepted }: SettledLedgers,
+  { number }: Replacement,
+): readonly Decision[] =>
   accepted.filter((each) => each.number > number).map(({ decision }) => decision);
 
 /**
  * Whether a checkpoint should come first: entries of the old key count and are not settled. One is enough, unless
  * it had no room for all chains; what it leaves out is a fork that people have to decide.
  */
-export const isUnsettled = (books: Books, replacement: Replacement): boolean =>
+export const isUnsettled = (books: SettledLedgers, replacement: Replacement): boolean =>
   !decisionsSince(books, replacement).some(
     (each) => each.kind === 'checkpoint' && each.heads.length < books.headsMax,
   ) &&
@@ -148,7 +155,7 @@ export const isUnsettled = (books: Books, replacement: Replacement): boolean =>
 
 /** The next step of a replacement; undefined when all of it is done. */
 export const nextStepOf = (
-  books: Books,
+  books: SettledLedgers,
   replacement: Replacement,
 ): Ruling | GrantDecision | undefined => {
   const { replaces, account } = replacement;

@@ -19,7 +19,7 @@ import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
 import { createFacts } from './facts.ts';
 import { NO_DISPUTE, NOTICE_HEADS_MAX, noticeIn, noticeOf } from './notices.ts';
 import { createCredits, grantsAfter, type CreditPromise } from './promises.ts';
-import { nextStepOf, isUnsettled, keysBehind, type Books } from './replacements.ts';
+import { nextStepOf, isUnsettled, keysBehind, type SettledLedgers } from './replacements.ts';
 
 export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
   readonly chain: Pick<Council, 'proposal'>;
@@ -29,7 +29,7 @@ export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
 }
 
 /** Books of currencies that are settled together, and how decisions about them travel. */
-interface Accounts extends Books {
+interface Accounts extends SettledLedgers {
   readonly checkpoint: () => ReturnType<NodeCouncil['checkpoint']>;
   /** The decision to propose; `about` is the account that a notice names. */
   readonly carry: (decision: Decision, about: Did) => Decision;
@@ -52,7 +52,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   const { self, chain, certificates, genesis, content, ledger } = options;
   const facts = createFacts(options);
 
-  const entriesOf: Books['entriesOf'] = (topic, account) =>
+  const entriesOf: SettledLedgers['entriesOf'] = (topic, account) =>
     options.history(topic, account).map(({ record, change, settled }) => ({
       author: record.author,
       sequence: record.sequence,

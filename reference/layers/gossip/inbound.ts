@@ -9,7 +9,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { createAdmission, type Admission } from './admission.ts';
 import { claimedId } from './claim.ts';
 import type { Outbound } from './outbound.ts';
-import type { State } from './state.ts';
+import type { GossipState } from './state.ts';
 
 /** Refusals of a genuine record. Any copy would be refused, so it leaves the want list unless a record waits for it. */
 const FINAL: ReadonlySet<GossipEvent> = new Set([
@@ -28,7 +28,7 @@ export interface Received {
   readonly taken: SignedRecord[];
 }
 
-export const createInbound = (options: GossipOptions, state: State, outbound: Outbound) => {
+export const createInbound = (options: GossipOptions, state: GossipState, outbound: Outbound) => {
   const { self, topic, records, trust, isNamed = () => false, isCertified = () => true } = options;
   const { log, waiting, wantList, window } = state;
   const admission = createAdmission(records, trust, { log, waiting, window, isNamed, isCertified });

@@ -6,7 +6,7 @@ import { sizeOf, type Request, type Response } from '#contracts/messages.ts';
 import { asJson } from '#contracts/records.ts';
 import { claimedId } from './claim.ts';
 import type { Inbound, Received } from './inbound.ts';
-import type { State } from './state.ts';
+import type { GossipState } from './state.ts';
 
 /** The longest prefix of `records` that fits into a budget, but at least one record. */
 const withinBytes = (records: readonly Json[], bytesMax: number): Json[] => {
@@ -17,7 +17,7 @@ const withinBytes = (records: readonly Json[], bytesMax: number): Json[] => {
   });
 };
 
-export const createMissing = (options: GossipOptions, state: State, inbound: Inbound) => {
+export const createMissing = (options: GossipOptions, state: GossipState, inbound: Inbound) => {
   const { topic, trust, read, settings } = options;
   const { log, waiting, wantList, peers, activePull, feeders } = state;
 

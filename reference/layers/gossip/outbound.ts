@@ -5,13 +5,13 @@ import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { sizeOf, type Announce, type Digest } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { randomNonce, randomSalt, sample } from './random.ts';
-import type { State } from './state.ts';
+import type { GossipState } from './state.ts';
 
 /** To how many of `count` nodes a message goes: ceil(log2 count) + 1, but at least 3 and at most 10. */
 const fanOut = (count: number): number =>
   Math.min(10, Math.max(3, Math.ceil(Math.log2(Math.max(1, count))) + 1));
 
-export const createOutbound = (options: GossipOptions, state: State) => {
+export const createOutbound = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, peers, digestTimer, feeders } = state;
 

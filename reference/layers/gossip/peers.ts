@@ -75,4 +75,4 @@ export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
     joined: (): readonly Did[] => [...peers].filter(([, { joined }]) => joined).map(([did]) => did),
   };
 };
-export type Peers = ReturnType<typeof createPeers>;
+export type GossipPeers = ReturnType<typeof createPeers>;

@@ -1,7 +1,7 @@
 /** The state of gossip for one topic. The other files of the layer share it. */
 import type { GossipOptions } from '#contracts/gossip.ts';
 import { createFeeders, type Feeders } from './feeders/feeders.ts';
-import { createPeers, type Peers } from './peers.ts';
+import { createPeers, type GossipPeers } from './peers.ts';
 import { createActivePull, type ActivePull } from './pull/active-pull.ts';
 import { createDigestTimer, type DigestTimer } from './pull/digest-timer.ts';
 import { createWindowLog } from './retention/window-log.ts';
@@ -10,14 +10,14 @@ import { create as createLog, type Log } from './topic-log.ts';
 import { createWaitingRoom, type WaitingRoom } from './waiting.ts';
 import { createWantList, type WantList } from './want-list.ts';
 
-export interface State {
+export interface GossipState {
   /** The records that this node holds. */
   readonly log: Log;
   /** The records whose ancestors are missing. */
   readonly waiting: WaitingRoom;
   /** The ids that this node requests. */
   readonly wantList: WantList;
-  readonly peers: Peers;
+  readonly peers: GossipPeers;
   readonly activePull: ActivePull;
   readonly digestTimer: DigestTimer;
   readonly feeders: Feeders;
@@ -25,7 +25,7 @@ export interface State {
   readonly window: Window | undefined;
 }
 
-export const createState = (options: GossipOptions): State => {
+export const createState = (options: GossipOptions): GossipState => {
   const { topic, reconciliation, random, settings } = options;
   const windowLog = options.window && createWindowLog(topic);
   const peers = createPeers(settings);

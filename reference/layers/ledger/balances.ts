@@ -20,7 +20,7 @@ import {
   type Frontier,
   type LinkedRow,
   type Rows,
-  type State,
+  type LedgerState,
 } from './state.ts';
 
 /** What one call has changed so far. */
@@ -42,14 +42,14 @@ export const createChanges = (): Changes => ({
 export const EMPTY_TOPIC: TopicState = { accounts: new Map(), chains: new Map() };
 
 /** The state of this topic. It is created at the first use. */
-const openTopic = ({ topics }: State, topic: Topic): TopicState => {
+const openTopic = ({ topics }: LedgerState, topic: Topic): TopicState => {
   let topicState = topics.get(topic);
   if (!topicState) topics.set(topic, (topicState = { accounts: new Map(), chains: new Map() }));
   return topicState;
 };
 
 /** This account. It is created at the first use. */
-export const openAccount = (state: State, topic: Topic, did: Did): Account => {
+export const openAccount = (state: LedgerState, topic: Topic, did: Did): Account => {
   const topicState = openTopic(state, topic);
   let account = topicState.accounts.get(did);
   if (!account) {
@@ -62,14 +62,14 @@ export const openAccount = (state: State, topic: Topic, did: Did): Account => {
 
 /** The same nets, with the account in place of each DID. */
 export const openNets = (
-  state: State,
+  state: LedgerState,
   topic: Topic,
   nets: ReadonlyMap<Did, bigint>,
 ): readonly Net[] =>
   [...nets].map(([did, amount]) => ({ account: openAccount(state, topic, did), amount }));
 
 /** The chain of this author. It is created at the first use. */
-export const openChain = (state: State, topic: Topic, author: Did): Chain => {
+export const openChain = (state: LedgerState, topic: Topic, author: Did): Chain => {
   const { chains } = openTopic(state, topic);
   let chain = chains.get(author);
   if (!chain) {
@@ -145,7 +145,7 @@ export const balancesIn = (topicState: TopicState): ReadonlyMap<Did, bigint> =>
   );
 
 /** The records of every chain up to its given end, or else up to its settled row, and their balances. */
-export const cutOf = ({ rows, topics }: State, ends: ReadonlyMap<Chain, LinkedRow>): Cut => {
+export const cutOf = ({ rows, topics }: LedgerState, ends: ReadonlyMap<Chain, LinkedRow>): Cut => {
   const ids: RecordId[] = [];
   const balances: Cut['balances'][number][] = [];
   for (const topic of [...topics.keys()].sort()) {

@@ -8,7 +8,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import { amountOf, netsOf, type SignedRecord } from '#contracts/records.ts';
 
 /** The amounts of a record, in minor units. */
-export interface Form {
+export interface Amounts {
   /** The amount of each line. */
   readonly amounts: readonly bigint[];
   /** Debits minus credits of each account named. */
@@ -16,7 +16,7 @@ export interface Form {
 }
 
 /** Reads the lines of a record. A record that is not an entry has none. */
-export const formOf = ({ body }: SignedRecord): Form => {
+export const formOf = ({ body }: SignedRecord): Amounts => {
   const lines = 'accounts' in body ? body.accounts : [];
   const amounts = lines.map(amountOf);
   return { amounts, nets: netsOf(lines, amounts) };

@@ -20,12 +20,12 @@ import {
   type Chain,
   type Row,
   type Rows,
-  type State,
+  type LedgerState,
 } from './state.ts';
 
 /** Inserts a record with its verdict, and returns its row. */
 export const insert = (
-  state: State,
+  state: LedgerState,
   { record, form, previous, past: { vector, certificateNumber } }: ValidationContext,
   verdict: Verdict,
 ): Row => {

@@ -12,7 +12,7 @@ import type { PackedIds } from '#reference/layers/shared/columns/ids.ts';
 import { openAccount, openChain } from './balances.ts';
 import type { Disputes, DisputeOrRefund } from './disputes.ts';
 import { indexRow } from './insert.ts';
-import { ROOT, type Chain, type Row, type Rows, type State } from './state.ts';
+import { ROOT, type Chain, type Row, type Rows, type LedgerState } from './state.ts';
 
 /** A stored format: the names of its fields must not change. */
 type Packed = {
@@ -78,7 +78,11 @@ export const packRows = (
 };
 
 /** See Packing. Returns the chains that have grown. */
-export const unpackRows = (state: State, disputes: Disputes, json: Json): ReadonlySet<Chain> => {
+export const unpackRows = (
+  state: LedgerState,
+  disputes: Disputes,
+  json: Json,
+): ReadonlySet<Chain> => {
   const { rows } = state;
   const packed = json as Packed;
   rows.ids.unpack(packed.ids);

@@ -12,7 +12,7 @@ import { Ids } from '#reference/layers/shared/columns/ids.ts';
 import type { Limits } from './limits.ts';
 
 /** The records of one ledger, their balances, and the credit limits. */
-export interface State {
+export interface LedgerState {
   readonly rows: Rows;
   readonly topics: Map<Topic, TopicState>;
   /** The number of chains in all topics, and so the length of a frontier vector. */
@@ -72,7 +72,7 @@ export interface Rows {
 }
 
 /** Makes a state without records. Row 0 is ROOT. */
-export const createState = (limits: Limits): State => {
+export const createState = (limits: Limits): LedgerState => {
   const rows: Rows = {
     ids: new Ids(),
     timestamps: new Column(Float64Array, [0]),

@@ -9,16 +9,16 @@ import type { Credit } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { disputedBy, objectionToDispute } from './disputes.ts';
-import { formOf, type Form } from './form.ts';
+import { formOf, type Amounts } from './form.ts';
 import { findEntry, type StoredEntry } from './stored-entry.ts';
 import { totalReceived } from './receipts.ts';
 import { joinVectors, standsWithin } from './frontier.ts';
-import { ROOT, type Chain, type Frontier, type LinkedRow, type State } from './state.ts';
+import { ROOT, type Chain, type Frontier, type LinkedRow, type LedgerState } from './state.ts';
 
 /** The input of validation.ts for one record. */
 export interface ValidationContext {
   readonly record: SignedRecord;
-  readonly form: Form;
+  readonly form: Amounts;
   /** Whether the record was added before. */
   readonly isKnown: boolean;
   /** An ancestor or a certificate that the record names, and that has not arrived. */
@@ -50,7 +50,7 @@ const EMPTY_PAST: Past = { vector: new Int32Array(0), certificateNumber: 0 };
 
 /** Collects the context of a record. Changes nothing. */
 export const contextOf = (
-  state: State,
+  state: LedgerState,
   record: SignedRecord,
   isKnown = false,
 ): ValidationContext => {
@@ -82,7 +82,10 @@ export const contextOf = (
 };
 
 /** An ancestor or a certificate that the record names, and that has not arrived. */
-export const missingOf = ({ rows, limits }: State, record: SignedRecord): RecordId | undefined => {
+export const missingOf = (
+  { rows, limits }: LedgerState,
+  record: SignedRecord,
+): RecordId | undefined => {
   const link = linksOf(record).find((id) => !rows.ids.has(id));
   const { certificate } = record;
   if (link !== undefined || certificate === undefined) return link;
@@ -90,7 +93,7 @@ export const missingOf = ({ rows, limits }: State, record: SignedRecord): Record
 };
 
 /** Joins the pasts of the links of a record, and adds the certificate that it names. */
-const pastOf = ({ rows, chainsCount, limits }: State, record: SignedRecord): Past => {
+const pastOf = ({ rows, chainsCount, limits }: LedgerState, record: SignedRecord): Past => {
   const links = linksOf(record).map((id) => rows.ids.rowOf(id)!);
   const vectors = links.map((link) => rows.vectors.at(link));
   const { certificate } = record;
@@ -114,7 +117,7 @@ interface CreditQuery {
 
 /** The credit for the next record of an account. Its balance is what others have paid to it, less what it has spent. */
 export const creditAfter = (
-  { topics, rows, limits }: State,
+  { topics, rows, limits }: LedgerState,
   { topic, account, end, certificateNumber, frontierOf }: CreditQuery,
 ): CreditDetails => {
   const provided = totalReceived(rows, topics.get(topic)?.accounts.get(account), frontierOf);

@@ -13,7 +13,7 @@ import {
   unlistedIn,
   type Index,
 } from './ranges.ts';
-import { nextCursor, parseCursor, positionsOfIds, type Position } from './serving.ts';
+import { nextCursor, parseCursor, positionsOfIds, type CausalPosition } from './serving.ts';
 
 /** The index that the log maintains. For a log without one, it is built anew. */
 const indexOf = (content: Content, knowledge: Knowledge): Index => {
@@ -63,8 +63,8 @@ export const serveRangeQuery = (
   content: Content,
   knowledge: Knowledge,
   claims: RangeClaims,
-  after: Position | undefined,
-  send: (positions: Iterable<Position>) => Served,
+  after: CausalPosition | undefined,
+  send: (positions: Iterable<CausalPosition>) => Served,
 ): Served => {
   const nothing = { records: [], truncated: false };
   if (refusalOf(claims) !== undefined) return nothing;

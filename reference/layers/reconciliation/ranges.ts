@@ -17,7 +17,7 @@ import type { Knowledge } from '#contracts/knowledge.ts';
 import { PREFIXES_MAX, type RangeClaims } from '#contracts/messages.ts';
 import { DIGITS } from './id-tree.ts';
 import { keyOf, SALT_CHARACTERS, saltedHash, type Key } from './salted.ts';
-import { byCausalOrder, positionIn, type Position } from './serving.ts';
+import { byCausalOrder, positionIn, type CausalPosition } from './serving.ts';
 
 export type Index = NonNullable<Knowledge['index']>;
 
@@ -72,7 +72,7 @@ export const leafClaims = (
   index: Index,
   prefixes: readonly string[],
   salt: string,
-  after?: Position,
+  after?: CausalPosition,
 ): RangeClaims => {
   const key = keyOf(salt);
   const positionOf = positionIn(knowledge);

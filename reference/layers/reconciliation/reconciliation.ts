@@ -47,7 +47,7 @@ import {
   nextCursor,
   parseCursor,
   withinBytes,
-  type Position,
+  type CausalPosition,
 } from './serving.ts';
 
 /** Of so many digests to peers with other records, one carries a filter even if the clocks explain the difference. */
@@ -78,7 +78,7 @@ const lackedBySender = (
 export function* lackedByOwner(
   knowledge: Pick<Knowledge, 'ordered' | 'depth' | 'links'>,
   filter: BloomFilter,
-): Generator<Position> {
+): Generator<CausalPosition> {
   const lacked = new Set<RecordId>();
   const hasLackedLink = (id: RecordId): boolean =>
     knowledge.links?.(id).some((link) => lacked.has(link)) ?? false;
@@ -162,7 +162,7 @@ export const create: CreateReconciliation = ({ content }) => {
 
     serve(knowledge, pull, bytesMax, read) {
       const after = parseCursor(pull.cursor);
-      const send = (positions: Iterable<Position>): Served =>
+      const send = (positions: Iterable<CausalPosition>): Served =>
         withinBytes(positions, bytesMax, read);
       if (pull.claims) return serveRangeQuery(content, knowledge, pull.claims, after, send);
       if (!pull.filter) return send(afterCursor(after, positionsInRanges(knowledge, pull)));

@@ -14,7 +14,7 @@ export interface Key {
 }
 
 /** Two words of 32 bits, unsigned. */
-export type Hash = readonly [number, number];
+export type SaltedHash = readonly [number, number];
 
 /** Characters of a salt: 8 bytes in base64url. */
 export const SALT_CHARACTERS = 11;
@@ -45,7 +45,7 @@ const FIRST_OUTPUT_ROUND = 13;
 /**
  * The hash of the first 32 hex digits. One loop and no inner function: it runs for every id of a filter.
  */
-export const saltedHash = ({ low, high }: Key, hex: string): Hash => {
+export const saltedHash = ({ low, high }: Key, hex: string): SaltedHash => {
   let v0 = low;
   let v1 = high ^ 0xee;
   let v2 = 0x6c796765 ^ low;

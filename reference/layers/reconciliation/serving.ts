@@ -17,22 +17,22 @@ const LOOKUP_SPAN = 256;
 export const ANSWER_RECORDS_MAX = 4_096;
 
 /** The position of a record in causal order. */
-export interface Position {
+export interface CausalPosition {
   readonly id: RecordId;
   readonly depth: number;
 }
 
-export const byCausalOrder = (left: Position, right: Position): number =>
+export const byCausalOrder = (left: CausalPosition, right: CausalPosition): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : Number(left.id > right.id));
 
 export const positionIn =
   (knowledge: Pick<Knowledge, 'depth'>) =>
-  (id: RecordId): Position => ({ id, depth: knowledge.depth(id) });
+  (id: RecordId): CausalPosition => ({ id, depth: knowledge.depth(id) });
 
-export const cursorOf = ({ depth, id }: Position): string => `${depth} ${id}`;
+export const cursorOf = ({ depth, id }: CausalPosition): string => `${depth} ${id}`;
 
 /** Undefined if the cursor is malformed. The response then starts at the beginning. */
-export const parseCursor = (cursor: string | undefined): Position | undefined => {
+export const parseCursor = (cursor: string | undefined): CausalPosition | undefined => {
   const [, depth, id] = /^(\d{1,15}) ([0-9a-f]{64})$/.exec(cursor ?? '') ?? [];
   if (depth === undefined || id === undefined) return undefined;
   return { depth: Number(depth), id: id as RecordId };
@@ -80,11 +80,11 @@ function* idsIn(
 }
 
 /** Merges the requested ranges into causal order. It is lazy, because the budget ends most responses early. */
-export function* positionsInRanges(knowledge: Knowledge, pull: Pull): Generator<Position> {
+export function* positionsInRanges(knowledge: Knowledge, pull: Pull): Generator<CausalPosition> {
   const forked = new Set(knowledge.forked());
   const clock = knowledge.clock();
   const positionOf = positionIn(knowledge);
-  const streams: { readonly ids: Iterator<RecordId>; first: Position }[] = [];
+  const streams: { readonly ids: Iterator<RecordId>; first: CausalPosition }[] = [];
   for (const range of disjointRanges(pull)) {
     const to = Math.min(range.to, clock.get(range.author) ?? 0); // A peer may ask for any number.
     const ids = idsIn(knowledge, { ...range, to }, forked);
@@ -103,9 +103,9 @@ export function* positionsInRanges(knowledge: Knowledge, pull: Pull): Generator<
 }
 
 export function* afterCursor(
-  after: Position | undefined,
-  positions: Iterable<Position>,
-): Generator<Position> {
+  after: CausalPosition | undefined,
+  positions: Iterable<CausalPosition>,
+): Generator<CausalPosition> {
   for (const each of positions) if (!after || byCausalOrder(each, after) > 0) yield each;
 }
 
@@ -113,8 +113,8 @@ export function* afterCursor(
 export const positionsOfIds = (
   knowledge: Knowledge,
   ids: readonly RecordId[],
-  after: Position | undefined,
-): Position[] => {
+  after: CausalPosition | undefined,
+): CausalPosition[] => {
   const positions = [...afterCursor(after, ids.map(positionIn(knowledge)))];
   if (positions.length <= ANSWER_RECORDS_MAX) return positions.sort(byCausalOrder);
   // Sorting numbers takes a tenth of the time, so the depths decide first which positions can be left out.
@@ -125,13 +125,13 @@ export const positionsOfIds = (
 
 /** Reads records until the budget is used up, but at least one. Unreadable records are reported as `skipped`. */
 export const withinBytes = (
-  positions: Iterable<Position>,
+  positions: Iterable<CausalPosition>,
   bytesMax: number,
   read: (id: RecordId) => SignedRecord | undefined,
 ): Served => {
   const records: Json[] = [];
   const skipped: RecordId[] = [];
-  let last: Position | undefined;
+  let last: CausalPosition | undefined;
   let bytes = 0;
   const served = (truncated: boolean): Served => ({
     records,

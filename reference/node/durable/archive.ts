@@ -12,18 +12,24 @@ import {
   holds,
   readBack,
   type ReadBack,
-  type Source,
+  type RecordSource,
   type Visit,
 } from './reading-back.ts';
-import { NOTHING_YET, withArrival, withoutEnd, type OwnEnd, type Tally } from './tally.ts';
+import {
+  NOTHING_YET,
+  withArrival,
+  withoutEnd,
+  type OwnEnd,
+  type AcknowledgedCount,
+} from './tally.ts';
 
 export interface Archive {
   /** At start: visits every record in the order of arrival, except the first ones, whose tally is `skipped`. */
-  load(visit: Visit, skipped?: Tally): Promise<Omit<ReadBack, 'tally'>>;
+  load(visit: Visit, skipped?: AcknowledgedCount): Promise<Omit<ReadBack, 'tally'>>;
   /** Whether the arrivals of a tally are all there, and unchanged. Reads each of them. */
-  holds(tally: Tally): Promise<boolean>;
+  holds(tally: AcknowledgedCount): Promise<boolean>;
   /** The tally of all records, uncommitted ones included. */
-  tally(): Tally;
+  tally(): AcknowledgedCount;
   /** Goes on without the missing records. The ends of the own chain are these, or undefined if there is none. */
   accept(ends: ReadonlyMap<Topic, OwnEnd | undefined>): void;
   /** The text of a committed record. */
@@ -34,7 +40,7 @@ export interface Archive {
 }
 
 /** The part of a store under a prefix, as if it were all of it. */
-const partOf = (store: DurableStore, prefix: string): Source['store'] => ({
+const partOf = (store: DurableStore, prefix: string): RecordSource['store'] => ({
   get: (key) => store.get(`${prefix}${key}`),
   async *load(under, from = under) {
     for await (const [key, value] of store.load(`${prefix}${under}`, `${prefix}${from}`)) {
@@ -43,7 +49,7 @@ const partOf = (store: DurableStore, prefix: string): Source['store'] => ({
   },
 });
 
-export interface ArchiveOptions extends Pick<Source, 'content' | 'owner' | 'open' | 'noted'> {
+export interface ArchiveOptions extends Pick<RecordSource, 'content' | 'owner' | 'open' | 'noted'> {
   readonly store: DurableStore;
 }
 

@@ -11,7 +11,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Records, SignedRecord } from '#contracts/records.ts';
-import { afterLoss, NOTHING_YET, withArrival, type Tally } from './tally.ts';
+import { afterLoss, NOTHING_YET, withArrival, type AcknowledgedCount } from './tally.ts';
 
 /** Takes a record. False if its ancestors are not there, which can happen only after a loss (`isWhole` is false). */
 export type Visit = (record: SignedRecord, isWhole: boolean) => boolean;
@@ -27,19 +27,19 @@ export interface Found {
 export interface ReadBack extends Found {
   /** False if the store has lost records. */
   readonly isWhole: boolean;
-  readonly tally: Tally;
+  readonly tally: AcknowledgedCount;
 }
 
-export interface Source {
+export interface RecordSource {
   readonly store: Pick<DurableStore, 'get' | 'load'>;
   readonly content: Content;
   readonly owner: Did;
   /** Opens a record again if the store has lost something. */
   readonly open: Records['open'];
   /** What was noted outside of the store. */
-  readonly noted?: Tally | undefined;
+  readonly noted?: AcknowledgedCount | undefined;
   /** The tally of the first arrivals, if these are not to be read. */
-  readonly skipped?: Tally | undefined;
+  readonly skipped?: AcknowledgedCount | undefined;
 }
 
 const ARRIVALS = 'arrival/';
@@ -48,7 +48,7 @@ const ARRIVAL_DIGITS = 12;
 export const arrivalKey = (arrival: number): string =>
   `${ARRIVALS}${String(arrival).padStart(ARRIVAL_DIGITS, '0')}`;
 
-export const readBack = async (source: Source, visit: Visit): Promise<ReadBack> => {
+export const readBack = async (source: RecordSource, visit: Visit): Promise<ReadBack> => {
   const { noted, skipped } = source;
   const isWhole = noted === undefined || (await holds(source, noted));
   if (skipped && !isWhole) throw new Error('with it, the store does not hold what was noted');
@@ -57,7 +57,7 @@ export const readBack = async (source: Source, visit: Visit): Promise<ReadBack> 
 };
 
 /** Every arrival, with the text of its record if that is still there. */
-async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: Source) {
+async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: RecordSource) {
   const from = arrivalKey(skipped.arrival + 1);
   for await (const [key, value] of store.load(ARRIVALS, from)) {
     if (key < from) continue;
@@ -70,7 +70,7 @@ async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: Source) {
 }
 
 /** Whether the store holds everything that was noted. */
-export const holds = async (source: Source, noted: Tally): Promise<boolean> => {
+export const holds = async (source: RecordSource, noted: AcknowledgedCount): Promise<boolean> => {
   let there = source.skipped ?? NOTHING_YET;
   for await (const { arrival, digest } of arrivalsIn(source)) {
     if (arrival > noted.arrival) break;
@@ -83,7 +83,7 @@ export const holds = async (source: Source, noted: Tally): Promise<boolean> => {
 
 /** A stored text as the record of that id; undefined for anything else. */
 export const genuine = (
-  { content, open }: Pick<Source, 'content' | 'open'>,
+  { content, open }: Pick<RecordSource, 'content' | 'open'>,
   id: RecordId,
   text = '',
 ): SignedRecord | undefined => {
@@ -94,8 +94,8 @@ export const genuine = (
 
 /** Reads a store that holds what was noted. It may hold more, because a commit is noted after it is durable. */
 const readWhole = async (
-  source: Source,
-  noted: Tally,
+  source: RecordSource,
+  noted: AcknowledgedCount,
   visit: Visit,
 ): Promise<Omit<ReadBack, 'isWhole'>> => {
   const { store, owner } = source;
@@ -121,8 +121,8 @@ const readWhole = async (
 
 /** Reads what is left of a store that has lost something. */
 const salvage = async (
-  source: Source,
-  noted: Tally,
+  source: RecordSource,
+  noted: AcknowledgedCount,
   visit: Visit,
 ): Promise<Omit<ReadBack, 'isWhole'>> => {
   const { store, owner } = source;

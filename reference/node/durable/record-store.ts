@@ -31,11 +31,11 @@ import {
   genuine,
   valueOf,
   type Found,
-  type Source,
+  type RecordSource,
   type Visit,
 } from './reading-back.ts';
 import { createRecentRecords, type Recalled } from './recent-records.ts';
-import type { OwnEnd, Tallies, Tally } from './tally.ts';
+import type { OwnEnd, Tallies, AcknowledgedCount } from './tally.ts';
 
 /** Records in memory, besides those that are not durable yet. A peer that pulls asks for records that lie together. */
 const CACHE_MAX = 4_096;
@@ -55,7 +55,7 @@ export interface RecordStore {
    * Whether the arrivals of a resume point are all there, and unchanged. Reads each of them. Until they are
    * known to be, `read` and `stored` give a record only if its text still has its id.
    */
-  holds(tally: Tally): Promise<boolean>;
+  holds(tally: AcknowledgedCount): Promise<boolean>;
   /** The stored entries of an added currency, in the order of arrival. */
   entries(topic: Topic): readonly SignedRecord[];
   /** The ledger of an added currency was closed. Its entries stay here, in this order. */
@@ -65,7 +65,7 @@ export interface RecordStore {
   /** The last own record that was ever noted in a topic. */
   ownEnd(topic: Topic): OwnEnd | undefined;
   /** Records that were acknowledged and are gone. */
-  missing(): Tally['missing'];
+  missing(): AcknowledgedCount['missing'];
   /** The owner goes on without the missing records. From now on nothing counts as lost. */
   accept(ends: ReadonlyMap<Topic, OwnEnd | undefined>): void;
   /** A stored record, uncommitted ones included. */
@@ -122,12 +122,12 @@ const canonical = (content: Content, record: SignedRecord): string => {
   return text.value;
 };
 
-export interface RecordStoreOptions extends Pick<Source, 'content' | 'owner' | 'open'> {
+export interface RecordStoreOptions extends Pick<RecordSource, 'content' | 'owner' | 'open'> {
   readonly store: DurableStore;
   /** What was noted outside of the store. */
   readonly noted: Tallies | undefined;
   /** As `open`, without the check of the signature. */
-  readonly openUnsigned: Source['open'];
+  readonly openUnsigned: RecordSource['open'];
   /** Whether a topic keeps all its records. */
   readonly isDurable: (topic: Topic) => boolean;
   /** Whether a topic is the ledger of a currency that the stewards added. */
@@ -143,7 +143,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
   const cache = new Map<RecordId, SignedRecord>();
   const recent = createRecentRecords(store, content);
   const ownTips = new Map<Topic, OwnTip>(Object.entries(options.ownTips ?? {}));
-  const archive = (prefix: string, tally: Tally | undefined): Archive =>
+  const archive = (prefix: string, tally: AcknowledgedCount | undefined): Archive =>
     createArchive({ store, content, owner, open, noted: tally }, prefix);
   const founding = archive('', noted?.founding);
   const added = archive('added/', noted?.added);

@@ -12,7 +12,7 @@ import type { Content } from '#contracts/content.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
-import { noteOf, tallyOf, type Tally } from './tally.ts';
+import { noteOf, tallyOf, type AcknowledgedCount } from './tally.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
 
@@ -32,7 +32,7 @@ export const DROP_POINT: Write = { key: HEAD, value: undefined };
 export interface ResumePoint {
   /** The SHA-256 of each. */
   readonly pages: readonly string[];
-  readonly tally: Tally;
+  readonly tally: AcknowledgedCount;
 }
 
 /** A point from which the layers have resumed. */
@@ -90,7 +90,7 @@ export const advancePoint = (
   packers: Packers,
   before: ResumePoint | undefined,
   { ids, topics }: Arrivals,
-  tally: Tally,
+  tally: AcknowledgedCount,
   pageRecords: number,
 ): { readonly point: ResumePoint; readonly writes: readonly Write[] } | undefined => {
   const pages = [...(before?.pages ?? [])];

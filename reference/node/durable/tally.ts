@@ -14,7 +14,7 @@ export interface OwnEnd {
   readonly id: RecordId;
 }
 
-export interface Tally {
+export interface AcknowledgedCount {
   /** Number of the last arrival; -1 if there is none. */
   readonly arrival: number;
   /** How many arrivals there are up to that one. */
@@ -28,7 +28,7 @@ export interface Tally {
   readonly missing: { readonly records: number; readonly until: number };
 }
 
-export const NOTHING_YET: Tally = {
+export const NOTHING_YET: AcknowledgedCount = {
   arrival: -1,
   records: 0,
   sum: 0n,
@@ -39,8 +39,8 @@ export const NOTHING_YET: Tally = {
 
 /** The tallies of both archives (`archive.ts`). */
 export interface Tallies {
-  readonly founding: Tally;
-  readonly added: Tally;
+  readonly founding: AcknowledgedCount;
+  readonly added: AcknowledgedCount;
 }
 
 /** An arrival: the SHA-256 of the record's text, and the record unless it was given up since. */
@@ -52,15 +52,18 @@ export interface Arrival {
 
 const MODULUS = 1n << 256n;
 
-const ownWith = (own: Tally['own'], { topic, sequence, id }: SignedRecord): Tally['own'] =>
+const ownWith = (
+  own: AcknowledgedCount['own'],
+  { topic, sequence, id }: SignedRecord,
+): AcknowledgedCount['own'] =>
   (own.get(topic)?.sequence ?? 0) < sequence ? new Map(own).set(topic, { sequence, id }) : own;
 
 /** Adds an arrival. If records are missing, one that is not newer than they are counts as one of them. */
 export const withArrival = (
-  tally: Tally,
+  tally: AcknowledgedCount,
   { arrival, digest, record }: Arrival,
   self: Did,
-): Tally => {
+): AcknowledgedCount => {
   const { records, until } = tally.missing;
   const isBack = records > 0 && (record?.timestamp ?? 0) <= until;
   return {
@@ -74,13 +77,19 @@ export const withArrival = (
 };
 
 /** A record was given up. If it was the last own record, it must not count as missing. */
-export const withoutEnd = (tally: Tally, id: RecordId): Tally => {
+export const withoutEnd = (tally: AcknowledgedCount, id: RecordId): AcknowledgedCount => {
   const own = new Map([...tally.own].filter(([, end]) => end.id !== id));
   return own.size < tally.own.size ? { ...tally, own } : tally;
 };
 
 /** The tally with which a store is read that has lost something. At first, all its records count as missing. */
-export const afterLoss = ({ arrival, records, newest, own, missing }: Tally): Tally => ({
+export const afterLoss = ({
+  arrival,
+  records,
+  newest,
+  own,
+  missing,
+}: AcknowledgedCount): AcknowledgedCount => ({
   ...NOTHING_YET,
   arrival,
   newest,
@@ -89,15 +98,15 @@ export const afterLoss = ({ arrival, records, newest, own, missing }: Tally): Ta
 });
 
 /** The tally as JSON, for a note. */
-export const noteOf = ({ sum, own, ...counts }: Tally): Json => ({
+export const noteOf = ({ sum, own, ...counts }: AcknowledgedCount): Json => ({
   ...counts,
   sum: sum.toString(16),
   own: Object.fromEntries([...own].map(([topic, end]) => [topic, { ...end }])),
 });
 
 /** The tally of a note. Its checksum was right, so `noteOf` has made it. */
-export const tallyOf = (note: Json): Tally => {
-  const { sum, own, ...counts } = note as unknown as Omit<Tally, 'sum' | 'own'> & {
+export const tallyOf = (note: Json): AcknowledgedCount => {
+  const { sum, own, ...counts } = note as unknown as Omit<AcknowledgedCount, 'sum' | 'own'> & {
     readonly sum: string;
     readonly own: { readonly [topic: Topic]: OwnEnd };
   };

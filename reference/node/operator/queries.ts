@@ -28,7 +28,10 @@ export interface QueriesOptions {
   /** The latest time that it may be. */
   readonly latestNow: () => number;
   /** Makes an empty ledger and an empty council, to which all records can be added again. */
-  readonly openBooks: () => { readonly ledger: Ledger; readonly council: CouncilLayer };
+  readonly createLedgerAndCouncil: () => {
+    readonly ledger: Ledger;
+    readonly council: CouncilLayer;
+  };
   /** `verify` reads with `stored`, as a restart would. All others use `read`, which has a cache. */
   readonly store: Pick<RecordStore, 'read' | 'stored'>;
 }
@@ -153,7 +156,7 @@ export const createQueries = (options: QueriesOptions): Queries => {
 
     *verify() {
       const problems: string[] = [];
-      const { ledger: fresh, council } = options.openBooks();
+      const { ledger: fresh, council } = options.createLedgerAndCouncil();
       let checked = 0;
       // Records of other topics are checked at start. The council comes first, because entries name certificates.
       const durable = [...gossips].filter(([topic]) => isDurable(topic));

@@ -31,7 +31,7 @@ import type { Sending } from '../peers/sending.ts';
 import { createCoordination, othersIn } from './coordination.ts';
 import { createOpenTopics } from './open-topics.ts';
 import type { Policies } from './policies.ts';
-import { createNamed, type Named } from './private/named.ts';
+import { createNamed, type NamedTopics } from './private/named.ts';
 import { createPrivateTopics, type PrivateTopics } from './private/private-topics.ts';
 import type { PrivateStorage } from './private/storage.ts';
 import { createTopicPeers, type TopicPeers } from './topic-peers.ts';
@@ -65,7 +65,7 @@ export interface TopicsOptions {
 export interface Topics {
   readonly topicPeers: TopicPeers;
   readonly privateTopics: PrivateTopics;
-  readonly named: Named;
+  readonly named: NamedTopics;
   readonly coordination: Node['coordination'];
   readonly snapshotter: Snapshotter;
   /** Performs the effects that a peer has caused. The signing guard sees them first. */

@@ -26,7 +26,7 @@ import { textLines, type TextLine } from './text-lines.ts';
 const LOT_CHARACTERS_MAX = 4_194_304;
 const LOT_LINES_MAX = 10_000;
 /** Lines that are offered before all others when some are offered again: what they lack may enter then. */
-const HERALDS_MAX = 500;
+const FIRST_LOT_LINES_MAX = 500;
 
 /** A line that is not in the books, why, and what it names that the node does not have. */
 interface Outsider {
@@ -177,7 +177,7 @@ export const runImport = async (home: Home, args: ParsedArgs): Promise<number> =
         .filter(({ why }) => UNDONE_BY_OTHERS.includes(why))
         .map(({ line }) => line);
       if (again.length === 0) return;
-      yield again.slice(0, HERALDS_MAX);
+      yield again.slice(0, FIRST_LOT_LINES_MAX);
       yield* inLots(again);
     }
   }

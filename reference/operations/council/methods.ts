@@ -12,7 +12,7 @@ import type { Did, Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
-import { change, method, none, notRunning, ok, type Answer } from '../method.ts';
+import { change, method, none, notRunning, ok, type MethodAnswer } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
@@ -197,8 +197,8 @@ const certificates = (node: Node) => {
 /** Whom to ask in place of this node: people know names. */
 const withNames = <Value, Status extends string>(
   node: Node,
-  answer: Answer<Value, Status>,
-): Answer<Value, Status> =>
+  answer: MethodAnswer<Value, Status>,
+): MethodAnswer<Value, Status> =>
   !answer.ok && answer.status === 'not_a_steward'
     ? refused(answer.status, `stewards now: ${named(node, node.council.view().office.stewards).join(', ')}`) // prettier-ignore
     : answer;

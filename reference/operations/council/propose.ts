@@ -5,7 +5,7 @@ import { counted } from '#reference/terminal/text.ts';
 import { listed, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
-import type { Answer } from '../method.ts';
+import type { MethodAnswer } from '../method.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { withDataWords } from '../network/link-advice.ts';
 import { newer } from '../newer.ts';
@@ -16,7 +16,7 @@ import { show, subcommand, type Older, type Printer } from '../subcommand.ts';
 /** The same as `show`, but each command in the answer names the directory of the node. */
 export const showWithDataWords = <Value>(
   home: Home,
-  answer: Answer<Value>,
+  answer: MethodAnswer<Value>,
   args: ParsedArgs,
   print: Printer<Value>,
 ): number =>

@@ -12,7 +12,7 @@ import type {
   Carried,
   Link,
   Overview,
-  Payment,
+  ShownPayment,
   Some,
   Wish,
 } from '#reference/picture/live/scene.ts';
@@ -55,7 +55,12 @@ const collator = new Intl.Collator('en', { numeric: true });
 const byName = (left: { readonly name: string }, right: { readonly name: string }): number =>
   collator.compare(left.name, right.name);
 
-const paymentOf = (node: Node, decimals: number, booking: Booking, disputed: boolean): Payment => {
+const paymentOf = (
+  node: Node,
+  decimals: number,
+  booking: Booking,
+  disputed: boolean,
+): ShownPayment => {
   const { record, verdict, standing, nets, memo, estimate, isRuling } = booking;
   const lines = [...nets].map(([did, amount]) => ({ did, amount }));
   const { from, to, amount } = transferOf(node, decimals, lines);

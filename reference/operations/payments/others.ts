@@ -4,7 +4,7 @@
  */
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
-import type { Answer } from '../method.ts';
+import type { MethodAnswer } from '../method.ts';
 import { newer } from '../newer.ts';
 import type { Unit } from '../units.ts';
 
@@ -14,9 +14,9 @@ export const othersThan = (node: Node, asked: string | undefined) =>
 
 /** The answers in every currency, or in the one that was typed. A node of an earlier version does not name the others. */
 export const askInEach = async <Value extends { readonly others?: readonly Unit[] }>(
-  ask: (currency: string | undefined) => Promise<Answer<Value>>,
+  ask: (currency: string | undefined) => Promise<MethodAnswer<Value>>,
   typed: string | undefined,
-): Promise<Answer<readonly Value[]>> => {
+): Promise<MethodAnswer<readonly Value[]>> => {
   const first = await ask(typed);
   if (!first.ok) return newer(first);
   const { others } = first.value;

@@ -6,7 +6,7 @@
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { refused } from '#contracts/outcome.ts';
 import { after } from '#reference/host/timer.ts';
-import type { Answer } from '../method.ts';
+import type { MethodAnswer } from '../method.ts';
 
 /** Changes that wait for their turn. */
 export const CHANGES_WAITING_MAX = 32;
@@ -15,17 +15,17 @@ export const CHANGE_MS_MAX = 60_000;
 
 export interface Changes {
   /** Runs it when its turn comes. Rejects with what it threw. */
-  ask(run: () => Answer | Promise<Answer>): Promise<Answer>;
+  ask(run: () => MethodAnswer | Promise<MethodAnswer>): Promise<MethodAnswer>;
   /** Answers everybody who waits; what is under way may come about or not. */
   close(): void;
 }
 
 interface Change {
-  readonly run: () => Answer | Promise<Answer>;
-  readonly resolve: (answer: Answer) => void;
+  readonly run: () => MethodAnswer | Promise<MethodAnswer>;
+  readonly resolve: (answer: MethodAnswer) => void;
   readonly reject: (error: unknown) => void;
   isBegun: boolean;
-  answer: Answer | undefined;
+  answer: MethodAnswer | undefined;
 }
 
 const doubt = (isBegun: boolean): string =>

@@ -6,7 +6,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import type { Scene, Wish } from '#reference/picture/live/scene.ts';
-import type { Answer } from '../method.ts';
+import type { MethodAnswer } from '../method.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { olderName } from '../old-names.ts';
 import { requestDirectly, type DirectRequest } from './direct-request.ts';
@@ -129,16 +129,20 @@ export const callNode = async <Name extends string>(
   control: Control,
   method: Name,
   params?: ParamsOf<Name>,
-): Promise<Answer<ResultOf<Name>>> => {
+): Promise<MethodAnswer<ResultOf<Name>>> => {
   const answer = await request(control, method, params);
   // A node that was started before an update knows a method by its older name, and has done nothing yet.
   const older = !answer.ok && answer.status === 'method_unknown' ? olderName(method) : undefined;
   const last = older === undefined ? answer : await request(control, older, params);
   // Here JSON from outside gets its type. It is our own node that knows the token, so its shape is not walked.
-  return last as Answer<ResultOf<Name>>;
+  return last as MethodAnswer<ResultOf<Name>>;
 };
 
-const request = async (control: Control, method: string, params: unknown): Promise<Answer> => {
+const request = async (
+  control: Control,
+  method: string,
+  params: unknown,
+): Promise<MethodAnswer> => {
   const { address } = control;
   const response = await reach(control, '/rpc', {
     method: 'POST',
@@ -210,7 +214,7 @@ const silent = (address: string, cause: unknown): Fault =>
   );
 
 /** undefined for what is no answer of JSON-RPC. */
-const readAnswer = (text: string): Answer | undefined => {
+const readAnswer = (text: string): MethodAnswer | undefined => {
   const { jsonrpc, result, error } = Object(parsed(text)) as { readonly [name: string]: unknown };
   if (jsonrpc !== '2.0') return undefined;
   if (result !== undefined) return { ok: true, value: result as Json };

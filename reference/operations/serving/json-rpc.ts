@@ -7,7 +7,7 @@
 import { isUtf8 } from 'node:buffer';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import type { Answer } from '../method.ts';
+import type { MethodAnswer } from '../method.ts';
 
 /** Requests in one batch. */
 export const BATCH_REQUESTS_MAX = 64;
@@ -23,7 +23,7 @@ const CODES = {
 };
 
 /** Runs a method; a Fault keeps its code, anything else that is thrown is a defect. */
-export type RunMethod = (method: string, params: unknown) => Promise<Answer>;
+export type RunMethod = (method: string, params: unknown) => Promise<MethodAnswer>;
 
 type Id = string | number | null;
 

@@ -1,7 +1,7 @@
 /** The answer to `POST /overview`: the overview of a node, with commands as they are typed here, and the details. */
 import * as z from 'zod';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import type { Cell, Scene, Table, Wish } from '#reference/picture/live/scene.ts';
+import type { SceneCell, Scene, Table, Wish } from '#reference/picture/live/scene.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { dialledAt } from '../network/link-advice.ts';
 import { ownHosts, reachableAt } from '../network/reachable.ts';
@@ -20,7 +20,7 @@ export const wishShape: z.ZodType<Wish> = z.strictObject({
   details: z.boolean().exactOptional(),
 });
 
-type Row = readonly (Cell | number)[];
+type Row = readonly (SceneCell | number)[];
 
 const tableOf = (title: string, headings: readonly string[], rows: readonly Row[]): Table => ({
   title,

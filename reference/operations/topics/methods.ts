@@ -16,7 +16,7 @@ import {
 } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { NOTES_MAX, TOPIC_DAYS_MAX } from '../limits.ts';
-import { change, method, none, notRunning, ok, person, who, type Answer } from '../method.ts';
+import { change, method, none, notRunning, ok, person, who, type MethodAnswer } from '../method.ts';
 import { nameOf } from '../people.ts';
 
 const DAY_MS = 86_400_000;
@@ -91,7 +91,7 @@ const kept = async <Value>(
   node: Node,
   answer: Accepted<Value>,
   meanwhile: string,
-): Promise<Answer<Value, 'store_failed'>> => {
+): Promise<MethodAnswer<Value, 'store_failed'>> => {
   if (!node.snapshots) return answer;
   return node.keep().then(
     () => answer,

@@ -4,12 +4,12 @@ import { Buttons } from '../page/buttons.tsx';
 import { capital } from '../sentences.ts';
 import type { Act, Overview } from './scene.ts';
 import { isCutting, namesOf } from './sides.ts';
-import type { Source } from './source.ts';
+import type { SceneSource } from './source.ts';
 
 interface ControlsProps {
   readonly nodes: readonly Overview[];
   readonly unit: string;
-  readonly act: Source['act'];
+  readonly act: SceneSource['act'];
 }
 
 export const Controls = ({ nodes, unit, act }: ControlsProps) => {

@@ -1,6 +1,6 @@
 /** The tables behind "Details": addresses, topics, the last merge and events. The page asks for them only while open. */
 import { Time } from './parts.tsx';
-import type { Cell, Overview, Table } from './scene.ts';
+import type { SceneCell, Overview, Table } from './scene.ts';
 
 interface DetailsProps {
   readonly nodes: readonly Overview[];
@@ -8,7 +8,7 @@ interface DetailsProps {
 }
 
 /** A DID or a hash may break anywhere. Other words stay whole. */
-const isKey = (cell: Cell): boolean => typeof cell === 'string' && /\S{24}/.test(cell);
+const isKey = (cell: SceneCell): boolean => typeof cell === 'string' && /\S{24}/.test(cell);
 
 const Rows = ({ title, headings, rows }: Table) => (
   <div class="rows" role="region" aria-label={title} tabIndex={0}>

@@ -19,12 +19,12 @@ import { Payments } from './payments.tsx';
 import { People } from './people.tsx';
 import type { Overview, Wish } from './scene.ts';
 import { headlineOf, namesOf, sidesOf } from './sides.ts';
-import { useScene, type Source } from './source.ts';
+import { useScene, type SceneSource } from './source.ts';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
 import './live.css';
 
 interface LiveProps {
-  readonly source: Source;
+  readonly source: SceneSource;
   /** Above the heading. */
   readonly introduction?: string;
   /** What to do if the source does not answer. */

@@ -5,7 +5,7 @@ import { Blocks } from '../page/blocks.tsx';
 import type { Look } from '../page/look.ts';
 import { listed } from '../sentences.ts';
 import { More, Time } from './parts.tsx';
-import type { Overview, Payment } from './scene.ts';
+import type { Overview, ShownPayment } from './scene.ts';
 import { namesOf } from './sides.ts';
 
 interface PaymentsProps {
@@ -17,13 +17,13 @@ interface PaymentsProps {
 const FEW = 8;
 
 /** The payments of all nodes, each once. One node's list keeps the order that the node gave it. */
-const paymentsOf = (nodes: readonly Overview[]): readonly Payment[] => {
+const paymentsOf = (nodes: readonly Overview[]): readonly ShownPayment[] => {
   const all = nodes.flatMap(({ payments }) => payments.items);
   if (nodes.length === 1) return all;
   return [...new Map(all.map((each) => [each.id, each])).values()].sort((a, b) => b.atMs - a.atMs);
 };
 
-const lacking = (nodes: readonly Overview[], { entry }: Payment): readonly string[] => {
+const lacking = (nodes: readonly Overview[], { entry }: ShownPayment): readonly string[] => {
   if (entry === undefined || nodes.length === 1) return [];
   const { author, number } = partsOf(entry);
   const countOn = ({ clock }: Overview): number => (Object.hasOwn(clock, author) ? clock[author]! : 0); // prettier-ignore
@@ -63,7 +63,7 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
 };
 
 interface RowProps extends Omit<PaymentsProps, 'nodes'> {
-  readonly payment: Payment;
+  readonly payment: ShownPayment;
   /** The nodes that do not hold it. */
   readonly without: readonly string[];
   readonly keep: (id: string) => void;

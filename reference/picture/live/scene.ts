@@ -31,7 +31,7 @@ export interface Person {
 }
 
 /** An entry of the ledger, or a ruling of the stewards. */
-export interface Payment {
+export interface ShownPayment {
   readonly id: string;
   /** `ann#3`. A ruling has none. */
   readonly entry?: Entry;
@@ -71,13 +71,13 @@ export interface Notice {
 }
 
 /** A text, or a time that the page shows in the time zone of its reader. */
-export type Cell = string | { readonly atMs: number };
+export type SceneCell = string | { readonly atMs: number };
 
 /** A table behind "Details". */
 export interface Table {
   readonly title: string;
   readonly headings: readonly string[];
-  readonly rows: Some<readonly Cell[]>;
+  readonly rows: Some<readonly SceneCell[]>;
 }
 
 /** What one node reports. */
@@ -96,7 +96,7 @@ export interface Overview {
   readonly peopleCount: number;
   readonly sum: string;
   /** Newest first. */
-  readonly payments: Some<Payment>;
+  readonly payments: Some<ShownPayment>;
   /** The vector clock of the ledger, by name. It is empty if the ledger has more than 7 authors. */
   readonly clock: Counters;
   /** Equal on two nodes if they hold the same records of the ledger. */

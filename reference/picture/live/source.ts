@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Act, Acted, Scene, Wish } from './scene.ts';
 
 /** A server with real nodes, or a worker with simulated nodes. */
-export interface Source {
+export interface SceneSource {
   /** Rejects if there is no answer. */
   scene(wish: Wish): Promise<Scene>;
   act(act: Act): Promise<Acted>;
@@ -21,7 +21,7 @@ export interface Seen {
 const RETRY_MS = 2_000;
 
 /** Asks again and again, one request at a time. A hidden page does not ask. A new wish is sent at once. */
-export const useScene = (source: Source, wish: Wish): Seen => {
+export const useScene = (source: SceneSource, wish: Wish): Seen => {
   const [seen, setSeen] = useState<Seen>({});
   useEffect(() => {
     let isOver = false;

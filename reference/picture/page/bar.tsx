@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import type { Moments } from '../moments.ts';
 import { momentAt } from '../moments.ts';
 import { spanned } from '../sentences.ts';
-import { Buttons, type Action } from './buttons.tsx';
+import { Buttons, type ButtonAction } from './buttons.tsx';
 import type { Difference } from './difference.ts';
 import type { Layout } from './layout.ts';
 import { troublesIn } from './trouble.tsx';
@@ -12,7 +12,7 @@ interface BarProps {
   readonly all: Moments;
   readonly at: number;
   readonly layout: Layout;
-  readonly actions: readonly Action[];
+  readonly actions: readonly ButtonAction[];
   readonly differs?: Difference | undefined;
   /** Chooses a row of the drawing. */
   readonly go: (row: number) => void;

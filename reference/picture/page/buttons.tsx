@@ -1,7 +1,7 @@
 /** Buttons that a page gives to a drawing, and the choice between two things. */
 
 /** Something that the reader can do now. */
-export interface Action {
+export interface ButtonAction {
   readonly label: string;
   /** For screen readers, where the label alone does not say enough: `Lose ann#1 to cleo`. It begins like the label. */
   readonly name?: string;
@@ -16,7 +16,7 @@ export interface Action {
  * A button whose place stays the same is the same element, whatever it does next, and one that is off is not
  * disabled: so the focus stays where it is.
  */
-export const Buttons = ({ actions }: { readonly actions: readonly Action[] }) => (
+export const Buttons = ({ actions }: { readonly actions: readonly ButtonAction[] }) => (
   <div class="buttons">
     {actions.map(({ label, name, key, run, off = false }, place) => (
       <button

@@ -2,7 +2,7 @@
 import type { Moments, NodeState } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 import { listed } from '../sentences.ts';
-import { Buttons, type Action } from './buttons.tsx';
+import { Buttons, type ButtonAction } from './buttons.tsx';
 import type { Layout } from './layout.ts';
 import { lookOf, type Look } from './look.ts';
 import { authorsOf, compactSlot, countOf, slotsOf, topsOf, type Slot } from './slots.ts';
@@ -12,7 +12,7 @@ interface CardsProps {
   readonly all: Moments;
   readonly at: number;
   readonly layout: Layout;
-  readonly ofNode?: ((name: string) => readonly Action[]) | undefined;
+  readonly ofNode?: ((name: string) => readonly ButtonAction[]) | undefined;
 }
 
 /** With more authors than this, a card has one slot for each. */

@@ -3,14 +3,14 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Moments } from '../moments.ts';
 import { landedPx } from './arrows.tsx';
 import { Blocks, fitting } from './blocks.tsx';
-import type { Layout, Row } from './layout.ts';
+import type { Layout, DrawingRow } from './layout.ts';
 import type { Look } from './look.ts';
 
 interface LandingProps {
   readonly all: Moments;
   readonly layout: Layout;
   readonly look: Look;
-  readonly row: Row;
+  readonly row: DrawingRow;
   readonly isChosen: boolean;
 }
 

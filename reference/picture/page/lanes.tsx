@@ -3,10 +3,10 @@ import type { ComponentChildren, Ref } from 'preact';
 import { counted } from '#reference/terminal/printable.ts';
 import { momentAt, type Moment, type Moments } from '../moments.ts';
 import { ArrowLabel, ArrowLines } from './arrows.tsx';
-import type { Action } from './buttons.tsx';
+import type { ButtonAction } from './buttons.tsx';
 import type { Difference } from './difference.ts';
 import { Landing } from './landing.tsx';
-import { DIFFERENCE_PX, STEP_PX, type Layout, type Row } from './layout.ts';
+import { DIFFERENCE_PX, STEP_PX, type Layout, type DrawingRow } from './layout.ts';
 import { toneOf } from './headline.ts';
 import { lookOf, type Look } from './look.ts';
 import { Note } from './note.tsx';
@@ -21,7 +21,7 @@ export interface LanesProps {
   /** What of the drawing is in the window, and a little more. */
   readonly span: Span;
   readonly choose: (at: number) => void;
-  readonly ofMessage?: ((event: number) => readonly Action[]) | undefined;
+  readonly ofMessage?: ((event: number) => readonly ButtonAction[]) | undefined;
   readonly noteRef: Ref<HTMLDivElement>;
   readonly notePx: number;
   readonly differs?: Difference | undefined;
@@ -110,7 +110,7 @@ export const Lanes = (props: LanesProps) => {
 const RULED: ReadonlySet<Moment['kind']> = new Set(['step', 'write']);
 
 /** The place of the last row that begins above. */
-const rowAt = (rows: readonly Row[], y: number): number => {
+const rowAt = (rows: readonly DrawingRow[], y: number): number => {
   let [low, high] = [0, rows.length - 1];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
@@ -121,7 +121,7 @@ const rowAt = (rows: readonly Row[], y: number): number => {
 };
 
 interface RowProps {
-  readonly row: Row;
+  readonly row: DrawingRow;
   readonly all: Moments;
   readonly layout: Layout;
 }

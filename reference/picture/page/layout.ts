@@ -7,7 +7,7 @@ export interface Lane {
 }
 
 /** A row of the drawing: one moment, or several that happen at nodes without a lane. */
-export interface Row {
+export interface DrawingRow {
   /** Its place among the rows. */
   readonly place: number;
   readonly first: number;
@@ -47,9 +47,9 @@ export interface Layout {
   readonly heightPx: number;
   /** Blocks show an initial and a number, not the whole name. */
   readonly isCompact: boolean;
-  readonly rows: readonly Row[];
+  readonly rows: readonly DrawingRow[];
   readonly arrows: readonly Arrow[];
-  readonly rowOf: (moment: number) => Row;
+  readonly rowOf: (moment: number) => DrawingRow;
 }
 
 const BETWEEN_MAX_PX = 400;
@@ -102,7 +102,7 @@ export const layoutOf = (
 
   const endsOf = endsIn(all);
   const isShown = shownIn(all, new Set(names));
-  const rows: Row[] = [];
+  const rows: DrawingRow[] = [];
   /** The place of the row of each moment. */
   const places: number[] = [];
   let top = 12;
@@ -124,7 +124,7 @@ export const layoutOf = (
     }
     places.push(rows.length - 1);
   }
-  const rowOf = (moment: number): Row => rows[places[moment] ?? rows.length - 1]!;
+  const rowOf = (moment: number): DrawingRow => rows[places[moment] ?? rows.length - 1]!;
 
   const arrows = [...endsOf].flatMap(([event, ends]): Arrow[] => {
     const moment = momentAt(moments, event);

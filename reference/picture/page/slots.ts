@@ -1,5 +1,5 @@
 /** What a card shows of a node: a row of numbered slots for each author. Pure. */
-import { holds, partsOf, type Moments, type NodeState, type Row } from '../moments.ts';
+import { holds, partsOf, type Moments, type NodeState, type HeldRange } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 
 /**
@@ -35,10 +35,10 @@ export const topsOf = (nodes: readonly NodeState[]): ReadonlyMap<string, number>
 export const countOf = ({ rows }: NodeState): number =>
   rows.reduce((sum, { from, upTo, beyond }) => sum + upTo - from + 1 + beyond.length, 0);
 
-const rowOf = ({ rows }: NodeState, author: string): Row | undefined =>
+const rowOf = ({ rows }: NodeState, author: string): HeldRange | undefined =>
   rows.find((row) => row.author === author);
 
-const reachOf = ({ upTo, beyond }: Row): number =>
+const reachOf = ({ upTo, beyond }: HeldRange): number =>
   Math.max(upTo, ...beyond.map((entry) => partsOf(entry).number));
 
 /** At most `max` slots, so that they fit into one line; what is left out is counted. */

@@ -1,7 +1,7 @@
 /** The time in which nodes are stopped or cut off from each other, as a tint of the drawing and of the slider. */
 import type { Moments, NodeState } from '../moments.ts';
 import type { Recording } from '../recording.ts';
-import type { Layout, Row } from './layout.ts';
+import type { Layout, DrawingRow } from './layout.ts';
 
 /** Nodes from which nothing arrives. In a large network most pairs never had a link, and that is no news. */
 export const cutFrom = (
@@ -16,7 +16,7 @@ export const cutFrom = (
 interface TroubleProps {
   readonly all: Moments;
   readonly layout: Layout;
-  readonly row: Row;
+  readonly row: DrawingRow;
 }
 
 /** Between neighbours that are cut off from each other, or else along the lanes; and where a node is stopped. */

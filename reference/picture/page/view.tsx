@@ -8,7 +8,7 @@ import { counted } from '#reference/terminal/printable.ts';
 import { momentAt } from '../moments.ts';
 import type { Recording } from '../recording.ts';
 import { Bar } from './bar.tsx';
-import type { Action } from './buttons.tsx';
+import type { ButtonAction } from './buttons.tsx';
 import { Cards } from './cards.tsx';
 import type { Difference } from './difference.ts';
 import { headlineOf, toneOf } from './headline.ts';
@@ -20,7 +20,7 @@ import { NOTE_GAP_PX } from './note.tsx';
 import { Text } from './text.tsx';
 import { letterScale, printedSpan, usePrinting, useSize, useSpan, useStuck } from './window.ts';
 
-export { Buttons, Choice, type Action } from './buttons.tsx';
+export { Buttons, Choice, type ButtonAction } from './buttons.tsx';
 export { differenceOf, type Difference } from './difference.ts';
 export { useKeys, type Keys } from './keys.ts';
 export { momentsOf, opening } from './moments.ts';
@@ -32,11 +32,11 @@ export interface ViewProps {
   readonly at: number;
   readonly choose: (at: number) => void;
   /** What can be done at this moment. The keys work too. */
-  readonly actions?: readonly Action[] | undefined;
+  readonly actions?: readonly ButtonAction[] | undefined;
   /** What can be done with a node: buttons of its card. */
-  readonly ofNode?: ((name: string) => readonly Action[]) | undefined;
+  readonly ofNode?: ((name: string) => readonly ButtonAction[]) | undefined;
   /** What can be done with a message about which nothing has been decided, by the place of its event. */
-  readonly ofMessage?: ((event: number) => readonly Action[]) | undefined;
+  readonly ofMessage?: ((event: number) => readonly ButtonAction[]) | undefined;
   /** What stands beside the drawing; on a phone above it. */
   readonly aside?: ComponentChildren;
   readonly differs?: Difference | undefined;

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Moments } from '../moments.ts';
 import { placesOf } from './arrows.tsx';
-import { Buttons, type Action } from './buttons.tsx';
+import { Buttons, type ButtonAction } from './buttons.tsx';
 import type { Arrow, Layout } from './layout.ts';
 
 interface WaitingProps {
@@ -10,7 +10,7 @@ interface WaitingProps {
   readonly layout: Layout;
   /** Of messages that wait, in the order of the drawing. */
   readonly arrows: readonly Arrow[];
-  readonly ofMessage: (event: number) => readonly Action[];
+  readonly ofMessage: (event: number) => readonly ButtonAction[];
 }
 
 export const Waiting = ({ all, layout, arrows, ofMessage }: WaitingProps) => {

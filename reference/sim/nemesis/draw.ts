@@ -8,7 +8,14 @@
  */
 import { LIES } from '../adversary/lies.ts';
 import { createRandom, type Random } from '../random.ts';
-import { inOrder, type Action, type Cut, type FaultAction, type Plan, type Scene } from './plan.ts';
+import {
+  inOrder,
+  type Action,
+  type Cut,
+  type FaultAction,
+  type Plan,
+  type NemesisContext,
+} from './plan.ts';
 import { alone, halves, majoritiesRing, minorityThird, oneWay } from './shapes.ts';
 
 export interface Nemesis {
@@ -16,7 +23,7 @@ export interface Nemesis {
   /** What it does in one run: faults and their times. */
   draw(
     random: Random,
-    scene: Scene,
+    scene: NemesisContext,
   ): readonly { readonly atMs: number; readonly deed: FaultAction }[];
 }
 
@@ -29,14 +36,17 @@ const HOUR_MS = 3_600_000;
 export const between = (random: Random, min: number, max: number): number =>
   min + random.next() * (max - min);
 
-const nodeOf = (random: Random, { nodes }: Scene): number => random.integer(nodes);
+const nodeOf = (random: Random, { nodes }: NemesisContext): number => random.integer(nodes);
 
-const orderOf = (random: Random, { nodes }: Scene): number[] =>
+const orderOf = (random: Random, { nodes }: NemesisContext): number[] =>
   random.shuffle(Array.from({ length: nodes }, (_, index) => index));
 
 /** One to `countMax` faults at drawn times. */
 const some =
-  (countMax: number, draw: (random: Random, scene: Scene) => FaultAction): Nemesis['draw'] =>
+  (
+    countMax: number,
+    draw: (random: Random, scene: NemesisContext) => FaultAction,
+  ): Nemesis['draw'] =>
   (random, scene) =>
     Array.from({ length: 1 + random.integer(countMax) }, () => ({
       atMs: between(random, 0, scene.spanMs * 0.9),
@@ -212,7 +222,7 @@ export const NEMESES: { readonly [name: string]: Nemesis } = {
 /** Payments between honest nodes. */
 export const payments = (
   random: Random,
-  { nodes, spanMs }: Scene,
+  { nodes, spanMs }: NemesisContext,
   entries: number,
   amountMax: number,
 ): Action[] =>
@@ -227,7 +237,11 @@ export const payments = (
   });
 
 /** What these nemeses do in one run; each draws from a stream of its own. */
-export const drawFaults = (random: Random, scene: Scene, names: readonly string[]): Action[] =>
+export const drawFaults = (
+  random: Random,
+  scene: NemesisContext,
+  names: readonly string[],
+): Action[] =>
   names.flatMap((name) =>
     NEMESES[name]!.draw(random.fork(name), scene).map(({ atMs, deed }) => ({
       atMs,
@@ -239,7 +253,7 @@ export const drawFaults = (random: Random, scene: Scene, names: readonly string[
 /** Makes a plan of actions. */
 export const planOf = (
   seed: string,
-  { nodes, spanMs }: Scene,
+  { nodes, spanMs }: NemesisContext,
   actions: readonly Action[],
 ): Plan => ({
   seed,
@@ -272,7 +286,7 @@ export interface Knobs {
 }
 
 /** So many times what a nemesis would do once. */
-const times = (name: string, count: number, random: Random, scene: Scene): Action[] =>
+const times = (name: string, count: number, random: Random, scene: NemesisContext): Action[] =>
   Array.from({ length: count }, (_, index) =>
     drawFaults(random.fork(`${name} ${index}`), scene, [name]).slice(0, 1),
   ).flat();

@@ -91,7 +91,7 @@ export interface Plan {
 }
 
 /** What a nemesis knows when it draws. */
-export interface Scene {
+export interface NemesisContext {
   readonly nodes: number;
   readonly spanMs: number;
 }

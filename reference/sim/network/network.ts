@@ -36,11 +36,11 @@ import type { Scheduler } from '../scheduler.ts';
 import type { Conditions } from './conditions.ts';
 import { createEndpoint, type Common, type Endpoint } from './endpoint.ts';
 import { createTopology, type Topology } from './topology.ts';
-import { createTrafficBook, type Traffic } from './traffic.ts';
+import { createTrafficBook, type FrameCounts } from './traffic.ts';
 
 export type { Conditions } from './conditions.ts';
 export type { Heal } from './topology.ts';
-export type { Tally, Traffic } from './traffic.ts';
+export type { TrafficCounter, FrameCounts } from './traffic.ts';
 
 export interface NetworkOptions {
   readonly scheduler: Scheduler;
@@ -60,18 +60,18 @@ export interface NetworkOptions {
 }
 
 /** Conditions and partitions may be changed at any moment: see Topology. */
-export interface Network extends Omit<Topology, 'path' | 'travel'> {
+export interface SimulatedNetwork extends Omit<Topology, 'path' | 'travel'> {
   /** The transport of a node that starts at this address; `did` is what its handshakes will prove. */
   transport(address: string, did?: Did): Transport;
   /** The node at this address is gone without a word; a new transport may start there. */
   crash(address: string): void;
   /** Live counters of one address, or of all; they go on over a crash. */
-  traffic(address?: string): Traffic;
+  traffic(address?: string): FrameCounts;
   /** Links that the node at this address has, and the bytes that it has said and they have not taken. */
   load(address: string): { readonly links: number; readonly unsentBytes: number };
 }
 
-export const createNetwork = (options: NetworkOptions): Network => {
+export const createNetwork = (options: NetworkOptions): SimulatedNetwork => {
   const { scheduler, conditions = {} } = options;
   /** Nodes that run, by their addresses. */
   const endpoints = new Map<string, Endpoint>();

@@ -1,23 +1,23 @@
 /** What a network counted: for each address, and in all. */
 
-export interface Tally {
+export interface TrafficCounter {
   frames: number;
   bytes: number;
 }
 
 /** Sent and duplicated are delivered, dropped or still under way: no frame is counted away. */
-export interface Traffic {
+export interface FrameCounts {
   /** Accepted by `send` at this address. */
-  readonly sent: Tally;
+  readonly sent: TrafficCounter;
   /** Second copies of what was sent at this address. */
-  readonly duplicated: Tally;
+  readonly duplicated: TrafficCounter;
   /** Of what was sent to this address. */
-  readonly delivered: Tally;
+  readonly delivered: TrafficCounter;
   /** Of what was sent at this address, whatever the cause. */
-  readonly dropped: Tally;
+  readonly dropped: TrafficCounter;
 }
 
-const emptyTraffic = (): Traffic => ({
+const emptyTraffic = (): FrameCounts => ({
   sent: { frames: 0, bytes: 0 },
   duplicated: { frames: 0, bytes: 0 },
   delivered: { frames: 0, bytes: 0 },
@@ -25,16 +25,16 @@ const emptyTraffic = (): Traffic => ({
 });
 
 export interface TrafficBook {
-  count(what: keyof Traffic, address: string, byteCount: number): void;
+  count(what: keyof FrameCounts, address: string, byteCount: number): void;
   /** Live figures of one address, or of all. */
-  of(address: string | undefined): Traffic;
+  of(address: string | undefined): FrameCounts;
 }
 
 export const createTrafficBook = (): TrafficBook => {
   const all = emptyTraffic();
-  const each = new Map<string, Traffic>();
+  const each = new Map<string, FrameCounts>();
 
-  const of = (address: string | undefined): Traffic => {
+  const of = (address: string | undefined): FrameCounts => {
     if (address === undefined) return all;
     const known = each.get(address) ?? emptyTraffic();
     each.set(address, known);

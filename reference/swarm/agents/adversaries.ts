@@ -41,7 +41,7 @@ export interface Adversary {
 }
 
 /** What the liars know. */
-export interface Scene {
+export interface LiarContext {
   readonly rule: AcceptanceRule;
   readonly agents: number;
   readonly start: Standing;
@@ -60,7 +60,7 @@ export interface Liar extends SwarmAgent {
 export const CALLS_PER_VICTIM_DEFAULT = 20;
 
 /** The liars of a run, in the order of their numbers. */
-export const createLiars = (adversary: Adversary, scene: Scene): readonly Liar[] => {
+export const createLiars = (adversary: Adversary, scene: LiarContext): readonly Liar[] => {
   switch (adversary.lie) {
     case 'silent':
       return adversary.liars.map(() => createSilent(scene));
@@ -103,7 +103,7 @@ interface Script {
 }
 
 /** A liar that keeps to the form of a contact: it lures with a digest and sends its payload. */
-const createLiar = ({ start }: Scene, { show, calls, overheard }: Script): Liar => {
+const createLiar = ({ start }: LiarContext, { show, calls, overheard }: Script): Liar => {
   let now = 0;
   return {
     begin: (round) => {
@@ -126,7 +126,7 @@ const createLiar = ({ start }: Scene, { show, calls, overheard }: Script): Liar 
 };
 
 /** Neither asks nor answers. */
-const createSilent = (scene: Scene): Liar => createLiar(scene, { show: () => undefined });
+const createSilent = (scene: LiarContext): Liar => createLiar(scene, { show: () => undefined });
 
 /**
  * Invent a state and everybody's votes for it. Where only the hash is looked at, the highest number
@@ -134,7 +134,7 @@ const createSilent = (scene: Scene): Liar => createLiar(scene, { show: () => und
  */
 const createForgers = (
   liars: readonly AgentNumber[],
-  scene: Scene,
+  scene: LiarContext,
   calls: readonly AgentNumber[],
 ): readonly Liar[] => {
   const [forger] = liars;
@@ -161,7 +161,7 @@ const createForgers = (
 };
 
 /** Hands on a true state with another value under it. */
-const createSwapper = (scene: Scene): Liar => {
+const createSwapper = (scene: LiarContext): Liar => {
   let shown: Show | undefined;
   return createLiar(scene, {
     show: () => shown,
@@ -180,7 +180,7 @@ const createSwapper = (scene: Scene): Liar => {
  * have one mind: in the first round the writer makes everybody vote, in the second it gathers the votes,
  * and another liar hands each half its own before the halves have spoken with each other.
  */
-const createEquivocators = (adversary: Adversary, scene: Scene): readonly Liar[] => {
+const createEquivocators = (adversary: Adversary, scene: LiarContext): readonly Liar[] => {
   const { liars, lateRound, valueSeed } = adversary;
   const { start, keys, voters, correct } = scene;
   const stories = pairOf(keys, start, valueSeed).map((proposal) => {
@@ -207,7 +207,7 @@ const createEquivocators = (adversary: Adversary, scene: Scene): readonly Liar[]
 };
 
 /** One of the two states, with all votes for it that the liars have or heard. */
-const createStory = ({ agents }: Scene, proposal: Proposal, own: readonly Vote[]) => {
+const createStory = ({ agents }: LiarContext, proposal: Proposal, own: readonly Vote[]) => {
   const votes = new Map(own.map((vote) => [vote.voter, vote]));
   let shown: Show | undefined;
   return {

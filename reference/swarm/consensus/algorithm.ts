@@ -5,7 +5,7 @@
  * same request. Agent 0 is the first leader. Time is counted in rounds, and a round is the delay of one message.
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import type { Request, Signing } from './signing.ts';
+import type { ClientRequest, Signing } from './signing.ts';
 
 export interface Message {
   readonly type: string;
@@ -22,13 +22,13 @@ export interface ReplicaContext<Sent extends Message = Message> extends Signing 
   /** For gossip: the agents that an agent contacts at a time. */
   readonly fanOut: number;
   /** The request that this agent proposes when it is the leader. */
-  readonly request: Request;
+  readonly request: ClientRequest;
   /** A message to the sender itself arrives at once, and is not counted. */
   send(to: AgentNumber, message: Sent): void;
   /** Sends to every agent, including the sender. */
   broadcast(message: Sent): void;
   /** Reports a decision. An agent may report it again. */
-  decide(request: Request): void;
+  decide(request: ClientRequest): void;
   /** Reports that the agent has given up a leader. Raft calls a view a term. The first view is 1. */
   enter(view: number): void;
   /** Returns a whole number from 0 to `count - 1`, drawn from the seed. */

@@ -18,7 +18,7 @@ export interface Bounds {
   readonly liarsMax: number;
 }
 
-export interface Entry {
+export interface AlgorithmEntry {
   readonly title: string;
   readonly source: string;
   /** The most agents that a run may have. */
@@ -53,7 +53,7 @@ const PBFT_WITHOUT_HISTORY = createPbft({ carriedOver: () => undefined });
 /** In these rounds a liar contacts everybody: first with its state, and then with its vote. */
 const RUSH_ROUNDS = [1, 4];
 
-export const CATALOG: Readonly<Record<AlgorithmName, Entry>> = {
+export const CATALOG: Readonly<Record<AlgorithmName, AlgorithmEntry>> = {
   raft: {
     title: 'Raft',
     source: 'Ongaro and Ousterhout, 2014, section 5',

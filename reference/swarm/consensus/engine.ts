@@ -17,7 +17,7 @@ import { castRoles, reaches, type Role } from './roles.ts';
 import {
   roundsMaxOf,
   TIMEOUT_ROUNDS_DEFAULT,
-  type Happening,
+  type ConsensusHappening,
   type ConsensusRun,
   type RunOptions,
   type RunRound,
@@ -62,9 +62,9 @@ export function* playConsensus(options: RunOptions): Generator<RunRound, Consens
   const chance = chanceOf(seed, 'agents');
   const rounds: RunRound[] = [];
   const totals = { messages: 0, bytes: 0, views: 1 };
-  let [round, happenings, sent] = [0, [] as Happening[], new Map<string, number>()];
+  let [round, happenings, sent] = [0, [] as ConsensusHappening[], new Map<string, number>()];
 
-  const happen = (happening: Happening): void => {
+  const happen = (happening: ConsensusHappening): void => {
     happenings.push(happening);
     observe?.({ round, ...happening });
   };

@@ -14,12 +14,12 @@ import { messageBytes } from '../engines/messages.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { genesis } from '#reference/layers/swarm/state.ts';
 import type { Algorithm, Replica, ReplicaContext } from './algorithm.ts';
-import type { Request } from './signing.ts';
+import type { ClientRequest } from './signing.ts';
 
 interface Disk {
   /** The states and votes that the agent knows. */
   readonly acceptance: Acceptance;
-  readonly requests: ReadonlyMap<StateId, Request>;
+  readonly requests: ReadonlyMap<StateId, ClientRequest>;
 }
 
 export interface GossipRules {
@@ -37,17 +37,17 @@ export const GOSSIP_RULES: GossipRules = {
 
 const START = genesis(0);
 
-const valueOf = ({ value, signature }: Request): Uint8Array =>
+const valueOf = ({ value, signature }: ClientRequest): Uint8Array =>
   Buffer.concat([signature, Buffer.from(value)]);
 
-const requestIn = ({ value }: Proposal): Request => ({
+const requestIn = ({ value }: Proposal): ClientRequest => ({
   value: Buffer.from(value.subarray(SIGNATURE_BYTES)).toString(),
   signature: value.subarray(0, SIGNATURE_BYTES),
 });
 
 const createDisk = (context: ReplicaContext): Disk => {
   const { self, agents, votesMin, keys, checks } = context;
-  const requests = new Map<StateId, Request>();
+  const requests = new Map<StateId, ClientRequest>();
   const first = self === START.writer ? propose(keys, START, valueOf(context.request)) : undefined;
   if (first) requests.set(first.state.id, context.request);
 

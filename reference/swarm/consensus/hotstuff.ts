@@ -17,12 +17,18 @@ import {
   type ReplicaContext,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
-import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
+import {
+  digestOf,
+  requestBytes,
+  SIGNED_BYTES,
+  type ClientRequest,
+  type Signature,
+} from './signing.ts';
 
 type Phase = 'prepare' | 'pre-commit' | 'commit';
 
 /** A node of the paper's tree, with all its ancestors. */
-type Branch = readonly Request[];
+type Branch = readonly ClientRequest[];
 
 /** The votes of a quorum in one phase. */
 interface Certificate {
@@ -34,7 +40,7 @@ interface Certificate {
 /** Each message of a leader is justified by the certificate of the phase before it. */
 type HotStuffMessage = { readonly view: number } & (
   | { readonly type: 'new-view'; readonly justify: Certificate }
-  | { readonly type: 'prepare'; readonly justify: Certificate; readonly request: Request }
+  | { readonly type: 'prepare'; readonly justify: Certificate; readonly request: ClientRequest }
   | { readonly type: 'pre-commit' | 'commit' | 'decide'; readonly justify: Certificate }
   | { readonly type: `${Phase}-vote`; readonly phase: Phase; readonly signature: Signature }
   | { readonly type: 'fetch' }
@@ -128,7 +134,7 @@ const start = (
     context.broadcast({ type: AFTER[phase], view, justify });
   };
 
-  const prepare = (justify: Certificate, request: Request): void => {
+  const prepare = (justify: Certificate, request: ClientRequest): void => {
     const branch = [...justify.branch, request];
     if (disk.votedView === disk.view || !rules.isSafe(branch, justify, disk.locked)) return;
     if (!isPrepared(justify) || !context.isGenuine(request)) return;

@@ -2,7 +2,7 @@
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { chanceOf, SLOW_ROUNDS, type Faults } from './faults.ts';
 
-export interface Network<Parcel> {
+export interface ConsensusNetwork<Parcel> {
   begin(round: number): void;
   /** Returns the round in which the parcel arrives, or undefined if it is lost. A silent agent gets no parcel. */
   send(from: AgentNumber, to: AgentNumber, parcel: Parcel | undefined): number | undefined;
@@ -12,7 +12,7 @@ export interface Network<Parcel> {
   isolate(agent: AgentNumber): number;
 }
 
-export const createNetwork = <Parcel>(faults: Faults, seed: number): Network<Parcel> => {
+export const createNetwork = <Parcel>(faults: Faults, seed: number): ConsensusNetwork<Parcel> => {
   const { loss, delayRounds, partitions, calmRound } = faults;
   const chance = chanceOf(seed, 'network');
   const slow = new Set(faults.slow);

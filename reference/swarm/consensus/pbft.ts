@@ -18,7 +18,13 @@ import {
   type ReplicaContext,
 } from './algorithm.ts';
 import { createBallots } from './ballots.ts';
-import { digestOf, requestBytes, SIGNED_BYTES, type Request, type Signature } from './signing.ts';
+import {
+  digestOf,
+  requestBytes,
+  SIGNED_BYTES,
+  type ClientRequest,
+  type Signature,
+} from './signing.ts';
 
 type Phase = 'prepare' | 'commit';
 
@@ -26,14 +32,14 @@ type Phase = 'prepare' | 'commit';
 interface PrePrepare {
   readonly type: 'pre-prepare';
   readonly view: number;
-  readonly request: Request;
+  readonly request: ClientRequest;
   readonly signature: Signature;
 }
 
 /** The prepares or the commits of a quorum. */
 interface Certificate {
   readonly view: number;
-  readonly request: Request;
+  readonly request: ClientRequest;
   readonly signatures: readonly Signature[];
 }
 
@@ -73,7 +79,7 @@ interface Disk {
 /** The rules that protect a decision when the leader changes. A canary replaces one of them. */
 export interface PbftRules {
   /** The request that a new view must propose, because an earlier view may have committed it (4.4). */
-  carriedOver(changes: readonly ViewChange[]): Request | undefined;
+  carriedOver(changes: readonly ViewChange[]): ClientRequest | undefined;
 }
 
 /** The rules of the paper. */
@@ -113,7 +119,7 @@ const start = (
     context.verify(changeText(view, prepared), signature) &&
     (prepared === undefined || isCertified('prepare', prepared));
 
-  const propose = (request: Request): PrePrepare => {
+  const propose = (request: ClientRequest): PrePrepare => {
     const signature = context.sign(voteText('prepare', disk.view, digestOf(request)));
     return { type: 'pre-prepare', view: disk.view, request, signature };
   };

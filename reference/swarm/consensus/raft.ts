@@ -7,11 +7,11 @@
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { HEADER_BYTES, type Algorithm, type Replica, type ReplicaContext } from './algorithm.ts';
-import { requestBytes, type Request } from './signing.ts';
+import { requestBytes, type ClientRequest } from './signing.ts';
 
 interface Entry {
   readonly term: number;
-  readonly request: Request;
+  readonly request: ClientRequest;
 }
 
 /** The end of a log, or of a part of it. The first entry has the index 1. */

@@ -11,7 +11,7 @@
  */
 import type { AgentNumber, Lie } from '#contracts/swarm.ts';
 import type { Faults } from './faults.ts';
-import type { Request, Signatures } from './signing.ts';
+import type { ClientRequest, Signatures } from './signing.ts';
 
 /** One running copy of an agent. */
 export interface Role {
@@ -20,7 +20,7 @@ export interface Role {
   readonly lie: Lie | undefined;
   /** A copy of an equivocating liar reaches only the roles with the same side. */
   readonly side: 0 | 1;
-  readonly request: Request;
+  readonly request: ClientRequest;
 }
 
 export interface Roles {
@@ -41,7 +41,7 @@ export const castRoles = (agents: number, faults: Faults, signatures: Signatures
   const second = new Set(faults.shownSecond ?? correct.filter((_, index) => index % 2 === 1));
   const requested = new Set<string>();
 
-  const genuine = (value: string): Request => {
+  const genuine = (value: string): ClientRequest => {
     requested.add(value);
     return signatures.request(value);
   };

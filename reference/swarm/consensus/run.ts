@@ -21,7 +21,7 @@ export interface RunOptions {
 }
 
 /** What happens in a run, except messages. Views and decisions are reported only for correct agents. */
-export type Happening =
+export type ConsensusHappening =
   | { readonly kind: 'view'; readonly agent: AgentNumber; readonly view: number }
   | { readonly kind: 'decision'; readonly agent: AgentNumber; readonly value: string }
   | { readonly kind: 'crash' | 'restart'; readonly agent: AgentNumber }
@@ -31,7 +31,7 @@ export type Happening =
   | { readonly kind: 'calm' };
 
 export type RunEvent = { readonly round: number } & (
-  | Happening
+  | ConsensusHappening
   /** A round begins. */
   | { readonly kind: 'round' }
   | {
@@ -50,7 +50,7 @@ export interface RunRound {
   readonly round: number;
   /** The messages that were sent, by type. */
   readonly messages: { readonly [type: string]: number };
-  readonly happenings: readonly Happening[];
+  readonly happenings: readonly ConsensusHappening[];
   /** The correct agents that have decided at the end of the round. */
   readonly decided: number;
 }

@@ -16,7 +16,7 @@ export interface Signature {
   readonly bytes: Uint8Array;
 }
 
-export interface Request {
+export interface ClientRequest {
   readonly value: string;
   /** The client's signature of the value, if the request is genuine. */
   readonly signature: Uint8Array;
@@ -30,7 +30,7 @@ export interface Signing {
   /** Whether at least `votesMin` different agents signed the statement, and every signature is valid. */
   verifyQuorum(statement: string, signatures: readonly Signature[], votesMin: number): boolean;
   /** Whether the client signed the request. */
-  isGenuine(request: Request): boolean;
+  isGenuine(request: ClientRequest): boolean;
   /** The same key and checks, for the states and votes of gossip. */
   readonly keys: SwarmKeys;
   readonly checks: Checks;
@@ -38,17 +38,17 @@ export interface Signing {
 
 export interface Signatures {
   /** Signs a request as the client, or as a liar who pretends to be the client. */
-  request(value: string, signer?: AgentNumber): Request;
+  request(value: string, signer?: AgentNumber): ClientRequest;
   signingOf(agent: AgentNumber, checked: (signatures: number) => void): Signing;
 }
 
 /** The signer's number and the signature. */
 export const SIGNED_BYTES = 4 + SIGNATURE_BYTES;
 
-export const requestBytes = ({ value }: Request): number => value.length + SIGNATURE_BYTES;
+export const requestBytes = ({ value }: ClientRequest): number => value.length + SIGNATURE_BYTES;
 
 /** Votes name a request by this hash. It covers the client's signature, so a liar cannot replace that in a certificate. */
-export const digestOf = ({ value, signature }: Request): string =>
+export const digestOf = ({ value, signature }: ClientRequest): string =>
   toHex(blake3(Buffer.concat([signature, Buffer.from(value)])));
 
 /** The client has the first number that no agent can have. */

@@ -11,7 +11,7 @@ import { contactsOf, flatOverlay } from './draws.ts';
 import { createMeter, type MessageRound } from './meter.ts';
 import type { MessageOptions } from './options.ts';
 import { summarize, type SwarmRun } from './run.ts';
-import { createStage, type Stage } from './stage.ts';
+import { createStage, type SwarmStage } from './stage.ts';
 import { noSwarmTelemetry } from '../telemetry/signals.ts';
 
 /** Messages in one contact; correct agents need four. */
@@ -59,7 +59,7 @@ type Carry = (from: AgentNumber, to: AgentNumber, message: SwarmMessage) => () =
 
 /** One contact, with all that is said in it. */
 const meet = (
-  { everybody, telemetry }: Stage,
+  { everybody, telemetry }: SwarmStage,
   carry: Carry,
   opener: AgentNumber,
   other: AgentNumber,

@@ -4,7 +4,7 @@ import type { AgentNumber, RoundReport, SwarmMessage, SwarmMessageType } from '#
 import type { MessageOptions } from './options.ts';
 import { fromHex, toHex } from '#reference/layers/swarm/hash.ts';
 import { messageBytes } from './messages.ts';
-import type { Stage } from './stage.ts';
+import type { SwarmStage } from './stage.ts';
 import { levelSpan } from '../telemetry/reports.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 import { createTracker, type Convergence } from '../tracker.ts';
@@ -35,7 +35,7 @@ type Carry = (from: AgentNumber, to: AgentNumber, message: SwarmMessage) => () =
 /** A meter for one run. */
 export const createMeter = (
   options: MessageOptions,
-  stage: Stage,
+  stage: SwarmStage,
   telemetry: SwarmTelemetry,
 ): Meter => {
   const expected = stage.proposal?.state.id;

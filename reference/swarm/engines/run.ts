@@ -4,7 +4,7 @@ import type { Drop } from '../agents/agent.ts';
 import type { CheckCosts } from './checks.ts';
 import type { MessageOptions } from './options.ts';
 import type { MessageRound, Meter } from './meter.ts';
-import type { Stage } from './stage.ts';
+import type { SwarmStage } from './stage.ts';
 
 export interface SwarmRun {
   readonly seed: number;
@@ -31,7 +31,7 @@ export interface SwarmRun {
 /** Looks at the correct agents when a run is over. */
 export const summarize = (
   { seed }: MessageOptions,
-  { everybody, correct, proposal, checks, drops, start }: Stage,
+  { everybody, correct, proposal, checks, drops, start }: SwarmStage,
   rounds: readonly MessageRound[],
   meter: Pick<Meter, 'traceHash'>,
 ): SwarmRun => {

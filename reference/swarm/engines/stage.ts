@@ -11,7 +11,7 @@ import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { genesis } from '#reference/layers/swarm/state.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
-export interface Stage {
+export interface SwarmStage {
   /** By number. */
   readonly everybody: readonly SwarmAgent[];
   readonly correct: ReadonlyMap<AgentNumber, CorrectAgent>;
@@ -35,7 +35,7 @@ export const proposalAfter = (start: Standing, keys: SwarmKeys): Proposal =>
   propose(keys, start, Buffer.from('proposed'));
 
 /** Sets the stage. */
-export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry): Stage => {
+export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry): SwarmStage => {
   refuseNonsense(options);
   const { agents, fanOut, rule, adversary } = options;
   const liarNumbers = adversary?.liars ?? [];

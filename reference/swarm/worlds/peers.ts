@@ -4,7 +4,7 @@
  * An agent keeps rates only for its near peers. It meets any other agent too seldom to learn something about it.
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import { fractionOf, type World } from './worlds.ts';
+import { fractionOf, type SwarmWorld } from './worlds.ts';
 
 /**
  * - uniform: each contact goes to any agent, with the same chance.
@@ -30,7 +30,7 @@ export const PAUSE_MS = 1_000;
 
 /** Each agent knows its `4 * fanOut` nearest peers. Every success rate begins at 1. */
 export const createNearPeers = (
-  world: Pick<World, 'agents' | 'nearest'>,
+  world: Pick<SwarmWorld, 'agents' | 'nearest'>,
   fanOut: number,
 ): NearPeers => {
   const [usedMax, knownMax] = [2 * fanOut, 4 * fanOut];

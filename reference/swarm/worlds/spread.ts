@@ -9,7 +9,7 @@ import { nextWord, peerAt, streamOf } from '../engines/draws.ts';
 import { createEventQueue } from './event-queue.ts';
 import type { Members } from './members.ts';
 import { createNearPeers, type PeerChoice } from './peers.ts';
-import { fractionOf, seedFor, type World } from './worlds.ts';
+import { fractionOf, seedFor, type SwarmWorld } from './worlds.ts';
 
 /** The time from one round to the next. */
 export const INTERVAL_MS = 50;
@@ -21,7 +21,7 @@ export const QUIET_MS = 3_000;
 const TIMEOUT_ROUND_TRIPS = 2;
 
 export interface SpreadOptions {
-  readonly world: World;
+  readonly world: SwarmWorld;
   readonly members: Members;
   readonly fanOut: number;
   readonly peers: PeerChoice;
@@ -42,7 +42,7 @@ export interface Moment {
 }
 
 /** The contacts from time 0 on. */
-export interface Traffic {
+export interface ContactCounts {
   contacts: number;
   unanswered: number;
   betweenAreas: number;
@@ -56,7 +56,7 @@ export interface Spread {
   play(): Generator<Moment | undefined>;
   /** For each agent, the time at which it received the state; Infinity if it has not. */
   readonly receivedMs: Float64Array;
-  readonly traffic: Readonly<Traffic>;
+  readonly traffic: Readonly<ContactCounts>;
 }
 
 /** Prepares a run. The same options give the same run. */
@@ -69,7 +69,7 @@ export const createSpread = (options: SpreadOptions): Spread => {
   const learner = options.learning && members.hasFaults ? near : undefined;
   const startMs = learner ? -WARM_UP_MS : 0;
   const events = createEventQueue(startMs);
-  const traffic: Traffic = { contacts: 0, unanswered: 0, betweenAreas: 0 };
+  const traffic: ContactCounts = { contacts: 0, unanswered: 0, betweenAreas: 0 };
   let lastReceivedMs = 0;
   let word = 0;
 

@@ -6,7 +6,7 @@ import { nearestAmong, type Point } from './nearest.ts';
 export const WORLDS = ['regions', 'plane'] as const;
 export type WorldName = (typeof WORLDS)[number];
 
-export interface World {
+export interface SwarmWorld {
   readonly agents: number;
   /** The number of areas. An area is a region, or a cell of the plane. Cells are numbered row by row. */
   readonly areas: number;
@@ -29,7 +29,7 @@ export const seedFor = (use: (typeof USES)[number], seed: number): number =>
 /** A number from 0 to below 1, made from 32 random bits. */
 export const fractionOf = (word: number): number => (word >>> 0) / 2 ** 32;
 
-export interface WorldOptions {
+export interface SwarmWorldOptions {
   readonly agents: number;
   /** The time of a message between two regions, or between opposite corners of the plane. */
   readonly delayMs: number;
@@ -46,7 +46,10 @@ export const regionStart = (agents: number, regions: number, region: number): Ag
   Math.ceil((region * agents) / regions);
 
 /** Regions with fast links inside, and slow links between them. Each region needs at least 2 agents. */
-export const createRegions = ({ agents, delayMs, seed }: WorldOptions, regions: number): World => {
+export const createRegions = (
+  { agents, delayMs, seed }: SwarmWorldOptions,
+  regions: number,
+): SwarmWorld => {
   const [delaysSeed, nearestSeed] = [seedFor('delays', seed), seedFor('nearest', seed)];
   const areaOf = (agent: AgentNumber): number => Math.floor((agent * regions) / agents);
   return {
@@ -79,7 +82,7 @@ const SIDE_MAX = 8;
 const CELL_AGENTS_MIN = 4;
 
 /** A square with agents at random places, and agent 0 in the centre. The delay grows with the distance. */
-export const createPlane = ({ agents, delayMs, seed }: WorldOptions): World => {
+export const createPlane = ({ agents, delayMs, seed }: SwarmWorldOptions): SwarmWorld => {
   const placesSeed = seedFor('places', seed);
   const drawn = (index: number): number => fractionOf(streamOf(placesSeed, index));
   const places = Array.from({ length: agents }, (_, agent): Point =>

@@ -8,7 +8,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import type { Inbound } from '#reference/layers/gossip/inbound.ts';
 import { createMissing } from '#reference/layers/gossip/missing.ts';
-import type { State } from '#reference/layers/gossip/state.ts';
+import type { GossipState } from '#reference/layers/gossip/state.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 import { authorOf } from './histories.ts';
@@ -56,7 +56,7 @@ export const reference: CreateSide = (entries) => {
     send(ids, pullBytesMax) {
       const trust = { budget: () => ({ pullBytesMax }) };
       const options = { topic: TOPIC, trust, reconciliation, read } as unknown as GossipOptions;
-      const { onRequest } = createMissing(options, { log } as State, {} as Inbound);
+      const { onRequest } = createMissing(options, { log } as GossipState, {} as Inbound);
       const request = { type: 'request', topic: TOPIC, ids: ids as RecordId[] } as const;
       const [effect] = onRequest(authorOf(0), request);
       const { records, missing } = (effect as Extract<Effect, { effect: 'send' }>)

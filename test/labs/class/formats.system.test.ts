@@ -6,7 +6,7 @@ import { Parser as TapParser } from 'tap-parser';
 import { describe, expect, it } from 'vitest';
 import { readGrade, totalsOf, writtenGrade, type Grade } from '#labs/harness/class/document.ts';
 import { FORMATS } from '#labs/harness/class/formats/formats.ts';
-import type { CheckResult, Result, Verdict } from '#labs/harness/grading/result.ts';
+import type { CheckResult, Result, CheckVerdict } from '#labs/harness/grading/result.ts';
 
 /** What breaks files: signs with a meaning, control characters, halves of a character, formulas. */
 const NASTY = [
@@ -28,7 +28,7 @@ const NASTY = [
 ];
 const text = fc.array(fc.oneof(fc.constantFrom(...NASTY), fc.string({ unit: 'binary' })), { maxLength: 4 }).map((parts) => parts.join('')); // prettier-ignore
 
-const VERDICTS: readonly Verdict[] = [
+const VERDICTS: readonly CheckVerdict[] = [
   'pass',
   'fail',
   'unfinished',

@@ -8,11 +8,11 @@ import {
   startPlayServer,
   STEPS_MAX,
 } from '#labs/harness/play/server.ts';
-import type { Played, World } from '#labs/harness/play/world.ts';
+import type { PlayedSchedule, PlayWorld } from '#labs/harness/play/world.ts';
 import { within } from '#test/support/command.ts';
 import { later } from './later.ts';
 
-const NOTHING: Played = {
+const NOTHING: PlayedSchedule = {
   recording: { format: 'run/1', title: 'x', names: ['ann'], written: {}, events: [], endMs: 0 },
 };
 const BEGINNING = {
@@ -30,8 +30,8 @@ afterEach(async () => {
   server = undefined;
 });
 
-const start = async (answers: Partial<World> = {}) => {
-  const world: World = {
+const start = async (answers: Partial<PlayWorld> = {}) => {
+  const world: PlayWorld = {
     play: () => Promise.resolve(NOTHING),
     keep: () => Promise.resolve({ line: 'a line', file: 'a file' }),
     standing: () => Promise.resolve({}),
@@ -131,7 +131,7 @@ describe('whoever asks', () => {
 describe('a play', () => {
   it('is replaced by a newer one while it waits', async () => {
     const asked: string[] = [];
-    const { promise, resolve } = later<Played>();
+    const { promise, resolve } = later<PlayedSchedule>();
     const begun = later<undefined>();
     const { post } = await start({
       play(steps) {

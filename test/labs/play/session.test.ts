@@ -1,10 +1,13 @@
 /** A session: what a person does, and what is shown then. The server is one that the test plays. */
 import { describe, expect, it } from 'vitest';
 import { createSession, Ended, type Server, type View } from '#labs/harness/play/session.ts';
-import type { Played, OpenChecks } from '#labs/harness/play/world.ts';
+import type { PlayedSchedule, OpenChecks } from '#labs/harness/play/world.ts';
 import { later } from './later.ts';
 
-const playedOf = (steps: readonly string[], more: Partial<Played> = {}): Played => ({
+const playedOf = (
+  steps: readonly string[],
+  more: Partial<PlayedSchedule> = {},
+): PlayedSchedule => ({
   recording: {
     format: 'run/1',
     title: steps.join(', '),
@@ -72,7 +75,7 @@ describe('a session', () => {
   });
 
   it('does one thing at a time: a second click while an answer is awaited is none', async () => {
-    const answer = later<Played>();
+    const answer = later<PlayedSchedule>();
     let isFirst = true;
     const { session, shown } = await start({
       play(steps) {
@@ -93,9 +96,9 @@ describe('a session', () => {
 
 describe('a saved file', () => {
   it('plays the same steps again, and says what has changed', async () => {
-    let more: Partial<Played> = FAULT;
+    let more: Partial<PlayedSchedule> = FAULT;
     const { session } = await start({ play: (steps) => Promise.resolve(playedOf(steps, more)) });
-    const save = async (next: Partial<Played>) => {
+    const save = async (next: Partial<PlayedSchedule>) => {
       more = next;
       await session.playAgain();
       return session.view().notice;
@@ -118,7 +121,7 @@ describe('a saved file', () => {
   });
 
   it('is played after the answer that is awaited', async () => {
-    const answers = [later<Played>(), later<Played>()];
+    const answers = [later<PlayedSchedule>(), later<PlayedSchedule>()];
     const asked: string[] = [];
     const { session, shown } = await start({
       play(steps) {

@@ -7,7 +7,7 @@ import { grade } from '#labs/harness/grading/grade.ts';
 import { replay } from '#labs/harness/grading/replay.ts';
 import { openWorld } from '#labs/harness/play/open-world.ts';
 import { FIRST_STEPS } from '#labs/harness/play/play.ts';
-import type { World } from '#labs/harness/play/world.ts';
+import type { PlayWorld } from '#labs/harness/play/world.ts';
 import { cleanUp, ROOT, temporary, within } from '#test/support/command.ts';
 
 const lab = findLab('07')!;
@@ -21,7 +21,7 @@ const DROPS = [
 const FORGETS = ['listeners.add(peer);', 'void listeners;'] as const;
 const LOST = ['hold', 'write ann', 'lose ann ben', 'lose ann cleo', 'write ann', 'pass ann ben'];
 
-const worlds: World[] = [];
+const worlds: PlayWorld[] = [];
 afterEach(async () => {
   await Promise.all(worlds.splice(0).map((world) => world.close()));
 });

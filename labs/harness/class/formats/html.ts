@@ -1,7 +1,7 @@
 /** The page of one student: each lab, each check, what was seen and expected, where, and what to type next. */
 import { isDeepStrictEqual } from 'node:util';
 import { findLab } from '#labs/catalog.ts';
-import type { CheckResult, Result, Verdict } from '../../grading/result.ts';
+import type { CheckResult, Result, CheckVerdict } from '../../grading/result.ts';
 import type { Grade, Totals } from '../document.ts';
 import { escaped, pageOf } from '../page.ts';
 import { plain } from './plain.ts';
@@ -20,7 +20,7 @@ dd pre { margin: 0; padding: 0; background: none; }
 `;
 
 /** How each verdict looks: a colour of the page, and a sign for those who see no colour. */
-const LOOKS: { readonly [Name in Verdict]: readonly [style: string, sign: string] } = {
+const LOOKS: { readonly [Name in CheckVerdict]: readonly [style: string, sign: string] } = {
   pass: ['good', '\u2713'],
   fail: ['bad', '\u2717'],
   unfinished: ['open', '\u25CB'],

@@ -3,7 +3,7 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
 import { counted } from '../../context/layout.ts';
 import { firstOpen } from '../../commands/verdict/feedback.ts';
-import type { CheckResult, Result, Verdict, Where } from '../../grading/result.ts';
+import type { CheckResult, Result, CheckVerdict, Where } from '../../grading/result.ts';
 
 /** `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
@@ -15,7 +15,7 @@ export const isUntried = ({ verdict }: CheckResult): boolean =>
   verdict === 'environment' || verdict === 'defect';
 
 /** A verdict in words for people. */
-export const WORDS: { readonly [Name in Verdict]: string } = {
+export const WORDS: { readonly [Name in CheckVerdict]: string } = {
   pass: 'passed',
   fail: 'failed',
   unfinished: 'not written yet',

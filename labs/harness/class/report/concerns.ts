@@ -1,6 +1,6 @@
 /** Who needs a look, and why: everything that a teacher should decide before marks are published. */
 import { counted, listed } from '../../context/layout.ts';
-import type { Verdict } from '../../grading/result.ts';
+import type { CheckVerdict } from '../../grading/result.ts';
 import { isOfClass, questionsSeed } from '#labs/harness/context/class-file.ts';
 import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { isUnbegun } from '../formats/told.ts';
@@ -42,7 +42,7 @@ const durationOf = (minutes: number): string => {
 
 /** Checks with a verdict for which the student is not the reason, a sentence for each cause. */
 const checksWith =
-  (verdict: Verdict): Look =>
+  (verdict: CheckVerdict): Look =>
   ({ grade }) => {
     const checks = grade.labs.flatMap((result) => result.checks);
     const reasons = grouped(

@@ -8,7 +8,13 @@
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Lab } from '#labs/catalog.ts';
-import type { CheckResult, LoadProblem, Result, Verdict, Where } from '../../grading/result.ts';
+import type {
+  CheckResult,
+  LoadProblem,
+  Result,
+  CheckVerdict,
+  Where,
+} from '../../grading/result.ts';
 import { whereText } from '../../naming.ts';
 import {
   asWide,
@@ -37,7 +43,7 @@ export interface FeedbackContext {
   readonly paint: Paint;
 }
 
-export const WORDS: { readonly [Name in Verdict]: string } = {
+export const WORDS: { readonly [Name in CheckVerdict]: string } = {
   pass: 'pass',
   fail: 'FAIL',
   unfinished: 'not written yet',
@@ -46,7 +52,7 @@ export const WORDS: { readonly [Name in Verdict]: string } = {
   defect: 'kit defect',
 };
 
-export const paintVerdict = (verdict: Verdict, text: string, paint: Paint): string => {
+export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint): string => {
   if (verdict === 'pass') return paint.good(text);
   return verdict === 'fail' || verdict === 'defect' ? paint.bad(text) : paint.open(text);
 };
@@ -279,7 +285,7 @@ const block = (
 };
 
 /** The check that is shown in full: ours to fix first, then what is written and wrong, then what is not written. */
-export const firstOpen = <Check extends { readonly verdict: Verdict }>(
+export const firstOpen = <Check extends { readonly verdict: CheckVerdict }>(
   checks: readonly Check[],
 ): Check | undefined =>
   checks.find(({ verdict }) => verdict === 'defect') ??

@@ -20,7 +20,7 @@ import {
   LIMITS,
   VERSUS,
   type Load,
-  type Outcome,
+  type ChildOutcome,
   type Question,
   type Rehearsal,
   type Script,
@@ -71,7 +71,7 @@ const createLoader = ({ script, filename, trusted }: Script & { trusted: boolean
 /** Does it, and says what came of it: an answer as text, or what was thrown. */
 const attempt = (act: () => unknown, observationMB: number): string => {
   const unusable = (reason: string) =>
-    JSON.stringify({ kind: 'unusable', reason } satisfies Outcome);
+    JSON.stringify({ kind: 'unusable', reason } satisfies ChildOutcome);
   try {
     const observation = act();
     if (observation instanceof Promise) return unusable('gave a promise: a core answers at once');

@@ -3,9 +3,9 @@
  * `stack` throws, looking at it must not throw again.
  */
 import { Unfinished } from '#checkpoint';
-import type { Outcome } from '../wire.ts';
+import type { ChildOutcome } from '../wire.ts';
 
-type Thrown = Extract<Outcome, { readonly kind: 'threw' | 'unfinished' }>;
+type Thrown = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
 
 const MESSAGE_CHARACTERS_MAX = 400;
 const STACK_CHARACTERS_MAX = 20_000;

@@ -1,7 +1,7 @@
 /** The page of a play: the drawing of the run, with everything that can be done to it. */
 import { useMemo, useState } from 'preact/hooks';
 import {
-  type Action,
+  type ButtonAction,
   Choice,
   differenceOf,
   momentsOf,
@@ -17,7 +17,7 @@ import { messageOf } from '../decisions.ts';
 import { type Decision, lettersOf, stepFor } from '../letters.ts';
 import { LABELS, type Session, type View } from '../session.ts';
 import { turnOf } from '../turns.ts';
-import type { Beginning, Played, Whose } from '../world.ts';
+import type { Beginning, PlayedSchedule, Whose } from '../world.ts';
 import { Links } from './links.tsx';
 import { News } from './news.tsx';
 import { Steps } from './steps.tsx';
@@ -35,7 +35,7 @@ const DECISIONS: readonly (readonly [Decision, string, string])[] = [
   ['late', 'Delay', 'l'],
 ];
 
-const endingOf = ({ isBeforeDigests }: Played): string =>
+const endingOf = ({ isBeforeDigests }: PlayedSchedule): string =>
   `Stopped nodes start, waiting messages arrive, and all links work. ${
     isBeforeDigests ? 'Each node writes once more. No digest is sent.' : 'Then four minutes pass.'
   }`;
@@ -54,9 +54,14 @@ export const App = (props: AppProps) => {
   );
 };
 
-const Board = ({ view, session, beginning, played }: AppProps & { readonly played: Played }) => {
+const Board = ({
+  view,
+  session,
+  beginning,
+  played,
+}: AppProps & { readonly played: PlayedSchedule }) => {
   /** What is chosen belongs to one answer of the server: with the next one it is over. */
-  const [shownEnd, showEndOf] = useState<Played>();
+  const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
   const showEnding = (shows: boolean): void => showEndOf(shows ? played : undefined);
   const recording = useMemo(
@@ -84,7 +89,7 @@ const Board = ({ view, session, beginning, played }: AppProps & { readonly playe
     showsEnding || !['say', 'hear', 'miss'].includes(moment.kind)
       ? []
       : amendmentsOf(recording.events, turn, moment.event);
-  const amending = DECISIONS.flatMap(([decision, label, key]): Action[] => {
+  const amending = DECISIONS.flatMap(([decision, label, key]): ButtonAction[] => {
     const steps = amendments.find((each) => each.decision === decision)?.steps;
     return steps ? [{ label, key, run: () => void session.branch(steps) }] : [];
   });
@@ -96,7 +101,7 @@ const Board = ({ view, session, beginning, played }: AppProps & { readonly playe
     amending.length > 0
       ? undefined
       : (waiting.find(({ event }) => event === moment.event) ?? waiting[0]);
-  const decide = (event: number): readonly Action[] => {
+  const decide = (event: number): readonly ButtonAction[] => {
     const letter = waiting.find((each) => each.event === event);
     if (!letter || showsEnding) return [];
     return DECISIONS.map(([decision, label, key]) => ({
@@ -117,13 +122,13 @@ const Board = ({ view, session, beginning, played }: AppProps & { readonly playe
     ),
   );
 
-  const passing: readonly Action[] = [
+  const passing: readonly ButtonAction[] = [
     { label: 'Wait 1 s', key: '1', run: () => act('wait 1') },
     { label: 'Wait 10 s', key: '0', run: () => act('wait 10') },
     { label: 'All arrive', key: 'a', off: letters.length === 0, run: () => act('release', 'hold') },
   ];
 
-  const ofNode = (name: string): readonly Action[] => {
+  const ofNode = (name: string): readonly ButtonAction[] => {
     const runs = moment.nodes.find((node) => node.name === name)?.runs ?? true;
     return [
       {

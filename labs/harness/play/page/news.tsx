@@ -3,7 +3,7 @@
  */
 import { useEffect, useRef } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
-import type { Beginning, OpenCheck, Played, Problem } from '../world.ts';
+import type { Beginning, OpenCheck, PlayedSchedule, Problem } from '../world.ts';
 import type { Session, View } from '../session.ts';
 
 interface NewsProps {
@@ -39,7 +39,7 @@ const Kept = ({ file, line, test }: NonNullable<View['kept']> & { readonly test:
   );
 };
 
-const Found = (props: NewsProps & { readonly played: Played }) => {
+const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
   const { view, session, beginning, played, showsEnding, showEnding } = props;
   const { recording, outlook, token, ending, isBeforeDigests } = played;
   const found = recording.finding ?? outlook;

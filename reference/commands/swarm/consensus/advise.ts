@@ -19,7 +19,7 @@ import { EXIT } from '../../../terminal/exit.ts';
 import { explained, fitted } from '../../../terminal/fitted.ts';
 import { oneOf, wholeNumber, type ParsedArgs } from '../../../terminal/words.ts';
 import { grouped } from '../chart.ts';
-import type { Form } from '../form.ts';
+import type { SwarmForm } from '../form.ts';
 import { AGENTS_DEFAULT, agentsIn } from './setup.ts';
 
 const DELAY_MS_DEFAULT = 1_000;
@@ -149,7 +149,7 @@ const run = (args: ParsedArgs): Promise<number> => {
   return Promise.resolve(EXIT.ok);
 };
 
-export const advise: Form = {
+export const advise: SwarmForm = {
   word: 'advise',
   summary: 'npm run swarm [AGENTS] advise: chooses a consensus algorithm, and says why.',
   optionSpec: {

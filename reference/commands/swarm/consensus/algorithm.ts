@@ -6,7 +6,7 @@ import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts'
 import { EXIT } from '../../../terminal/exit.ts';
 import { printLine } from '../../../terminal/print.ts';
 import { oneOf, wholeNumber, type ParsedArgs } from '../../../terminal/words.ts';
-import type { Form } from '../form.ts';
+import type { SwarmForm } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
 import { playRecorded } from '../telemetry/consensus.ts';
 import { telemetryWords } from '../telemetry/words.ts';
@@ -64,7 +64,7 @@ const run = async (args: ParsedArgs): Promise<number> => {
   }
 };
 
-export const algorithm: Form = {
+export const algorithm: SwarmForm = {
   word: 'algorithm',
   summary: `npm run swarm [AGENTS] algorithm NAME: one decision by a consensus algorithm, by default among ${AGENTS_DEFAULT} agents.`,
   optionSpec: {

@@ -10,7 +10,7 @@ import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts'
 import { EXIT } from '../../../terminal/exit.ts';
 import { fitted } from '../../../terminal/fitted.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
-import { writeNamedFile, type Form } from '../form.ts';
+import { writeNamedFile, type SwarmForm } from '../form.ts';
 import { createWatching, type Watcher } from '../progress.ts';
 import { sectionsOf, setupsOf, TRIALS, type Column } from './comparison.ts';
 import { tableLines, tableSvg } from './drawing.ts';
@@ -117,7 +117,7 @@ const run = async (args: ParsedArgs): Promise<number> => {
   return columns ? report(args, typed, columns) : stopped(wantsJson(args));
 };
 
-export const compare: Form = {
+export const compare: SwarmForm = {
   word: 'compare',
   summary: `npm run swarm [AGENTS] compare: the four algorithms in one table, by default among ${AGENTS_DEFAULT} agents.`,
   optionSpec: { compare: { summary: 'plays each algorithm with the same faults' } },

@@ -15,15 +15,17 @@ export const TRIALS = [
   'liarsAtBound',
   'liarsBeyond',
 ] as const;
-export type Trial = (typeof TRIALS)[number];
+export type ComparisonTrial = (typeof TRIALS)[number];
 
 export interface Column {
   readonly algorithm: AlgorithmName;
-  readonly trials: Readonly<Record<Trial, { readonly setup: Setup; readonly run: ConsensusRun }>>;
+  readonly trials: Readonly<
+    Record<ComparisonTrial, { readonly setup: Setup; readonly run: ConsensusRun }>
+  >;
 }
 
 /** The runs at the bounds have no other fault, so the number of liars is the only cause of a broken law. */
-export const setupsOf = (typed: Setup): Readonly<Record<Trial, Setup>> => {
+export const setupsOf = (typed: Setup): Readonly<Record<ComparisonTrial, Setup>> => {
   const { silentMax, liarsMax } = CATALOG[typed.algorithm].bounds(typed.agents);
   const calm = {
     loss: 0,
@@ -51,25 +53,29 @@ export const setupsOf = (typed: Setup): Readonly<Record<Trial, Setup>> => {
   };
 };
 
-export interface Cell {
+export interface ComparisonCell {
   readonly text: string;
   /** The figure as a share of the largest one in its row. Undefined for a word. */
   readonly share?: number;
   readonly isBroken?: boolean;
 }
 
-export interface Row {
+export interface ComparisonRow {
   readonly label: string;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly ComparisonCell[];
 }
 
 export interface Section {
   readonly heading: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly ComparisonRow[];
 }
 
 /** Either a figure, or the word that stands in its place. */
-const rowOf = (label: string, figures: readonly (number | Cell)[], format = grouped): Row => {
+const rowOf = (
+  label: string,
+  figures: readonly (number | ComparisonCell)[],
+  format = grouped,
+): ComparisonRow => {
   const largest = Math.max(1, ...figures.filter((each) => typeof each === 'number'));
   const cells = figures.map((each) =>
     typeof each === 'number' ? { text: format(each), share: each / largest } : each,
@@ -80,23 +86,27 @@ const rowOf = (label: string, figures: readonly (number | Cell)[], format = grou
 /** `1020 KiB` fits a cell, and `1020.9 KiB` does not. */
 const shortSize = (bytes: number): string => sizeText(bytes).replace(/(?<=\d{4})\.\d/, '');
 
-const lawOf = ({ violation }: ConsensusRun): Cell =>
+const lawOf = ({ violation }: ConsensusRun): ComparisonCell =>
   violation ? { text: violation.law, isBroken: true } : { text: 'none' };
 
 export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
-  const runsOf = (trial: Trial): ConsensusRun[] => columns.map(({ trials }) => trials[trial].run);
+  const runsOf = (trial: ComparisonTrial): ConsensusRun[] =>
+    columns.map(({ trials }) => trials[trial].run);
 
   /** A run that broke a law has no cost of a decision. */
-  const costs = (trial: Trial, figure: (run: ConsensusRun) => number): (number | Cell)[] =>
+  const costs = (
+    trial: ComparisonTrial,
+    figure: (run: ConsensusRun) => number,
+  ): (number | ComparisonCell)[] =>
     runsOf(trial).map((run) => (run.violation ? { text: '-' } : figure(run)));
 
-  const decision = (trial: Trial): Row[] => [
+  const decision = (trial: ComparisonTrial): ComparisonRow[] => [
     rowOf('broken law', runsOf(trial).map(lawOf)),
     rowOf('rounds', costs(trial, (run) => run.rounds.length)), // prettier-ignore
     rowOf('messages', costs(trial, (run) => run.messages)), // prettier-ignore
   ];
 
-  const bound = (at: Trial, beyond: Trial): Row[] => [
+  const bound = (at: ComparisonTrial, beyond: ComparisonTrial): ComparisonRow[] => [
     rowOf('the limit', columns.map(({ trials }) => trials[at].setup.liars)), // prettier-ignore
     rowOf('at the limit', runsOf(at).map(lawOf)),
     rowOf('with one more', runsOf(beyond).map(lawOf)),

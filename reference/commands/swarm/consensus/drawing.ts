@@ -3,7 +3,7 @@ import chalk from 'chalk';
 import { terminalColumns } from '../../../terminal/fitted.ts';
 import { barOf } from '../chart.ts';
 import { escapeXml, svgDocument } from '../svg.ts';
-import type { Cell, Section } from './comparison.ts';
+import type { ComparisonCell, Section } from './comparison.ts';
 
 const LABEL_WIDTH = 18;
 const TEXT_WIDTH = 9;
@@ -16,12 +16,12 @@ export const tableLines = (
   columns = terminalColumns(),
 ): string[] => {
   const isWide = columns >= LABEL_WIDTH + titles.length * (TEXT_WIDTH + BAR_WIDTH + 2);
-  const cellText = ({ text, share = 0, isBroken }: Cell): string => {
+  const cellText = ({ text, share = 0, isBroken }: ComparisonCell): string => {
     const padded = text.padStart(TEXT_WIDTH);
     const shown = isBroken ? chalk.red(padded) : padded;
     return isWide ? `${shown} ${barOf(share, BAR_WIDTH).padEnd(BAR_WIDTH)}` : shown;
   };
-  const linesOf = (label: string, cells: readonly Cell[]): string[] => {
+  const linesOf = (label: string, cells: readonly ComparisonCell[]): string[] => {
     const line = cells.map(cellText).join(' ').trimEnd();
     if (isWide) return [`${label.padEnd(LABEL_WIDTH)} ${line}`];
     return label === '' ? [line] : [chalk.dim(label), line];

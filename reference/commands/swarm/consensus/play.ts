@@ -4,12 +4,12 @@ import { playConsensus } from '#reference/swarm/consensus/engine.ts';
 import type { ConsensusRun, RunOptions } from '#reference/swarm/consensus/run.ts';
 import { giveReason, printJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';
-import type { Watching } from '../play.ts';
+import type { SwarmObservers } from '../play.ts';
 
 /** Returns undefined if the run was stopped. */
 export const playRun = async (
   options: RunOptions,
-  watching: Watching,
+  watching: SwarmObservers,
 ): Promise<ConsensusRun | undefined> => {
   const correct = options.agents - options.faults.liars.length;
   const rounds = playConsensus(options);

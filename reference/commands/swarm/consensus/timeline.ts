@@ -1,6 +1,6 @@
 /** A run as lines: the messages of each round, and what happened in it. Rounds without anything new share a line. */
 import type { AgentNumber } from '#contracts/swarm.ts';
-import type { Happening, RunRound } from '#reference/swarm/consensus/run.ts';
+import type { ConsensusHappening, RunRound } from '#reference/swarm/consensus/run.ts';
 import { explained } from '../../../terminal/fitted.ts';
 import { counted } from '../../../terminal/text.ts';
 import { grouped } from '../chart.ts';
@@ -14,7 +14,10 @@ export const agentsText = (agents: readonly AgentNumber[]): string =>
     : `${agents.length === 1 ? 'agent' : 'agents'} ${agents.toSorted((a, b) => a - b).join(', ')}`;
 
 /** The rest of a sentence about agents. `view` is the algorithm's word for a view. */
-const actionOf = (happening: Extract<Happening, { agent: AgentNumber }>, view: string): string => {
+const actionOf = (
+  happening: Extract<ConsensusHappening, { agent: AgentNumber }>,
+  view: string,
+): string => {
   switch (happening.kind) {
     case 'view':
       return `started ${view} ${happening.view}`;
@@ -29,7 +32,7 @@ const actionOf = (happening: Extract<Happening, { agent: AgentNumber }>, view: s
   }
 };
 
-const notesOf = (happenings: readonly Happening[], view: string): string[] => {
+const notesOf = (happenings: readonly ConsensusHappening[], view: string): string[] => {
   const ofNetwork: string[] = [];
   const agentsByAction = new Map<string, AgentNumber[]>();
   for (const happening of happenings) {

@@ -7,7 +7,7 @@ import { playRun } from '../consensus/play.ts';
 import { reasonOf } from '../consensus/report.ts';
 import { commandOf, type Setup } from '../consensus/setup.ts';
 import type { Addition } from '../form.ts';
-import type { Watching } from '../play.ts';
+import type { SwarmObservers } from '../play.ts';
 import { startObservation } from './telemetry.ts';
 
 /** The same as `playRun`. It also writes the files of telemetry that the words name. */
@@ -15,7 +15,7 @@ export const playRecorded = async (
   args: ParsedArgs,
   setup: Setup,
   options: RunOptions,
-  watching: Watching,
+  watching: SwarmObservers,
 ): Promise<{ readonly run: ConsensusRun | undefined; readonly saved?: Addition }> => {
   const observation = await startObservation(args);
   if (!observation) return { run: await playRun(options, watching) };

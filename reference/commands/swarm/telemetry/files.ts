@@ -9,7 +9,7 @@ import { writeNamedFile, type Addition } from '../form.ts';
 import { pageOf, type Heading } from './page.ts';
 
 /** How a run ended. */
-export interface Ending extends Heading {
+export interface RunEnding extends Heading {
   /** Every verdict except `converged` marks the span of the run as an error. */
   readonly verdict: string;
 }
@@ -17,7 +17,7 @@ export interface Ending extends Heading {
 export const saveFiles = async (
   { values }: ParsedArgs,
   recorder: Recorder,
-  ending: Ending,
+  ending: RunEnding,
 ): Promise<Addition> => {
   const { command, verdict, reason } = ending;
   const recording = recorder.finish(

@@ -2,16 +2,19 @@
 import { reportBrokenLaw } from '#reference/swarm/telemetry/reports.ts';
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import type { Plan } from '../plan.ts';
-import type { Played } from '../play.ts';
-import { explain, type Verdict } from '../verdict.ts';
+import type { SwarmPlayed } from '../play.ts';
+import { explain, type SwarmVerdict } from '../verdict.ts';
 
-const LAW_OF: { readonly [Name in Verdict]?: string } = { split: 'agreement', felled: 'validity' };
+const LAW_OF: { readonly [Name in SwarmVerdict]?: string } = {
+  split: 'agreement',
+  felled: 'validity',
+};
 
 export const reportResult = (
   telemetry: SwarmTelemetry,
   plan: Plan,
-  played: Played,
-  verdict: Verdict,
+  played: SwarmPlayed,
+  verdict: SwarmVerdict,
 ): void => {
   const { correct, informed, expected, decision, rounds } = played;
   telemetry.gauge('swarm_agents', correct, 'correct');

@@ -5,13 +5,13 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
 import type { Addition } from '../form.ts';
-import type { Ending } from './files.ts';
+import type { RunEnding } from './files.ts';
 import { telemetryWords } from './words.ts';
 
 export interface Observation {
   readonly telemetry: SwarmTelemetry;
   /** Ends the recording, and writes the files. Throws Fault `store_failed`. */
-  save(ending: Ending): Promise<Addition>;
+  save(ending: RunEnding): Promise<Addition>;
 }
 
 /** Refuses files before the run, so that a long run is not lost. */

@@ -8,8 +8,8 @@ import {
   type Moment,
 } from '#reference/swarm/worlds/spread.ts';
 import { createMembers, type Members } from '#reference/swarm/worlds/members.ts';
-import { createPlane, createRegions, type World } from '#reference/swarm/worlds/worlds.ts';
-import type { Watching } from '../play.ts';
+import { createPlane, createRegions, type SwarmWorld } from '#reference/swarm/worlds/worlds.ts';
+import type { SwarmObservers } from '../play.ts';
 import { groupsInRegions, hasCutOffGroup } from './groups.ts';
 import type { WorldPlan } from './plan.ts';
 
@@ -35,8 +35,8 @@ interface Run {
   readonly receivedMs: Float64Array;
 }
 
-export interface Played extends Run {
-  readonly world: World;
+export interface WorldPlayed extends Run {
+  readonly world: SwarmWorld;
   readonly members: Members;
   /** Undefined if the plan is its own baseline, or if the command was stopped. */
   readonly baseline: Figures | undefined;
@@ -46,7 +46,7 @@ export interface Played extends Run {
   readonly interrupted: boolean;
 }
 
-const travel = async (options: SpreadOptions, watching: Watching): Promise<Run> => {
+const travel = async (options: SpreadOptions, watching: SwarmObservers): Promise<Run> => {
   const { world, members } = options;
   const spread = createSpread(options);
   const moments: Moment[] = [];
@@ -79,7 +79,7 @@ const travel = async (options: SpreadOptions, watching: Watching): Promise<Run> 
 };
 
 /** Plays until the end, or until `watching` asks to stop. */
-export const play = async (plan: WorldPlan, watching: Watching): Promise<Played> => {
+export const play = async (plan: WorldPlan, watching: SwarmObservers): Promise<WorldPlayed> => {
   const { agents, regions, fanOut, peers, learning, seed } = plan;
   const world = regions === undefined ? createPlane(plan) : createRegions(plan, regions);
   const members = createMembers(plan);

@@ -5,12 +5,12 @@ import { fitted, terminalColumns } from '../../../terminal/fitted.ts';
 import { counted, table } from '../../../terminal/text.ts';
 import { grouped, percent } from '../chart.ts';
 import { replayWords, type WorldPlan } from './plan.ts';
-import type { Figures, Played } from './play.ts';
+import type { Figures, WorldPlayed } from './play.ts';
 import { textChart } from './text-chart.ts';
 import { explain, verdictOf } from './verdict.ts';
 
 /** The settings of a run, in words. */
-export const titleOf = (plan: WorldPlan, { members }: Played): string => {
+export const titleOf = (plan: WorldPlan, { members }: WorldPlayed): string => {
   const { agents, regions, delayMs, peers, fanOut, groups, liars, unreliable } = plan;
   const { churn, hasFaults } = members;
   return [
@@ -43,7 +43,10 @@ const ROWS: { readonly [name: string]: (figures: Figures) => string | undefined 
   unanswered: ({ unansweredShare }) => percent(unansweredShare),
 };
 
-const figureLines = ({ groups, peers }: WorldPlan, { figures, baseline }: Played): string[] => {
+const figureLines = (
+  { groups, peers }: WorldPlan,
+  { figures, baseline }: WorldPlayed,
+): string[] => {
   const runs = baseline ? [figures, baseline] : [figures];
   const headings = ['', ...(groups ? ['groups', 'no groups'] : [peers, 'uniform'])];
   const rows = Object.entries(ROWS)
@@ -61,7 +64,7 @@ const figureLines = ({ groups, peers }: WorldPlan, { figures, baseline }: Played
   );
 };
 
-export const printRun = (plan: WorldPlan, played: Played): void => {
+export const printRun = (plan: WorldPlan, played: WorldPlayed): void => {
   const [result = '', ...details] = explain(plan, played);
   const colour = verdictOf(played) === 'converged' ? chalk.green : chalk.red;
   const lines = [
@@ -78,7 +81,7 @@ export const printRun = (plan: WorldPlan, played: Played): void => {
   console.log(lines.join('\n'));
 };
 
-export const jsonOf = (plan: WorldPlan, played: Played): object => ({
+export const jsonOf = (plan: WorldPlan, played: WorldPlayed): object => ({
   ok: verdictOf(played) === 'converged',
   verdict: verdictOf(played),
   reason: explain(plan, played),

@@ -3,7 +3,7 @@ import wrapAnsi from 'wrap-ansi';
 import type { Point } from '#reference/swarm/worlds/nearest.ts';
 import { grouped, percent } from '../chart.ts';
 import { escapeXml, svgDocument } from '../svg.ts';
-import type { Played } from './play.ts';
+import type { WorldPlayed } from './play.ts';
 
 /** Narrow enough that the text can be read on a phone. */
 const WIDTH = 420;
@@ -36,7 +36,7 @@ const paragraph = (text: string): Part => {
 
 const [LEFT, RIGHT, ROW, ROW_GAP] = [40, WIDTH - 84, 26, 6];
 
-const curves = ({ moments }: Played): Part[] => {
+const curves = ({ moments }: WorldPlayed): Part[] => {
   const { timeMs: endMs, shares: ends } = moments.at(-1)!;
   const x = (timeMs: number): number => round(LEFT + ((RIGHT - LEFT) * timeMs) / (endMs || 1));
   const rows = ends.map((end, region): Part => {
@@ -69,7 +69,7 @@ const DOTS_MAX = 3_000;
 /** One for each span of time, the earliest first. */
 const OPACITIES = [1, 0.7, 0.45, 0.25];
 
-const map = (played: Played, places: readonly Point[]): Part[] => {
+const map = (played: WorldPlayed, places: readonly Point[]): Part[] => {
   const { receivedMs, members, moments, figures } = played;
   const side = WIDTH - 2 * MARGIN;
   const radius = round(Math.min(5, 110 / Math.sqrt(Math.min(places.length, DOTS_MAX))));
@@ -106,7 +106,7 @@ const map = (played: Played, places: readonly Point[]): Part[] => {
 };
 
 /** One self-contained picture, for a light or a dark page. The run must have a moment. */
-export const svgChart = (title: string, played: Played): string => {
+export const svgChart = (title: string, played: WorldPlayed): string => {
   const { places } = played.world;
   let top = MARGIN;
   const parts = [paragraph(title), ...(places ? map(played, places) : curves(played))].flatMap(

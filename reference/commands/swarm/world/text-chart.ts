@@ -2,7 +2,7 @@
 import type { Moment } from '#reference/swarm/worlds/spread.ts';
 import { fitted } from '../../../terminal/fitted.ts';
 import { grouped, percent } from '../chart.ts';
-import type { Played } from './play.ts';
+import type { WorldPlayed } from './play.ts';
 
 const COLUMNS_MAX = 80;
 
@@ -17,7 +17,7 @@ const inRows = <Item>(items: readonly Item[], perRow: number): (readonly Item[])
     items.slice(row * perRow, (row + 1) * perRow),
   );
 
-const legend = ({ moments }: Played, columns: number): string[] => {
+const legend = ({ moments }: WorldPlayed, columns: number): string[] => {
   const items = ['· none', '░ under 1/3', '▒ under 2/3', '▓ not all', '█ all'];
   if (moments.some(({ shares }) => shares.includes(null))) items.push('blank: no agent');
   const perRow = columns < COLUMNS_MAX ? Math.max(1, Math.floor(columns / 13)) : items.length;
@@ -76,7 +76,7 @@ const maps = (moments: readonly Moment[], columns: number): string[] => {
 };
 
 /** The chart with its heading and legend, in lines of at most `columns`. The run must have a moment. */
-export const textChart = (played: Played, columns: number): string[] => {
+export const textChart = (played: WorldPlayed, columns: number): string[] => {
   const width = Math.min(columns, COLUMNS_MAX);
   const [heading, draw] = played.world.places
     ? ['agents that hold the state, on the plane; the writer is in the centre:', maps]

@@ -1,18 +1,21 @@
 /** The verdict of a run in a world: whether all agents received the state, and if not, why and which word helps. */
 import { QUIET_MS } from '#reference/swarm/worlds/spread.ts';
 import { grouped, percent } from '../chart.ts';
-import type { Verdict } from '../verdict.ts';
+import type { SwarmVerdict } from '../verdict.ts';
 import type { WorldPlan } from './plan.ts';
-import type { Played } from './play.ts';
+import type { WorldPlayed } from './play.ts';
 
-export type WorldVerdict = Extract<Verdict, 'converged' | 'partial' | 'interrupted'>;
+export type WorldVerdict = Extract<SwarmVerdict, 'converged' | 'partial' | 'interrupted'>;
 
-export const verdictOf = ({ interrupted, figures }: Played): WorldVerdict => {
+export const verdictOf = ({ interrupted, figures }: WorldPlayed): WorldVerdict => {
   if (interrupted) return 'interrupted';
   return figures.informed === figures.present ? 'converged' : 'partial';
 };
 
-const causeOf = ({ world, peers, groups }: WorldPlan, { figures, isCutOff }: Played): string => {
+const causeOf = (
+  { world, peers, groups }: WorldPlan,
+  { figures, isCutOff }: WorldPlayed,
+): string => {
   if (peers === 'nearest') {
     const cause =
       world === 'regions'
@@ -29,7 +32,7 @@ const causeOf = ({ world, peers, groups }: WorldPlan, { figures, isCutOff }: Pla
 };
 
 /** The verdict in words. The first line has the result. */
-export const explain = (plan: WorldPlan, played: Played): readonly string[] => {
+export const explain = (plan: WorldPlan, played: WorldPlayed): readonly string[] => {
   const { informed, present, lastMs } = played.figures;
   const kind = plan.churn > 0 ? 'present' : 'correct';
   const reached = `${grouped(informed)} of ${grouped(present)} ${kind} agents, ${percent(informed / present)}`;

@@ -1,7 +1,7 @@
 /** The form `npm run swarm world`: how one state travels if some agents are near and others are far. */
 import { giveReason, printJson, wantsJson } from '../../../terminal/envelope.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
-import { writeNamedFile, type Form } from '../form.ts';
+import { writeNamedFile, type SwarmForm } from '../form.ts';
 import { createWatching } from '../progress.ts';
 import { exitOfVerdict } from '../verdict.ts';
 import { AGENTS_MAX, readWorldPlan, optionSpec } from './plan.ts';
@@ -25,7 +25,7 @@ const run = async (args: ParsedArgs): Promise<number> => {
   return exitOfVerdict(verdictOf(played));
 };
 
-export const world: Form = {
+export const world: SwarmForm = {
   word: 'world',
   summary: `npm run swarm [AGENTS] world regions|plane [WORDS]: simulates gossip with delays, among up to ${AGENTS_MAX} agents.`,
   optionSpec,

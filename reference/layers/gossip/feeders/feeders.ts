@@ -13,7 +13,7 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Announce } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { claimedId } from '../claim.ts';
-import type { Peers } from '../peers.ts';
+import type { GossipPeers } from '../peers.ts';
 import { wishIn, withWish, type Wish } from './wish.ts';
 
 /** If every fifth frame is lost, all three pushes of a record are lost in 0.8 % of the cases. */
@@ -40,7 +40,7 @@ export interface Feeders {
   onTimer(sendDigest: (peer: Did) => Effect[]): Effect[];
 }
 
-export const createFeeders = (peers: Peers, random: () => number): Feeders => {
+export const createFeeders = (peers: GossipPeers, random: () => number): Feeders => {
   /** Empty while there are too few candidates. */
   let feeders: readonly Did[] = [];
   /** A fetched record that no feeder has announced so far. */

@@ -10,7 +10,7 @@ import type { Pull as PullQuery } from '#contracts/reconciliation.ts';
 /** The longest duration of a pull, in timeouts. */
 const TIMEOUTS_MAX = 6;
 
-export interface Pull {
+export interface OpenPull {
   readonly peer: Did;
   readonly nonce: string;
   readonly query: PullQuery;
@@ -24,10 +24,10 @@ export interface Pull {
 }
 
 export const createActivePull = (timeoutMs: number) => {
-  let pull: Pull | undefined;
+  let pull: OpenPull | undefined;
 
   /** Closes the pull and returns it. */
-  const close = (): Pull | undefined => {
+  const close = (): OpenPull | undefined => {
     const closed = pull;
     pull = undefined;
     return closed;
@@ -37,7 +37,7 @@ export const createActivePull = (timeoutMs: number) => {
     get isOpen(): boolean {
       return pull !== undefined;
     },
-    open(now: number, request: Pick<Pull, 'peer' | 'query' | 'nonce' | 'emptyRounds'>): void {
+    open(now: number, request: Pick<OpenPull, 'peer' | 'query' | 'nonce' | 'emptyRounds'>): void {
       const deadlineMax = now + TIMEOUTS_MAX * timeoutMs;
       pull = { ...request, deadline: now + timeoutMs, deadlineMax, received: 0 };
     },
@@ -49,8 +49,8 @@ export const createActivePull = (timeoutMs: number) => {
       pull.deadline = Math.min(now + timeoutMs, pull.deadlineMax);
     },
     close,
-    closeIfFrom: (peer: Did): Pull | undefined => (pull?.peer === peer ? close() : undefined),
-    closeIfExpired: (now: number): Pull | undefined =>
+    closeIfFrom: (peer: Did): OpenPull | undefined => (pull?.peer === peer ? close() : undefined),
+    closeIfExpired: (now: number): OpenPull | undefined =>
       pull && now >= pull.deadline ? close() : undefined,
   };
 };

@@ -17,8 +17,8 @@ import type { Inbound } from '../inbound.ts';
 import type { Missing } from '../missing.ts';
 import type { Outbound } from '../outbound.ts';
 import { sample } from '../random.ts';
-import type { State } from '../state.ts';
-import type { Pull } from './active-pull.ts';
+import type { GossipState } from '../state.ts';
+import type { OpenPull } from './active-pull.ts';
 import { createRequester } from './requester.ts';
 
 /** A search ends after so many rounds in a row without a new record. An honest peer needs fewer. */
@@ -28,7 +28,7 @@ const WAITING_FEW = 16;
 
 export const createAntiEntropy = (
   options: GossipOptions,
-  state: State,
+  state: GossipState,
   { inbound, outbound, missing }: { inbound: Inbound; outbound: Outbound; missing: Missing },
 ) => {
   const { topic, reconciliation, random, settings } = options;
@@ -80,7 +80,7 @@ export const createAntiEntropy = (
   };
 
   /** Decides what follows the last frame of a response. */
-  const onPullDone = (now: number, pull: Pull, response: PullResponse): Effect[] => {
+  const onPullDone = (now: number, pull: OpenPull, response: PullResponse): Effect[] => {
     const { peer, received } = pull;
     if (response.waitMs !== undefined) {
       requester.postpone(now, pull, response.waitMs); // The peer is busy.

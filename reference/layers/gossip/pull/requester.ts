@@ -10,8 +10,8 @@ import type { Did } from '#contracts/identifiers.ts';
 import { CLOCK_COMPONENTS_MAX, type PullRequest, type PullResponse } from '#contracts/messages.ts';
 import type { Pull as PullQuery, Summary } from '#contracts/reconciliation.ts';
 import { randomNonce, randomSalt } from '../random.ts';
-import type { State } from '../state.ts';
-import type { Pull } from './active-pull.ts';
+import type { GossipState } from '../state.ts';
+import type { OpenPull } from './active-pull.ts';
 
 /** The longest time for which a busy peer can postpone our pulls from it. */
 const POSTPONE_MS_MAX = 60_000;
@@ -23,7 +23,7 @@ const isEmpty = ({ ranges, filter, claims }: PullQuery): boolean =>
 const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
-export const createRequester = (options: GossipOptions, state: State) => {
+export const createRequester = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, waiting, peers, activePull, window } = state;
 
@@ -81,14 +81,14 @@ export const createRequester = (options: GossipOptions, state: State) => {
   };
 
   /** The next round of a search, or the next page of its result. Undefined if the pull is complete. */
-  const followUpQuery = (pull: Pull, response: PullResponse): PullQuery | undefined =>
+  const followUpQuery = (pull: OpenPull, response: PullResponse): PullQuery | undefined =>
     reconciliation.next?.(log, pull.query, response, randomSalt(random)) ?? branchQuery(pull);
 
   /**
    * If the requested ranges brought only records that wait, those belong to a branch that we lack. No clock shows where
    * the branch begins, so we search for all that we lack, rather than request one ancestor after the other.
    */
-  const branchQuery = ({ peer, query, received }: Pull): PullQuery | undefined => {
+  const branchQuery = ({ peer, query, received }: OpenPull): PullQuery | undefined => {
     const { lastDigest } = peers.of(peer);
     const isBranch = query.ranges.length > 0 && received === 0 && waiting.missing().length > 0;
     if (!lastDigest || !isBranch) return undefined;
@@ -106,12 +106,12 @@ export const createRequester = (options: GossipOptions, state: State) => {
   };
 
   /** If this pull asked for gaps, its peer will be asked for them again. */
-  const forgetGapQuery = ({ peer, query }: Pull): void => {
+  const forgetGapQuery = ({ peer, query }: OpenPull): void => {
     if (peers.of(peer).gapQuery?.query === query) peers.of(peer).gapQuery = undefined;
   };
 
   /** Leaves a busy peer alone for `waitMs`. Ranges will follow from the clocks again, but a search must be kept. */
-  const postpone = (now: number, pull: Pull, waitMs: number): void => {
+  const postpone = (now: number, pull: OpenPull, waitMs: number): void => {
     forgetGapQuery(pull);
     const peer = peers.of(pull.peer);
     peer.retryAfter = now + Math.min(waitMs, POSTPONE_MS_MAX);

@@ -2,14 +2,14 @@
 import type { Effect } from '#contracts/effects.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { Inbound } from '../inbound.ts';
-import type { State } from '../state.ts';
+import type { GossipState } from '../state.ts';
 
 export const NEXT_WINDOW_TICK: Effect = { effect: 'schedule', timer: 'window', delayMs: 5_000 };
 
 export const onWindowTick = (
   now: number,
   topic: Topic,
-  { window, waiting, wantList }: State,
+  { window, waiting, wantList }: GossipState,
   inbound: Inbound,
 ): Effect[] => {
   const passed = window?.passOverdue(now, waiting.missing()) ?? [];

@@ -16,7 +16,7 @@ export interface WindowEntry extends LogEntry {
   readonly timestamp: number;
 }
 
-export interface Chain {
+export interface WindowChain {
   readonly author: Did;
   /** No peer needs to send us a record up to this sequence. */
   high: number;
@@ -37,7 +37,7 @@ type Seen = Pick<SignedRecord, 'author' | 'sequence' | 'id' | 'floor'>;
 const EMPTY_CHAINS_MAX = 10_000;
 
 export const createWindowChains = () => {
-  const chains = new Map<Did, Chain>();
+  const chains = new Map<Did, WindowChain>();
   /** Authors whose marks have changed. */
   const changedMarks = new Set<Did>();
   let heldCount = 0;
@@ -46,7 +46,7 @@ export const createWindowChains = () => {
   const evictedUpTo = (author: Did): number => chains.get(author)?.lastEvicted?.sequence ?? 0;
 
   /** Updates and returns the chain of a record, whether or not the record is held. */
-  const observe = ({ author, sequence, id, floor = 1 }: Seen): Chain => {
+  const observe = ({ author, sequence, id, floor = 1 }: Seen): WindowChain => {
     let chain = chains.get(author);
     if (!chain) {
       chain = {
@@ -79,7 +79,7 @@ export const createWindowChains = () => {
   };
 
   /** Counts this record and all before it as evicted. */
-  const moveMark = (chain: Chain, { author, sequence, id }: Seen): void => {
+  const moveMark = (chain: WindowChain, { author, sequence, id }: Seen): void => {
     if (sequence < evictedUpTo(author)) return;
     chain.lastEvicted = { author, sequence, id };
     changedMarks.add(author);
@@ -92,7 +92,7 @@ export const createWindowChains = () => {
   };
 
   /** The ranges of a chain that are neither held nor evicted. */
-  const gapsIn = ({ author, high, held }: Chain): SequenceRange[] => {
+  const gapsIn = ({ author, high, held }: WindowChain): SequenceRange[] => {
     const gaps: SequenceRange[] = [];
     let from = evictedUpTo(author) + 1;
     for (const { sequence } of [...held, { sequence: high + 1 }]) {
@@ -103,12 +103,12 @@ export const createWindowChains = () => {
   };
 
   return {
-    of: (author: Did): Chain | undefined => chains.get(author),
-    all: (): readonly Chain[] => [...chains.values()],
+    of: (author: Did): WindowChain | undefined => chains.get(author),
+    all: (): readonly WindowChain[] => [...chains.values()],
     evictedUpTo,
     /** The chain with the most held records. */
-    fullest(): Chain | undefined {
-      let most: Chain | undefined;
+    fullest(): WindowChain | undefined {
+      let most: WindowChain | undefined;
       for (const chain of chains.values()) {
         if (chain.held.length > (most?.held.length ?? 0)) most = chain;
       }

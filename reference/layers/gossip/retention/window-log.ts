@@ -16,7 +16,7 @@ import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { bySequence } from '../log-entry.ts';
 import type { Log } from '../topic-log.ts';
 import { createGraph, depthAbove, NO_IDS } from './graph.ts';
-import { createWindowChains, type Chain, type WindowEntry } from './window-chains.ts';
+import { createWindowChains, type WindowChain, type WindowEntry } from './window-chains.ts';
 
 /** A log that can also remove old records and pass over gaps. */
 export interface WindowLog extends Log {
@@ -126,10 +126,10 @@ export const createWindowLog = (topic: Topic): WindowLog => {
       return entry.author === author && entry.previous === previous;
     });
 
-  const isForked = ({ held }: Chain): boolean =>
+  const isForked = ({ held }: WindowChain): boolean =>
     held.some(({ sequence }, index) => sequence === held[index - 1]?.sequence);
 
-  const tipsOf = (chain: Chain): readonly Tip[] => {
+  const tipsOf = (chain: WindowChain): readonly Tip[] => {
     if (!isForked(chain)) return [chain.tip];
     return chain.held
       .filter(({ author, id }) => children(author, id).length === 0)
@@ -137,7 +137,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
       .map(({ author, sequence, id }) => ({ author, sequence, id }));
   };
 
-  const byAuthor = (): readonly Chain[] =>
+  const byAuthor = (): readonly WindowChain[] =>
     chains.all().toSorted((left, right) => (left.author < right.author ? -1 : 1));
 
   return {

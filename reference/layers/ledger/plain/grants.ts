@@ -9,7 +9,7 @@ import { PROVIDED_PER_LIMIT_UNIT, type Genesis, type Grant } from '#contracts/ge
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Entries } from './entries.ts';
-import { earnedBefore, type Position, type State } from './past.ts';
+import { earnedBefore, type ChainPosition, type State } from './past.ts';
 
 export interface Grants {
   learn(certificate: Certified): void;
@@ -18,7 +18,7 @@ export interface Grants {
   /** How much the author of an entry may owe after it, in minor units. */
   limitOf(entry: SignedRecord, past: State): bigint;
   /** The same for an entry that would name the newest certificate. */
-  newestLimitAt(position: Position, past: State): bigint;
+  newestLimitAt(position: ChainPosition, past: State): bigint;
   /** See `Ledger.certificateFor`. */
   certificateFor(topic: Topic, author: Did, past: Entries): RecordId | undefined;
 }
@@ -40,7 +40,7 @@ export const createGrants = (genesis: Genesis): Grants => {
     }, 0);
 
   /** The highest limit of all grants that apply, from the certificates up to this number. */
-  const limitAt = (position: Position, past: State, certificateNumber: number): bigint => {
+  const limitAt = (position: ChainPosition, past: State, certificateNumber: number): bigint => {
     const { topic, author, sequence } = position;
     const certificates = [...learned.values()].filter(({ number }) => number <= certificateNumber);
     const bonus = earnedBefore(position, past) / PROVIDED_PER_LIMIT_UNIT;

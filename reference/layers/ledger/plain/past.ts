@@ -57,10 +57,10 @@ export const balancesIn = ({ counting, rulings }: State, topic: Topic): Readonly
   );
 
 /** Where an entry is in its author's chain. The entry does not have to exist. */
-export type Position = Pick<SignedRecord, 'topic' | 'author' | 'previous' | 'sequence'>;
+export type ChainPosition = Pick<SignedRecord, 'topic' | 'author' | 'previous' | 'sequence'>;
 
 /** What other authors have paid to this author, as far as it could know. */
-export const earnedBefore = ({ topic, author }: Position, past: State): bigint => {
+export const earnedBefore = ({ topic, author }: ChainPosition, past: State): bigint => {
   const ofOthers = past.counting.filter((each) => each.topic === topic && each.author !== author);
   return balanceOf(ofOthers, author);
 };
@@ -69,7 +69,7 @@ export const earnedBefore = ({ topic, author }: Position, past: State): bigint =
  * The balance of an author before one of its entries, as far as it could know. Its own payments are taken from the
  * chain that the entry continues, even if a fork excludes them. Otherwise it could spend without limit after a fork.
  */
-export const balanceBefore = (position: Position, past: State): bigint => {
+export const balanceBefore = (position: ChainPosition, past: State): bigint => {
   const own = chainTo(position.previous, past.entries).filter((each) => each.status === 'accepted');
   return earnedBefore(position, past) + balanceOf(own, position.author);
 };

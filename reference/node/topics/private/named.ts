@@ -35,7 +35,7 @@ export interface NamedOptions {
 }
 
 /** What a node is asked about topics. */
-export type Named = Pick<
+export type NamedTopics = Pick<
   Node,
   'open' | 'close' | 'publish' | 'said' | 'topics' | 'knowledge' | 'invitations' | 'topicName'
 >;
@@ -53,7 +53,7 @@ const merged = (topics: readonly (readonly SignedRecord[])[]): SignedRecord[] =>
     .sort((left, right) => left.at - right.at)
     .map(({ record }) => record);
 
-export const createNamed = (options: NamedOptions): Named => {
+export const createNamed = (options: NamedOptions): NamedTopics => {
   const { self, host, trust, policies, privateTopics, openTopics, publishNote, queries } = options;
   const { registry, rules } = options.privateStorage;
 

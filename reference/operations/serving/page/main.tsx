@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Live } from '#reference/picture/live/live.tsx';
 import { Command } from '#reference/picture/live/parts.tsx';
-import type { Source } from '#reference/picture/live/source.ts';
+import type { SceneSource } from '#reference/picture/live/source.ts';
 
 const KEY = 'murmuration-token';
 const PAUSE_MS_MIN = 400;
@@ -25,7 +25,7 @@ const takeToken = (): string => {
   return given || sessionStorage.getItem(KEY) || '';
 };
 
-const sourceOf = (token: string, refused: () => void): Source => {
+const sourceOf = (token: string, refused: () => void): SceneSource => {
   const post = async <Answer,>(path: string, body: object): Promise<Answer> => {
     const response = await fetch(path, {
       method: 'POST',

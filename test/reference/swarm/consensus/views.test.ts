@@ -1,6 +1,6 @@
 /** Rules about earlier views and terms. Mixtures rarely reach them, so each test makes its schedule by hand. */
 import { describe, expect, it } from 'vitest';
-import { digestOf, type Request } from '#reference/swarm/consensus/signing.ts';
+import { digestOf, type ClientRequest } from '#reference/swarm/consensus/signing.ts';
 import { request, scripted, signatures, signedBy, signingOf } from './scripted.ts';
 
 const other = signatures.request('other');
@@ -48,9 +48,9 @@ describe('Raft', () => {
 });
 
 describe('PBFT', () => {
-  const prepares = (view: number, proposed: Request, ...agents: number[]) =>
+  const prepares = (view: number, proposed: ClientRequest, ...agents: number[]) =>
     signedBy(`pbft prepare ${view} ${digestOf(proposed)}`, ...agents);
-  const proposal = (view: number, proposed: Request) => {
+  const proposal = (view: number, proposed: ClientRequest) => {
     const [signature] = prepares(view, proposed, view - 1);
     return { type: 'pre-prepare', view, request: proposed, signature };
   };
@@ -71,7 +71,7 @@ describe('PBFT', () => {
         signature: signingOf(agent).sign(`pbft view-change 3 ${view} ${digestOf(prepared)}`),
       };
     });
-    const after = (proposed: Request) =>
+    const after = (proposed: ClientRequest) =>
       scripted('pbft').hear(2, { type: 'new-view', changes, proposal: proposal(3, proposed) });
     expect([after(other), after(request)]).toEqual([['prepare'], []]);
   });
@@ -79,7 +79,7 @@ describe('PBFT', () => {
 
 describe('HotStuff', () => {
   const genesis = { view: 0, branch: [], signatures: [] };
-  const certificate = (phase: string, view: number, first: Request) => {
+  const certificate = (phase: string, view: number, first: ClientRequest) => {
     const statement = `hotstuff ${phase} ${view} ${digestOf(first)}`;
     return { view, branch: [first], signatures: signedBy(statement, 0, 1, 2) };
   };
