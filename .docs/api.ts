@@ -6,6 +6,7 @@ import { linksOf, type Page } from './contents.ts';
 
 const CONTRACTS = 'reference/contracts';
 const LIBRARY = 'reference/library';
+const READING_PATH = 'reference/README.md';
 export const PACKAGE = 'murmuration-kit';
 /** Entry points besides the library, the contracts and the factories of the layers. */
 const OTHERS = ['node/node.ts', 'layers/layers.ts', 'config.ts', 'host/host.ts', 'sim/cluster.ts'];
@@ -40,10 +41,18 @@ export const undocumentedIn = (module: DeclarationReflection): string[] =>
     .filter((item) => !item.hasComment() && !item.signatures?.some((each) => each.hasComment()))
     .map(({ name }) => name);
 
-/** Gives a module the first comment of its file, and the name by which readers know it. */
-export const introduce = (module: DeclarationReflection): void => {
-  const header = headerOf(readFileSync(`${module.name}.ts`, 'utf8'));
-  if (header !== undefined) module.comment = new Comment([{ kind: 'text', text: header }]);
+/** The files that the reading path sends its reader to. */
+export const filesToRead = (pages: readonly Page[]): ReadonlySet<string> =>
+  new Set(pages.filter(({ path }) => path === READING_PATH).flatMap(linksOf));
+
+/**
+ * Gives a module the name by which readers know it, and the first comment of its file. A file to read is shown whole.
+ */
+export const introduce = (module: DeclarationReflection, toRead: ReadonlySet<string>): void => {
+  const file = `${module.name}.ts`;
+  const source = readFileSync(file, 'utf8');
+  const text = toRead.has(file) ? `\`\`\`\`ts\n${source}\`\`\`\`` : headerOf(source);
+  if (text !== undefined) module.comment = new Comment([{ kind: 'text', text }]);
   // Others import a file of the library by the name of the package.
   module.name = module.name.replace(`${LIBRARY}/`, `${PACKAGE}/`).replace(/^reference\//, '');
 };

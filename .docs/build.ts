@@ -12,7 +12,7 @@
  * if a diagram is wrong, if a link is broken, or if an export has no comment. Without a browser, diagrams stay code.
  */
 import { Application, Converter, PageEvent, ReflectionKind } from 'typedoc';
-import { entryPoints, introduce, undocumentedIn } from './api.ts';
+import { entryPoints, filesToRead, introduce, undocumentedIn } from './api.ts';
 import { frontPage, linksOf, readContents } from './contents.ts';
 import { blocksOf, draw } from './diagrams.ts';
 import { extendMarkdown, type Markdown } from './markdown.ts';
@@ -24,6 +24,7 @@ process.chdir(`${import.meta.dirname}/..`);
 
 const parts = readContents();
 const pages = parts.flatMap((part) => part.pages);
+const toRead = filesToRead(pages);
 const drawings = await draw(pages);
 
 const app = await Application.bootstrap({
@@ -57,7 +58,7 @@ app.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_context, document) => {
   document.name = pages.find(({ path }) => path === `${document.name}.md`)!.title;
 });
 app.converter.on(Converter.EVENT_CREATE_DECLARATION, (_context, module) => {
-  if (module.kindOf(ReflectionKind.Module)) introduce(module);
+  if (module.kindOf(ReflectionKind.Module)) introduce(module, toRead);
 });
 
 const project = await app.convert();

@@ -13,6 +13,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Files, NewFile } from '#contracts/files.ts';
 import { systemFiles } from './files.ts';
 
+/** What a durable write may do besides writing the bytes. */
 export interface WriteFileOptions {
   /** false: rejects with the system's EEXIST where the name is taken, and leaves that file alone. true unless told. */
   readonly replace?: boolean;

@@ -28,6 +28,7 @@ import { diskAdvice } from './disk-advice.ts';
 import { leftOvers, writeFileDurably } from './durable-file.ts';
 import { systemFiles } from './files.ts';
 
+/** Where snapshots are stored, and in which format. */
 export interface SnapshotFileOptions {
   /** Of the current generation; the previous one stands beside it. */
   readonly path: string;
@@ -36,6 +37,7 @@ export interface SnapshotFileOptions {
   readonly files?: Files;
 }
 
+/** Stores snapshots in two files: the current generation and the previous one. */
 export const createSnapshotFile = (options: SnapshotFileOptions): SnapshotStore => {
   const { path, snapshot, files = systemFiles } = options;
   const paths = { current: path, previous: `${path}.previous` };

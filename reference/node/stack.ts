@@ -54,6 +54,7 @@ export interface Stack extends LedgerAndCouncil {
   readonly isDid: (text: string) => boolean;
 }
 
+/** The arguments of a node that its layers need. */
 export type StackOptions = Pick<
   NodeOptions,
   'host' | 'network' | 'signer' | 'layers' | 'settings' | 'verify' | 'coordination' | 'notes'

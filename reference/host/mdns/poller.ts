@@ -9,6 +9,7 @@ import type { Multicast } from './multicast.ts';
 /** Listing the networks takes less than a millisecond. */
 const POLL_INTERVAL_MS = 1_000;
 
+/** What the poller keeps going, and whom it informs. */
 export interface PollerOptions {
   readonly active: ActiveNetworks;
   readonly after: Host['after'];
@@ -19,6 +20,7 @@ export interface PollerOptions {
   readonly searching: (search: Search) => void;
 }
 
+/** Owns the socket, and the timer of the polls. */
 export interface Poller {
   /** The socket, while there is one. */
   readonly multicast: Multicast | undefined;
@@ -34,6 +36,7 @@ export interface Poller {
   onSocketDied(): void;
 }
 
+/** A poller without a socket. Its first poll opens one. */
 export const createPoller = ({ active, after, open, polled, searching }: PollerOptions): Poller => {
   let multicast: Multicast | undefined;
   /** Why the last poll failed. */

@@ -15,6 +15,7 @@ import type { Window } from './retention/window.ts';
 import type { Log } from './topic-log.ts';
 import type { WaitingRoom } from './waiting.ts';
 
+/** What became of one incoming record. */
 export type Admission =
   | { readonly status: 'refused'; readonly event: GossipEvent; readonly reason: string }
   | {
@@ -48,6 +49,7 @@ const refuse = (event: GossipEvent, reason: string): Admission => ({
   reason,
 });
 
+/** Its functions change the log and the waiting room, and make no effects. */
 export const createAdmission = (records: Records, trust: Trust, state: AdmissionState) => {
   const { log, waiting, window, isNamed, isCertified } = state;
   const forkLimit = createForkLimit(log, waiting, isNamed);

@@ -28,6 +28,7 @@ export interface Received {
   readonly taken: SignedRecord[];
 }
 
+/** Each of its functions admits records, and returns the effects that store and deliver them. */
 export const createInbound = (options: GossipOptions, state: GossipState, outbound: Outbound) => {
   const { self, topic, records, trust, isNamed = () => false, isCertified = () => true } = options;
   const { log, waiting, wantList, window } = state;
@@ -135,4 +136,5 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
 
   return { take, takeOwn, takeWaitingFor, trimWindow };
 };
+/** The way of records into a topic. */
 export type Inbound = ReturnType<typeof createInbound>;

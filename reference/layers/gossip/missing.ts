@@ -17,6 +17,7 @@ const withinBytes = (records: readonly Json[], bytesMax: number): Json[] => {
   });
 };
 
+/** Handles Request and Response, and sends the requests that are due. */
 export const createMissing = (options: GossipOptions, state: GossipState, inbound: Inbound) => {
   const { topic, trust, read, settings } = options;
   const { log, waiting, wantList, peers, activePull, feeders } = state;
@@ -87,4 +88,5 @@ export const createMissing = (options: GossipOptions, state: GossipState, inboun
 
   return { want, requestMissing, retryMissing, onRequest, onResponse };
 };
+/** Requests by id, on both sides. */
 export type Missing = ReturnType<typeof createMissing>;

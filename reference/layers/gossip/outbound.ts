@@ -11,6 +11,7 @@ import type { GossipState } from './state.ts';
 const fanOut = (count: number): number =>
   Math.min(10, Math.max(3, Math.ceil(Math.log2(Math.max(1, count))) + 1));
 
+/** Its functions return the effects that send announcements and digests. */
 export const createOutbound = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, peers, digestTimer, feeders } = state;
@@ -64,4 +65,5 @@ export const createOutbound = (options: GossipOptions, state: GossipState) => {
 
   return { randomPeers, announce, push, sendDigest, resetDigestInterval };
 };
+/** The messages that a node sends without being asked. */
 export type Outbound = ReturnType<typeof createOutbound>;

@@ -12,6 +12,7 @@
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 
+/** The records whose dependencies are not all met. */
 export interface WaitingRoom {
   readonly size: number;
   has(id: RecordId): boolean;
@@ -48,6 +49,7 @@ interface Waiter {
   readonly missing: Set<RecordId>;
 }
 
+/** An empty waiting room for `sizeMax` records, of which one author may fill a quarter. */
 export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
   const waiters = new Map<RecordId, Waiter>();
   /** For each unmet dependency, the records that wait for it. */

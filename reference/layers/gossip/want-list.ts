@@ -30,12 +30,14 @@ interface Want {
   nextAt: number;
 }
 
+/** The requests to send now, and the ids to give up. */
 export interface Due {
   readonly requests: readonly { readonly peer: Did; readonly ids: readonly RecordId[] }[];
   /** The ids that were given up although a record waits for them. */
   readonly abandoned: readonly RecordId[];
 }
 
+/** The ids that are missing here, and which peers have been asked for each. */
 export interface WantList {
   readonly size: number;
   /** Adds an id, or another source for it. Sources are asked before the other peers. */
@@ -48,6 +50,7 @@ export interface WantList {
   due(now: number, peers: readonly Did[], isAwaited: (id: RecordId) => boolean): Due;
 }
 
+/** An empty want list. `retryMs` is the time that a peer gets to answer. */
 export const createWantList = (retryMs: number): WantList => {
   const wants = new Map<RecordId, Want>();
 

@@ -24,6 +24,7 @@ export type Hash = (bytes: Uint8Array) => Uint8Array;
 /** An agent's number in a draw. The members of a group with the smallest ranks are its ambassadors. */
 export type Rank = (agent: AgentNumber) => number;
 
+/** The reference implementation of layer 13. */
 export const create = (hash: Hash = blake3): Hierarchy => ({
   overlay: (options) => overlayBy(options, (level) => rankBy(options.seed, level, hash)),
   ambassadors: ambassadorsOf,

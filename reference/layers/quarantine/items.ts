@@ -45,6 +45,7 @@ export interface Items {
 
 const isExpired = (now: number, { record }: Slot): boolean => now >= record.expiresAt;
 
+/** An empty inbox with these limits. */
 export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => {
   /** The slots by the key of their item. A Map keeps the order of insertion, so the oldest comes first. */
   const slots = new Map<string, Slot>();

@@ -17,6 +17,7 @@ const BITS_PER_ID = 8;
 /** By how many ids the stated and the estimated count of a small filter may differ. */
 const COUNT_SLACK = 4;
 
+/** A "no" of `has` is always right. A "yes" may be a false positive. */
 export interface BloomFilter {
   has(id: RecordId): boolean;
 }

@@ -22,13 +22,16 @@ export interface CausalPosition {
   readonly depth: number;
 }
 
+/** For `sort`: the smaller depth comes first, and then the smaller id. */
 export const byCausalOrder = (left: CausalPosition, right: CausalPosition): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : Number(left.id > right.id));
 
+/** The position of a record that this log holds. */
 export const positionIn =
   (knowledge: Pick<Knowledge, 'depth'>) =>
   (id: RecordId): CausalPosition => ({ id, depth: knowledge.depth(id) });
 
+/** A position as the text that messages carry. */
 export const cursorOf = ({ depth, id }: CausalPosition): string => `${depth} ${id}`;
 
 /** Undefined if the cursor is malformed. The response then starts at the beginning. */
@@ -102,6 +105,7 @@ export function* positionsInRanges(knowledge: Knowledge, pull: Pull): Generator<
   }
 }
 
+/** Leaves out the positions up to the cursor, which an earlier response has covered. */
 export function* afterCursor(
   after: CausalPosition | undefined,
   positions: Iterable<CausalPosition>,

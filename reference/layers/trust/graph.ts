@@ -64,6 +64,7 @@ const statementOf = (author: Did, { score, expiresAt }: Edge): Statement => ({
   expiresAt: expiresAt === Infinity ? undefined : expiresAt,
 });
 
+/** The attestations that this node knows, beginning with those of the genesis, and the scores that follow. */
 export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf'>) => {
   /** The edges by author, and then by subject. */
   const outgoing = new Map<Did, Map<Did, Edge>>();

@@ -26,6 +26,7 @@ const EMPTY_ROUNDS_MAX = 16;
 /** If more records than this wait, one pull is cheaper than requesting their ancestors one by one. */
 const WAITING_FEW = 16;
 
+/** Handles digests, the responses to pulls, and the timer of the open pull. */
 export const createAntiEntropy = (
   options: GossipOptions,
   state: GossipState,

@@ -23,6 +23,7 @@ const isEmpty = ({ ranges, filter, claims }: PullQuery): boolean =>
 const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
+/** Its functions open a pull, and return the effects that send the request and set its timer. */
 export const createRequester = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, waiting, peers, activePull, window } = state;

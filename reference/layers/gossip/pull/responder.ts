@@ -5,6 +5,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { PullRequest, PullResponse } from '#contracts/messages.ts';
 
+/** Answers each PullRequest from the log. */
 export const createResponder = (
   { topic, reconciliation, read }: GossipOptions,
   log: Knowledge,
