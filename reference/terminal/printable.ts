@@ -33,7 +33,7 @@ export const time = (milliseconds: number): string => {
 };
 
 /** `1 record`, `2 records`. */
-export const counted = (count: number, one: string, many: string): string =>
+export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
 /** `512 B`, `1.5 KiB`. */

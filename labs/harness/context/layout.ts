@@ -3,7 +3,7 @@
  * person looks on. Colour repeats what the words say; without it nothing is lost.
  */
 import { Chalk, supportsColor } from 'chalk';
-import { counted as countedWith, printable } from '#reference/terminal/text.ts';
+import { counted, printable } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 
 type Environment = { readonly [name: string]: string | undefined };
@@ -145,9 +145,7 @@ export const field = (name: string, text: string, linesMax?: number): string[] =
 /** The last line of every output: one command. */
 export const nextLine = (command: string): string => fieldLine('next', commandsHere(command));
 
-/** `1 check`, `2 checks`. */
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  countedWith(count, one, many);
+export { counted };
 
 /** `ann, ben and yours`. */
 export const listed = (names: readonly string[]): string =>
