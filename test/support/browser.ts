@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { within } from '#test/support/command.ts';
+import { until, within } from '#test/support/command.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 
@@ -62,8 +62,12 @@ interface PageOptions {
   readonly timeZone?: string;
 }
 
-/** Where to click: the page scrolls there first. Undefined where nothing can be seen. */
-const middleOf = (target: string): string => `(() => {
+/**
+ * Where to click: the page scrolls there first. Undefined where nothing can be seen.
+ *
+ * The page may move before the click arrives. Then the click does nothing, and `isClickDue` stays true.
+ */
+const aimAt = (target: string): string => `(() => {
   const target = ${JSON.stringify(target)};
   // The key beside a label is no part of it.
   const labelOf = (each) =>
@@ -75,6 +79,15 @@ const middleOf = (target: string): string => `(() => {
   let found = byText;
   try { found ??= document.querySelector(target); } catch {}
   if (!found) return undefined;
+  window.isClickDue = true;
+  removeEventListener('click', window.clickGuard, true);
+  window.clickGuard = (event) => {
+    window.isClickDue = !found.contains(event.target);
+    if (!window.isClickDue) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener('click', window.clickGuard, { capture: true, once: true });
   const middle = () => {
     const { left, top, width, height } = found.getBoundingClientRect();
     return width === 0 ? undefined : { x: left + width / 2, y: top + height / 2 };
@@ -173,14 +186,17 @@ export const openPage = async (
     complaints,
     evaluate,
     async click(target) {
-      const place = await evaluate<{ readonly x: number; readonly y: number } | undefined>(
-        middleOf(target),
-      );
-      if (!place) throw new Error(`nothing to click: ${target}`);
-      for (const type of ['mousePressed', 'mouseReleased']) {
-        const params = { type, ...place, button: 'left', clickCount: 1 };
-        await ask('Input.dispatchMouseEvent', params, session);
-      }
+      await until(`a click to reach ${target}`, async () => {
+        const place = await evaluate<{ readonly x: number; readonly y: number } | undefined>(
+          aimAt(target),
+        );
+        if (!place) throw new Error(`nothing to click: ${target}`);
+        for (const type of ['mousePressed', 'mouseReleased']) {
+          const params = { type, ...place, button: 'left', clickCount: 1 };
+          await ask('Input.dispatchMouseEvent', params, session);
+        }
+        return (await evaluate('window.isClickDue')) ? undefined : true;
+      });
     },
     async press(key, repeats = 0) {
       const code = KEY_CODES[key] ?? key.toUpperCase().charCodeAt(0);
