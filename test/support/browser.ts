@@ -128,9 +128,13 @@ export const openPage = async (
       '--disable-gpu',
       '--disable-dev-shm-usage',
       '--no-first-run',
+      // A first tab and the hidden pages of the address bar would cost more than the rest of the start.
+      '--no-startup-window',
+      '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
+      '--disable-background-networking',
+      '--disable-component-update',
       '--remote-debugging-pipe',
       `--user-data-dir=${profile}`,
-      'about:blank',
     ],
     { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'], detached: true },
   );
