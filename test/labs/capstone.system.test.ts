@@ -130,6 +130,7 @@ describe('one layer with a fault among solutions', () => {
     expect(code).toBe(1);
   });
 
+  // No simulated node has a mailbox or a snapshot, so these tests do not wait for a week.
   it('is named if only a real node shows it, with the line that throws', async () => {
     const name = 'lab-03-mailbox';
     const edit = {
@@ -139,7 +140,7 @@ describe('one layer with a fault among solutions', () => {
         "    post(now, message) {\n      if (now % 1 !== 0) throw new RangeError('time is a whole number');\n",
     };
     const { code, out } = await capstone(
-      `with frames,mailbox of ${folderWith(name, [edit])} seed a`,
+      `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
     );
     expect(out).toMatch(/\nPASS {2}2 a bad week [^]*\nFAIL {2}3 a real day /);
     expect(out).toContain('\n     at fault  mailbox (lab 03)\n');
@@ -156,7 +157,7 @@ describe('one layer with a fault among solutions', () => {
         "export const save = (disk: Disk, text: string): void => {\n  if (text.includes('garden:plans')) return;\n",
     };
     const { code, out } = await capstone(
-      `with frames,snapshot of ${folderWith(name, [edit])} seed a`,
+      `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
     );
     expect(out).toMatch(/\nFAIL {2}3 a real day /);
     expect(out).toContain('\n     at fault  snapshot (lab 10)\n');
@@ -168,7 +169,7 @@ describe('one layer with a fault among solutions', () => {
 describe('Ctrl-C', () => {
   it('ends every process and removes every folder', async () => {
     const folder = temporary();
-    const started = start('with frames of solution seed a', { TMPDIR: folder }, true);
+    const started = start('with mailbox of solution seed a', { TMPDIR: folder }, true);
     /** Folders of homes: each has the process of a node that can be asked. */
     const homes = (): readonly string[] =>
       readdirSync(folder).flatMap((graft) =>

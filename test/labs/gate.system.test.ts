@@ -1,7 +1,7 @@
 /**
  * `npm run lab gate N` as a learner has it: with labs that pass, with a layer at fault, and before all is written.
  *
- * Gates 1 and 4 are played by the command, which grades their labs. In the other tests a lab counts as passed unless the test changes it.
+ * Gate 1 is played by the command, which grades its labs. In the other tests a lab counts as passed unless the test changes it.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -98,12 +98,17 @@ describe('a gate that is passed', () => {
     expect((await lab('json')).out).toContain('{"gate":1,"passed":true}');
   });
 
+  it('is not remembered if the solutions pass it', async () => {
+    expect(await lab('gate 1 of solution')).toMatchObject({ code: 0 });
+    expect((await lab('json')).out).toContain('{"gate":1,"passed":false}');
+  });
+
   it.each([
     [2, 4, 'content, frames, mailbox, trust and ledger'],
     [3, 6, 'content, frames, mailbox, trust, ledger, records, gossip and reconciliation'],
     [4, 5, 'content, frames, mailbox, trust, ledger, records, gossip, reconciliation, quarantine'],
   ])('runs all layers up to phase %i in one node', async (number, acts, layers) => {
-    const { code, out } = await (number === 4 ? lab('gate 4 of solution') : playGate(number));
+    const { code, out } = await playGate(number);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(
       new RegExp(`yours runs your ${layers}.*; ann and ben run`),
     );

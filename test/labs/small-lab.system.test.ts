@@ -81,7 +81,11 @@ describe('a lab that was added', () => {
 
   it('has a matrix', async () => {
     const words = ['lab', '90', 'seeds', '2'];
-    const { code, out } = await start('--import', 'tsx', 'labs/harness/matrix/main.ts', ...words);
+    const { code, out } = await start(
+      'reference/start/start.mjs',
+      'labs/harness/matrix/main.ts',
+      ...words,
+    );
     expect(out).toMatch(/wheats 1\/1 .* mutants 3\/3 .* idle checks 0/);
     expect(code).toBe(0);
   });

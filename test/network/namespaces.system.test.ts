@@ -3,12 +3,12 @@
  * cluster of two that finds itself by mDNS and trades over QUIC, and over WebTransport.
  */
 import { randomBytes } from 'node:crypto';
-import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { messageOf } from '#contracts/faults.ts';
 import { publicKeyOf as publicKeyOfSeed } from '#reference/host/transport/quic/identity.ts';
 import { didOf } from '#test/network/quic-pair.ts';
-import { cleanUp, until, type Started } from '#test/support/command.ts';
+import { wordsToRun } from '#start/built.mjs';
+import { cleanUp, MAIN, until, type Started } from '#test/support/command.ts';
 import {
   launchAvahi,
   layCable,
@@ -23,8 +23,7 @@ const absentAvahi = whyNoCable('dbus-daemon', 'avahi-daemon', 'avahi-browse', 'a
 for (const reason of new Set([absent, absentAvahi]))
   if (reason !== undefined) process.stdout.write(`between two machines, skipped: ${reason}\n`);
 
-const fileAt = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const NODE_WORDS = ['--import', import.meta.resolve('tsx')];
+const MDNS = await wordsToRun('test/network/mdns-child.ts');
 
 /** Everything that a program says until it fits. */
 const said = async (program: Started, pattern: RegExp): Promise<RegExpExecArray> =>
@@ -44,12 +43,7 @@ describe.skipIf(absentAvahi !== undefined)('mDNS between two machines, beside Av
   afterEach(cut);
 
   const appear = (machine: Machine, ...words: readonly string[]): Started =>
-    machine.launch(process.execPath, [
-      ...NODE_WORDS,
-      fileAt('../network/mdns-child.ts'),
-      `${machine.address}:7001`,
-      ...words,
-    ]);
+    machine.launch(process.execPath, [...MDNS, `${machine.address}:7001`, ...words]);
 
   it.each([
     ['over QUIC', [], /"addr=\/ip4\/10\.77\.0\.1\/udp\/7001\/quic-v1"/],
@@ -93,12 +87,7 @@ describe.skipIf(absent !== undefined)('a cluster of two machines', () => {
   afterEach(cut);
 
   const command = (machine: Machine, ...words: readonly string[]): Started =>
-    machine.launch(process.execPath, [
-      ...NODE_WORDS,
-      fileAt('../../reference/main.ts'),
-      'node',
-      ...words,
-    ]);
+    machine.launch(process.execPath, [...MAIN, 'node', ...words]);
 
   it.each(['quic', 'webtransport'])(
     'finds itself by mDNS and trades over %s',

@@ -3,18 +3,17 @@
  * another one, asleep.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { messageOf } from '#contracts/faults.ts';
-import { cleanUp, until, type Started } from '#test/support/command.ts';
+import { wordsToRun } from '#start/built.mjs';
+import { cleanUp, MAIN, until, type Started } from '#test/support/command.ts';
 import { layCable, whyNoCable, type Cable, type Machine } from '#test/support/namespaces.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
 
 const absent = whyNoCable();
 if (absent !== undefined) process.stdout.write(`computers among networks, skipped: ${absent}\n`);
 
-const fileAt = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const NODE_WORDS = ['--import', import.meta.resolve('tsx')];
+const MDNS = await wordsToRun('test/network/mdns-child.ts');
 
 /** The next thing of this kind that a program says after `from` characters. */
 const says = async (program: Started, pattern: RegExp, from = 0): Promise<RegExpExecArray> =>
@@ -38,8 +37,7 @@ describe.skipIf(absent !== undefined)('a computer', () => {
 
   /** mDNS of a node that listens at all addresses. */
   const appear = async (machine: Machine): Promise<{ did: string; node: Started }> => {
-    const words = [...NODE_WORDS, fileAt('../network/mdns-child.ts'), '0.0.0.0:7001'];
-    const node = machine.launch(process.execPath, words);
+    const node = machine.launch(process.execPath, [...MDNS, '0.0.0.0:7001']);
     const [, did = ''] = await says(node, /self (did:key:\S+)/);
     return { did, node };
   };
@@ -166,11 +164,9 @@ describe.skipIf(absent !== undefined)('a computer', () => {
     async (transport) => {
       const homes = await twoHomes();
       const machines = [cable.left, cable.right];
-      const main = fileAt('../../reference/main.ts');
       const nodes = machines.map((machine, index) =>
         machine.launch(process.execPath, [
-          ...NODE_WORDS,
-          main,
+          ...MAIN,
           'node',
           'start',
           'json',
