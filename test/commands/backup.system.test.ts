@@ -208,7 +208,11 @@ describe('a restore', () => {
   const spoilt: { readonly [what: string]: readonly [() => string | Uint8Array, string, RegExp] } =
     {
       'cut off': [() => readFileSync(backup).subarray(0, -20), 'backup_damaged', /unexpected end/],
-      'without its last line': [() => text().replace(/.*\n$/, ''), 'backup_damaged', /cut off/],
+      'without its last line': [
+        () => text().replace(/(?<=\n).*\n$/, ''),
+        'backup_damaged',
+        /cut off/,
+      ],
       'with another byte': [
         () => text().replace('arrival/000000000000', 'arrival/000000000009'),
         'backup_damaged',

@@ -15,8 +15,10 @@ import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/
 
 afterAll(cleanUp);
 
+/** Each is made once: a key takes most of a millisecond. */
+const dids: Did[] = [];
 const didOf = (index: number): Did =>
-  createSigner(createHash('sha256').update(`founding ${index}`).digest()).did;
+  (dids[index] ??= createSigner(createHash('sha256').update(`founding ${index}`).digest()).did);
 
 const FOUNDER = didOf(0);
 

@@ -136,8 +136,10 @@ describe('installed from a tarball', () => {
 const compile = (folder: string, options: object): Promise<Ran> => {
   const strict = { strict: true, exactOptionalPropertyTypes: true, noUncheckedIndexedAccess: true };
   const types = { types: ['node'], typeRoots: [join(ROOT, 'node_modules/@types')] };
+  // The declarations of the kit are checked, and those of the compiler itself are not.
+  const output = { target: 'es2023', outDir: 'out', skipDefaultLibCheck: true };
   const settings = {
-    compilerOptions: { ...strict, ...types, target: 'es2023', outDir: 'out', ...options },
+    compilerOptions: { ...strict, ...types, ...output, ...options },
     include: ['*.ts'],
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settings));
