@@ -29,12 +29,13 @@ const ALONE = [
 const FIRST = [
   'test/labs/every-lab.test.ts',
   'test/labs/matrix.system.test.ts',
-  'test/labs/capstone.system.test.ts',
   'test/commands/install.system.test.ts',
-  'test/labs/every-graft.system.test.ts',
   'test/labs/gate.system.test.ts',
+  'test/labs/capstone.system.test.ts',
   'test/labs/small-lab.system.test.ts',
   'test/reference/kill.long.test.ts',
+  'test/labs/capstone.long.test.ts',
+  'test/labs/every-graft.long.test.ts',
 ];
 
 const project = (name: string, include: string[], exclude: string[] = []) => ({

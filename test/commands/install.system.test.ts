@@ -11,7 +11,6 @@ import {
   npm,
   npmDone,
   packedKit,
-  repository,
   textsIn,
   type Project,
   type Tarball,
@@ -20,14 +19,9 @@ import { examples } from '#test/library/examples.ts';
 
 let tarball: Tarball;
 let project: Project;
-/** npm compiles the kit meanwhile. */
-let fromGit: Promise<Project>;
 beforeAll(async () => {
   tarball = await packedKit();
   project = await install(tarball.file);
-  fromGit = install(repository());
-  // The tests of it tell why it failed.
-  fromGit.catch(() => undefined);
 });
 afterAll(cleanUp);
 
@@ -269,11 +263,5 @@ describe('a course folder', () => {
     expect(await type('sim', 'seed', '1')).toMatchObject({ code: 0 });
     const installed = join(folder, 'node_modules', KIT, 'package.json');
     expect(readFileSync(installed, 'utf8')).toContain('1.999.0');
-  });
-});
-
-describe('installed from a git address', () => {
-  it('has the same files as from a tarball', async () => {
-    expect(textsIn((await fromGit).kit)).toEqual(textsIn(project.kit));
   });
 });

@@ -1,42 +1,19 @@
 /**
- * `npm run lab capstone` as a learner has it: all solutions pass, and a layer with a fault is named.
+ * `npm run lab capstone` as a learner has it: a solution passes, and a layer with a fault is named.
  *
  * Most mutants of the labs are found by the checks of their labs. Some faults here are such that no check of a lab sees
  * them: they show only in a simulated week, or only in a real node.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { suspectsByHalves, suspectsOneByOne } from '#labs/harness/capstone/suspects.ts';
 import { LABS } from '#labs/catalog.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
-import {
-  ROOT,
-  cleanUp,
-  launch,
-  temporary,
-  until,
-  type Ran,
-  type Started,
-} from '#test/support/command.ts';
+import { ROOT, cleanUp, temporary, until } from '#test/support/command.ts';
+import { capstone, folderWith, start } from './capstone.ts';
 
 afterAll(cleanUp);
-
-/** `npm run lab capstone ...` */
-const start = (
-  words: string,
-  env: { readonly [name: string]: string } = {},
-  detached = false,
-): Started => {
-  const program = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', 'capstone'];
-  const home = temporary();
-  return launch(process.execPath, [...program, ...words.split(' ').filter(Boolean)], {
-    env: { MURMURATION_STATE: join(home, 'state'), COLUMNS: '80', ...env },
-    // A group of its own: Ctrl-C reaches everybody in it.
-    detached,
-  });
-};
-const capstone = (words: string): Promise<Ran> => start(words).ended;
 
 const NODES = ['yours', 'ann', 'ben'];
 
@@ -48,37 +25,13 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-type Edit = Mutant['edits'][number];
-
-/** All solutions in one folder, with these edits in one of them. */
-const folderWith = (name: string, edits: readonly Edit[]): string => {
-  const root = temporary();
-  for (const { name: lab, files } of LABS) {
-    mkdirSync(join(root, lab));
-    for (const file of files) cpSync(join(ROOT, 'solutions', lab, file), join(root, lab, file));
-  }
-  for (const { file, find, replace } of edits) {
-    const path = join(root, name, file);
-    const text = readFileSync(path, 'utf8');
-    expect(text.split(find)).toHaveLength(2);
-    writeFileSync(
-      path,
-      text.replace(find, () => replace),
-    );
-  }
-  return root;
-};
-
-describe('the solutions', () => {
-  it('pass all stages together, and each layer has done something', async () => {
-    const { code, out } = await capstone('of solution seed a');
-    expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
-    expect(out).toContain(`\nPASS  a node with ${LABS.length} layers of ${LABS.length} yours\n`);
-    expect(out).not.toContain('not used');
-    expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(25);
-    expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);
-    expect(code).toBe(0);
-  });
+// capstone.long.test.ts plays all of them together.
+it('a solution passes all stages, and has done something', async () => {
+  const { code, out } = await capstone('with mailbox of solution seed a');
+  expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
+  expect(out).toContain(`\nPASS  a node with 1 layer of ${LABS.length} yours\n`);
+  expect(out).not.toContain('not used');
+  expect(code).toBe(0);
 });
 
 /** One mutant of a lab, of those that change code. */
@@ -145,23 +98,6 @@ describe('one layer with a fault among solutions', () => {
     expect(out).toMatch(/\nPASS {2}2 a bad week [^]*\nFAIL {2}3 a real day /);
     expect(out).toContain('\n     at fault  mailbox (lab 03)\n');
     expect(out).toMatch(/\n {5}where {5}\S*mailbox\.ts:28/);
-    expect(code).toBe(1);
-  });
-
-  it('is named if only a real node shows it, after a few more runs', async () => {
-    const name = 'lab-10-snapshot';
-    const edit = {
-      file: 'store.ts',
-      find: 'export const save = (disk: Disk, text: string): void => {\n',
-      replace:
-        "export const save = (disk: Disk, text: string): void => {\n  if (text.includes('garden:plans')) return;\n",
-    };
-    const { code, out } = await capstone(
-      `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
-    );
-    expect(out).toMatch(/\nFAIL {2}3 a real day /);
-    expect(out).toContain('\n     at fault  snapshot (lab 10)\n');
-    expect(out).toMatch(/\n {5}where {5}\S*lab-10-snapshot\/store\.ts:\d+/);
     expect(code).toBe(1);
   });
 });

@@ -1,11 +1,9 @@
-/** A mixture with each kind of fault, churn, every canary, and a stricter JavaScript. */
+/** A mixture with each kind of fault, churn, and a stricter JavaScript. */
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { createPool } from '#reference/commands/sim/pool.ts';
 import { replayCommand, type Trial } from '#reference/commands/sim/trial.ts';
-import { canaries } from '#reference/sim/canary/canary.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
-import { start } from '#test/support/command.ts';
 import { seedFrom } from '#test/support/seed.ts';
 
 const seed = seedFrom('SIM_SEED');
@@ -55,17 +53,6 @@ describe(`churn (SIM_SEED=${seed})`, () => {
     const knobs = { nodes: 40, entries: 20, ...faults };
     expect(await wrongIn(trialOf('churn-40', { knobs, churn: 0.2 }))).toBeUndefined();
   });
-});
-
-it('sim many holds every law, and catches every canary', async () => {
-  // With most seeds, the search for `wall-timers` alone takes half a minute.
-  const { code, out } = await start('sim many 2 seed 109 json'.split(' ')).ended;
-  const runs = out
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  expect(code).toBe(0);
-  expect(runs).toHaveLength(2 + Object.keys(canaries).length);
 });
 
 describe('F15: a cluster', () => {

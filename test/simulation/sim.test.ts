@@ -130,7 +130,7 @@ describe('the guard', () => {
 });
 
 describe('a canary', () => {
-  // Those whose faults are rare have their turn in mixtures.system.test.ts and in every `sim many`.
+  // Those whose faults are rare have their turn in canaries.long.test.ts and in every `sim many`.
   for (const name of ['mint', 'floats', 'disorder', 'stale']) {
     it(`(${canaries[name]!.summary}) is caught`, async () => {
       const seeds: number[] = [];

@@ -61,7 +61,7 @@ describe('a proposal on each side of a partition', () => {
     expect(lawsIn(await play({}, deeds, 'half-quorum'))).toEqual(['safe']);
   });
 
-  // The canary `no-ordering` runs until the deadline, so only `sim many` in mixtures.system.test.ts plays it.
+  // The canary `no-ordering` runs until the deadline, so only `sim many` in canaries.long.test.ts plays it.
   it('does not end a council of two', async () => {
     const deeds = [part([0], [1, 2]), grant(0, [1]), grant(1, [0])];
     expect(await play({ honest: 2 }, deeds)).toMatchObject({

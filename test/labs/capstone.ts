@@ -1,0 +1,44 @@
+/** Starts `npm run lab capstone` for its tests, and makes folders of layers for it. */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { LABS } from '#labs/catalog.ts';
+import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { ROOT, launch, temporary, type Ran, type Started } from '#test/support/command.ts';
+
+/** `npm run lab capstone ...` */
+export const start = (
+  words: string,
+  env: { readonly [name: string]: string } = {},
+  detached = false,
+): Started => {
+  const program = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', 'capstone'];
+  const home = temporary();
+  return launch(process.execPath, [...program, ...words.split(' ').filter(Boolean)], {
+    env: { MURMURATION_STATE: join(home, 'state'), COLUMNS: '80', ...env },
+    // A group of its own: Ctrl-C reaches everybody in it.
+    detached,
+  });
+};
+export const capstone = (words: string): Promise<Ran> => start(words).ended;
+
+type Edit = Mutant['edits'][number];
+
+/** All solutions in one folder, with these edits in one of them. */
+export const folderWith = (name: string, edits: readonly Edit[]): string => {
+  const root = temporary();
+  for (const { name: lab, files } of LABS) {
+    mkdirSync(join(root, lab));
+    for (const file of files) cpSync(join(ROOT, 'solutions', lab, file), join(root, lab, file));
+  }
+  for (const { file, find, replace } of edits) {
+    const path = join(root, name, file);
+    const text = readFileSync(path, 'utf8');
+    expect(text.split(find)).toHaveLength(2);
+    writeFileSync(
+      path,
+      text.replace(find, () => replace),
+    );
+  }
+  return root;
+};
