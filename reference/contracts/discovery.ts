@@ -13,7 +13,10 @@ export interface Sighting {
   readonly version: string;
   /** `host:port`. */
   readonly address: string;
-  /** For how many seconds the announcement is valid. 0 means goodbye (RFC 6762, section 10.1). */
+  /**
+   * For how many seconds the announcement is valid. 0 means goodbye, and ends the address at once. RFC 6762, section 10.1,
+   * advises keeping it for one more second.
+   */
   readonly ttlSeconds: number;
 }
 

@@ -5,7 +5,8 @@
  * that received a service.
  *
  * The receiver signs the entry, so nobody can create a debt for another account. Each author numbers its own records,
- * so a payment needs no vote (Guerraoui et al., PODC 2019).
+ * so payments need no consensus (Guerraoui et al., PODC 2019). To prevent a double spend would still need a quorum.
+ * This ledger waits for none, and only detects it.
  *
  * One function, the fold `F`, takes a set of records that includes all their ancestors. It computes standings,
  * balances, tips and conflicts. The ledger uses `F` in two ways:

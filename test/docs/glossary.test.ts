@@ -6,6 +6,7 @@ import { PAGES } from './pages.ts';
 
 const GLOSSARY = 'modules/glossary.md';
 const terms = textOf(GLOSSARY)
+  .split('## Other words')[0]
   .split(/^## /m)
   .slice(1)
   .map((section) => {

@@ -52,7 +52,7 @@ const drawTwice = (random: Random): Pair => {
 
 const orderCheck = check({
   id: '01.1',
-  law: 'The order in which keys were written does not change the text',
+  law: 'The canonical form does not depend on the order of the keys',
   points: 10,
   place,
   inputs: ({ random }): readonly Pair[] => [
@@ -118,7 +118,7 @@ const drawDifferent = (random: Random): Pair => {
 
 const differenceCheck = check({
   id: '01.2',
-  law: 'Two values that differ have two texts, at every depth',
+  law: 'Different values have different canonical forms, at any depth',
   points: 12,
   place,
   inputs: ({ random }) => [
@@ -269,7 +269,7 @@ const drawString = (random: Random): string =>
 
 const exactCheck = textCheck({
   id: '01.4',
-  law: 'The reader of a text gets back the value that it was written for',
+  law: 'Parsing a canonical form gives the original value back',
   points: 12,
   typed: (random) => [
     ...EXACT,

@@ -95,7 +95,7 @@ const partOf = (name: string, keys: Keys, answer: unknown): Part => {
 export const explainCheck: Check = comparing<Keys>({
   id: '01.9',
   verb: 'explain',
-  law: 'You can show with two values what a wrong text does',
+  law: 'You can show with two values how a serialization fails',
   points: 10,
   symbol: 'explain',
   draw: ({ own }) => [own.shuffle(KEYS).slice(0, 2).sort() as unknown as Keys],

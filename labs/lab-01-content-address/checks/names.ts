@@ -68,7 +68,7 @@ const wordsFor = (
 
 export const nameCheck: Check = check({
   id: '01.6',
-  law: "A name covers everything except the record's own id and signature",
+  law: "A record's hash covers everything except its own id and signature",
   points: 12,
   place: { file: 'content.ts', symbol: 'nameOf' },
   inputs: ({ random }) => [

@@ -191,7 +191,7 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
 
 export const readingCheck: Check = check({
   id: '01.7',
-  law: 'No text is accepted that two readers understand differently',
+  law: 'No input is accepted that two parsers read differently',
   points: 14,
   place: { file: 'content.ts', symbol: 'read' },
   inputs: ({ random }) => [

@@ -71,7 +71,7 @@ const ALL = Object.keys(ODD) as Odd[];
 
 export const refusalCheck: Check = check({
   id: '01.5',
-  law: 'A value that its reader would not get back has no text',
+  law: 'A value that parsing would not restore has no canonical form',
   points: 12,
   place: { file: 'content.ts', symbol: 'canonical' },
   inputs: (): readonly Input[] => [

@@ -60,7 +60,7 @@ const drawPairs = (own: Random): readonly Pair[] => {
 export const traceCheck: Check = comparing<readonly Pair[]>({
   id: '01.8',
   verb: 'trace',
-  law: 'You can say which records share a name',
+  law: 'You can say which records share a hash',
   points: 6,
   symbol: 'trace',
   draw: ({ own }) => [drawPairs(own)],

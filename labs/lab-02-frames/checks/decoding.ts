@@ -203,7 +203,7 @@ const judgeChanged = (stream: Stream, fed: readonly Fed[]): Finding | undefined 
 export const decodingChecks = {
   oneFrame: decoding({
     id: '02.1',
-    law: 'A frame that arrives in one piece gives its body',
+    law: 'A frame that arrives in one chunk gives its body',
     points: 5,
     streams: (random) => [3, 1, 1 + random.integer(12)].map((length) => streamOf([length])),
     mistakeOf: oneFrame,
@@ -212,7 +212,7 @@ export const decodingChecks = {
   severalFrames: decoding({
     id: '02.3',
     after: ['02.2'],
-    law: 'One piece may complete several frames',
+    law: 'One chunk may complete several frames',
     points: 12,
     streams: (random) => [
       streamOf([1, 2]),

@@ -95,7 +95,7 @@ const judge = (bytes: number, framed: Framed): Finding | undefined => {
 
 export const framingCheck: Check = check({
   id: '02.2',
-  law: 'A frame says how many bytes its body has',
+  law: 'The length prefix counts the bytes of the body',
   points: 10,
   place: { file: 'frames.ts', symbol: 'frame' },
   inputs: ({ random }) => [

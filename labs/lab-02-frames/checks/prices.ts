@@ -161,7 +161,7 @@ const parts: Parts = { frames: { ...reference } };
 export const priceCheck: Check = check({
   id: '02.8',
   after: ['02.2', '02.4'],
-  law: 'What waits costs memory and copying in proportion to its bytes',
+  law: 'Buffering costs memory and copying in proportion to the bytes',
   points: 10,
   place: { file: 'frames.ts', symbol: 'push' },
   inputs({ random }): readonly Slow[] {

@@ -121,7 +121,7 @@ const partOf = (stream: Stream, answer: unknown, index: number): Part => {
 export const traceCheck: Check = comparing({
   id: '02.9',
   verb: 'trace',
-  law: 'You can say what each piece completes',
+  law: 'You can say what each chunk completes',
   points: 7,
   symbol: 'trace',
   draw: ({ own }) => [drawStream(own)],

@@ -288,7 +288,7 @@ const servedByReference = remembering((load: Load) => serve(referenceCreate, loa
 
 export const loadCheck: Check = check({
   id: '03.7',
-  law: 'When too much comes, most callers are served in time; an idle mailbox always accepts',
+  law: 'Under overload, goodput is at least half the maximum; an idle mailbox always accepts',
   points: 18,
   place: { file: 'mailbox.ts', symbol: 'post' },
   after: ['03.2', '03.4', '03.5'],

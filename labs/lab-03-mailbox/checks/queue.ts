@@ -104,7 +104,7 @@ export const queueChecks: readonly Check[] = [
   }),
   storyCheck({
     id: '03.3',
-    law: 'As many messages wait as there are places; the next caller is told full',
+    law: 'Messages wait up to the capacity; the next caller is told full',
     points: 10,
     symbol: 'post',
     after: ['03.2'],
@@ -160,7 +160,7 @@ export const queueChecks: readonly Check[] = [
   }),
   storyCheck({
     id: '03.5',
-    law: 'Every accepted message gets one answer, at most patienceMs after its post',
+    law: 'Every accepted message gets one answer, by its deadline at the latest',
     points: 16,
     symbol: 'next',
     after: ['03.2', '03.4'],

@@ -53,7 +53,7 @@ const oldClass = (story: Story, answers: Answers): Finding | undefined => {
 
 export const classCheck: Check = storyCheck({
   id: '04.6',
-  law: 'A change of class brings no peer more than the better class, and silences none',
+  law: 'A change of class gives no peer more than the better class, and locks none out',
   points: 14,
   after: ['04.3'],
   stories: ({ random }) => [

@@ -128,7 +128,7 @@ const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate
 
 export const crowdCheck: Check = check({
   id: '04.7',
-  law: 'However many keys come, memory is bounded, a crowd has a limit, and friends are heard',
+  law: 'In a Sybil attack, memory is bounded, strangers share a limit, and friends get through',
   points: 22,
   place: { file: 'trust.ts', symbol: 'createLimiter' },
   after: ['04.3'],

@@ -48,7 +48,7 @@ const drawAsked = (random: Random): Asked => {
 const traceCheck: Check = comparing<Asked>({
   id: '04.8',
   verb: 'trace',
-  law: 'You can say which of eight messages are heard',
+  law: 'You can say which of eight messages are admitted',
   points: 8,
   symbol: 'trace',
   draw: ({ own }) => [drawAsked(own)],

@@ -52,7 +52,7 @@ const judgeRates = (story: Story, answers: Answers): Finding | undefined => {
 
 const rateCheck = storyCheck({
   id: '04.3',
-  law: 'A peer is heard as often as its class allows, and not more often',
+  law: 'A peer gets the rate and the burst of its class, and no more',
   points: 16,
   stories: ({ random }) => {
     const atOnce = storyOf(sends('ann', 'Isolated', [0, 0, 0]));
@@ -157,7 +157,7 @@ const drawSilence = (random: Random, trust: TrustClass): Story => {
 
 const clockCheck = storyCheck({
   id: '04.5',
-  law: 'If the clock is set, no peer is silenced, and none gets more than one burst',
+  law: 'If the clock jumps, no peer is locked out, and none gains more than a burst',
   points: 10,
   after: ['04.3'],
   stories: ({ random }) => [

@@ -10,7 +10,7 @@ const BORDERS = [0.1, 0.4, 0.7];
 
 const classCheck: Check = check({
   id: '04.1',
-  law: 'Each score has one class, and a border belongs to the class above it',
+  law: 'Each score has one class, and a threshold belongs to the class above it',
   points: 4,
   place: { file: 'trust.ts', symbol: 'classOf' },
   inputs: ({ random }): readonly number[] => [
@@ -93,7 +93,7 @@ const whyOf = ({ rule, peer }: Guest): readonly [diagnosis: string, because: str
 
 const topicCheck: Check = check({
   id: '04.2',
-  law: 'A peer that is not known to be allowed in a topic is refused',
+  law: 'Access control fails closed: what no rule allows is refused',
   points: 8,
   place: { file: 'trust.ts', symbol: 'mayEnter' },
   inputs: (): readonly Guest[] =>

@@ -207,7 +207,7 @@ const LADDER: Asked = {
 
 const reachCheck: Check = check({
   id: '05.4',
-  law: 'The past of an entry is all that its links lead to, each entry once',
+  law: 'The causal history of an entry is all its ancestors, each once',
   points: 14,
   place: { file: 'past.ts', symbol: 'balance' },
   inputs: ({ random: draw }): readonly Asked[] => [
@@ -245,7 +245,7 @@ const reachCheck: Check = check({
 
 const refusedCheck: Check = check({
   id: '05.5',
-  law: 'A refused entry belongs to the past and moves nothing',
+  law: 'A refused entry stays in the DAG and moves nothing',
   points: 8,
   place: { file: 'past.ts', symbol: 'balance' },
   after: ['05.4'],

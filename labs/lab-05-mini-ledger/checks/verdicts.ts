@@ -133,7 +133,7 @@ const PLAIN: readonly (readonly Move[])[] = [
 
 export const verdictCheck: Check = check({
   id: '05.6',
-  law: 'A verdict depends on what the author could know, and on nothing else',
+  law: 'A verdict depends only on the entry and its causal history',
   points: 16,
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
   after: ['05.1', '05.2', '05.3'],

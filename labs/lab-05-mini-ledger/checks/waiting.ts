@@ -218,7 +218,7 @@ const PAIR: readonly Move[] = [
 
 export const waitingCheck: Check = check({
   id: '05.7',
-  law: 'An entry waits until all that it links to has a verdict, and no longer',
+  law: 'An entry waits until all its parents have a verdict, and no longer',
   points: 14,
   place: { file: 'ledger.ts', symbol: 'add' },
   after: ['05.6'],

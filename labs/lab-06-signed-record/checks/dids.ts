@@ -65,7 +65,7 @@ const wordsFor = (text: string): Words => {
 
 const didCheck: Check = check({
   id: '06.1',
-  law: 'A DID is the key itself, written as a text',
+  law: 'A DID is the key itself, encoded as a string',
   points: 8,
   place: { file: 'did.ts', symbol: 'didOf' },
   inputs: ({ random }) => [
@@ -185,7 +185,7 @@ const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
 
 const keyCheck: Check = check({
   id: '06.2',
-  law: 'Each key has exactly one DID, and any other text is refused',
+  law: 'Each key has exactly one DID, and any other string is refused',
   points: 12,
   place: { file: 'did.ts', symbol: 'keyOf' },
   inputs({ random }): readonly Text[] {

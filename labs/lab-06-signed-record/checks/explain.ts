@@ -98,7 +98,7 @@ const PARTS: { readonly [Fault in keyof Asked]: (asked: Asked[Fault], answer: un
 export const explainCheck: Check = comparing<Asked>({
   id: '06.9',
   verb: 'explain',
-  law: 'You can fool a Hello that forgets a fact',
+  law: 'You can attack a Hello that omits a fact',
   points: 13,
   symbol: 'explain',
   draw: ({ own }) => [drawAsked(own)],

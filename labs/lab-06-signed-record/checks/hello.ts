@@ -60,7 +60,7 @@ const REFERENCE = ({ signer, peer, binding }: Meeting): string =>
 
 export const helloCheck: Check = check({
   id: '06.7',
-  law: 'The signature of a Hello convinces one peer, on one link, once',
+  law: 'A signed Hello convinces one peer, on one connection, once',
   points: 14,
   place: { file: 'hello.ts', symbol: 'helloText' },
   inputs: ({ random }) =>

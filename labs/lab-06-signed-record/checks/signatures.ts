@@ -51,7 +51,7 @@ const SPACES: readonly (readonly [action: string, change: (text: string) => stri
 
 export const signatureCheck: Check = check({
   id: '06.3',
-  law: 'A signature fits one text of one author',
+  law: 'A signature is valid for one message of one author',
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.2'],

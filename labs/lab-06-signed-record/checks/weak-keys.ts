@@ -64,7 +64,7 @@ const FIRST = '01'.padEnd(64, '0');
 
 export const weakKeyCheck: Check = check({
   id: '06.4',
-  law: 'A signature that fits every text proves nothing',
+  law: 'A signature valid for every message proves nothing',
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.3'],

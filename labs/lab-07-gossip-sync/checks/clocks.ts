@@ -249,7 +249,7 @@ export const clockChecks: readonly Check[] = [
   }),
   check({
     id: '07.2',
-    law: 'Two clocks are equal, one is before the other, or neither knew of the other',
+    law: 'Two clocks are equal, one is before the other, or they are concurrent',
     points: 5,
     place: at('compare'),
     inputs: ({ random }) => drawTwo(random),
@@ -264,7 +264,7 @@ export const clockChecks: readonly Check[] = [
   }),
   check({
     id: '07.3',
-    law: 'The clock of an entry covers what its author had seen, and the entry itself',
+    law: 'The clock of an entry covers its causal history, and the entry itself',
     points: 4,
     place: at('ofRecord'),
     inputs: ({ random }) => [

@@ -56,7 +56,7 @@ export const gossipChecks: readonly Check[] = [
   inWorlds({
     id: '07.6',
     after: ['07.5'],
-    law: 'An entry above a hole waits; what is missing is asked for until it comes',
+    law: 'An entry waits for missing parents, which are requested until they come',
     points: 9,
     place: at('ask'),
     demands: { everywhere: true },
@@ -89,7 +89,7 @@ export const gossipChecks: readonly Check[] = [
   inWorlds({
     id: '07.9',
     after: ['07.5', '07.6', '07.7', '07.8'],
-    law: 'Three nodes converge and fall silent, whatever the network did before',
+    law: 'Three nodes converge and come to rest, whatever the network did before',
     points: 13,
     place: at('giveUp'),
     demands: { everywhere: true, quiet: true },

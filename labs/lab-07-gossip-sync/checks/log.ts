@@ -272,7 +272,7 @@ const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer 
 export const logChecks: readonly Check[] = [
   check({
     id: '07.4',
-    law: 'An entry is held when all it names is; a hole does not advance the clock',
+    law: 'An entry enters only after its parents; a gap does not advance the clock',
     points: 7,
     place: at('add'),
     inputs: ({ random }) => drawHistories(random),

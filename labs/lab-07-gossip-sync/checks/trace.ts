@@ -74,7 +74,7 @@ const clockPart = (node: Name, clock: unknown, right: Counters): Part => {
 export const traceCheck: Check = comparing({
   id: '07.12',
   verb: 'trace',
-  law: 'You can say who holds what at the end, and which of two entries was first',
+  law: 'You can say who stores what at the end, and how two entries are ordered',
   points: 5,
   symbol: 'trace',
   draw: ({ own }) => [drawTrace(own)],

@@ -91,7 +91,7 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
 
 export const clockCheck: Check = check({
   id: '08.1',
-  law: 'A higher claim names exactly the entries that you lack',
+  law: 'A higher counter gives the exact range that you lack',
   points: 8,
   place: { file: 'clocks.ts', symbol: 'lacking' },
   inputs: ({ random }): readonly Pair[] => [

@@ -87,7 +87,7 @@ const judgeHas = ({ denies, believes }: Seen) =>
 
 const fillingCheck: Check = check({
   id: '08.3',
-  law: 'A filter has every id that was put in, and few others',
+  law: 'A filter has no false negatives, and few false positives',
   points: 14,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.2'],
@@ -144,7 +144,7 @@ interface Hidden {
 
 const saltCheck: Check = check({
   id: '08.4',
-  law: 'An id that one filter hides, another salt shows',
+  law: 'A new salt gives other false positives',
   points: 8,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.3'],

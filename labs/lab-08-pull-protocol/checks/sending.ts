@@ -230,7 +230,7 @@ const drawWanted = (random: Random, length: number): readonly Item[] => {
 const missingCheck: Check = check({
   ...common,
   id: '08.5',
-  law: 'An answer has what the peer lacks, and causes come first',
+  law: 'An answer has what the peer lacks, and parents come first',
   points: 12,
   after: ['08.3'],
   inputs: ({ random }): readonly Asked[] =>
@@ -246,7 +246,7 @@ const missingCheck: Check = check({
 const holeCheck: Check = check({
   ...common,
   id: '08.6',
-  law: 'If an entry is missing, everything that rests on it is missing too',
+  law: 'If an entry is missing, all its descendants are missing too',
   points: 12,
   after: ['08.5'],
   inputs({ random }): readonly Asked[] {

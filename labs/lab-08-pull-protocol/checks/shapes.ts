@@ -36,7 +36,7 @@ const judgeSize = ({ bits }: Shape): Pick<Finding, 'diagnosis' | 'headline'> | u
 
 export const shapeCheck: Check = check({
   id: '08.2',
-  law: 'Peers accept every filter, and for its size it is wrong as seldom as possible',
+  law: 'Peers accept every filter, and it has the fewest false positives for its size',
   points: 12,
   place: { file: 'filter.ts', symbol: 'shape' },
   inputs: ({ random }): readonly number[] => {

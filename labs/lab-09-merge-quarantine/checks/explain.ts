@@ -44,7 +44,7 @@ const conditionsOf = ({ node, second, apart }: Split): string =>
 const witnessCheck: Check = witnessing<Split, readonly string[]>({
   id: '09.10',
   verb: 'explain',
-  law: 'You can make nodes disagree for which the first rival counts',
+  law: 'You can make nodes disagree if the first to arrive wins',
   points: 6,
   symbol: 'explain',
   subjects: 'nodes',

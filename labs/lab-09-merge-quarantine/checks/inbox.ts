@@ -148,7 +148,7 @@ const ageCheck = inboxCheck({
 
 const forgeryCheck = inboxCheck({
   id: '09.8',
-  law: 'A forgery lies beside the true entry, never in its place',
+  law: 'A forgery never replaces the true entry with the same id',
   points: 8,
   after: ['09.6', '09.7'],
   isAnyOrder: true,

@@ -33,7 +33,7 @@ const difference = (text: string, came: string): string => {
 
 const roundCheck = check({
   id: '10.1',
-  law: 'unseal gives the text that was sealed',
+  law: 'unseal returns the string given to seal',
   points: 10,
   place: { file: 'bytes.ts', symbol: 'seal' },
   inputs: ({ random }): readonly string[] => [
@@ -142,7 +142,7 @@ interface Unnoticed {
 
 const damageCheck = check({
   id: '10.2',
-  law: 'Damaged bytes never become another text',
+  law: 'Damaged bytes never become another string',
   points: 14,
   place: { file: 'bytes.ts', symbol: 'unseal' },
   after: ['10.1'],

@@ -45,7 +45,7 @@ const crowdText = ({ before, isDoubled }: Crowd): string =>
 
 const crowdCheck: Check = check({
   id: '11.5',
-  law: `A table has room for ${PEERS_MAX} peers, and fakes take the place of no peer`,
+  law: `A table has room for ${PEERS_MAX} peers, and a new peer evicts none`,
   points: 12,
   place: PLACE,
   after: ['11.2'],
@@ -159,7 +159,7 @@ const expiredText = ({ afterMs, ttlSeconds }: Expired): string =>
 
 const roomCheck: Check = check({
   id: '11.6',
-  law: 'A claim that is over takes no place',
+  law: 'An expired address takes no slot',
   points: 10,
   place: PLACE,
   after: ['11.2'],

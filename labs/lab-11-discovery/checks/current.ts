@@ -23,7 +23,7 @@ const inputText = ({ table, now }: Asked): string => {
 
 export const currentCheck: Check = check({
   id: '11.1',
-  law: 'A claim is over at the moment that it names',
+  law: 'An address expires at the moment its TTL ends',
   points: 8,
   place: { file: 'table.ts', symbol: 'current' },
   inputs: ({ random }): readonly Asked[] => [

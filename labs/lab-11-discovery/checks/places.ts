@@ -107,7 +107,7 @@ const reasonOf = (fromSecond: number, lies: Lies): string =>
 
 export const placesCheck: Check = check({
   id: '11.7',
-  law: 'A move and one liar on another host hide ann for at most 120 s',
+  law: 'A move and spoofing by one other host hide ann for at most 120 s',
   points: 18,
   place: { file: 'table.ts', symbol: 'places' },
   after: ['11.2'],

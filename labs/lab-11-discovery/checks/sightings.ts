@@ -115,7 +115,7 @@ type Ttls = readonly [number, number];
 
 const ttlCheck: Check = check({
   id: '11.4',
-  law: 'A claim lasts as many seconds as it says, and at most a day',
+  law: 'An address lasts as long as its TTL says, and at most a day',
   points: 10,
   place: PLACE,
   after: ['11.2'],

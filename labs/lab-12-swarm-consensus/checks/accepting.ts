@@ -63,7 +63,7 @@ const textOf = ({ members, states, votes, isVoter }: Count): string => {
 
 export const acceptCheck: Check = check({
   id: '12.3',
-  law: 'A state is accepted as soon as it has enough votes, and not before',
+  law: 'An agent decides as soon as a state has a quorum, and not before',
   points: 12,
   place: { file: 'agent.ts', symbol: 'accepts' },
   inputs: ({ random }): readonly Count[] => [

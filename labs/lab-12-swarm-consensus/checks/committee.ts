@@ -47,7 +47,7 @@ export const priceText = ({ agents, liars }: Swarm, voters: number): string =>
 
 export const committeeCheck: Check = check({
   id: '12.7',
-  law: 'At most 500 agents vote, and too many of them lie in at most one draw of 10 000',
+  law: 'A committee has at most 500 members, and is unsafe in at most one draw of 10 000',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'committee' },
   inputs: ({ random }): readonly Swarm[] => [

@@ -44,7 +44,7 @@ const textOf = ({ line, from, voter, state }: Heard): string =>
 export const debugCheck: Check = comparing<readonly Heard[]>({
   id: '12.10',
   verb: 'debug',
-  law: 'You can tell from the votes which agent breaks its word',
+  law: 'You can tell from the votes which agent equivocates',
   points: 5,
   symbol: 'debug',
   draw: ({ own }) => [drawHeard(own)],

@@ -74,7 +74,7 @@ const playSteps = (steps: readonly string[], votesMin: number) => {
 const witnessCheck: Check = witnessing<Asked, readonly string[]>({
   id: '12.9',
   verb: 'explain',
-  law: 'You can make agents disagree for which a majority decides',
+  law: 'You can break agreement among agents for which a majority decides',
   points: 6,
   symbol: 'explain',
   subjects: 'agents',

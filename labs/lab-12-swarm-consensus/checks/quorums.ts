@@ -22,7 +22,7 @@ const rangeText = (from: number, to: number): string => {
 
 const quorumCheck: Check = check({
   id: '12.1',
-  law: 'Two quorums share a member that does not lie, and the honest members make one',
+  law: 'Two quorums share an honest member, and the honest members alone are a quorum',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'votesMin' },
   inputs: ({ random }): readonly number[] => [
@@ -164,7 +164,7 @@ const certificateText = ({ members, votes, flaw, extra }: Certificate): string =
 
 const strangerCheck: Check = check({
   id: '12.4',
-  law: 'Votes convince a stranger if enough different members voted for this state',
+  law: 'Votes are a certificate if enough different members voted for this state',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'convinces' },
   after: ['12.1'],

@@ -39,7 +39,7 @@ const costOfReference = remembering((setting: Setting) =>
 
 const silenceCheck: Check = check({
   id: '12.5',
-  law: `With as many silent agents as allowed, all others decide within ${ROUNDS_MAX} rounds`,
+  law: `If the writer is correct and f agents crash, all others decide within ${ROUNDS_MAX} rounds`,
   points: 12,
   place: { file: 'agent.ts', symbol: 'tells' },
   inputs: ({ random }): readonly Setting[] => [
@@ -226,7 +226,7 @@ const SWARMS = 12;
 
 const splitCheck: Check = check({
   id: '12.6',
-  law: 'With as many liars that sign twice, all honest agents accept the same state, or none',
+  law: 'If f agents equivocate, all honest agents decide on the same state, or none does',
   points: 12,
   place: { file: 'agent.ts', symbol: 'accepts' },
   after: ['12.1', '12.2', '12.3', '12.5'],

@@ -35,7 +35,7 @@ const textOf = ({ name, members, votesMin, liars, a, b }: Swarm): string =>
 const swarmsCheck: Check = comparing<readonly Swarm[]>({
   id: '12.8',
   verb: 'trace',
-  law: 'You can say when liars stop a decision, and when they split it',
+  law: 'You can say when Byzantine agents stop a decision, and when they split it',
   points: 5,
   symbol: 'trace',
   draw: ({ own }) => {

@@ -52,7 +52,7 @@ const drawNews = (random: Random): readonly News[] => {
 
 export const vouchCheck: Check = check({
   id: '12.2',
-  law: 'An agent signs for one state of a version, whatever it hears later',
+  law: 'An agent votes for one state of a version, whatever it receives later',
   points: 12,
   place: { file: 'agent.ts', symbol: 'vouch' },
   inputs({ random }): readonly (readonly News[])[] {

@@ -103,7 +103,7 @@ const changeIn = ({ group }: Asked, changed: Group | null): Mistake | undefined 
 
 export const ambassadorCheck: Check = check({
   id: '13.2',
-  law: 'Ambassadors are members of their group, and nobody knows them before the seed',
+  law: 'Super-peers are members of their group, and nobody knows them before the seed',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'ambassadors' },
   inputs: ({ random }): readonly Asked[] => [

@@ -62,7 +62,7 @@ const why = ({ own, areStrangers, isFarBelow }: Seen): Omit<Finding, 'trace'> =>
 
 export const farCheck: Check = check({
   id: '13.6',
-  law: `On average, an agent makes at most ${FAR_MAX} contacts that leave its site`,
+  law: `On average, an agent makes at most ${FAR_MAX} cross-site contacts`,
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
   // The world does not change: a design that has passed passes again.

@@ -112,7 +112,7 @@ const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => {
 
 export const levelCheck: Check = check({
   id: '13.3',
-  law: 'Each level has the ambassadors of all groups below it, and nobody else',
+  law: 'Each level has the super-peers of all groups below it, and nobody else',
   points: 16,
   place: { file: 'overlay.ts', symbol: 'levels' },
   inputs: ({ random }): readonly Asked[] => [

@@ -34,7 +34,7 @@ const linesOf = (informed: readonly number[], agents: number): readonly TraceLin
 
 export const newsCheck: Check = check({
   id: '13.4',
-  law: 'Everybody hears the news, wherever it begins',
+  law: 'An update reaches everybody, wherever it begins',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'levels' },
   inputs: ({ random }): readonly Begun[] => [

@@ -45,7 +45,7 @@ const darkLine = ({ group, ambassadors }: Seen['dark'][number]): TraceLine => {
 
 export const silentCheck: Check = check({
   id: '13.5',
-  law: 'If one agent in ten is silent, at most 1 in 2 000 is cut off',
+  law: 'If one agent in ten crashes, at most 1 in 2 000 is cut off',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
   inputs: ({ random }): readonly number[] => [random.integer(1_000_000)],

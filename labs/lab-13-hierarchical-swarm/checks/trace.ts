@@ -70,7 +70,7 @@ const isSame = (answer: unknown, right: readonly Letter[]): boolean =>
 export const traceCheck: Check = comparing<Swarm>({
   id: '13.8',
   verb: 'trace',
-  law: 'You can say which groups never hear the news',
+  law: 'You can say which groups never get the update',
   points: 8,
   symbol: 'trace',
   draw: ({ own }) => [drawSwarm(own)],

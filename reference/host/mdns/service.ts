@@ -6,14 +6,14 @@
  *
  * A responder speaks for itself only: an address is taken when the datagram came from it, or when it is
  * a loopback address and the datagram came from this machine. Otherwise one hostile host could point every
- * node of the network at a victim of its choice.
+ * node of the network at a victim of its choice. A host that forges the source of its datagrams still can.
  */
 import type { QueryOutgoingPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { ownAddresses } from './interfaces.ts';
 
-/** The kind of service that nodes announce and look for. */
+/** The kind of service that nodes announce and look for. It deviates from RFC 6763 section 7, which wants `_udp` for QUIC. */
 export const SERVICE = '_icn._tcp.local';
 /** The question for all nodes of a network. */
 export const QUESTION = { name: SERVICE, type: 'PTR' } as const;

@@ -37,7 +37,7 @@ export const places = (known: Table, fresh: Claim): Table => {
   return [...known.filter((claim) => claim !== replaced), fresh];
 };
 
-/** The table after a sighting. A goodbye ends the claim with its address. */
+/** The table after a sighting. A goodbye ends the claim with its address at once, not after RFC 6762's one second. */
 export const take = (table: Table, now: number, sighting: Sighting): Table => {
   const { did, address, ttlSeconds } = sighting;
   const live = current(table, now);

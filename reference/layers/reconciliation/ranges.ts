@@ -1,9 +1,9 @@
 /**
- * Range-based set reconciliation (Meyer 2022) over a tree of ids.
+ * Set reconciliation with a Merkle tree, as in Dynamo and Cassandra. A range is all ids with one hex prefix.
  *
  * The requester sends hashes of its sixteen largest ranges, and the responder answers which of them differ. Those are
  * split into sixteen again, until the ranges are small enough to list their ids, as short hashes of three bytes. The
- * responder then sends the records that were not listed, in causal order:
+ * responder then sends the records that were not listed, parents first:
  *
  *   requester   branches '': 16 hashes               responder   differing: 3, a
  *   requester   branches 3, a: 16 hashes each        responder   differing: 3c, a0

@@ -73,7 +73,8 @@ const lackedBySender = (
 
 /**
  * The records that the owner of a filter lacks, in causal order. A node that lacks a record also lacks all its
- * descendants. If the filter has one of those, that is a false positive, and the record is sent anyway.
+ * descendants. If the filter has one of those, that is a false positive, and the record is sent anyway
+ * (Kleppmann and Howard, "Byzantine Eventual Consistency", 2020).
  */
 export function* lackedByOwner(
   knowledge: Pick<Knowledge, 'ordered' | 'depth' | 'links'>,

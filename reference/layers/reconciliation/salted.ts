@@ -1,5 +1,5 @@
 /**
- * Salted hashes of ids: HalfSipHash-2-4 with an output of 64 bits (Aumasson and Bernstein, 2012).
+ * Salted hashes of ids: HalfSipHash-2-4 with an output of 64 bits (from the reference code of SipHash).
  *
  * An attacker who knows the hash function of a Bloom filter can search for a record that is a false positive. A
  * keyed hash prevents that, because the salt is chosen after the record was signed.

@@ -111,16 +111,22 @@ describe('chapter 13', async () => {
   const verdictOf = (output: string[]): string => output.at(-1)!.split('\n')[0]!;
 
   const [compared] = await outputsUnder('What does a decision cost?');
-  const [raft, pbft] = await outputsUnder('What can one liar do to Raft?');
+  const [equivocated] = await outputsUnder('What if the leader equivocates?');
   const [isolated, ...planted] = await outputsUnder('What must a new leader know?');
-  const impatient = await outputsUnder('What if the time-out is wrong?');
+  const impatient = await outputsUnder('What if the timeout is too short?');
   const advised = await outputsUnder('Which one would you choose?');
 
   hasTables(CHAPTER, {
     table: () => fenced('text', compared![1]!),
-    'lying leader': () => fenced('text', raft![1]!, '', pbft![1]!),
+    'lying leader': () => fenced('text', equivocated![1]!),
     'new leader': () => fenced('text', isolated![1]!),
-    'time-out': () => fenced('text', ...impatient.map(verdictOf)),
+    timeout: () => fenced('text', ...impatient.map(verdictOf)),
+  });
+
+  it('shows that only relayed votes give totality', async () => {
+    const [direct, relayed] = await outputsUnder('Certificates Give Totality');
+    expect(direct!.join('\n')).toContain('NOT EVERYBODY: 4 of 7 correct agents');
+    expect(relayed!.join('\n')).toContain('all 7 correct agents hold the same state');
   });
 
   it('plants three bugs that break agreement', () => {

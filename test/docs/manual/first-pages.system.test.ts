@@ -13,11 +13,11 @@ afterAll(cleanUp);
 
 const TERMS = [
   'certificate',
+  'connection',
   'DID',
   'entry',
   'fork',
   'founding document',
-  'link (between nodes)',
   'peer',
   'provisional',
   'quarantine',

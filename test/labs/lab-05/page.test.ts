@@ -13,7 +13,7 @@ const [, example = ''] = /^### An example$(.*?)^#/ms.exec(page) ?? [];
 /** The entries of the table, and what `add` returns for each, as they are written there. */
 const rows = [
   ...example.matchAll(
-    /^\| `(\w+#\d+)`: (\w+) pays (\w+) (\d+)(?:, links to ([^|]+?))? +\| `([^`]*)` +\|$/gm,
+    /^\| `(\w+#\d+)`: (\w+) pays (\w+) (\d+)(?:, parents? ([^|]+?))? +\| `([^`]*)` +\|$/gm,
   ),
 ].map(([, id = '', author = '', to = '', hours = '0', links = '', returned = '']) => {
   const amount = BigInt(hours);

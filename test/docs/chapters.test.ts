@@ -1,0 +1,71 @@
+/** Each chapter teaches the terms of the field before its lab, answers its questions, and says where to read on. */
+import { describe, expect, it } from 'vitest';
+import { LABS } from '#labs/catalog.ts';
+import { textOf } from '#test/support/text.ts';
+import { PAGES } from './pages.ts';
+
+/** What a reader of a chapter should recognize in any textbook afterwards. */
+const TERMS = {
+  models:
+    'replica, replication, partition, crash fault, Byzantine fault, asynchronous, partial synchrony, safety, liveness, eventual consistency, linearizability, CAP, FLP',
+  '02': 'serialization, canonical form, hash, collision, content addressing, surrogate',
+  '03': 'framing, length prefix, chunk, big-endian',
+  '04': 'actor, bounded queue, backpressure, load shedding, timeout, deadlock, lost update',
+  '05': 'access control, rate limit, token bucket, burst, eviction, LRU, Sybil attack, monotonic clock',
+  '06': 'double-entry, invariant, DAG, causal history, topological order, idempotent',
+  '07': 'signature, replay attack, man in the middle, nonce, challenge, domain separation, channel binding, small-order key',
+  '08': 'happens-before, vector clock, version vector, Lamport clock, causal delivery, rumor mongering, anti-entropy, push-pull, CRDT',
+  '09': 'Bloom filter, false positive, set reconciliation, Merkle tree',
+  10: 'equivocation, fork, double spend, fork choice, conflict resolution, total order',
+  11: 'durability, fsync, page cache, atomic rename, checksum, torn write, crash consistency',
+  12: 'service discovery, mDNS, DNS-SD, multicast, TTL, soft state, spoofing',
+  13: 'consensus, agreement, validity, termination, reliable broadcast, quorum intersection, view change, committee, state machine replication, Paxos',
+  14: 'overlay, fan-out, epidemic, locality, super-peer',
+};
+
+const WORDS_PER_MINUTE = 130;
+const MINUTES = 'one two three four five six seven eight nine ten eleven twelve'.split(' ');
+
+const chapters = PAGES.filter((page) => /^modules\/(?:\d\d-|models|gossip)/.test(page));
+const plain = (text) => text.toLowerCase().replace(/[\s_*`]+/g, ' ');
+const beforeLab = (page) => textOf(page).split(/^## What You'll Build$/m)[0];
+
+it.each(Object.entries(TERMS))('chapter %s and the glossary have its terms', (name, listed) => {
+  const text = plain(beforeLab(chapters.find((page) => page.startsWith(`modules/${name}`))));
+  const headings = plain(
+    textOf('modules/glossary.md')
+      .match(/^## .+$/gm)!
+      .join(' '),
+  );
+  const terms = plain(listed).split(', ');
+  expect(terms.filter((term) => !text.includes(term))).toEqual([]);
+  expect(terms.filter((term) => !headings.includes(`## ${term}`))).toEqual([]);
+});
+
+it.each(LABS.slice(0, 13))(
+  '$chapter says how long its part before the lab takes',
+  ({ chapter }) => {
+    const text = beforeLab(chapter).replace(/^```mermaid$.*?^```$/gms, '');
+    const words = text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
+    const minutes = MINUTES.indexOf(/about\s+(\w+)\s+minutes/.exec(text)![1]) + 1;
+    expect(words.length).toBeLessThanOrEqual(minutes * WORDS_PER_MINUTE);
+  },
+);
+
+describe.each(chapters)('%s', (page) => {
+  const [, section = ''] = textOf(page).split(/^## Questions$/m);
+  const [, ...questions] = section.split(/^## /m)[0].split(/^(?=\*\*\d+\.)/m);
+
+  it('has an answer that folds out for each question', () => {
+    const answer = /<details>\n<summary>Answer<\/summary>\n\n\S.*<\/details>/s;
+    expect(questions.filter((question) => !answer.test(question))).toEqual([]);
+  });
+
+  it('asks for an argument last', () => {
+    expect(questions.at(-1)).toMatch(/^\*\*\d\. Argue\.\*\*/);
+  });
+
+  it('says where to read on', () => {
+    expect(textOf(page)).toMatch(/^## Further Reading\n.*\(https:/ms);
+  });
+});

@@ -1,0 +1,28 @@
+/** The chapter on models shows what its commands print. */
+import { expect, it } from 'vitest';
+import { swarm } from '#reference/commands/swarm/swarm.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { inProcessOf } from '#test/support/command.ts';
+import { fenced, hasTables, pageOf } from './manual/page.ts';
+
+const PAGE = 'modules/models.md';
+
+/** The line with the result of a run. */
+const resultOf = async (words) => {
+  const { out } = await inProcessOf({ node: swarm, reportFailure })(...words.split(' '));
+  return /^(?:all \d|[A-Z]+ IS BROKEN).*$/m.exec(out)![0];
+};
+
+const commands = [...pageOf(PAGE).matchAll(/^ {4}npm run swarm (.+)$/gm)].map(([, words]) => words);
+const results: string[] = [];
+for (const words of commands) results.push(await resultOf(words));
+
+hasTables(PAGE, {
+  faults: () => fenced('text', ...results.slice(0, 3)),
+  timing: () => fenced('text', ...results.slice(3)),
+});
+
+it('is right that six nodes of Raft tolerate two crashes, and not three', async () => {
+  expect(await resultOf('6 algorithm raft liars 2 seed 1')).toMatch(/^all 4 /);
+  expect(await resultOf('6 algorithm raft liars 3 seed 1')).toMatch(/^PROGRESS IS BROKEN/);
+});
