@@ -22,7 +22,7 @@ const rangeText = (from: number, to: number): string => {
 
 const quorumCheck: Check = check({
   id: '12.1',
-  law: 'Two quorums share an honest member, and the honest members alone are a quorum',
+  law: 'Two quorums share an honest member, and the correct members alone are a quorum',
   points: 12,
   place: { file: 'quorum.ts', symbol: 'votesMin' },
   inputs: ({ random }): readonly number[] => [
