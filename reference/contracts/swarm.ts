@@ -1,5 +1,5 @@
 /**
- * Layer 12, swarm consensus: from ten to a million agents agree on one versioned state.
+ * Layer 12, the swarm: a Byzantine reliable broadcast of one versioned state, among ten to a million agents.
  *
  * An agent does three separate things with a state:
  *
