@@ -13,6 +13,8 @@ import { plainImports } from './test/support/vitest/plain-imports.ts';
 
 const SYSTEM = 'test/**/*.system.test.ts';
 const LONG = 'test/**/*.long.test.ts';
+/** Example tests for learners. They fail with the stub beside them. */
+const EXAMPLES = '**/stub/*.test.ts';
 
 /**
  * Files that get a process of their own: they replace modules or the terminal, leave or count listeners of the process,
@@ -47,7 +49,7 @@ export default defineConfig({
   plugins: [plainImports],
   test: {
     projects: [
-      project('quick', ['test/**/*.test.ts'], [SYSTEM, LONG]),
+      project('quick', ['test/**/*.test.ts'], [SYSTEM, LONG, EXAMPLES]),
       project('system', [SYSTEM], ALONE),
       project('alone', ALONE),
       project('long', [LONG]),

@@ -13,6 +13,7 @@ export const PROGRAMS: readonly string[] = [
   'labs/harness/graft/agents.ts',
   'labs/harness/graft/member.ts',
   'labs/harness/graft/watchdog.ts',
+  'labs/harness/commands/own-tests/child.ts',
   'labs/harness/commands/verdict/types-child.ts',
 ];
 

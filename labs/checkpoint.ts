@@ -76,6 +76,8 @@ export interface Finding {
   readonly because: string;
   /** At most 8 lines; unchanged state left out. */
   readonly trace?: readonly TraceLine[];
+  /** The call that went wrong, by the name that `named` gave it. What this call printed is marked. */
+  readonly call?: string;
   /** Where to look, if not at the place of the check. */
   readonly place?: Place;
   /** Of a run of nodes: what a picture of it marks. */
@@ -99,6 +101,13 @@ export interface Draw {
   readonly own: Random;
   /** The folder began with the first release: its answers belong to the questions of that time. */
   readonly isEarlier?: boolean;
+}
+
+/** A goal beyond the pass. It has no points, and changes no verdict. */
+export interface Goal {
+  readonly isMet: boolean;
+  /** The goal, and the learner's figure beside it. */
+  readonly text: string;
 }
 
 /** Answers in numbers, and back. Only answers that were written can be read. */
@@ -157,6 +166,8 @@ export interface Check<Input = unknown, Observation = unknown> {
    * that cost beside the reference. Called in the grading process.
    */
   proves(count: number, observations: readonly Observation[], inputs: readonly Input[]): string;
+  /** A harder goal for the learner's decision, judged after a pass. Called in the grading process. */
+  goal?(observations: readonly Observation[], inputs: readonly Input[]): Goal;
 }
 
 /** What code shows at one point, in words. */

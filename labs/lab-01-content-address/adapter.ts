@@ -1,7 +1,7 @@
 /**
  * Makes the content layer of the node of the learner's three functions.
  *
- * The limits of size, depth and UTF-8 are the reference's, and it looks first: no text from outside can make a
+ * The limits of size, depth and UTF-8 are the reference's, and it looks first: no input from outside can make a
  * function that calls itself run out of stack. Where the learner's function refuses and the reference does not, the
  * reason names the function, because it is read in the log of a node or below a check of another lab.
  */
@@ -27,7 +27,7 @@ export const adapter: Adapter = (parts) => {
   const { canonical, nameOf, read } = contentOf(parts);
   const reference = createReference();
 
-  /** What a function gave, if it is a text. */
+  /** What a function gave, if it is a string. */
   const orRefused = (
     name: string,
     gave: unknown,

@@ -1,4 +1,4 @@
-/** The checkpoint of lab 01, content address: one text for a value, one name for a record, and what to refuse. */
+/** The checkpoint of lab 01: one canonical form for a value, one hash for a record, and what to refuse. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { canonicalChecks } from './checks/canonical.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -20,7 +20,7 @@ export const checkpoint: Checkpoint = {
     explainCheck,
   ]),
   notCovered:
-    'numbers from 1e21 on, instances of your own classes, lists with holes, and how long or deep a text may be (the node checks that before it calls you)',
+    'numbers from 1e21 on, instances of your own classes, sparse arrays, cycles, and limits of size and depth (the node checks those before it calls you)',
   reference: { content: { ...reference } },
   versus: comparisonOfTexts,
 };

@@ -1,4 +1,4 @@
-/** Given in lab 01: a type, and two questions about a value that take more knowledge of JavaScript than this lab needs. */
+/** Given in lab 01: a type, and two tests on values that take more JavaScript than this lab teaches. */
 
 /** Any value at all. The compiler lets you do everything with it. */
 // oxlint-disable-next-line typescript/no-explicit-any -- types are no subject of the first lab
@@ -11,7 +11,7 @@ export const isPlainObject = (value: unknown): value is { readonly [key: string]
   return prototype === Object.prototype || prototype === null;
 };
 
-/** Whether a text has whole characters only. Text that was cut can end with half an emoji. */
+/** Whether a string is free of lone surrogates. A string that was cut inside an emoji ends with one. */
 export const isWholeText = (text: string): boolean => !/\p{Surrogate}/u.test(text);
 
 /** Two records as somebody wrote them. */

@@ -13,7 +13,7 @@ export const contentOf = ({ content }: Parts): Content => content as unknown as 
 /** What a function gave, as it crosses a process boundary. */
 export interface Given {
   readonly kind: string;
-  /** If it is a text. */
+  /** The result, if it is a string. */
   readonly text?: string;
 }
 

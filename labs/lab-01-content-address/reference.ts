@@ -2,6 +2,7 @@
 import type { Json } from '#contracts/identifiers.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import { create } from '#reference/layers/content/content.ts';
+import { isWholeText } from './given.ts';
 
 const content = create();
 
@@ -15,5 +16,6 @@ export const canonical = (value: unknown): string | undefined =>
 export const nameOf = (record: { readonly [key: string]: unknown }): string | undefined =>
   valueOf(content.id(record));
 
+/** The node reads bytes, and a string with a lone surrogate has none. */
 export const read = (text: string): Json | undefined =>
-  valueOf(content.parse(new TextEncoder().encode(text)));
+  isWholeText(text) ? valueOf(content.parse(new TextEncoder().encode(text))) : undefined;

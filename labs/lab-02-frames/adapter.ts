@@ -59,7 +59,7 @@ const checkFound = (found: unknown, right: readonly unknown[], bytes: number): v
   const [saw, expected] = [textOf(found), textOf(right)];
   const more = saw === expected ? ', with other bytes' : '';
   throw new Difference(
-    `misreads a piece of ${bytes} bytes: push gives ${saw}, and the reference ${expected}${more}`,
+    `misreads a chunk of ${bytes} bytes: push gives ${saw}, and the reference ${expected}${more}`,
   );
 };
 

@@ -1,12 +1,14 @@
-/** The checkpoint of lab 02, frames: writing a frame, finding frames in any pieces, and two questions. */
+/** The checkpoint of lab 02, frames: writing a frame, finding frames in any chunks, and two questions. */
 import { comparison, withHints, type Checkpoint } from '#checkpoint';
 import { decodingChecks } from './checks/decoding.ts';
 import { endingCheck } from './checks/ending.ts';
 import { explainCheck } from './checks/explain.ts';
 import { framingCheck } from './checks/framing.ts';
+import { withLongStreams } from './checks/long-streams.ts';
 import { priceCheck } from './checks/prices.ts';
 import { refusingCheck } from './checks/refusing.ts';
 import { fedText, feedAll } from './checks/feeding.ts';
+import { AT_THE_LIMIT, LATE_ENDS, MANY_CHUNKS, ONE_CHUNK, REUSED_CHUNKS } from './checks/sizes.ts';
 import { drawStreams, smallerThan, streamText, type Stream } from './checks/streams.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints } from './hints.ts';
@@ -18,11 +20,11 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     oneFrame,
     framingCheck,
-    severalFrames,
-    anyCuts,
-    ownBytes,
-    refusingCheck,
-    endingCheck,
+    withLongStreams(severalFrames, ONE_CHUNK),
+    withLongStreams(anyCuts, MANY_CHUNKS),
+    withLongStreams(ownBytes, REUSED_CHUNKS),
+    withLongStreams(refusingCheck, AT_THE_LIMIT),
+    withLongStreams(endingCheck, LATE_ENDS),
     priceCheck,
     traceCheck,
     explainCheck,
@@ -36,7 +38,7 @@ export const checkpoint: Checkpoint = {
     inputs: ({ random }) => drawStreams(random, 200),
     observe: (parts, stream) => ({
       points: feedAll(parts, stream).map((fed, index) => ({
-        at: `piece ${index + 1}`,
+        at: `chunk ${index + 1}`,
         shows: { gives: fedText(fed) },
       })),
     }),

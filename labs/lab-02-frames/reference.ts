@@ -15,7 +15,7 @@ export const frame = (body: Uint8Array): Uint8Array => {
 export const createDecoder = (bodyBytesMax: number): Decoder => {
   const decoder = createReference({
     frameBytesMax: bodyBytesMax,
-    read: (body) => accepted(body.slice() as unknown as Message),
+    read: (body) => accepted(new Uint8Array(body) as unknown as Message),
   });
   return {
     push: (bytes) =>

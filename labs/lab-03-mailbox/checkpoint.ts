@@ -1,14 +1,14 @@
 /** The checkpoint of lab 03, mailbox: a queue that decides who waits and who is told, and two questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { create } from '#reference/layers/mailbox/core.ts';
-import { loadCheck } from './checks/load.ts';
+import { overloadCheck } from './checks/overload.ts';
 import { questionChecks } from './checks/questions.ts';
 import { queueChecks } from './checks/queue.ts';
 import { versus } from './checks/versus.ts';
 import { hints } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: withHints(hints, [...queueChecks, loadCheck, ...questionChecks]),
+  checks: withHints(hints, [...queueChecks, overloadCheck, ...questionChecks]),
   notCovered:
     'a fair share for each caller (lab 04), what a handler does after its caller was told, and the start and stop of whole components',
   reference: { mailbox: { create } },

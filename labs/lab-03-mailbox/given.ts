@@ -13,7 +13,7 @@ export type Effect = EffectOn<number>;
 /** What `create` returns: the functions `post`, `done`, `close` and `next`. */
 export type Queue = MailboxCore<number>;
 
-/** Makes an empty mailbox. `placesMax` messages can wait, and each caller waits `patienceMs` for an answer. */
+/** Makes an empty mailbox. `placesMax` is its capacity, and `patienceMs` is the timeout of each caller. */
 export type CreateQueue = (placesMax: number, patienceMs: number) => Queue;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);

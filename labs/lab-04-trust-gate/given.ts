@@ -4,7 +4,7 @@ import { BUDGETS, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
 /** The four classes, the lowest first: Isolated, Known, Partner, Federated. */
 export { TRUST_CLASSES, type TrustClass };
 
-/** Another node, by the name of its key. One person can have many keys. */
+/** Another node, by its key. One person can have many keys. */
 export type Peer = string;
 
 /** Who may take part in a topic. */
@@ -15,11 +15,11 @@ export type Rule =
   /** Peers of this class or a higher one. */
   | { readonly access: 'TrustGated'; readonly minTrust: TrustClass };
 
-/** How many messages of one peer are heard. */
+/** The token bucket of one peer. */
 export interface Rate {
-  /** In the long run. */
+  /** The refill rate, in tokens. */
   readonly perSecond: number;
-  /** At one moment, after a pause. */
+  /** The capacity, in tokens. */
   readonly burst: number;
 }
 
@@ -36,7 +36,7 @@ export const RATES: { readonly [trust in TrustClass]: Rate } = {
   Federated: rateOf('Federated'),
 };
 
-/** Is told of each message, and returns whether it is heard. `now` is in milliseconds. */
+/** A limiter is called with each message, and returns whether it is admitted. `now` is in milliseconds. */
 export type Limiter = (now: number, peer: Peer, trust: TrustClass) => boolean;
 
 /** Makes a limiter that remembers something about `peersMax` peers at most. */
@@ -44,7 +44,7 @@ export type CreateLimiter = (peersMax: number) => Limiter;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** 04.8 The numbers of the messages that are heard. `npm run lab 04 case` shows the question. */
+/** 04.8 The numbers of the messages that are admitted. `npm run lab 04 case` shows the question. */
 export type Trace = Answer<
   { readonly trust: TrustClass; readonly sentAtMs: readonly number[] },
   readonly number[]
@@ -66,7 +66,7 @@ type Explained = 'new-class-new-burst' | 'forgets-the-silent';
 type Schedules = { readonly [fault in Explained]: readonly Step[] };
 
 /**
- * 04.9 For each of two faults at most five steps that show it. The question says which peer must be heard too often. A
+ * 04.9 For each of two faults at most five steps that show it. The question says which peer must be admitted too often. A
  * function is called once for each fault.
  */
 export type Explain =

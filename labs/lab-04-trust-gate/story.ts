@@ -1,8 +1,8 @@
 /**
  * The story of the graft: ann floods the node with the learner's gate, and ben's payments arrive all the same.
  *
- * A real node sends what its owner asks for. So ann's owner publishes notes as fast as her node takes them. Her link to
- * ben is cut, so all that she sends goes to yours.
+ * A real node sends what its owner asks for. So ann's owner publishes notes as fast as her node takes them. Her
+ * connection to ben is cut, so all that she sends goes to yours.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
@@ -17,7 +17,10 @@ const FLOOD_MS = 4_000;
 const LANES = 16;
 const PAYMENTS = 5;
 const ARRIVAL_MS = 6_000;
-/** Nobody trusts ann any more, so she is Isolated: the gate listens to ten messages of hers in a second. */
+/** On a busy machine the flood goes on after the payments, but not longer than this. */
+const FLOOD_MS_MAX = 20_000;
+
+/** Nobody trusts ann any more, so she is Isolated: the gate admits ten messages of hers in a second. */
 const distrusting = async ({ yours, ben, say }: Cast): Promise<void> => {
   for (const actor of [yours, ben]) await actor.ask('trust.attest', { who: 'ann', score: 0 });
   await within('yours to see ann as Isolated', ARRIVAL_MS, async () => {
@@ -65,6 +68,29 @@ const sentBy = async ({ ann }: Cast): Promise<number> => {
 const refusedBy = async ({ yours }: Cast): Promise<number> =>
   (await yours.ask('network.status')).counters['rate_exceeded'] ?? 0;
 
+/** How many messages of a stranger may be admitted in this time. */
+const allowedIn = (ms: number): number =>
+  Math.floor(RATES.Isolated.burst + (ms * RATES.Isolated.perSecond) / 1_000);
+
+/**
+ * Waits until ann has sent so much that a gate without a limit must show, also after the wait for her last
+ * messages. Rejects if she does not, because then the run says nothing about the gate.
+ */
+const waitForFlood = async (cast: Cast, sentBefore: number, beganAt: number): Promise<void> => {
+  for (;;) {
+    const sent = (await sentBy(cast)) - sentBefore;
+    const passedMs = performance.now() - beganAt;
+    if (sent > allowedIn(passedMs + 2 * ARRIVAL_MS)) return;
+    if (passedMs > FLOOD_MS_MAX) {
+      throw new Fault(
+        'usage',
+        `there was no flood, so your gate was not tested: ann sent only ${sent} messages in ${FLOOD_MS_MAX / 1_000} s`,
+      );
+    }
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+};
+
 export const story: Story = {
   async tell(cast) {
     const { yours, ann, say } = cast;
@@ -77,16 +103,19 @@ export const story: Story = {
     const beganAt = performance.now();
     let isOver = false;
     const flood = flooding(cast, () => isOver);
-    const slowestMs = await paying(cast).finally(() => {
+    let slowestMs: number;
+    try {
+      slowestMs = await paying(cast);
+      await waitForFlood(cast, sent, beganAt);
+    } finally {
       isOver = true;
-    });
+    }
     await flood;
     const all = (await sentBy(cast)) - sent;
-    const { burst, perSecond } = RATES.Isolated;
     const look = async () => {
       const lost = (await refusedBy(cast)) - refused;
       const seconds = (performance.now() - beganAt) / 1_000;
-      return { lost, seconds, allowed: Math.floor(burst + seconds * perSecond) };
+      return { lost, seconds, allowed: allowedIn(1_000 * seconds) };
     };
     // Some messages are still under way to the gate.
     const isDone = ({ lost, allowed }: Awaited<ReturnType<typeof look>>) => all - lost <= allowed;
@@ -97,9 +126,9 @@ export const story: Story = {
     }
     const { lost, seconds, allowed } = seen;
     say(`${pad('ann')} sent ${all} messages in ${seconds.toFixed(1)} s, and ${allowed} are allowed`);
-    say(`${pad('yours')} heard ${all - lost} of them, and refused ${lost}`);
+    say(`${pad('yours')} admitted ${all - lost} of them, and dropped ${lost}`);
     if (!isDone(seen)) {
-      throw new Fault('usage', 'your gate hears more of ann than her class allows');
+      throw new Fault('usage', 'your gate admits more messages of ann than her class allows');
     }
     say(`each of ben's ${PAYMENTS} payments arrived within ${Math.ceil(slowestMs)} ms`);
     await agree(cast, { yours: '+12.00', ann: '-5.00', ben: '-7.00', sum: '0.00' }, ARRIVAL_MS);

@@ -1,4 +1,4 @@
-/** The checkpoint of lab 05, mini-ledger: balances as a sum of entries, verdicts by what an author knew, two questions. */
+/** The checkpoint of lab 05, mini-ledger: balances as a sum of entries, verdicts by causal history, two questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { balanceCheck, theftCheck } from './checks/lines.ts';
 import { pastChecks } from './checks/past.ts';
@@ -24,7 +24,7 @@ export const checkpoint: Checkpoint = {
     ...questionChecks,
   ]),
   notCovered:
-    'whether an entry is signed by its author (lab 06), two entries with one number (lab 09), and histories of more than 400 entries',
+    'whether an entry is signed by its author (lab 06), equivocation (lab 09), and histories of more than 400 entries',
   reference: { ledger: { ...ledger }, past: { ...past } },
   versus,
 };

@@ -10,11 +10,11 @@ export interface Line {
 }
 
 export interface Entry {
-  /** In the checks `ann#2`, the second entry of ann. In a node it is a long hash. */
+  /** A hash in a node and in some checks. Messages write `ann#2` for the second entry of ann. */
   readonly id: string;
   /** The account that signed the entry. */
   readonly author: string;
-  /** Ids of entries that the author had seen: its own entry before this one, and the newest of others. */
+  /** The ids of its parents, in any order. The author's previous entry is one of them, if there is one. */
   readonly links: readonly string[];
   readonly lines: readonly Line[];
 }
@@ -29,11 +29,11 @@ export interface Decision {
   readonly verdict: Verdict;
 }
 
-/** What `createPast` returns: entries, and what their authors could know of them. */
+/** What `createPast` returns: it stores entries, and gives balances in their causal histories. */
 export interface Past {
-  /** Takes an entry, after everything that it links to. It `counts` if it was accepted. */
+  /** Takes an entry, after its parents. It `counts` if it was accepted. */
   keep(entry: Entry, counts: boolean): void;
-  /** The balance of an account, as the author of an entry with these links could know it. */
+  /** The balance of an account, in the causal history of an entry with these parents. */
   balance(links: readonly string[], account: string): bigint;
 }
 
@@ -45,8 +45,8 @@ export interface Ledger {
 }
 
 /**
- * `limitOf` says how many hours the author of an entry may owe after it. Before it, the author never owes more than that.
- * `past` is new and empty.
+ * `limitOf` gives the credit limit: how many hours the author of an entry may owe after it. Before it, the author never
+ * owes more than that. `past` is new and empty.
  */
 export type CreateLedger = (limitOf: (entry: Entry) => bigint, past: Past) => Ledger;
 
@@ -58,7 +58,7 @@ export interface Payment {
   readonly author: string;
   readonly to: string;
   readonly hours: number;
-  /** Numbers of the entries that it links to, counted from 1. */
+  /** Numbers of its parents, counted from 1. */
   readonly links: readonly number[];
 }
 

@@ -4,8 +4,8 @@
  * The reference looks first at the shape of a record, and at handshakes that make no sense, such as one of a node with
  * itself. Signing needs a secret, and stays with the reference too.
  *
- * Two nodes link only if both sign the same text. Learners choose their own, and a peer may run the reference. It refuses
- * the first Hello, but its own has shown which text it signs. So the next link between the two gets that text.
+ * Two nodes connect only if both sign the same message. Learners choose their own, and a peer may run the reference. It
+ * refuses the first Hello, but its own has shown which message it signs. So their next connection gets that message.
  */
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { CreateRecords, HelloFacts, Records, SignedRecord } from '#contracts/records.ts';
@@ -27,14 +27,14 @@ export const adapter: Adapter = (parts) => {
     const isProof = (did: string, message: Uint8Array, signature: string): boolean =>
       isSignedBy(tools, did, textOf(message), signature) === true;
 
-    /** The text of the learner's Hello, as bytes. */
+    /** The message of the learner's Hello, as bytes. */
     const ownMessage = (signer: HelloFacts, peer: HelloFacts, binding: string): Uint8Array => {
       const text = content.canonicalize(helloText(signer, peer, binding));
       if (!text.ok) throw new Error(`helloText of lab 06 gives no JSON: ${text.reason}`);
       return new TextEncoder().encode(text.value);
     };
 
-    /** Peers that have signed the text of the reference: they understand no other one. */
+    /** Peers that have signed the message of the reference: they understand no other one. */
     const ofReference = new Set<string>();
 
     return {

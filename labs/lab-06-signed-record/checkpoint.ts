@@ -1,4 +1,4 @@
-/** The checkpoint of lab 06, signed record: names that are keys, records that are signed, and a Hello. */
+/** The checkpoint of lab 06, signed record: DIDs that are keys, records that are signed, and a Hello. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { weakKeyCheck } from './checks/weak-keys.ts';
 import { didChecks } from './checks/dids.ts';
@@ -24,7 +24,7 @@ export const checkpoint: Checkpoint = {
     explainCheck,
   ]),
   notCovered:
-    'what a record may say (lab 05), who may write where (lab 04), two records with one number (lab 09), and how a key is kept secret',
+    'what a record may say (lab 05), who may write where (lab 04), equivocation (lab 09), and how a key is kept secret',
   reference: { did: { ...did }, record: { ...record }, hello: { ...hello } },
   versus,
 };

@@ -1,13 +1,41 @@
 /** Given: the tools and types of lab 06. The lab page explains them. */
+import type { SignedRecord } from '#contracts/records.ts';
+
 export { decodeBase58 as fromBase58, encodeBase58 as toBase58 } from '#reference/layers/records/base58.ts';
 
-/** Your code can import nothing that hashes or checks signatures, so both come as an argument. */
+/** Hashing and verification come to your functions as an argument. */
 export interface Tools {
   /** The hash of everything that you give it. The order of keys does not matter. */
   readonly idOf: (content: object) => string;
-  /** Whether this signature fits this key and this text. `false` also for a signature that is none. Takes milliseconds. */
+  /** Whether the verification equation holds; `false` for a malformed signature. A call takes milliseconds. */
   readonly fits: (key: Uint8Array, text: string, signature: string) => boolean;
 }
+
+/** A member with a key pair. All values are the same in every run. */
+export interface Member {
+  /** The 32 bytes of the public key. */
+  readonly key: Uint8Array;
+  readonly did: string;
+  /** A genuine record by this member. */
+  readonly record: SignedRecord;
+  readonly hello: Facts;
+  /** The member's signature for any message. */
+  sign(message: string): string;
+}
+
+/** What it takes to try each function. */
+export interface Examples {
+  readonly tools: Tools;
+  readonly ann: Member;
+  readonly ben: Member;
+  readonly dora: { readonly key: Uint8Array; readonly signature: string };
+}
+
+/** The path is a variable, so that the grader does not bundle the cryptography with your code. */
+const EXAMPLES = './examples.ts';
+
+/** For your own tests only: the tools, and members with keys, records and Hellos. */
+export const loadExamples = (): Promise<Examples> => import(EXAMPLES);
 
 /** How `open` judges a record. */
 export type Verdict = 'accepted' | 'id_mismatch' | 'signature_invalid';
@@ -17,9 +45,9 @@ export type Facts = {
   readonly did: string;
   /** The id of its cooperative. */
   readonly network: string;
-  /** The version of the language in which nodes talk. */
+  /** The version of the protocol. */
   readonly protocol: string;
-  /** 22 random letters, new for each Hello. */
+  /** 22 random characters, new for each Hello. */
   readonly nonce: string;
 };
 

@@ -5,37 +5,37 @@ export const hints: Hints = {
   '06.1': [
     'A DID is the key itself. Nothing is hashed, and nothing gets lost.',
     'toBase58 takes a list of bytes. Which 34 bytes must it get?',
-    'Put the bytes 0xed and 0x01 in front of the key, give the list to toBase58, and put did:key:z in front of the text.',
+    'Put the bytes 0xed and 0x01 in front of the key, give the list to toBase58, and put did:key:z in front of the result.',
   ],
   '06.2': [
-    'Which part of the text did you not look at? Everything in it can be wrong: the start, the kind of key, the length.',
+    'Which part of the string did you not look at? Everything in it can be wrong: the prefix, the kind of key, the length.',
     'You can compare each part with what it must be. Or you use a function that you have already: it gives the one right DID of a key.',
-    'Take the text behind did:key:z, decode it, and take what is behind the first two bytes. Return it only if it has 32 bytes and didOf gives the same text for it.',
+    'Decode what is behind did:key:z; that can give undefined. Take what is behind the first two bytes. Return it only if it has 32 bytes and didOf gives the whole string for it.',
   ],
   '06.3': [
-    'The signature must fit three things: the key of this author, this text, and nothing else.',
+    'The signature must be valid for two things: the key of this author, and this message.',
     'You have a function that gives the key of a DID. It gives undefined if there is none.',
     'Get the key with keyOf. If there is none, the answer is false. If there is one, ask tools.fits.',
   ],
   '06.4': [
-    'fits says yes for both texts. How would an honest signature behave?',
-    'An honest signature fits one text. One that fits a second text fits every text. You can ask fits about any text, also about one that nobody has signed.',
-    'One more question to fits is enough. Choose the text for it so that no honest author can have signed it with this signature, whatever the first text is.',
+    'fits says yes for both messages. How would an honest signature behave?',
+    'An honest signature is valid for one message. One that is valid for a second message is valid for all. You can ask fits about any message, also about one that nobody has signed.',
+    'Ask fits once more, with the same key and signature, and refuse if it says yes. The second message must differ from the first, whatever the first is: make it longer.',
   ],
   '06.5': [
     'The id in a record is only what the sender says. How can you find out the right one?',
     'tools.idOf computes an id. The author computed it before the record had an id and a signature.',
-    'Copy the record without id and signature: const { id, signature, ...content } = record. Compare tools.idOf(content) with the id.',
+    'Copy the record without id and signature: const { id, signature, ...content } = record. If tools.idOf(content) is not the id, return id_mismatch.',
   ],
   '06.6': [
     'Everybody can compute an id. Which part of the record can only the author make?',
-    'You have written isSignedBy. Which text did the author sign? The comment above open says it.',
-    'Call isSignedBy with the tools, the author of the record, the text icn/v1/record: with the id behind it, and the signature.',
+    'You have written isSignedBy. Which message did the author sign? The comment above open says it.',
+    'Call isSignedBy with the tools, the author of the record, the message icn/v1/record: with the id behind it, and the signature. Return accepted or signature_invalid.',
   ],
   '06.7': [
-    'Compare the two lines of the meetings. What is different in them? Is any of it in your text?',
-    'ben knows which facts are new for this meeting and belong to him. Only if the text covers these, an old signature fits no more. And somebody in the middle has two links.',
-    'One of the random letters was drawn by the peer for this meeting: cover it. The binding tells links to two nodes apart: cover it too. Any other fact is your choice.',
+    'Compare the two lines of the meetings. What is different in them? Is any of it in your message?',
+    'ben knows which facts are new for this meeting and belong to him. An old signature is invalid only if the message covers these. And a man in the middle has two connections.',
+    'The nonce of the peer is its challenge for this meeting: cover it. The binding tells connections to two nodes apart: cover it too. Any other fact is your choice.',
   ],
   '06.8': [
     'First ask whether the id belongs to the content. Only then ask who has signed it.',
@@ -43,8 +43,8 @@ export const hints: Hints = {
     'For each record write down: the author, whether the id is the hash of the content as it is at the end, and who signed this id.',
   ],
   '06.9': [
-    'ann signs one text, and ben checks another one. cleo wins if the two are equal. Which facts in them come from cleo?',
-    'Write down both texts, with names and nonces. Each place that cleo can fill must get the value that stands there in the other text.',
-    'With two links, cleo says to each of them what the other one has said to her. With a signature of yesterday, she must say what ann said yesterday.',
+    'ann signs one message, and ben verifies another one. cleo wins if the two are equal. Which facts in them come from cleo?',
+    'Write down both messages, with DIDs and nonces. Each field that cleo can fill must get the value that stands there in the other message.',
+    'With two connections, cleo says to each of them what the other one has said to her. With a signature of yesterday, she must say what ann said yesterday.',
   ],
 };

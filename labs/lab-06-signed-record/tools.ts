@@ -2,8 +2,8 @@
  * The tools that the learner's functions get.
  *
  * `fits` agrees with the reference about every key but those of small order. The reference refuses these. Here the
- * equation of Ed25519 decides, and it holds for every text: 8 * k * A is 0, whatever k is. So a learner can find out what
- * is wrong with such a key, and sees it on every version of Node.
+ * equation of Ed25519 decides, and it holds for every message: 8 * k * A is 0, whatever k is. So a learner can find out
+ * what is wrong with such a key, and sees it on every version of Node.
  */
 import { Point, verify } from '@noble/ed25519';
 import type { NetworkId } from '#contracts/identifiers.ts';
@@ -23,11 +23,12 @@ const isOfSmallOrder = (key: Uint8Array): boolean => {
   }
 };
 
-/** Bytes as a text with a character for each: signatures are made over bytes, and learners read texts. */
+/** Bytes as a string with a character for each: signatures are made over bytes, and learners read strings. */
 export const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
 
-/** The bytes behind such a text. */
-export const bytesOf = (text: string): Uint8Array => Buffer.from(text, 'latin1');
+/** The bytes behind such a string. Latin-1 would cut a character above U+00FF, so a string with one is UTF-16. */
+export const bytesOf = (text: string): Uint8Array =>
+  /[\u0100-\uFFFF]/.test(text) ? Buffer.from(`\uFEFF${text}`, 'utf16le') : Buffer.from(text, 'latin1');
 
 export const tools: Tools = {
   idOf(value) {

@@ -1,4 +1,4 @@
-/** The checkpoint of lab 07, gossip sync: vector clocks, a log, push, wait, pull, and three questions. */
+/** The checkpoint of lab 07, gossip sync: version vectors, a log, push, wait, pull, and three questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
@@ -27,7 +27,7 @@ export const checkpoint: Checkpoint = {
   ]),
   own,
   notCovered:
-    'how sparingly you speak (pace, asking twice, telling whoever lacks something), how long an answer is (maxBytes), which entries are dropped when too many wait, entries from a file, forks (lab 09), budgets and filters for large differences (lab 08), crashes and torn writes (lab 10)',
+    'whom you ask and how often, whether a peer that is behind gets a digest at once, which entries are dropped when too many wait, which branch of a fork counts (lab 09), budgets and filters for large differences (lab 08), crashes and torn writes (lab 10)',
   reference: { clock: { ...clock }, log: { create: createLog }, gossip: { create: createGossip } },
   around: MEMBER_LAYERS,
   versus: inWorlds(adapter, { file: 'gossip.ts', symbol: 'create' }),

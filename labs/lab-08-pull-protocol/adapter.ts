@@ -2,7 +2,7 @@
  * Makes the reconciliation layer of the node of the learner's functions.
  *
  * The reference computes fingerprints and offers the ends of forked chains. It also compares ranges of ids, where a node
- * has more entries than a filter can hold. The learner's code decides everything else: which runs a node asks for, the
+ * has more entries than a filter can hold. The learner's code decides everything else: which ranges a node asks for, the
  * filter that it sends, and the entries of each answer.
  */
 import type { RecordId } from '#contracts/identifiers.ts';

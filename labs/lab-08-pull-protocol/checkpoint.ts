@@ -1,10 +1,11 @@
-/** The checkpoint of lab 08, pull protocol: runs by clock, filters, answers, and what all this costs. */
+/** The checkpoint of lab 08, pull protocol: ranges by version vector, Bloom filters, answers, and what all this costs. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { budgetCheck } from './checks/budget.ts';
 import { clockCheck } from './checks/clocks.ts';
 import { explainCheck } from './checks/explain.ts';
-import { fillingChecks } from './checks/filling.ts';
+import { fillingCheck } from './checks/filling.ts';
 import { roundsCheck } from './checks/rounds.ts';
+import { saltCheck } from './checks/salts.ts';
 import { sendingChecks } from './checks/sending.ts';
 import { shapeCheck } from './checks/shapes.ts';
 import { traceCheck } from './checks/trace.ts';
@@ -18,7 +19,8 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     clockCheck,
     shapeCheck,
-    ...fillingChecks,
+    fillingCheck,
+    saltCheck,
     ...sendingChecks,
     budgetCheck,
     roundsCheck,

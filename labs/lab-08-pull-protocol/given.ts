@@ -1,25 +1,26 @@
-/** Given: the types of lab 08, and the places of an id in a filter. The lab page explains them. */
+/** Given: the types of lab 08, the bit positions of an id, and ids, salts and entries for your own tests. */
+import { sha256 } from '@noble/hashes/sha2.js';
 import { keyOf, saltedHash } from '#reference/layers/reconciliation/salted.ts';
 
-/** How many entries of each author a node has: `{ ann: 4, ben: 2 }`. An author that is not in it has 0. */
+/** A version vector: how many entries of each author a node has, as in `{ ann: 4, ben: 2 }`. Other authors have 0. */
 export type Clock = { readonly [author: string]: number };
 
-/** Entries of one author, from one number to another. Both ends belong to it. */
+/** A range: entries of one author, from one number to another. Both ends belong to it. */
 export interface Run {
   readonly author: string;
   readonly from: number;
   readonly to: number;
 }
 
-/** How large a filter is, and how many places each id has in it. */
+/** The size m of a filter, and the number k of bit positions that each id has in it. */
 export interface Shape {
   readonly bits: number;
   readonly hashes: number;
 }
 
-/** A set of ids in a few bits. */
+/** A Bloom filter. */
 export interface Filter extends Shape {
-  /** 11 random letters. With another salt, each id has other places. */
+  /** 11 random characters. With another salt, each id has other positions. */
   readonly salt: string;
   /** `bits / 8` bytes. Bit 0 is the lowest bit of byte 0, and bit 8 is the lowest bit of byte 1. */
   readonly data: Uint8Array;
@@ -28,7 +29,7 @@ export interface Filter extends Shape {
 /** An entry, as far as this lab needs it. */
 export interface Entry {
   readonly id: string;
-  /** The ids of the entries that it names. A node can store it only if it has all of them. */
+  /** The ids of its parents. A node can store it only if it has all of them. */
   readonly links: readonly string[];
   /** Its size in a message. */
   readonly bytes: number;
@@ -37,7 +38,10 @@ export interface Entry {
 /** The key of the last salt: most filters are asked about many ids, one after the other. */
 let last = { salt: '', key: keyOf('') };
 
-/** The places of an id in a filter: as many as `hashes`, each a number from 0 to `bits - 1`. */
+/**
+ * The bit positions of an id in a filter: as many as `hashes`, each a number from 0 to `bits - 1`.
+ * The id must be a hash in hex digits. A name such as `ann#1` is none: use `idOf('ann#1')`.
+ */
 export const places = (
   { salt, bits, hashes }: Omit<Filter, 'data'>,
   id: string,
@@ -51,9 +55,24 @@ export const places = (
   return found;
 };
 
+const hashOf = (text: string): Buffer => Buffer.from(sha256(new TextEncoder().encode(text)));
+
+/** For your tests: an id of 64 hex digits, as in a real node. The same name gives the same id. */
+export const idOf = (name: string): string => hashOf(name).toString('hex');
+
+/** For your tests: a salt as a node draws it. The same name gives the same salt. */
+export const saltOf = (name: string): string => hashOf(name).toString('base64url', 0, 8);
+
+/** For your tests: the entry with the id `idOf(name)`. Its parents are given by their names too. */
+export const entryOf = (name: string, parents: readonly string[], bytes: number): Entry => ({
+  id: idOf(name),
+  links: parents.map(idOf),
+  bytes,
+});
+
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** What your node has, and what a peer claims. */
+/** The version vector of your node, and the one in the digest of a peer. */
 export interface Digest {
   readonly held: Clock;
   readonly claimed: Clock;
@@ -70,10 +89,10 @@ export type Trace = Answer<
 /** An entry of question 08.10, by its author. */
 export type Name = 'ann' | 'ben' | 'cleo' | 'dora' | 'eve' | 'finn';
 
-/** The two places of each entry. */
+/** The two bit positions of each entry. */
 export type Places = { readonly [name in Name]: readonly number[] };
 
-/** The places with two salts. */
+/** The positions with two salts. */
 export interface Tables {
   readonly first: Places;
   readonly second: Places;

@@ -1,8 +1,8 @@
 /**
  * The story of the graft: two ways to lack many entries.
  *
- * First yours is away for a long time. Its clock shows what it lacks. Then ann signs with one key on two computers, as many
- * entries on each. Yours has the ones, and ben has the others. No clock shows that.
+ * First yours is away for a long time. Its version vector shows what it lacks. Then ann signs with one key on two computers, as many
+ * entries on each. Yours has the ones, and ben has the others. No version vector shows that.
  */
 import chalk from 'chalk';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -66,7 +66,7 @@ const away = async ({ yours, ann, ben, actors, say }: Cast): Promise<void> => {
   await yours.ask('network.fault', { heal: true });
   const records = await sameOn(actors);
   const pulls = (await pullsOf(yours)) - before;
-  say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'question')}`);
+  say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'request')}`);
 };
 
 /**
@@ -102,10 +102,10 @@ const forked = async (cast: Cast): Promise<void> => {
   say('yours has the entries of the first computer, and ben has those of the second one');
   const before = await filtersAt(ben);
   await yours.ask('network.fault', { heal: true });
-  say('yours meets ben: their clocks are equal, and their entries are not');
+  say('yours meets ben: their version vectors are equal, and their entries are not');
   await sameOn([yours, ben]);
   const filters = (await filtersAt(ben)) - before;
-  // A gossip of lab 07 asks for what clocks show, and for single entries by id.
+  // A gossip of lab 07 asks for what version vectors show, and for single entries by id.
   const isOtherGossip = labs.includes('07');
   if (filters === 0 && !isOtherGossip) throw new Error('the story of lab 08 ended without a filter');
   const how = filters === 0 ? 'no filter, because your gossip asks by id' : counted(filters, 'filter');

@@ -1,8 +1,8 @@
 /**
  * Two layers of the node with the learner's functions: the ledger and quarantine.
  *
- * `standing` decides which entries count once an author has signed two after one. The ledger of lab 05 goes on giving
- * verdicts, and so does that of the reference if lab 05 is not there. A verdict depends on the past of an entry, so it
+ * `standing` decides which entries count once an author has equivocated. The ledger of lab 05 goes on giving
+ * verdicts, and so does that of the reference if lab 05 is not there. A verdict depends on the causal history of an entry, so it
  * does not change with this rule. Entries that a council has settled are decided before the rule is asked.
  *
  * The inbox keeps what the node puts into quarantine. The node also removes items, and asks how many were lost.
@@ -19,7 +19,7 @@ import { ledgerBy } from './ledger.ts';
 /** Where the store keeps the whole inbox. */
 const KEY = 'quarantine/inbox';
 
-/** Items in an inbox. Each claim in it is a whole record of quarantine. */
+/** Items in an inbox. The `claim` of each is a whole record of quarantine. */
 const itemsIn = (
   createInbox: CreateInbox,
   limits: QuarantineLimits,

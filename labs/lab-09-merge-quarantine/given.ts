@@ -1,4 +1,4 @@
-/** Given: the types of lab 09, and one helper. The lab page explains them. */
+/** Given: the types of lab 09, `families`, and entries and items for your own tests. The lab page explains them. */
 import type { Json } from '#contracts/identifiers.ts';
 
 /** A signed entry, without what it pays. */
@@ -8,7 +8,7 @@ export interface Entry {
   readonly author: string;
   /** The entry that the same author signed before this one. `null` in a first entry. */
   readonly previous: string | null;
-  /** Entries of others that the author had seen. */
+  /** Entries of others that this one depends on. */
   readonly parents: readonly string[];
 }
 
@@ -20,12 +20,16 @@ export const families = (entries: readonly Entry[]): readonly (readonly Entry[])
   const groups = new Map<string, Entry[]>();
   for (const entry of entries) {
     const name = JSON.stringify([entry.author, entry.previous]);
-    groups.set(name, [...(groups.get(name) ?? []), entry]);
+    if (!groups.has(name)) groups.set(name, []);
+    groups.get(name)!.push(entry);
   }
   return [...groups.values()];
 };
 
-/** Says which entries count: the ids of these. */
+/** For your tests: an entry by hand, such as `signs('ann#2', 'ann#1')`. Its author is the part of the id before `#`. */
+export const signs = (id: string, previous: string | null = null, parents: readonly string[] = []): Entry => ({ id, author: id.split('#')[0]!, previous, parents });
+
+/** A fork choice rule. It returns the ids of the entries that count. */
 export type Rule = (entries: readonly Entry[]) => ReadonlySet<string>;
 
 /** What became of a batch. Each list has ids, in any order. */
@@ -42,19 +46,26 @@ export interface Report {
 
 /** Something that an operator should look at. */
 export type Item = {
-  /** The hash of the whole claim. Two different claims have two keys. */
+  /** The hash of the whole record. Different records have different keys. */
   readonly key: string;
-  /** The id that the claim gives itself. Nobody has checked it. */
+  /** The id that the record states. Nobody has checked it. */
   readonly id: string;
+  /** The unverified record: any JSON. */
   readonly claim: Json;
 };
+
+/** For your tests: the item of a record that states this id. */
+export const itemOf = (key: string, id = `id-${key}`): Item => ({ key, id, claim: { id, memo: `record ${key}` } });
+
+/** A day, for `now` and `ttlMs`. */
+export const DAY_MS = 86_400_000;
 
 export interface Limits {
   readonly itemsMax: number;
   readonly ttlMs: number;
 }
 
-/** What `createInbox` returns. `now` is the time of the computer's clock, in milliseconds. */
+/** What `createInbox` returns. `now` is the wall clock, in milliseconds. */
 export interface Inbox<Saved = Json> {
   add(now: number, item: Item): void;
   list(now: number): readonly Item[];

@@ -2,7 +2,7 @@
  * A ledger of the node in which a rule of this lab decides about forks.
  *
  * The ledger asks about one author at a time. The rule gets all entries of the topic that have a verdict, so that each
- * entry comes with everything that it names.
+ * entry comes with everything that it references.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { CreateLedger, StandingRule } from '#contracts/ledger.ts';

@@ -1,8 +1,8 @@
 /**
  * Makes the snapshot layer of the node of the learner's functions.
  *
- * The reference makes a text of the node's state. The learner's `save` and `load` store this text in a folder of their
- * own beside the node's snapshot. They decide the files in it, so nobody else knows which one is an older generation.
+ * The reference serializes the node's state. The learner's `save` and `load` store this string in a folder of their own
+ * beside the node's snapshot. They decide the files in it, so nobody else knows which one is an older generation.
  */
 import { readdirSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';

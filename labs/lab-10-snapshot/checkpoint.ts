@@ -1,10 +1,13 @@
 /** The checkpoint of lab 10, snapshot: bytes that show damage, and saves that survive a power cut. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { restartCheck } from './checks/restarts.ts';
-import { byteChecks } from './checks/bytes.ts';
+import { roundCheck } from './checks/bytes.ts';
+import { damageCheck } from './checks/damage.ts';
 import { explainCheck } from './checks/explain.ts';
+import { LATE_REFUSALS, LONG_LIVES, mixedFaults } from './checks/histories.ts';
+import { withHistories } from './checks/model.ts';
 import { refusalCheck } from './checks/refusals.ts';
-import { saveChecks } from './checks/saves.ts';
+import { betweenCheck, durableCheck } from './checks/saves.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
 import { hints } from './hints.ts';
@@ -13,10 +16,12 @@ import * as store from './reference/store.ts';
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
-    ...byteChecks,
-    ...saveChecks,
-    refusalCheck,
-    restartCheck,
+    roundCheck,
+    damageCheck,
+    withHistories(durableCheck, () => LONG_LIVES, ['after']),
+    betweenCheck,
+    withHistories(refusalCheck, () => LATE_REFUSALS),
+    withHistories(restartCheck, mixedFaults),
     traceCheck,
     explainCheck,
   ]),

@@ -28,14 +28,17 @@ export interface SimulatedDisk extends Disk {
    * The disk that the next program gets if this one was ended after the first `count` steps, and the power stayed on.
    * Programs see every step, and nothing more is durable than before. The call `failing` fails for the next program.
    */
-  handOver(count?: number, failing?: number): SimulatedDisk;
+  handOver(count?: number, failing?: DiskOptions['failing']): SimulatedDisk;
 }
 
 export interface DiskOptions {
   /** An empty folder by default. */
   readonly image?: DiskImage;
-  /** The number of the call that fails once, from 0. A write that fails has written half of its bytes. */
-  readonly failing?: number;
+  /**
+   * The number of the call that fails once, from 0, or a function that is asked about each call. A write that fails has
+   * written half of its bytes.
+   */
+  readonly failing?: number | ((call: string) => boolean);
   /** What other programs have done to the image. */
   readonly earlier?: readonly FileOperation[];
 }
@@ -80,7 +83,10 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
     ends.push(operations.length);
   };
   /** Notes a call; whether the disk refuses it. */
-  const isRefused = (call: string): boolean => calls.push(call) - 1 === failing;
+  const isRefused = (call: string): boolean => {
+    const number = calls.push(call) - 1;
+    return typeof failing === 'function' ? failing(call) : number === failing;
+  };
   const refuse = (code: string, words: string): never => {
     throw Object.assign(new Error(words), { code });
   };

@@ -1,10 +1,9 @@
 /** Given: the disk of lab 10, a hash, and the types of the answers. The lab page explains them. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
+import { sha256 } from './sha256.ts';
 
 /**
- * One folder on a disk. A name is a text such as `state`, without a slash. Every call can throw, because a disk can be
- * full or broken.
+ * One directory on a disk. A name is a string such as `state`, without a slash. Every call can throw, because a disk
+ * can be full or broken.
  */
 export interface Disk {
   /** The content of a file, or `undefined` if there is no file of this name. */
@@ -18,13 +17,35 @@ export interface Disk {
   sync(name: string): void;
   /** Gives a file another name. If a file has this name already, it is replaced. */
   rename(from: string, to: string): void;
-  /** Makes all names in the folder durable. */
+  /** Makes all names in the directory durable. */
   syncFolder(): void;
 }
 
-/** The SHA-256 hash of a text or of bytes, as 64 letters from `0` to `f`. */
-export const hash = (data: string | Uint8Array): string =>
-  bytesToHex(sha256(typeof data === 'string' ? new TextEncoder().encode(data) : data));
+/** The simulated disk of the checks, for your own tests. */
+export interface TestDisk extends Disk {
+  /** The calls that have changed the disk so far, such as `write state`. */
+  readonly steps: readonly string[];
+  /** Every disk that a power cut can leave after the first `count` steps; after all of them by default. */
+  afterPowerCut(count?: number): readonly Disk[];
+}
+
+/**
+ * An empty disk for your own tests. With `failing`, the call of this number, counted from 0, is refused.
+ *
+ * It is async because it loads the simulator, which the grader does not give to your code.
+ */
+export const openDisk = async (options: { readonly failing?: number } = {}): Promise<TestDisk> => {
+  const { createDisk } = await import('./disk.ts');
+  const disk = createDisk(options);
+  return { ...disk, afterPowerCut: (count) => disk.cut(count).map((image) => createDisk({ image })) };
+};
+
+/** The SHA-256 hash of a string or of bytes, as 64 characters from `0` to `f`. */
+export const hash = (data: string | Uint8Array): string => {
+  if (typeof data === 'string') return sha256(Buffer.from(data));
+  if (data instanceof Uint8Array) return sha256(data);
+  throw new TypeError('hash takes a string or a Uint8Array');
+};
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 

@@ -58,8 +58,8 @@ export const story: Story = {
     }
     const which = kills === KILLS_MAX ? `the first ${kills} calls` : 'each call';
     say(`yours was killed at ${which} with which a save changes the disk`);
-    say('the system keeps what a killed process has written');
-    say('only the simulated disk of 10.3 to 10.6 finds a missing sync');
+    say('the page cache keeps what a killed process has written');
+    say('only the simulated disk of 10.3 to 10.6 finds a missing fsync');
     await introduce(actors);
     await agree(cast, { yours: '+7.00', ann: '-5.00', ben: '-2.00', sum: '0.00' }, AGREE_MS);
   },

@@ -1,4 +1,4 @@
-/** The checkpoint of lab 11, discovery: a table of claims that expire, and two questions. */
+/** The checkpoint of lab 11, discovery: a table of addresses that expire, and two questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import * as table from '#reference/layers/discovery/table.ts';
 import { crowdChecks } from './checks/crowd.ts';
@@ -22,7 +22,7 @@ export const checkpoint: Checkpoint = {
     explainCheck,
   ]),
   notCovered:
-    'an address that leads to another key, which the handshake finds; fakes that fill the table before a true peer comes; and more liars than places',
+    'an address that leads to another key, which the handshake finds; invented peers that fill the table before a true peer comes; and more attackers than slots',
   reference: { table: { ...table } },
   versus,
 };

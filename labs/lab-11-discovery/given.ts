@@ -7,24 +7,24 @@ export { hostOf } from '#reference/layers/discovery/dialable.ts';
 /** A table has room for so many peers. */
 export const PEERS_MAX = CANDIDATES_MAX;
 
-/** Somebody says that this peer can be reached there. */
+/** An advertised address: somebody says that this peer can be reached there. */
 export interface Claim {
-  /** The peer. In the checks it is a name such as `ann`, and in a node it is a long key. */
+  /** The peer. In a node it is a long key. In the checks it is any string, such as `ann` or `constructor`. */
   readonly did: string;
   /** Host and port, such as `10.0.0.7:7001`. */
   readonly address: string;
-  /** The claim is over at this moment. */
+  /** The address expires at this moment. */
   readonly untilMs: number;
 }
 
 export type Table = readonly Claim[];
 
-/** What a packet says of one peer. */
+/** An announcement: what a packet says of one peer. */
 export interface Sighting {
   readonly did: string;
   /** Where the peer is, or which address it leaves. The host is always the one that has sent the packet. */
   readonly address: string;
-  /** How long the claim lasts, in seconds. 0 is a goodbye. */
+  /** How long the address lasts, in seconds. 0 is a goodbye. */
   readonly ttlSeconds: number;
 }
 
@@ -39,7 +39,7 @@ export interface Packet extends Sighting {
 /** 11.9 The second at which each peer leaves the table. */
 export type Trace = Answer<readonly Packet[], { readonly [name: string]: number }>;
 
-/** 11.10 The seconds at which you send a false claim. */
+/** 11.10 The seconds at which you send a spoofed announcement. */
 export type Explain = Answer<
   { readonly firstSecond: number; readonly everySeconds: number },
   readonly number[]

@@ -3,7 +3,7 @@ import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
 import type { Claim, Sighting, Table } from './given.ts';
 
-interface Functions {
+export interface Functions {
   readonly current: (table: Table, now: number) => Table;
   readonly places: (known: Table, fresh: Claim) => Table;
   readonly take: (table: Table, now: number, sighting: Sighting) => Table;

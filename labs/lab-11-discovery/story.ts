@@ -1,6 +1,7 @@
 /**
- * The story of the graft: nodes that know no address. Yours dials a peer that does not exist, because a packet says so. Then
- * three nodes find each other by mDNS on loopback. ann is killed, and comes back at another port while a liar announces her.
+ * The story of the graft: nodes that know no address. Yours dials a peer that does not exist, because a packet says so.
+ * Then three nodes find each other by mDNS on loopback. ann is killed, and comes back at another port while an attacker
+ * spoofs her.
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
@@ -10,7 +11,7 @@ import { encodeDid } from '#reference/layers/records/did.ts';
 import type { Cast, Story } from '../harness/graft/story.ts';
 import { announce } from './impostor.ts';
 
-/** A node dials as soon as it hears of a peer. */
+/** A node dials as soon as a peer is announced. */
 const DIAL_MS = 10_000;
 
 /** Only yours runs, so the packet that comes is its own. */
@@ -23,7 +24,7 @@ const dialsNobody = async ({ yours, say }: Cast): Promise<void> => {
     await within('yours to dial dora, who was announced', DIAL_MS, async () =>
       dora.dialled > 0 ? true : undefined,
     );
-    say(`${pad('yours')} dials dora. There is no dora: a packet is only a claim`);
+    say(`${pad('yours')} dials dora. There is no dora: an announcement proves nothing`);
   } finally {
     await dora.close();
   }
@@ -34,7 +35,7 @@ const findEachOther = async (cast: Cast): Promise<void> => {
   say(chalk.bold('ann and ben start; nobody tells them an address either'));
   await Promise.all([ann.start(), ben.start()]);
   await allLinked(actors);
-  say('all three have found each other by mDNS, and are linked over QUIC');
+  say('all three have found each other by mDNS, and are connected over QUIC');
   await pay(cast, ann, yours, '10');
   await pay(cast, yours, ben, '3');
   await agree(cast, { yours: '+7.00', ann: '-10.00', ben: '+3.00', sum: '0.00' });
@@ -47,11 +48,11 @@ const comesBack = async (cast: Cast): Promise<void> => {
   say(chalk.bold('ann is killed with SIGKILL, so she says no goodbye'));
   const liar = await announce(ann.did);
   try {
-    say(`a liar announces that ann is at ${liar.address}`);
+    say(`an attacker announces that ann is at ${liar.address}`);
     await ann.start();
     say(`${pad('ann')} was at ${before}, and is back at ${await addressOf(ann)}`);
     await allLinked(actors);
-    say('all three are linked again: the handshake shows who is ann');
+    say('all three are connected again: the handshake shows who is ann');
     await pay(cast, ann, yours, '1');
     await agree(cast, { yours: '+8.00', ann: '-11.00', ben: '+3.00', sum: '0.00' });
   } finally {

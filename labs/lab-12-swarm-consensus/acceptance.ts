@@ -1,7 +1,7 @@
 /**
  * Makes an agent of the message engine of the learner's functions.
  *
- * The learner decides for which state an agent signs, which votes it hands on, and when it accepts a state. Given are the
+ * The learner decides for which state an agent votes, which votes it relays, and when it decides. Given are the
  * digests, the signatures, and room for two states of a version, because the writers of this lab sign no more.
  * Against a writer that signs three, an agent needs `earnsRoom` in `reference/swarm/agents/voting-acceptance.ts`.
  */
@@ -38,7 +38,7 @@ interface Candidate {
   readonly voters: Uint8Array;
 }
 
-/** What an agent hands on in this round. */
+/** What an agent relays in this round. */
 interface Told {
   readonly accepted: Standing;
   readonly digest: SwarmDigest;
@@ -69,7 +69,7 @@ export const holdingOf =
       memory = Object.freeze({ ...memory, ...more, votes });
     };
 
-    /** Signs, if the learner's agent wants to. */
+    /** Votes, if the learner's agent wants to. */
     const sign = (): void => {
       const id = isVoter(self) ? rules.vouch(memory) : undefined;
       const candidate = id === undefined ? undefined : candidates.get(id);
@@ -103,7 +103,7 @@ export const holdingOf =
       freeze() {
         const voters = new Map(memory.states.map((id) => [id, noVoters(agents)]));
         for (const { voter, state } of rules.tells(memory, self)) {
-          // An agent can hand on only the votes that it has.
+          // An agent can relay only the votes that it has.
           if (candidates.get(state)?.votes.has(voter)) addVoter(voters.get(state)!, voter);
         }
         const { version, id } = accepted;

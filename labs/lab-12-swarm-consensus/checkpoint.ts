@@ -1,10 +1,11 @@
-/** The checkpoint of lab 12, swarm consensus: quorums, agents that vote, whole swarms with liars, three questions. */
+/** The checkpoint of lab 12, swarm consensus: quorums, agents that vote, swarms with faulty agents, three questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { acceptCheck } from './checks/accepting.ts';
+import { certificateCheck } from './checks/certificates.ts';
 import { committeeCheck } from './checks/committee.ts';
 import { debugCheck } from './checks/debug.ts';
 import { explainCheck } from './checks/explain.ts';
-import { quorumChecks } from './checks/quorums.ts';
+import { quorumCheck } from './checks/quorums.ts';
 import { swarmChecks } from './checks/swarms.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
@@ -13,14 +14,12 @@ import { hints } from './hints.ts';
 import * as agent from './reference/agent.ts';
 import * as quorum from './reference/quorum.ts';
 
-const [quorumCheck, strangerCheck] = quorumChecks;
-
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     quorumCheck,
     vouchCheck,
     acceptCheck,
-    strangerCheck,
+    certificateCheck,
     ...swarmChecks,
     committeeCheck,
     traceCheck,

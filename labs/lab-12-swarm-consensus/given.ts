@@ -6,54 +6,57 @@ export type { AgentNumber };
 /** The hash of a state. */
 export type StateId = string;
 
-/** A vote. Its signature has been checked: `voter` has signed for `state`. */
+/** A vote. Its signature has been verified: `voter` has voted for `state`. */
 export interface Vote {
   /** A whole number. The members have the numbers from 0 on, and all others have larger ones. */
   readonly voter: AgentNumber;
   readonly state: StateId;
 }
 
-/** What one agent has heard about the next version. Nothing in it can be changed. */
+/** What one agent has received about the next version. It is frozen. */
 export interface Memory {
-  /** Each has a right hash and the signature of the writer. The first one came first. */
+  /** At most two, oldest first. Each has a correct hash and the signature of the writer. */
   readonly states: readonly StateId[];
-  /** In the order in which they came, with the vote of this agent. No vote is there twice. */
+  /**
+   * In the order in which they came, with the vote of this agent. Each is by a member and for one of `states`, and
+   * none is there twice.
+   */
   readonly votes: readonly Vote[];
-  /** The state for which this agent has signed, if there is one. */
+  /** The state for which this agent has voted, if there is one. */
   readonly vouched?: StateId;
 }
 
 /**
- * The chance that too many voters lie: more than `(voters - 1) / 3` of them. The voters are drawn by lot from `agents`, of
- * which `liars` lie.
+ * `unsafeChance(agents, liars, voters)` is the chance that more than `(voters - 1) / 3` members of a committee are
+ * Byzantine. The committee is a random sample of `agents`, of which `liars` are Byzantine.
  */
 export { unsafeChance } from '#reference/swarm/sizing/committee.ts';
 
 /** An answer, or a function that returns it. */
 type Answer<Question extends readonly unknown[], Value> = Value | ((...question: Question) => Value);
 
-/** One swarm of question 12.8. The writer lies, and has signed the states a and b. */
+/** One swarm of question 12.8. The writer is Byzantine, and has signed the states a and b. */
 export interface Swarm {
   readonly name: string;
   readonly members: number;
-  /** The number of votes that decide. */
+  /** The size of a quorum. */
   readonly votesMin: number;
-  /** They sign for a, and for b too. */
+  /** The Byzantine members, which vote for both states. */
   readonly liars: number;
-  /** Honest agents that got a first. */
+  /** Honest agents that received a first. */
   readonly a: number;
-  /** Honest agents that got b first. */
+  /** Honest agents that received b first. */
   readonly b: number;
 }
 
 export const OUTCOMES = ['one', 'none', 'both'] as const;
-/** The states that get enough votes. */
+/** The states that get a quorum. */
 export type Outcome = (typeof OUTCOMES)[number];
 
 /** 12.8 `npm run lab 12 case` shows the question. */
 export type Trace = Answer<[swarms: readonly Swarm[]], { readonly [name: string]: Outcome }>;
 
-/** The two agents that must accept a state. Only the first one may get it from mallory. */
+/** The two agents that must decide on a state. Only the first one may get it from mallory. */
 type Accepting = readonly [first: string, second: string];
 
 /** 12.9 Such as `'show a ann'` and `'meet ann ben'`. */
@@ -62,7 +65,7 @@ export type Explain = Answer<
   readonly string[]
 >;
 
-/** One line of question 12.10: `from` hands the vote of `voter` for `state` to ann. */
+/** One line of question 12.10: `from` relays the vote of `voter` for `state` to ann. */
 export interface Heard {
   readonly line: number;
   readonly from: string;
@@ -70,7 +73,7 @@ export interface Heard {
   readonly state: string;
 }
 
-/** 12.10 The agent that breaks its word, and the two lines that prove it. */
+/** 12.10 The agent that equivocates, and the two lines that prove it. */
 export type Debug = Answer<
   [heard: readonly Heard[]],
   { readonly agent: string; readonly lines: readonly number[] }

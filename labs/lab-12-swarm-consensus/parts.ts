@@ -1,4 +1,6 @@
-/** The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so. */
+/**
+ * The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so.
+ */
 import type { Parts } from '#checkpoint';
 import { calling, type Returns } from '../harness/checks/calling.ts';
 import type { AgentNumber, Memory, StateId, Vote } from './given.ts';

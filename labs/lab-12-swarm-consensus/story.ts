@@ -1,8 +1,8 @@
 /**
  * The second part of the graft: five stewards settle payments, and one of the three nodes has the learner's quorum.
  *
- * ann, ben and yours are nodes. dan and eve are stewards without a node. Three votes of five are a majority, and nothing is
- * settled. Then dan votes. His vote is a signed record, so anybody can bring it.
+ * ann, ben and yours are nodes. dan and eve are stewards without a node. Three votes of five are a majority, and
+ * nothing is settled. Then dan votes. His vote is a signed record, so anybody can bring it.
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';

@@ -1,7 +1,7 @@
 /**
  * The first part of the graft: swarms of up to 1 000 agents with the learner's functions.
  *
- * In each size, as many agents lie as a quorum allows for, and then one more. At the end, a committee votes for all.
+ * In each size, f agents are faulty, and then one more. At the end, a committee votes for all.
  */
 import { Fault } from '#contracts/faults.ts';
 import { committeeOf } from '#reference/swarm/sizing/committee.ts';
@@ -13,7 +13,7 @@ import { functionsOf, type AgentRules } from './parts.ts';
 const SIZES = [10, 100, 1_000] as const;
 /** More than three times as many as 1 000 agents need. */
 const ROUNDS_MAX = 40;
-/** An agent that has heard all votes learns nothing in later rounds. */
+/** An agent that has received all votes learns nothing in later rounds. */
 const ROUNDS_FOR_NOTHING = 20;
 const SEED = 1;
 /** Of the swarm in which a committee votes. */
@@ -21,12 +21,12 @@ const SILENT = 100;
 
 const UNDECIDED = `after ${ROUNDS_MAX} rounds, some of your agents have decided nothing; 12.3, 12.5 or 12.6 shows why`;
 
-const LIES = { silent: 'are silent', equivocate: 'sign twice' } as const;
+const LIES = { silent: 'crash', equivocate: 'equivocate' } as const;
 
 interface Played {
   readonly text: string;
   readonly isSafe: boolean;
-  /** All honest agents have accepted a state. */
+  /** All honest agents have decided. */
   readonly isDecided: boolean;
 }
 
@@ -35,9 +35,9 @@ const play = (rules: AgentRules, setting: Setting): Played => {
   const accepted = [...run.accepted.values()];
   const deciding = accepted.reduce((sum, each) => sum + each, 0);
   const words = (): string => {
-    if (!run.isSafe) return `split: ${accepted.join(' accept one state, ')} another one`;
-    if (deciding === run.correct) return `all ${deciding} others accept the same state, after ${run.rounds.length} rounds`;
-    return deciding === 0 ? 'nobody accepts a state' : `only ${deciding} of ${run.correct} others accept a state`;
+    if (!run.isSafe) return `split: ${accepted.join(' decide on one state, ')} on another`;
+    if (deciding === run.correct) return `all ${deciding} others decide on the same state, after ${run.rounds.length} rounds`;
+    return deciding === 0 ? 'nobody decides' : `only ${deciding} of ${run.correct} others decide`;
   };
   const { agents, liars, lie } = setting;
   return {
@@ -57,9 +57,9 @@ export const swarmStory: SwarmStory = {
           const isTooMany = liars > faultsMax;
           const roundsMax = isTooMany ? ROUNDS_FOR_NOTHING : ROUNDS_MAX;
           const { text, isSafe, isDecided } = play(rules, { agents, liars, lie, seed: SEED, roundsMax });
-          say(isTooMany ? `${text} (one liar too many)` : text);
+          say(isTooMany ? `${text} (one more than f)` : text);
           if (isTooMany) continue;
-          if (!isSafe) throw new Fault('usage', 'your agents accept two states of one version');
+          if (!isSafe) throw new Fault('usage', 'your agents decide on two states of one version');
           if (!isDecided) throw new Fault('usage', UNDECIDED);
         }
       }
@@ -68,9 +68,9 @@ export const swarmStory: SwarmStory = {
     const voters = committee(agents, SILENT);
     const setting = { agents, liars: SILENT, lie: 'silent', seed: SEED, roundsMax: ROUNDS_MAX } as const;
     const drawn = committeeOf(agents, voters, { seed: SEED, epoch: 0 });
-    for (const [who, members] of [['everybody votes', undefined], [`${voters} vote for all`, drawn]] as const) {
+    for (const [who, members] of [['everybody votes', undefined], [`a committee of ${voters} votes`, drawn]] as const) {
       const run = playSwarm({ ...setting, ...(members && { committee: members }) }, rules);
-      say(`${agents} agents, ${SILENT} are silent, ${who}: ${costText(costOf(run, agents))}`);
+      say(`${agents} agents, ${SILENT} crash, ${who}: ${costText(costOf(run, agents))}`);
       if (!run.isLive) throw new Fault('usage', UNDECIDED);
     }
   },

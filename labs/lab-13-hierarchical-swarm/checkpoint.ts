@@ -1,4 +1,4 @@
-/** The checkpoint of lab 13, hierarchical swarm: groups, ambassadors, levels, and what a design costs. */
+/** The checkpoint of lab 13, hierarchical swarm: groups, super-peers, levels, and what a design costs. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { ambassadorCheck } from './checks/ambassadors.ts';
 import { farCheck } from './checks/far.ts';
@@ -24,7 +24,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
   ]),
   notCovered:
-    'who may write the news and who vouches for it (lab 12), and agents that join or leave during a run',
+    'who may write an update and who votes for it (lab 12), and agents that join or leave during a run',
   reference: { overlay: { ...overlay } },
   versus,
 };

@@ -1,23 +1,22 @@
 /**
- * The curve on which group size and ambassadors trade, for a terminal: a row a design, in columns that fit into 40.
+ * The curve on which group size and super-peers trade. Each row is a design, and fits a terminal of 40 columns.
  *
- *        3 18 ..x.........|... 0.6  100
- *        5 16 ...@........|... 0.8  100
- *       10 13 .....o......|... 1.3  100
+ *     peers rounds cross-site     group
+ *         3   16.0 x.....|..  0.5   100
+ *     @   5   13.7 .o....|..  0.7   100
  *
- * The first column is what changes. Then come the rounds, and the far contacts of an agent as a point and as a number. The
- * last column is the largest group. All of it is measured in runs of the same swarm.
+ * The first column is what changes, and the last one is the largest group. All of it is measured in the same swarm.
  */
 import { grouped } from '#reference/commands/swarm/chart.ts';
-import type { Design } from './given.ts';
+import { rankBy, type Design } from './given.ts';
 import type { Functions } from './parts.ts';
-import { cutOffShare, priceOf, rankBy, type Price } from './swarm.ts';
+import { cutOffShare, priceOf, type Price } from './swarm.ts';
 
 /** The swarm in which designs are compared is always the same. */
 export const AGENTS = 10_000;
 const SEED = 1;
 
-/** At most so many far contacts an agent. */
+/** An agent may make this many cross-site contacts, on average. */
 export const FAR_MAX = 3;
 /** At most this share of the agents may be cut off. */
 export const CUT_OFF_MAX = 1 / 2_000;
@@ -42,7 +41,7 @@ const SIZES = [10, 20, 50, 80, 100, 200];
 const withOwn = (values: readonly number[], own: number): readonly number[] =>
   [...new Set([...values, own])].sort((left, right) => left - right);
 
-/** The two lines through a design: other ambassadors for its size, and other sizes for its ambassadors. */
+/** The two lines through a design: one varies the number of super-peers, and the other the size. */
 export interface Curve {
   readonly byAmbassadors: readonly Row[];
   readonly bySize: readonly Row[];
@@ -59,43 +58,51 @@ export const curveThrough = (functions: Pick<Functions, 'levels'>, own: Row): Cu
   };
 };
 
-const WIDTH = 16;
-const COLUMNS_PER_CONTACT = 4;
+const WIDTH = 9;
+const COLUMNS_PER_CONTACT = 2;
 const LIMIT = FAR_MAX * COLUMNS_PER_CONTACT;
 
-const markOf = ({ cutOff }: Row, isOwn: boolean): string => {
-  if (isOwn) return '@';
-  return cutOff > CUT_OFF_MAX ? 'x' : 'o';
-};
-
-/** Rounds in two places. */
-const roundsText = ({ rounds }: Price): string =>
-  rounds === undefined ? '--' : String(Math.round(rounds)).padStart(2, '0');
+const cutsOff = ({ cutOff }: Row): boolean => cutOff > CUT_OFF_MAX;
 
 /** Whether two designs are the same. */
 export const isSame = (one: Design, other: Design): boolean =>
   one.size === other.size && one.ambassadors === other.ambassadors;
 
-/** One row of a picture. `own` is the learner's. */
-export const rowText = (row: Row, key: keyof Design, own: Design): string => {
+const HEADINGS = { ambassadors: 'peers', size: 'size' } as const;
+
+const roundsOf = ({ rounds }: Price): string => (rounds === undefined ? '--' : rounds.toFixed(1));
+
+/** One row of the picture. `own` is the learner's design. */
+const rowText = (row: Row, key: keyof Design, own: Design): string => {
   const field = Array<string>(WIDTH).fill('.');
   field[LIMIT] = '|';
-  const column = Math.floor(row.far * COLUMNS_PER_CONTACT);
-  field[Math.min(column, WIDTH - 1)] = markOf(row, isSame(row, own));
-  return `${String(row[key]).padStart(5)} ${roundsText(row)} ${field.join('')} ${row.far.toFixed(1).padStart(4)} ${String(row.largest).padStart(4)}`;
+  field[Math.min(Math.floor(row.far * COLUMNS_PER_CONTACT), WIDTH - 1)] = cutsOff(row) ? 'x' : 'o';
+  return [
+    `${isSame(row, own) ? '@' : ' '}${String(row[key]).padStart(4)}`,
+    roundsOf(row).padStart(6),
+    field.join(''),
+    row.far.toFixed(1).padStart(4),
+    String(row.largest).padStart(5),
+  ].join(' ');
 };
 
 export const designText = ({ size, ambassadors }: Design): string =>
-  `groups of ${grouped(size)} with ${ambassadors} ${ambassadors === 1 ? 'ambassador' : 'ambassadors'}`;
+  `groups of ${grouped(size)} with ${ambassadors} ${ambassadors === 1 ? 'super-peer' : 'super-peers'}`;
 
-/** What the columns of a row are, after the first one. */
-export const COLUMNS = 'Rounds, far contacts of an agent, and members of the largest group';
+/** A row in words. */
+export const priceText = (row: Row): string =>
+  `${roundsOf(row)} rounds, ${row.far.toFixed(1)} cross-site contacts${cutsOff(row) ? ', fails 13.5' : ''}`;
+
+const tableOf = (rows: readonly Row[], key: keyof Design, own: Design): readonly string[] => [
+  `${HEADINGS[key].padStart(5)} rounds cross-site     group`,
+  ...rows.map((row) => rowText(row, key, own)),
+];
 
 /** Both lines as a picture. */
 export const curveLines = ({ byAmbassadors, bySize }: Curve, own: Row): readonly string[] => [
-  `${COLUMNS}. @ is yours, | is the limit, and x cuts off too many agents.`,
-  `Groups of ${grouped(own.size)}, by ambassadors:`,
-  ...byAmbassadors.map((row) => rowText(row, 'ambassadors', own)),
+  'Each row has the rounds, the cross-site contacts of an agent, and the largest group. @ is yours, | is the limit, and x in place of o fails 13.5.',
+  `Groups of ${grouped(own.size)}, by super-peers:`,
+  ...tableOf(byAmbassadors, 'ambassadors', own),
   `${own.ambassadors} in each group, by size:`,
-  ...bySize.map((row) => rowText(row, 'size', own)),
+  ...tableOf(bySize, 'size', own),
 ];

@@ -1,15 +1,22 @@
-/** Given: the types of lab 13. The lab page explains them. */
+/** Given: the types of lab 13, and ranks for your own tests. The lab page explains them. */
+import { streamOf } from '#reference/swarm/engines/draws.ts';
 
-/** Agents are numbers: 0, 1, 2 and so on. */
+/** Agents are numbers: 0, 1, 2 and so on, up to 999 999. */
 export type Group = readonly number[];
 
-/** A number for each agent that is drawn by chance. With another seed, each agent has another one. */
+/** A random whole number below 2 ** 32 for each agent. The seed determines it. */
 export type Rank = (agent: number) => number;
 
+/** The ranks that the checks use with this seed. */
+export const rankBy =
+  (seed: number): Rank =>
+  (agent) =>
+    streamOf(seed, agent) >>> 0;
+
 export interface Design {
-  /** Agents in one group, at most. */
+  /** The largest number of members in a group of the lowest level. */
   readonly size: number;
-  /** How many members of each group also take part one level up. */
+  /** The number of super-peers of each group. */
   readonly ambassadors: number;
 }
 
@@ -21,16 +28,16 @@ export type Letter = 'a' | 'b' | 'c' | 'd' | 'e';
 export interface Swarm {
   /** The five agents of each group. */
   readonly groups: { readonly [letter in Letter]: Group };
-  /** Two ambassadors of each group. Together they are the group at the top. */
+  /** The two super-peers of each group. Together they are the group at the top. */
   readonly ambassadors: { readonly [letter in Letter]: Group };
-  /** Agents that neither call nor answer. */
+  /** The agents that have crashed. */
   readonly silent: Group;
-  /** The agents with which the two messages begin. */
+  /** The agents with which the two updates begin. */
   readonly first: number;
   readonly second: number;
 }
 
-/** 13.8 The groups in which nobody ever hears the first message, and the second. */
+/** 13.8 The groups in which nobody ever gets the first update, and the second. */
 export type Trace = Answer<
   Swarm,
   { readonly first: readonly Letter[]; readonly second: readonly Letter[] }

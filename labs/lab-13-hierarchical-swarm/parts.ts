@@ -1,4 +1,6 @@
-/** The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so. */
+/**
+ * The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so.
+ */
 import { inspect } from 'node:util';
 import type { Parts } from '#checkpoint';
 import type { Design, Group, Rank } from './given.ts';
@@ -10,14 +12,19 @@ export interface Functions {
   readonly design: () => Design;
 }
 
-/** `every` passes over the holes of a list, and an iterator does not. */
+/** `every` passes over the holes of a list, and `findIndex` does not. */
 const isListOf = (value: unknown, isRight: (item: unknown) => boolean): boolean => {
   if (!Array.isArray(value)) return false;
-  for (const item of value) if (!isRight(item)) return false;
+  return value.findIndex((item) => !isRight(item)) < 0;
+};
+/** It sees millions of agents, and a plain loop is the fastest. */
+const isGroup = (value: unknown): boolean => {
+  if (!Array.isArray(value)) return false;
+  for (let index = 0; index < value.length; index++) {
+    if (!Number.isSafeInteger(value[index]) || value[index] < 0) return false;
+  }
   return true;
 };
-const isAgent = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
-const isGroup = (value: unknown): boolean => isListOf(value, isAgent);
 const isLevel = (value: unknown): boolean => isListOf(value, isGroup);
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
 

@@ -1,4 +1,6 @@
-/** What the graft plays: a million agents hear the news in groups that the learner's code makes. One in ten is silent. */
+/**
+ * What the graft plays: a million agents get an update in groups that the learner's code makes. One in ten has crashed.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { barOf, grouped, percent } from '#reference/commands/swarm/chart.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
@@ -6,13 +8,14 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { SwarmStory } from '../harness/graft/story.ts';
 import { designText } from './curve.ts';
 import { functionsOf } from './parts.ts';
-import { farPerRoundIn, largestIn, overlayOf, rankBy, SILENT_SHARE, spread } from './swarm.ts';
+import { rankBy } from './given.ts';
+import { farPerRoundIn, largestIn, overlayOf, SILENT_SHARE, spread } from './swarm.ts';
 
 const SEED = 1;
 /** Rounds from one line to the next. */
 const ROUNDS_SHOWN = 3;
 const BAR_WIDTH = 12;
-/** Nobody hears it for the first time in so many rounds: it is over. */
+/** The run is over when nobody new has got the update for this many rounds. */
 const QUIET_ROUNDS = 10;
 /** With a design that passes 13.5, far fewer are cut off, also in an unlucky run. */
 const KNOWING_MIN = 0.99;
@@ -22,7 +25,7 @@ export const storyOf = (agents: number): SwarmStory => ({
   async tell(parts, say) {
     const { design, levels } = functionsOf(parts);
     const { size, ambassadors } = design();
-    say(`${grouped(agents)} agents, one in ten silent: ${designText({ size, ambassadors })}`);
+    say(`${grouped(agents)} agents, one in ten crashed: ${designText({ size, ambassadors })}`);
     const built = levels(agents, { size, ambassadors }, rankBy(SEED));
     const groupCounts = built.map((groups) => grouped(groups.length));
     say(`groups that your code made, by level: ${groupCounts.join(', ')}`);
@@ -43,11 +46,11 @@ export const storyOf = (agents: number): SwarmStory => ({
 
     const of = `${grouped(knowing)} of ${grouped(run.correct)} agents`;
     if (knowing < KNOWING_MIN * run.correct) {
-      throw new Fault('deadline_exceeded', `only ${of} ever hear the news`);
+      throw new Fault('deadline_exceeded', `only ${of} ever get the update`);
     }
-    say(`${of} know the news after ${lastNews} rounds`);
+    say(`${of} have the update after ${lastNews} rounds`);
     const far = farPerRoundIn(agents, built) * lastNews;
-    say(`an agent made ${far.toFixed(1)} contacts that left its site`);
+    say(`an agent made ${far.toFixed(1)} cross-site contacts`);
     say(
       commandsHere(
         `the same without groups: npm run swarm ${agents} liars ${SILENT_SHARE} seed ${SEED}`,

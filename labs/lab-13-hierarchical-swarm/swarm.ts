@@ -1,14 +1,14 @@
 /**
  * A swarm whose agents contact each other as the learner's levels say: the real run, and what it costs.
  *
- * Agents are spread over sites of 100 neighbours by number. A contact is far if it leaves the site. It does not matter here
- * whether it leaves a group: otherwise, one group of everybody would be the best design.
+ * Agents are spread over sites of 100 consecutive numbers. `far` counts the cross-site contacts. It does not matter
+ * here whether a contact leaves a group: otherwise, one group of everybody would be the best design.
  */
 import type { Level, Overlay } from '#contracts/hierarchy.ts';
 import { bulkRun, type BulkRun } from '#reference/swarm/engines/bulk.ts';
-import { chosenAgents, streamOf } from '#reference/swarm/engines/draws.ts';
+import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import { ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
-import type { Group, Rank } from './given.ts';
+import type { Group } from './given.ts';
 
 export type Levels = readonly (readonly Group[])[];
 
@@ -16,17 +16,19 @@ export const SITE_AGENTS = 100;
 /** Of all agents. */
 export const SILENT_SHARE = 0.1;
 
-export const rankBy =
-  (seed: number): Rank =>
-  (agent) =>
-    streamOf(seed, agent) >>> 0;
+/** The members of all groups. `flat` takes several times as long. */
+export const membersIn = (groups: readonly Group[]): Group => {
+  const members: number[] = [];
+  for (const group of groups) group.forEach((agent) => members.push(agent));
+  return members;
+};
 
 const levelOf = (groups: readonly Group[], agents: number): Level => {
   const groupStarts = new Uint32Array(groups.length + 1);
   for (const [index, { length }] of groups.entries()) {
     groupStarts[index + 1] = groupStarts[index]! + length;
   }
-  const members = Uint32Array.from(groups.flat());
+  const members = new Uint32Array(membersIn(groups));
   // The engine is quicker with neighbours by number.
   const isInOrder = members.length === agents && members.every((agent, place) => agent === place);
   return { members: isInOrder ? undefined : members, groupStarts };
@@ -51,11 +53,15 @@ export const spread = (
 ): BulkRun =>
   bulkRun({ overlay, fanOut: 1, seed, source, silent: Uint32Array.from(silent), roundsMax });
 
-/** Far contacts that one group is expected to make in a round. */
+const siteOf = (agent: number): number => Math.floor(agent / SITE_AGENTS);
+
+/** Cross-site contacts that one group is expected to make in a round. */
 const farOf = (group: Group): number => {
+  const home = siteOf(group[0] ?? 0);
+  if (group.every((agent) => siteOf(agent) === home)) return 0;
   const perSite = new Map<number, number>();
   for (const agent of group) {
-    const site = Math.floor(agent / SITE_AGENTS);
+    const site = siteOf(agent);
     perSite.set(site, (perSite.get(site) ?? 0) + 1);
   }
   let far = 0;
@@ -65,44 +71,46 @@ const farOf = (group: Group): number => {
   return far;
 };
 
-/** Far contacts that these groups are expected to make in a round. */
+/** Cross-site contacts that these groups are expected to make in a round. */
 export const farIn = (groups: readonly Group[]): number =>
   groups.reduce((sum, group) => sum + farOf(group), 0);
 
-/** By agent of the lowest level: the chance that nothing comes down to it from the levels above. */
-const chancesIn = ([groups = [], ...above]: Levels): ReadonlyMap<number, number> => {
-  const upper = above.length > 0 ? chancesIn(above) : undefined;
-  const chances = new Map<number, number>();
-  for (const group of groups) {
-    const speaking = group.filter((agent) => upper?.has(agent));
-    const allSilent = upper ? SILENT_SHARE ** speaking.length : 0;
-    // They may be in several groups above: the best connected one counts.
-    const fromAbove = Math.min(1, ...speaking.map((agent) => upper?.get(agent) ?? 0));
-    const chance = upper ? allSilent + (1 - allSilent) * fromAbove : 0;
-    for (const agent of group) chances.set(agent, chance);
+/** For each group of the lowest level: the chance that nothing comes down to it from the levels above. */
+const chancesIn = ([groups = [], ...above]: Levels): readonly number[] => {
+  if (above.length === 0) return groups.map(() => 0);
+  const upper = new Map<number, number>();
+  for (const [index, chance] of chancesIn(above).entries()) {
+    for (const agent of above[0]![index]!) upper.set(agent, chance);
   }
-  return chances;
+  return groups.map((group) => {
+    const speaking = group.filter((agent) => upper.has(agent));
+    const allSilent = SILENT_SHARE ** speaking.length;
+    // They may be in several groups above: the best connected one counts.
+    const fromAbove = Math.min(1, ...speaking.map((agent) => upper.get(agent)!));
+    return allSilent + (1 - allSilent) * fromAbove;
+  });
 };
 
 /**
- * The share of the agents that is expected to be cut off: all ambassadors of their group are silent, or those of a group
- * above it.
+ * The share of the agents that is expected to be cut off: all super-peers of their group have crashed, or those of a
+ * group above it.
  */
 export const cutOffShare = (levels: Levels): number => {
-  const chances = [...chancesIn(levels).values()];
-  return chances.reduce((sum, chance) => sum + chance, 0) / chances.length;
+  const sizes = levels[0]!.map(({ length }) => length);
+  const cutOff = chancesIn(levels).reduce((sum, chance, index) => sum + chance * sizes[index]!, 0);
+  return cutOff / sizes.reduce((sum, size) => sum + size, 0);
 };
 
-/** The news is spread if so many of the agents that are not silent know it: the last few depend on chance alone. */
+/** An update has spread when this share of the correct agents has it: the last few depend on chance alone. */
 const MOST = 0.95;
 const SPREAD_ROUNDS_MAX = 60;
 const SEEDS = [1, 2, 3];
 
 /** What a design costs. */
 export interface Price {
-  /** On average of the runs in which the news was spread; undefined if there was none. */
+  /** On average of the runs in which the update spread; undefined if there was none. */
   readonly rounds: number | undefined;
-  /** Far contacts of an agent, on average: in one round, and in all of them. */
+  /** Cross-site contacts of an agent, on average: in one round, and in all of them. */
   readonly farPerRound: number;
   readonly far: number;
   /** Members of the largest group of all levels. Each of them has to know all the others. */
@@ -119,13 +127,13 @@ const roundsOf = (overlay: Overlay, seed: number): number | undefined => {
   return undefined;
 };
 
-/** Far contacts of an agent in a round, on average. */
+/** Cross-site contacts of an agent in a round, on average. */
 export const farPerRoundIn = (agents: number, levels: Levels): number =>
   levels.reduce((far, groups) => far + farIn(groups), 0) / agents;
 
 /** How many members the largest group of all levels has. */
 export const largestIn = (levels: Levels): number =>
-  levels.flat().reduce((most, { length }) => Math.max(most, length), 0);
+  Math.max(...levels.map((groups) => groups.reduce((most, { length }) => Math.max(most, length), 0)));
 
 /** What a swarm with these levels costs. */
 export const priceOf = (agents: number, levels: Levels): Price => {

@@ -22,6 +22,7 @@ const EXTERNAL = [
   'prettier',
   'tsx',
   'typescript',
+  'vitest',
 ];
 
 /**

@@ -17,8 +17,11 @@ const BY_NPX = /^(['"]?)murmuration-kit\1$/;
 /** @param {string} name of the command */
 export const isByNpm = (name) => script.startsWith(SCRIPT + name) || BY_NPX.test(script);
 
+/** What a course folder has as the script that npm runs now. */
+const inCourse = SCRIPT + (event === 'test' ? 'lab test' : event);
+
 /**
  * `npm run lab` is a command where package.json has the script `"lab": "murmuration-kit lab"`. If npm runs such a
  * script now, the others are there too. `npx` works everywhere.
  */
-export const RUN = event && script === SCRIPT + event ? 'npm run' : 'npx murmuration-kit';
+export const RUN = event && script === inCourse ? 'npm run' : 'npx murmuration-kit';

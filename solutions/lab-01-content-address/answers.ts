@@ -4,7 +4,7 @@ import { nameOf } from './content.ts';
 
 const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** 01.8 The pairs whose names are equal. The text takes the place of its hash. */
+/** 01.8 The pairs whose hashes are equal. The canonical form takes the place of its hash. */
 export const trace: Trace = (pairs) => {
   const names = (text: string) => nameOf(JSON.parse(text), (each) => each);
   return LETTERS.filter((_, index) => names(pairs[index]!.left) === names(pairs[index]!.right));

@@ -1,8 +1,8 @@
-/** The plain solution: one function asks whether a reader gets the value back, another writes the text. */
+/** The plain solution: one function asks whether parsing would restore the value, another serializes it. */
 import type { Json } from '#contracts/identifiers.ts';
 import { isPlainObject, isWholeText, type Anything } from '#given/lab-01-content-address';
 
-/** 01.5 Whether the reader of its text gets this value back. */
+/** 01.5 Whether parsing would give this value back. */
 const survives = (value: Anything): boolean => {
   if (typeof value === 'string') return isWholeText(value);
   // Larger integers may have been rounded. NaN is not smaller than anything.
@@ -14,7 +14,7 @@ const survives = (value: Anything): boolean => {
   return value === null || typeof value === 'boolean';
 };
 
-/** 01.1 to 01.4 The text of a value is made of the texts of its parts, so every depth is treated alike. */
+/** 01.1 to 01.4 The form of a value is made of the forms of its parts, so every depth is treated alike. */
 const write = (value: Anything): string => {
   if (Array.isArray(value)) return `[${value.map((item) => write(item)).join(',')}]`;
   if (!isPlainObject(value)) return JSON.stringify(value);
@@ -22,18 +22,18 @@ const write = (value: Anything): string => {
   return `{${keys.map((key) => `${JSON.stringify(key)}:${write(value[key])}`).join(',')}}`;
 };
 
-/** The one text of a value. */
+/** The canonical form of a value. */
 export const canonical = (value: Anything): string | undefined =>
   survives(value) ? write(value) : undefined;
 
-/** 01.6 The hash of everything except the name, and the signature that is made of the name. */
+/** 01.6 The hash of everything except the id and the signature, which are both made from the hash. */
 export const nameOf = (record: Anything, sha256: (text: string) => string): string | undefined => {
   const { id: _id, signature: _signature, ...named } = record;
   const text = canonical(named);
   return text === undefined ? undefined : sha256(text);
 };
 
-/** 01.7 Accepts a text only if it is written as every node writes it. */
+/** 01.7 Accepts an input only if it is written as every node writes it. */
 export const read = (text: string): Json | undefined => {
   try {
     const value = JSON.parse(text) as Json;

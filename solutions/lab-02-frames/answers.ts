@@ -1,23 +1,15 @@
 /** Answers, computed: a solution must be right for the questions of every learner. Yours can be values. */
-import type { Explain, Trace } from '#given/lab-02-frames';
+import { bytesOf, hexOf, type Explain, type Trace } from '#given/lab-02-frames';
 import { createDecoder } from './frames.ts';
-
-const bytesOf = (hex: string): Uint8Array =>
-  Uint8Array.from(hex.split(' '), (byte) => Number.parseInt(byte, 16));
-
-const hexOf = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 
 /** 02.9 A decoder knows it. */
 export const trace: Trace = ({ pieces }) => {
   const decoder = createDecoder(20);
-  return pieces.map((piece) =>
-    decoder.push(bytesOf(piece)).map((body) => hexOf(body as Uint8Array)),
-  );
+  return pieces.map((piece) => decoder.push(bytesOf(piece)).map((body) => hexOf(body)));
 };
 
 /**
- * 02.10 The first decoder loses a frame that shares a piece with the one before it. The second one loses a frame
+ * 02.10 The first decoder loses a frame that shares a chunk with the one before it. The second one loses a frame
  * whose length is cut; with a cut after every frame, the first decoder loses none.
  */
 export const explain: Explain = (fault, { frames, loses }) => {

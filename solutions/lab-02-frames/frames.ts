@@ -1,4 +1,4 @@
-/** The plain solution: what waits for the rest of a frame lies in a buffer that doubles when it is full. */
+/** The plain solution: an incomplete frame lies in a buffer that doubles when it is full. */
 import type { Decoder, Found } from '#given/lab-02-frames';
 
 const LENGTH_BYTES = 4;

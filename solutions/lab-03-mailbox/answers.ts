@@ -1,7 +1,7 @@
 /** The answers, computed: they must be right for every learner. */
 import type { Explain, Trace } from '#given/lab-03-mailbox';
 
-/** The first two wait for each other until both have run out of patience. Then the third begins. */
+/** The first two wait for each other until both have timed out. Then the third begins. */
 export const trace: Trace = ({ patienceMs, postsAtMs }) => ({
   first: { as: 'deadline_exceeded', atMs: patienceMs },
   second: { as: 'deadline_exceeded', atMs: postsAtMs + patienceMs },

@@ -9,7 +9,7 @@ interface Waiting {
 
 export const create: CreateQueue = (placesMax, patienceMs) => {
   let waiting: Waiting[] = [];
-  /** The message under the handler. */
+  /** The running message, which the handler has. */
   let current: Waiting | undefined;
   let begunAt = 0;
   /** How long the handler needed last time. */
@@ -27,7 +27,7 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     post(now, message) {
       if (isClosed) return 'stopped';
       if (waiting.length >= placesMax) return 'full';
-      // Before the answer: the one under way, those that wait, and this one.
+      // Before the answer: the running message, those that wait, and this one.
       if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';
       waiting.push({ message, until: now + patienceMs, isAnswered: false });
       return 'accepted';

@@ -2,7 +2,7 @@
 import { createLimiter } from './trust.ts';
 import type { Explain, Trace } from '#given/lab-04-trust-gate';
 
-/** The messages that the limiter hears. */
+/** The messages that the limiter admits. */
 export const trace: Trace = ({ trust, sentAtMs }) => {
   const isHeard = createLimiter(1);
   return sentAtMs.flatMap((atMs, index) => (isHeard(atMs, 'ann', trust) ? [index + 1] : []));

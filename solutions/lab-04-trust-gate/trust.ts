@@ -1,4 +1,4 @@
-/** The plain solution: a stranger that is not remembered goes on with what another stranger has left. */
+/** The plain solution: a new stranger inherits the bucket of the stranger that it evicts. */
 import {
   RATES,
   TRUST_CLASSES,
@@ -21,7 +21,7 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
   return TRUST_CLASSES.indexOf(trust) >= TRUST_CLASSES.indexOf(rule.minTrust);
 };
 
-/** How many messages a peer may still send at once. */
+/** The tokens of a peer, as they were at its last message. */
 interface Bucket {
   tokens: number;
   at: number;
@@ -35,13 +35,13 @@ export const createLimiter: CreateLimiter = (peersMax) => {
   /** The peer that sent nothing for the longest time comes first. */
   const buckets = new Map<Peer, Bucket>();
 
-  /** A stranger leaves before a friend does. */
+  /** A stranger is evicted before a friend is. */
   const nextToLeave = (): Peer => {
     for (const [peer, { trust }] of buckets) if (trust === 'Isolated') return peer;
     return buckets.keys().next().value!;
   };
 
-  /** For a peer that is not remembered; undefined for a stranger, if only busy friends are remembered. */
+  /** Gives a new peer its bucket. A stranger gets none if only busy friends are remembered. */
   const begin = (now: number, trust: TrustClass): Bucket | undefined => {
     const full = { tokens: RATES[trust].burst, at: now, trust };
     if (buckets.size < peersMax) return full;

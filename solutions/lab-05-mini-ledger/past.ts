@@ -1,4 +1,4 @@
-/** The plain solution: it follows the links again for each question, and remembers nothing but the entries. */
+/** The plain solution: it walks the DAG again for each question, and remembers nothing but the entries. */
 import type { Entry, Past } from '#given/lab-05-mini-ledger';
 import { balancesOf } from './ledger.ts';
 

@@ -1,4 +1,4 @@
-/** The plain solution: a DID is read, written again, and must be the same text. */
+/** The plain solution: a DID is read, written again, and must be the same string. */
 import { fromBase58, toBase58 } from '#given/lab-06-signed-record';
 
 const START = 'did:key:z';

@@ -1,4 +1,4 @@
-/** The plain solution: everything that both know. It is the text of the reference, so the two can link. */
+/** The plain solution: everything that both know. It is the message of the reference, so the two can connect. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Facts } from '#given/lab-06-signed-record';
 

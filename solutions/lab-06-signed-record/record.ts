@@ -1,4 +1,4 @@
-/** The plain solution: a signature that also fits another text proves nothing. */
+/** The plain solution: a signature that is also valid for another message proves nothing. */
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Tools, Verdict } from '#given/lab-06-signed-record';
 import { keyOf } from './did.ts';

@@ -6,7 +6,7 @@ import type { Clock, Debug, Explain, Fault, Name, Trace } from '#given/lab-07-go
 
 const NAMES: readonly Name[] = ['ann', 'ben', 'cleo'];
 
-/** 07.12 Whoever is in touch holds the same: a set a node, made equal along links after every step. */
+/** 07.12 Connected nodes store the same: each node has a set, and the sets are merged after every step. */
 export const trace: Trace = ({ steps, left, right }) => {
   const links = new Set(['ann ben', 'ann cleo', 'ben cleo']);
   const held = new Map(NAMES.map((name) => [name, new Set<string>()]));
@@ -48,7 +48,7 @@ export const trace: Trace = ({ steps, left, right }) => {
 
 /**
  * 07.13 Two entries, and `lacks` gets the second without the first. If the first is lost, a node that counts
- * over holes never asks for it. If it is only late, a node that drops what waits has dropped the second.
+ * over gaps never asks for it. If it is only late, a node that drops what waits has dropped the second.
  */
 export const explain: Explain = (fault, { lacks, silent }) => {
   const author = NAMES.find((name) => name !== lacks && name !== silent)!;

@@ -1,8 +1,8 @@
 /**
- * Vector clocks: one counter per author, and a counter that is not there stands at zero.
+ * Version vectors: one counter per author, and an absent counter means 0.
  *
- * A clock is before another if no counter of it is larger there. If each has a larger one somewhere,
- * neither side knew of the other.
+ * A vector is before another if no counter of it is larger there. If each has a larger one somewhere,
+ * they are concurrent.
  */
 import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 
@@ -23,6 +23,6 @@ export const compare: VectorClocks['compare'] = (left, right) => {
   return isWithin(right, left) ? 'after' : 'concurrent';
 };
 
-/** 07.3 What the author of a record had seen when it wrote it, and the record itself. */
+/** 07.3 The causal history of a record, and the record itself. */
 export const ofRecord: VectorClocks['ofRecord'] = (author, sequence, links) =>
   links.reduce(merge, new Map([[author, sequence]]));

@@ -1,12 +1,12 @@
 /**
- * Gossip: everybody tells a few, and compares notes now and then.
+ * Gossip: rumor mongering for speed, and anti-entropy for certainty.
  *
  *   push   a new record is announced to a few peers; whoever lacked it announces it to a few more
- *   wait   a record whose causes are missing waits, and they are asked for by id
- *   pull   a digest says what somebody holds; whoever is behind asks for the runs that it lacks
+ *   wait   a record whose parents are missing waits, and they are requested by id
+ *   pull   a digest says what a node stores; a node that is behind asks for the ranges that it lacks
  *
- * Push is fast and loses, pull is slow and never does. All records enter by one door, `take`, whoever
- * brings them and however. What a digest claims is a reason to ask and nothing else.
+ * A push is fast and can be lost; digests are slow and never stop. All records enter through `take`, whoever
+ * sends them. A digest is unverified, so it is a reason to ask and nothing else.
  */
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -20,7 +20,7 @@ import { create as createLog } from './log.ts';
 const send = (peer: Did, message: TopicMessage): Effect => ({ effect: 'send', peer, message });
 const later = (delayMs: number, timer: string): Effect => ({ effect: 'schedule', timer, delayMs });
 const note = (event: GossipEvent, peer: Did): Effect => ({ effect: 'log', event, peer });
-/** Of a record that is genuine and never enters: another copy would be refused as well. */
+/** The refusals of a genuine record: another copy would be refused as well. */
 const FINAL: readonly GossipEvent[] = ['record_topic_unknown', 'record_not_permitted'];
 
 export const create: CreateGossip = (options) => {
@@ -28,17 +28,17 @@ export const create: CreateGossip = (options) => {
   const log = createLog(topic);
   const listeners = new Set<Did>();
   const pace = createPace(settings, random);
-  /** Records whose causes are not all here, oldest first. */
+  /** Records whose parents are not all here, oldest first. */
   let waiting: readonly SignedRecord[] = [];
-  /** What was asked of whom, and the claim that led to it. */
+  /** The open pull to each peer, and the digest that led to it. */
   const pulls = new Map<Did, { readonly nonce: string; readonly claim: Summary }>();
 
   const isHere = (id: RecordId) => log.has(id) || waiting.some((record) => record.id === id);
   const missing = () => [...new Set(waiting.flatMap(log.missing))].filter((id) => !isHere(id));
 
-  // --- 07.5 The door: what comes in, whoever brings it --------------------------------------------
+  // --- 07.5 New entries ---------------------------------------------------------------------------
 
-  /** Stores and delivers what is new, tells a few of it, and asks for what is missing. */
+  /** Stores and delivers the new records, announces them, and requests missing parents. */
   const take = (claims: readonly Json[], from: Did) => {
     const effects: Effect[] = [];
     const asked = missing();
@@ -57,7 +57,7 @@ export const create: CreateGossip = (options) => {
     return { fresh, effects: [...effects, ...announce(fresh, from), ...ask(lacking, from)] };
   };
 
-  /** Turns a claim into a record, or says why not. */
+  /** Verifies a record, or returns the reason for its refusal. */
   const open = (claim: Json): SignedRecord | GossipEvent => {
     const id = claimedId(claim);
     if (id !== undefined && isHere(id)) return 'record_duplicate';
@@ -67,7 +67,7 @@ export const create: CreateGossip = (options) => {
     return trust.mayPublish(topic, opened.value.author) ? opened.value : 'record_not_permitted';
   };
 
-  /** Lets in, causes first, whatever lacks nothing any more; what the log refuses leaves as well. */
+  /** Moves each record without a missing parent into the log, or drops it if the log refuses it. */
   const settle = (): readonly SignedRecord[] => {
     const entered: SignedRecord[] = [];
     const ready = () => waiting.find((record) => log.missing(record).length === 0);
@@ -79,7 +79,7 @@ export const create: CreateGossip = (options) => {
     return entered;
   };
 
-  /** Tells a few others of what is new; digests come sooner for those who were not told. */
+  /** Pushes new records to a few listeners. The next digest comes sooner, for the other listeners. */
   const announce = (fresh: readonly SignedRecord[], from: Did): Effect[] => {
     const peers = few(
       [...listeners].filter((did) => did !== from),
@@ -113,7 +113,7 @@ export const create: CreateGossip = (options) => {
     return peer === undefined ? [] : ask(missing(), peer);
   };
 
-  /** What names one of these leaves, and what names that: if it is anywhere, a pull brings all. */
+  /** Drops the waiting records that depend on these ids. If a peer has them, a pull brings them again. */
   const giveUp = (absent: readonly RecordId[]): void => {
     const isVain = (record: SignedRecord) => log.missing(record).some((id) => absent.includes(id));
     const leaving = waiting.filter(isVain);
@@ -121,7 +121,7 @@ export const create: CreateGossip = (options) => {
     if (leaving.length > 0) giveUp(leaving.map(({ id }) => id));
   };
 
-  // --- 07.7 Comparing notes -----------------------------------------------------------------------
+  // --- 07.7 Anti-entropy --------------------------------------------------------------------------
 
   const tell = (peer: Did) =>
     send(peer, { type: 'digest', ...reconciliation.summarise(log), nonce: nonce(random) });
@@ -134,7 +134,7 @@ export const create: CreateGossip = (options) => {
     return offer.length > 0 ? [...effects, send(peer, offered)] : effects;
   };
 
-  /** Asks for the runs that a peer claims and we lack; the newest question to a peer is the one that counts. */
+  /** Asks for the ranges that a digest shows and the log lacks. Only the newest pull to a peer is open. */
   const pull = (peer: Did, claim: Summary): readonly Effect[] => {
     const wish = reconciliation.request(log, claim);
     if (wish.ranges.length === 0) return [];
@@ -149,7 +149,7 @@ export const create: CreateGossip = (options) => {
     return [send(peer, { ...answered, ...served })];
   };
 
-  /** Whoever brought something that entered is asked on, until nothing of its claim is lacking. */
+  /** Pulls again as long as answers bring new records, until the log has all that the digest showed. */
   const pulled = (peer: Did, response: PullResponse) => {
     const question = pulls.get(peer);
     if (question?.nonce !== response.nonce) return [note('response_unsolicited', peer)];

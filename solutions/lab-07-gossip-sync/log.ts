@@ -1,8 +1,8 @@
 /**
- * The log of one topic: a list of records, causes before effects. Every answer is a pass over it.
+ * The log of one topic: a list of records, parents first. Every answer is a pass over it.
  *
- * A record enters when everything it names is there. So chains have no holes, the length of a chain is
- * the clock's counter, and one pass from the front meets every ancestor before its descendants.
+ * A record enters when all its parents are there. So chains have no gaps, the length of a chain is
+ * its author's counter, and one pass from the front meets every ancestor before its descendants.
  * Nothing is remembered but the records, so nothing can go out of step with them.
  */
 import type { VectorClock } from '#contracts/clock.ts';
@@ -16,11 +16,11 @@ export const create: CreateTopicLog = (topic) => {
   const held = new Map<RecordId, SignedRecord>();
   const all = () => [...held.values()];
 
-  /** 07.4 What a record names and is not here. */
+  /** 07.4 The parents of a record that the log lacks. */
   const missing = (record: SignedRecord) =>
     [...new Set(linksOf(record))].filter((id) => !held.has(id));
 
-  /** Whether a record that misses nothing follows its `previous` and names only others as parents. */
+  /** Whether a record whose parents are here follows its `previous`, and has only `parents` by other authors. */
   const fits = ({ author, sequence, previous, parents }: SignedRecord) => {
     const before = previous === null ? undefined : held.get(previous);
     if (before && before.author !== author) return false;
@@ -36,21 +36,21 @@ export const create: CreateTopicLog = (topic) => {
     has: (id) => held.has(id),
     missing,
 
-    /** 07.4 The one door: causes before effects, numbers without gaps. */
+    /** 07.4 The only way into the log: parents first, numbers without gaps. */
     add(record) {
       if (held.has(record.id) || missing(record).length > 0 || !fits(record)) return false;
       held.set(record.id, record);
       return true;
     },
 
-    /** 07.4 How much of each author is here: chains have no holes, so the largest number says it. */
+    /** 07.4 The version vector. Chains have no gaps, so each counter is the author's largest number. */
     clock: () =>
       all().reduce<VectorClock>(
         (seen, { author, sequence }) => merge(seen, new Map([[author, sequence]])),
         new Map(),
       ),
 
-    /** 07.3 What the author of a record had seen. */
+    /** 07.3 The vector of one record. */
     clockOf: (id) =>
       fold<VectorClock>(all(), ({ author, sequence }, below) =>
         ofRecord(author, sequence, below),

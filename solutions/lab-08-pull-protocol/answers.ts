@@ -16,7 +16,7 @@ export const trace: Trace = (digests) =>
     }),
   );
 
-/** Two entries that cover both places of a third one, but only with the first salt. */
+/** Two entries that cover both positions of a third one, but only with the first salt. */
 export const explain: Explain = ({ first, second }) => {
   const names = Object.keys(first) as Name[];
   for (const lacks of names) {

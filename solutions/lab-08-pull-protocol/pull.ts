@@ -1,4 +1,4 @@
-/** The plain solution: one way through the log, which has causes first. */
+/** The plain solution: one pass through the log, which has parents first. */
 import type { Entry, Filter } from '#given/lab-08-pull-protocol';
 import { has } from './filter.ts';
 

@@ -1,7 +1,7 @@
 /** Answers: two questions about forks, computed. By hand they are a few additions and a few steps. */
 import type { Explain, Payment, Trace } from '#given/lab-09-merge-quarantine';
 
-/** Of two rivals, the first letter counts. Nothing that mallory signed after them does. */
+/** Of two conflicting entries, the first letter counts. Nothing that mallory signed after them does. */
 const countingIn = (payments: readonly Payment[]): readonly Payment[] => {
   const rivals = payments
     .filter(({ previous }) => previous !== null)

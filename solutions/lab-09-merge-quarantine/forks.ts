@@ -6,7 +6,7 @@ export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])
     .filter((family) => family.length > 1)
     .map((family) => family.map(({ id }) => id));
 
-/** Of the rivals, the one with the smallest id counts. */
+/** Of conflicting entries, the one with the smallest id counts. */
 export const standing = (entries: readonly Entry[]): ReadonlySet<string> => {
   const forks = forksIn(entries);
   const rivals = new Set(forks.flat());

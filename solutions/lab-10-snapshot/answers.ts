@@ -18,7 +18,7 @@ export const trace: Trace = (programs) =>
     Object.entries(programs).map(([letter, steps]) => [letter, contentsOf(steps)]),
   );
 
-/** Both syncs come after the new state has got its name. */
+/** Both fsyncs come after the new state has got its name. */
 const syncs = (last: Step): readonly Step[] =>
   last === 'sync state' ? ['sync folder', 'sync state'] : ['sync state', 'sync folder'];
 

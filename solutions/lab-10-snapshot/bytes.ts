@@ -1,9 +1,9 @@
-/** The plain solution: the hash and the length stand in front of the text. */
+/** The plain solution: the hash and the length stand in front of the string. */
 import { hash } from '#given/lab-10-snapshot';
 
 const HASH = 64;
 
-/** The hash, the number of letters, a line break, and the text. */
+/** The hash, the number of characters, a line break, and the string. */
 export const seal = (text: string): Uint8Array =>
   new TextEncoder().encode(`${hash(text)}${text.length}\n${text}`);
 

@@ -1,4 +1,4 @@
-/** Answers: two questions about claims, computed. By hand they are a few additions. */
+/** Answers: two questions about announcements, computed. By hand they are a few additions. */
 import type { Explain, Trace } from '#given/lab-11-discovery';
 
 /** The last packet with the address of a peer says when it leaves. */
@@ -12,7 +12,7 @@ export const trace: Trace = (packets) => {
   return leaves;
 };
 
-/** A false claim one second after each true one, in the 200 s that count. */
+/** A spoofed announcement one second after each true one, in the 200 s that count. */
 export const explain: Explain = ({ firstSecond, everySeconds }) =>
   [0, 1, 2, 3, 4]
     .map((count) => firstSecond + count * everySeconds + 1)

@@ -1,4 +1,4 @@
-/** The table of a node: claims about peers, each until its end. */
+/** The table of a node: advertised addresses, each until it expires. */
 import { PEERS_MAX, hostOf, type Claim, type Sighting, type Table } from '#given/lab-11-discovery';
 
 const DAY_SECONDS = 86_400;
@@ -7,8 +7,8 @@ export const current = (table: Table, now: number): Table =>
   table.filter(({ untilMs }) => now < untilMs);
 
 /**
- * Two claims at most. The new one replaces the newest one of its own host, or else the newest one. So a liar with one host
- * replaces only lies.
+ * Two claims at most. The new one replaces the newest one of its own host, or else the newest one. An attacker
+ * with one host therefore replaces only spoofed addresses.
  */
 export const places = (known: Table, fresh: Claim): Table => {
   if (known.length < 2) return [...known, fresh];

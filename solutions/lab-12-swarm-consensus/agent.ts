@@ -1,4 +1,4 @@
-/** An agent: it signs once, hands on every vote, and counts the votes for each state by itself. */
+/** An agent: it votes once, relays every vote, and counts the votes for each state separately. */
 import type { AgentNumber, Memory, StateId, Vote } from '#given/lab-12-swarm-consensus';
 
 export const vouch = ({ vouched, states }: Memory): StateId | undefined => vouched ?? states[0];

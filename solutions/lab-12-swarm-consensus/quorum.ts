@@ -1,4 +1,4 @@
-/** Quorums: two of them share a member that does not lie. */
+/** Quorums: two of them share an honest member. */
 import { unsafeChance, type StateId, type Vote } from '#given/lab-12-swarm-consensus';
 
 export const votesMin = (members: number): number => {

@@ -1,15 +1,15 @@
-/** Answers: a question about silent ambassadors, computed. By hand you only need to find the islands. */
+/** Answers: a question about crashed super-peers, computed. By hand you only mark the groups that are cut off. */
 import type { Letter, Swarm, Trace } from '#given/lab-13-hierarchical-swarm';
 
 const LETTERS: readonly Letter[] = ['a', 'b', 'c', 'd', 'e'];
 
-/** An island has only silent ambassadors. */
+/** A group is cut off if all its super-peers have crashed. */
 const darkFor = ({ groups, ambassadors, silent }: Swarm, source: number): readonly Letter[] => {
-  const islands = LETTERS.filter((letter) =>
+  const cutOffs = LETTERS.filter((letter) =>
     ambassadors[letter].every((agent) => silent.includes(agent)),
   );
   const start = LETTERS.find((letter) => groups[letter].includes(source))!;
-  return islands.includes(start) ? LETTERS.filter((letter) => letter !== start) : islands;
+  return cutOffs.includes(start) ? LETTERS.filter((letter) => letter !== start) : cutOffs;
 };
 
 export const trace: Trace = (swarm) => ({

@@ -1,4 +1,4 @@
-/** Overlay: groups of neighbours, and the members with the lowest ranks one level up. */
+/** Overlay: groups of consecutive agents, and the members with the lowest ranks one level up. */
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 export const groups = (members: Group, size: number): readonly Group[] => {
@@ -26,5 +26,5 @@ export const levels = (
   return all;
 };
 
-/** A group is a site. With 4 ambassadors, it is cut off once in 10 000 times; a fifth one costs little. */
+/** A group is a site. With 4 super-peers, it is cut off once in 10 000 times; a fifth one costs little. */
 export const design = (): Design => ({ size: 100, ambassadors: 5 });

@@ -133,13 +133,13 @@ describe.skipIf(browserMissing)('the page of a play', () => {
     await page.press('d');
     await untilSteps(page, 2);
     await page.click('ann writes an entry');
-    await page.click('[aria-label="Cut the link between ann and ben"]');
+    await page.click('[aria-label="Cut the connection between ann and ben"]');
     await showing(page, 'Different from Turn 1 from here on');
     expect(await stepCount(page)).toBe(2);
     await page.click('Turn 1');
     await showing(page, 'Different from Turn 2 from here on');
     await page.press('z');
-    await showing(page, 'The link between ann and ben breaks');
+    await showing(page, 'The connection between ann and ben breaks');
     await page.click('Reference');
     await until('the reference', async () =>
       (await page.evaluate<boolean>(

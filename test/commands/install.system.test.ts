@@ -39,13 +39,13 @@ describe('the package', () => {
       /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,
     ];
     const unwanted =
-      /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine)\/|(?:^|\/)(?:\.|key\.json)|\.test\.ts$|\.backup/;
+      /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine)\/|(?:^|\/)(?:\.|key\.json)|(?<!\/stub\/example)\.test\.ts$|\.backup/;
     const strange = tarball.names.filter(
       (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
     );
     expect(strange).toEqual([]);
-    expect(tarball.bytes).toBeLessThan(2.7 * MB);
-    expect(tarball.names.length).toBeLessThan(1_570);
+    expect(tarball.bytes).toBeLessThan(3 * MB);
+    expect(tarball.names.length).toBeLessThan(1_610);
   });
 
   it('has what its sources import', () => {
@@ -118,6 +118,7 @@ describe('installed from a tarball', () => {
     ['sim seed 1', 0, /^held/m],
     ['swarm 1000', 0, /^trace [0-9a-f]{64}$/m],
     ['lab 01', 3, /lab 01/],
+    ['lab 01 test', 4, /npm install --save-dev vitest@4\n$/],
     ['grade 01 of solution', 0, /100 of 100/],
     ['lab 07 of solution', 0, /100/],
   ] as const)('runs %s', async (words, code, printed) => {
@@ -205,6 +206,16 @@ describe('a course folder', () => {
     await compiles();
   });
 
+  it("runs the learner's own tests, which import the kit", async () => {
+    const text = `import { expect, test } from 'vitest';
+      import { claimedId } from '#given';
+      test('mine', () => expect(claimedId({ id: 'a' })).toBe('a'));`;
+    writeFileSync(join(folder, 'lab-07-gossip-sync/own.test.ts'), text);
+    const { out } = await type('test');
+    expect(out).toContain('✓ mine');
+    expect(out).toMatch(/ next {6}npm run lab.*\n$/);
+  });
+
   it('runs the programs of the chapters, and keeps what the learner changes in them', async () => {
     // They import from the reference, and from the labs.
     const programs = ['03-errors.ts', '06-who-knew.ts'];
@@ -248,7 +259,7 @@ describe('a course folder', () => {
     writeFileSync(clock, text.replace('Math.max(', 'Math.min('));
     const wrong = await type('lab', '07');
     expect(wrong.code).toBe(1);
-    expect(wrong.out).toMatch(/npm run lab replay 07\.1-\S+\n$/);
+    expect(wrong.out).toMatch(/npm run lab 07 hint\n$/);
   });
 
   it('keeps every file of the learner after an upgrade', async () => {

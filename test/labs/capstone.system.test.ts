@@ -65,7 +65,7 @@ describe('one layer with a fault among solutions', () => {
     const edit = {
       file: 'ledger.ts',
       find: 'balancesOf(accepted),',
-      replace: 'balancesOf(accepted.slice(0, 25)),',
+      replace: 'balancesOf(accepted.filter(({ id }) => !/^f[\\da-f]{63}$/.test(id))),',
     };
     const folder = folderWith(name, [edit]);
     const { code, out } = await capstone(`with ledger,records,gossip of ${folder} seed a`);
@@ -90,7 +90,7 @@ describe('one layer with a fault among solutions', () => {
       file: 'mailbox.ts',
       find: '    post(now, message) {\n',
       replace:
-        "    post(now, message) {\n      if (now % 1 !== 0) throw new RangeError('time is a whole number');\n",
+        "    post(now, message) {\n      if (now % 2 ** -10 !== 0) throw new RangeError('time is counted in ticks');\n",
     };
     const { code, out } = await capstone(
       `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,

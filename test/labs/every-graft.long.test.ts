@@ -5,12 +5,14 @@ import { launch, temporary, within } from '#test/support/command.ts';
 
 /** What a story must have shown besides its exit code. */
 const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
-  '11': [/yours +dials dora[^]*are linked again/],
+  '05': [/yours takes record 2 by dora: over_limit[^]*yours takes record 5 by dora: accepted/],
+  '06': [/refuses it: \S*id_mismatch[^]*refuses it: \S*signature_invalid[^]*yours accepts it/],
+  '11': [/yours +dials dora[^]*are connected again/],
   '12': [
-    /1000 agents, 333 are silent: all 667 others accept/,
-    /1000 agents, 333 sign twice: all 667 others accept/,
-    /1000 agents, 334 are silent: nobody accepts/,
-    /1000 agents, 334 sign twice: split: 333 accept one state, 333 another/,
+    /1000 agents, 333 crash: all 667 others decide/,
+    /1000 agents, 333 equivocate: all 667 others decide/,
+    /1000 agents, 334 crash: nobody decides/,
+    /1000 agents, 334 equivocate: split: 333 decide on one state, 333 on another/,
   ],
 };
 

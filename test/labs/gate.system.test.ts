@@ -3,7 +3,7 @@
  *
  * Gate 1 is played by the command, which grades its labs. In the other tests a lab counts as passed unless the test changes it.
  */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LABS, PHASES, type Lab } from '#labs/catalog.ts';
@@ -192,22 +192,35 @@ describe('a layer at fault', () => {
   );
 });
 
-describe('a gate that waits', () => {
+describe('a gate before all is written', () => {
   it('does not take code that cannot be read for a task that is not written', async () => {
     writeFileSync(join(home, 'lab-01-content-address/content.ts'), 'export const canonical = ;\n');
     const { code, out } = await playGate(1, ['01.1']);
     expect(out).toMatch(/ {5}01 {2}Content address {2}cannot be loaded: content\.ts:1 /);
-    expect(out).toMatch(/\n {5}waits {5}until[^]*can be loaded\n {5}next {6}npm run lab 01\n$/);
+    expect(out).toContain("yours runs your frames, and the reference's content;");
+    expect(out).toMatch(/\nNO FULL PASS [^]* lab 01\n {5}next {6}npm run lab 01\n$/);
     expect(code).toBe(1);
   });
 
-  it('waits for what is not written', async () => {
-    const name = 'lab-08-pull-protocol';
-    mkdirSync(join(home, name), { recursive: true });
-    cpSync(join(ROOT, 'labs', name, 'stub'), join(home, name), { recursive: true, force: true });
-    const { code, out } = await playGate(3, ['08.1']);
-    expect(out).toMatch(/ {5}08 {2}Pull protocol +0 of \d+ points; 08\.1 is not written yet\n/);
-    expect(out).toMatch(/\n {5}waits {5}until the code[^]*next {6}npm run lab 08\n$/);
+  it('lets the reference fill a lab that is not begun, and makes no folder for it', async () => {
+    const folder = join(home, 'lab-02-frames');
+    rmSync(folder, { recursive: true });
+    const { code, out } = await lab('gate 1');
+    expect(out).toMatch(/ {5}02 {2}Frames +not begun\n/);
+    expect(out).toContain("yours runs your content, and the reference's frames;");
+    expect(out).toMatch(/\nNO FULL PASS [^]* lab 02\n {5}next {6}npm run lab 02\n$/);
+    expect(code).toBe(3);
+    expect(existsSync(folder)).toBe(false);
+    expect((await lab('json')).out).toContain('{"gate":1,"passed":false}');
+  });
+
+  it('waits while no layer is written', async () => {
+    for (const name of ['lab-01-content-address', 'lab-02-frames']) {
+      cpSync(join(ROOT, 'labs', name, 'stub'), join(home, name), { recursive: true });
+    }
+    const { code, out } = await playGate(1, ['01.1', '02.1']);
+    expect(out).toMatch(/ {5}02 {2}Frames +0 of \d+ points; 02\.1 is not written yet\n/);
+    expect(out).toMatch(/\n {5}waits {5}until the code[^]*next {6}npm run lab 01\n$/);
     expect(code).toBe(3);
   });
 });

@@ -15,7 +15,7 @@ import { plain } from '#labs/harness/context/layout.ts';
 import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
 import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
 import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import type { CheckResult } from '#labs/harness/grading/result.ts';
 import { wordsToRun } from '#start/built.mjs';
 
@@ -114,7 +114,7 @@ const killOf = async (lab: Lab, { name }: Mutant): Promise<CheckResult> => {
   const { rows } = await matrixOf(lab);
   const row = rows.find((each) => each.kind === 'mutant' && each.name === name);
   const check = row?.first?.checks.at(-1);
-  if (!check?.finding) throw new Error(`${name} is not found out`);
+  if (check?.verdict !== 'fail') throw new Error(`${name} is not found out`);
   return check;
 };
 
@@ -204,21 +204,23 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
         expect(text).toMatch(/^[\n -~]*$/);
         expect(text).not.toMatch(BANNED);
         expect(text).not.toMatch(INSIDE);
-        expect(text).toMatch(/^ {5}saw {7}\S/m);
-        expect(text).toMatch(/^ {5}expected {2}\S/m);
+        const said = /^ {5}saw {7}\S[^]*^ {5}expected {2}\S/m;
+        expect(text).toMatch(mutant.diagnosis === NO_RESULT ? /^\S+ FAIL {2}\S/ : said);
         expect(text).toMatch(/^ {5}(?:input|t=)/m);
-        expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab replay TOKEN$/);
+        expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab (?:replay TOKEN|\d\d hint)$/);
         expect(runsOf(text).filter((run) => known.has(run))).toEqual([]);
       });
 
       it('has a headline of one line, and a place that is there', async () => {
-        expect((await killOf(lab, mutant)).finding!.headline.length).toBeLessThanOrEqual(90);
+        const { finding } = await killOf(lab, mutant);
+        expect(finding?.headline.length ?? 0).toBeLessThanOrEqual(90);
         const where = /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)$/m.exec(
           (await linesOf(lab, mutant)).join('\n'),
         )!.groups!;
         expect(where['file']).toMatch(new RegExp(`^${folderOf(lab)}/\\w+\\.ts$`));
         const line = edited(lab, mutant, where['file']!).split('\n')[Number(where['line']) - 1];
-        expect(line).toMatch(new RegExp(`\\b${where['symbol']}\\b`));
+        // Where the code throws, the line is that of the throw.
+        expect(line).toMatch(finding ? new RegExp(`\\b${where['symbol']}\\b`) : /\S/);
       });
     });
   },

@@ -42,7 +42,7 @@ it('names a variable that all nodes share', () => {
   };
   expect(findingOf(load)).toMatchObject({
     diagnosis: 'shares-between-nodes',
-    saw: expect.stringMatching(/^(?<node>\w+) tells \k<node> /) as unknown,
+    saw: expect.stringMatching(/^(?<node>\w+) sends \k<node> /) as unknown,
     place: { file: 'gossip.ts', symbol: TOP },
   });
 });

@@ -40,10 +40,12 @@ describe('a lab that was added', () => {
   it('begins with its stub, and stands on the map', async () => {
     const { code, out, err } = await lab('90');
     expect({ code, err }).toEqual({ code: 3, err: '' });
-    expect(out).toContain(`labs/mine/${LAB} begins with the stub: lacking.ts, answers.ts\n`);
+    expect(out).toContain(
+      `labs/mine/${LAB} begins with the stub: lacking.ts, answers.ts, example.test.ts\n`,
+    );
     expect(out).toContain(`where     labs/mine/${LAB}/lacking.ts:11  lacking\n`);
     expect((await lab('')).out).toMatch(
-      /\n {5}90 {2}Who lacks what +reconciliation {2}not begun, takes half an hour\n/,
+      /\n {5}90 {2}Who lacks what +chapter 90 {2}reconciliation {2}not begun, half an hour\n/,
     );
   });
 
@@ -77,6 +79,14 @@ describe('a lab that was added', () => {
       'lab 90 versus the reference: no difference in 10 digests, compared 10 times',
     );
     expect(code).toBe(0);
+  });
+
+  it('has an example test, which waits for the first task', async () => {
+    const { code, out } = await lab('90 test');
+    expect(out).toContain(
+      'lab 90  not written yet: the tests fail only at todo(...) of task 90.1\n',
+    );
+    expect(code).toBe(3);
   });
 
   it('has a matrix', async () => {

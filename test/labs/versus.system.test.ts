@@ -67,7 +67,7 @@ describe('versus', () => {
     expect(lines[1]).toBe('     schedule  part ann ben, write ann, meet ann ben');
     expect(lines[2]).toBe('     point     3 s after "meet ann ben"');
     expect(text).toContain('ben       reference says {ann 1}\n               yours says {}\n');
-    expect(text).toContain('s  ann tells ben that it holds {ann 1}\n');
+    expect(text).toContain('s  ann sends ben the digest {ann 1}\n');
     expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab 07 of /);
     expect(lines.length).toBeLessThanOrEqual(25);
     expect(code).toBe(1);
@@ -75,7 +75,7 @@ describe('versus', () => {
 
   it.each([
     ['throws in receive', `gossip.ts:${RECEIVE_LINE + 1} throws TypeError: no announcements`],
-    ['loops for ever', 'this was still running after 2 s'],
+    ['loops for ever', 'receive was still running after 2 s'],
   ] as const)('says of one that %s in which schedule', async (name, words) => {
     const { code, lines } = await run(variant(name));
     expect(lines[1]).toBe('     schedule  write ann');

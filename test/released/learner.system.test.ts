@@ -18,6 +18,7 @@ import type { CommandContext } from '#labs/harness/context/context.ts';
 import { KIT_NAMES } from '#labs/harness/context/earlier.ts';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { plain } from '#labs/harness/context/layout.ts';
+import { EXAMPLE_TEST } from '#labs/harness/context/own-tests.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { createStateFile } from '#labs/harness/context/state.ts';
 import { restoreMissing, undo } from '#labs/harness/commands/files.ts';
@@ -35,6 +36,7 @@ let root: string;
 let said: string[];
 let context: CommandContext;
 const mine = (): string => context.places.learners(lab);
+const withoutExample = (): string[] => filesIn(mine()).filter((name) => name !== EXAMPLE_TEST);
 const kits = (): string => join(root, 'labs', lab.name);
 
 /** The learner's clone after `reset` and `git pull`. */
@@ -81,7 +83,7 @@ describe('a learner who began with 5a07bab', () => {
     expect(before).toBe(100);
     undo(lab, context);
     expect(said.join('\n')).toContain('6 files of lab 07 brought back');
-    expect(filesIn(mine())).toEqual([...SIX, ...OWN].sort());
+    expect(withoutExample()).toEqual([...SIX, ...OWN].sort());
     expect(await pointsNow()).toBe(before);
   });
 
@@ -100,7 +102,7 @@ describe('a learner who began with 5a07bab', () => {
     undo(lab, context);
     expect(filesIn(mine())).toEqual(stub);
     undo(lab, context);
-    expect(filesIn(mine())).toEqual([...SIX, ...OWN].sort());
+    expect(withoutExample()).toEqual([...SIX, ...OWN].sort());
     expect(readFileSync(join(mine(), 'clock.ts'), 'utf8')).toBe(work);
   });
 

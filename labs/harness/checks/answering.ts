@@ -163,24 +163,25 @@ export const witnessing = <Input, Witness>({
     if (right.harms.length > 0) {
       return tell(right, {
         diagnosis: 'witness-too-strong',
-        headline: `This harms correct ${subjects} too`,
+        headline: `Your answer also breaks ${subjects} without the fault`,
         expected: nothing,
-        because: `what shows a fault does no harm to ${subjects} without it`,
+        because: `find an answer that only the fault turns into a failure: correct ${subjects} must get through it`,
       });
     }
     const faulty = play(input, found.witness, shown);
     if (faulty.harms.length === 0) {
       return tell(faulty, {
         diagnosis: 'witness-too-weak',
-        headline: `This does no harm to ${subjects} with the fault`,
+        headline: `Your answer does not break ${subjects} with the fault`,
         expected: text,
-        because: 'a fault shows only in what is wrong at the end, and here nothing is',
+        because:
+          'only the state at the end counts: find an answer after which the fault has left it wrong',
       });
     }
     if (!isMet(faulty.harms, found.witness)) {
       return tell(faulty, {
         diagnosis: 'witness-of-another-harm',
-        headline: 'This shows the fault, but not as asked',
+        headline: 'Your answer shows the fault, but not as asked',
         expected: text,
         because: 'the question sets conditions, and the answer must meet all of them',
       });
@@ -190,9 +191,9 @@ export const witnessing = <Input, Witness>({
       if (other.harms.length === 0) continue;
       return tell(other, {
         diagnosis: 'witness-of-two-faults',
-        headline: `This harms ${subjects} with another fault too: ${fault}`,
+        headline: `Your answer also breaks ${subjects} with another fault: ${fault}`,
         expected: nothing,
-        because: 'what two faults do alike does not show which of them it was',
+        because: `find an answer that breaks only ${subjects} with ${shown}, so that it tells the two faults apart`,
       });
     }
     return { played: faulty };

@@ -1,5 +1,13 @@
 /** Calls a function of the learner's. What comes back has the type that the stub names, or it throws and says so. */
 import type { Parts } from '#checkpoint';
+import { textOf, whileHearing } from '../grading/child/printed.ts';
+
+/**
+ * Makes one call of the learner's code under a short name, such as `add(ann#2)`. What the call prints is shown behind
+ * this name. A finding that has the same name as its `call` gets these lines marked.
+ */
+export const named = <Value>(call: string, act: () => Value): Value =>
+  whileHearing((values) => `${call}: ${textOf(values, Number.POSITIVE_INFINITY)}`, act);
 
 /** Whether a value is what a function must return. */
 export type Returns = (value: unknown) => boolean;

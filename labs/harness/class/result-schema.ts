@@ -25,6 +25,7 @@ const finding = z.object({
   expected: z.string(),
   because: z.string(),
   trace: z.array(traceLine).exactOptional(),
+  call: text,
   place: z.object({ file: z.string(), symbol: z.string() }).exactOptional(),
   about: z.object({ node: z.string(), entry: text, event: count.exactOptional() }).exactOptional(),
 });
@@ -45,10 +46,12 @@ const check = z.object({
   blockedBy: text,
   task: text,
   token: text,
+  events: count.exactOptional(),
   printed: text,
   printedByNodes: text,
   asks: z.boolean().exactOptional(),
   proved: text,
+  goal: z.object({ isMet: z.boolean(), text: z.string() }).exactOptional(),
 }) satisfies z.ZodType<CheckResult>;
 
 export const resultSchema = z.object({

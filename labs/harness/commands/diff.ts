@@ -11,6 +11,7 @@ import type { SourceFile } from './code/functions.ts';
 import type { CommandContext } from '../context/context.ts';
 import { filesIn } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
+import { isTestFile } from '../context/own-tests.ts';
 import { shown, type FolderSubject } from '../context/places.ts';
 import { restoreMissing } from './files.ts';
 import { missingTools } from './verdict/tools.ts';
@@ -95,7 +96,9 @@ const besideSolution = async (
   // Answers that passed are right, however the solution finds them.
   const { passed = false } = state.progress(lab.name);
   const files = lab.files.filter((file) => !passed || file !== 'answers.ts');
-  const own = filesIn(folder).filter((name) => name.endsWith('.ts') && !lab.files.includes(name));
+  const own = filesIn(folder).filter(
+    (name) => name.endsWith('.ts') && !isTestFile(name) && !lab.files.includes(name),
+  );
   const differences = await compare(
     await read(folder, [...files, ...own]),
     await read(places.solution(lab), files),

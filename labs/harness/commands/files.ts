@@ -2,7 +2,7 @@
  * A learner's files: restored from the stub, put into the attic, brought back.
  *
  * Nothing is ever destroyed: before a file is replaced, the whole folder is copied to a folder of the attic
- * that did not exist before.
+ * that did not exist before. A learner's tests are never replaced or removed.
  */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,18 +12,19 @@ import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft, moveLeft, moveWork } from '../context/earlier.ts';
 import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.ts';
-import { counted, nextLine } from '../context/layout.ts';
+import { counted, hanging, nextLine } from '../context/layout.ts';
+import { EXAMPLE_TEST, isTestFile } from '../context/own-tests.ts';
 import { shown, type Places } from '../context/places.ts';
 import { SEED_FILE } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
 import { SCHEDULES_FILE } from '../gossip-world/own.ts';
 
-/** Files that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
+/** Files besides tests that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
 const STAYS: readonly string[] = [SEED_FILE, SCHEDULES_FILE];
 
 /** The files that a reset replaces. */
 const replaceable = (folder: string): string[] =>
-  filesIn(folder).filter((name) => !STAYS.includes(name));
+  filesIn(folder).filter((name) => !STAYS.includes(name) && !isTestFile(name));
 
 /** Whether the learner has written nothing: each file is the stub's. */
 const isUntouched = ({ learners, stub }: Places, lab: Lab): boolean =>
@@ -37,18 +38,44 @@ const takeOver = (places: Places, lab: Lab): string | undefined => {
   return moveWork(places, lab);
 };
 
+/** Whether the lab has an example test, and the learner has no file of that name. */
+const lacksExample = ({ learners, stub }: Places, lab: Lab): boolean =>
+  existsSync(join(stub(lab), EXAMPLE_TEST)) && !existsSync(join(learners(lab), EXAMPLE_TEST));
+
 /** Puts the stub's file where the learner has none; a line that says so, if there were any. */
 export const restoreMissing = (places: Places, lab: Lab): string | undefined => {
   const folder = places.learners(lab);
   const moved = takeOver(places, lab);
   const missing = lab.files.filter((name) => !existsSync(join(folder, name)));
   if (missing.length === 0) return moved;
+  const all = missing.length === lab.files.length;
+  if (all && lacksExample(places, lab)) missing.push(EXAMPLE_TEST);
   copyFiles(places.stub(lab), folder, missing);
   if (moved !== undefined) return moved;
-  const all = missing.length === lab.files.length;
   return all
     ? `${shown(places, folder)} begins with the stub: ${missing.join(', ')}`
     : `${shown(places, folder)} had no ${missing.join(', ')}: restored from the stub`;
+};
+
+/**
+ * Adds the example test to a folder that was begun without it. It does so once, so an example that the learner deletes
+ * stays away. A new folder gets it from `restoreMissing`.
+ */
+export const addExample = (lab: Lab, { places, state, note }: CommandContext): void => {
+  const [stub, folder] = [places.stub(lab), places.learners(lab)];
+  if (state.progress(lab.name).gotExample || !existsSync(join(stub, EXAMPLE_TEST))) return;
+  const isBegun = existsSync(folder) || isWorkLeft(places, lab);
+  if (isBegun && lacksExample(places, lab)) {
+    try {
+      copyFiles(stub, folder, [EXAMPLE_TEST]);
+    } catch {
+      // A folder that cannot be written is graded all the same.
+      return;
+    }
+    const text = `added ${EXAMPLE_TEST} to your files. To run it: npm run lab ${lab.number} test`;
+    for (const line of hanging('', text)) note(line);
+  }
+  state.update(lab.name, { gotExample: true });
 };
 
 /** Copies the learner's files to a new folder of the attic; its number. */
@@ -65,11 +92,12 @@ const store = ({ state, learners }: Places, lab: Lab): number => {
   return number;
 };
 
-/** The learner's folder holds these files now, and no others; the names of those. */
+/** The learner's folder holds the files of `from` now, and what a reset leaves alone; the names of the copied ones. */
 const replace = ({ learners }: Places, lab: Lab, from: string): readonly string[] => {
-  const [folder, names] = [learners(lab), filesIn(from)];
-  const isReplaced = (name: string): boolean => !STAYS.includes(name) || names.includes(name);
-  removeFiles(folder, filesIn(folder).filter(isReplaced));
+  const folder = learners(lab);
+  const tests = filesIn(folder).filter(isTestFile);
+  const names = filesIn(from).filter((name) => !tests.includes(name));
+  removeFiles(folder, [...replaceable(folder), ...STAYS.filter((name) => names.includes(name))]);
   copyFiles(from, folder, names);
   return names;
 };
@@ -90,6 +118,7 @@ const swapped = ({
   verdicts: {},
   points: 0,
   passed: false,
+  problem: '',
   ...aside,
   aside: { verdicts, points, passed },
 });
@@ -111,7 +140,8 @@ export const reset = (lab: Lab, { places, state, say }: CommandContext): number 
   replace(places, lab, places.stub(lab));
   say(
     `your files of lab ${lab.number} are kept in ${shown(places, atticOf(places, lab, number))}; the stub is back`,
-    nextLine(`npm run lab ${lab.number} undo`),
+    `to get them back: npm run lab ${lab.number} undo`,
+    nextLine(`npm run lab ${lab.number}`),
   );
   return 0;
 };

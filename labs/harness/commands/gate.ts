@@ -1,6 +1,6 @@
 /**
  * `npm run lab gate 1`: the end of a phase. Every lab so far is graded. Then one simulated node runs all of the
- * learner's layers, among two of the reference. If the three do not agree, the layer at fault is named.
+ * layers that the learner has written, among two of the reference. If the three do not agree, the layer at fault is named.
  */
 import { join, relative, resolve } from 'node:path';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
@@ -14,17 +14,19 @@ import type { FolderSubject } from '../context/places.ts';
 import { gateName } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { whereText } from '../naming.ts';
-import { eventLines, findingLines, firstOpen } from './verdict/feedback.ts';
+import { eventLines, findingLines, firstOpen, headlineOf } from './verdict/feedback.ts';
 
 /** One lab of the learner's, graded. */
 export interface GradedLab {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly result: Result;
+  /** There is no folder of this lab: the result is that of the stub. */
+  readonly isUnbegun?: boolean;
 }
 
 /** The labs that a gate looks at. */
-export const labsOf = ({ number }: Phase): readonly Lab[] =>
+export const labsOf = ({ number }: Pick<Phase, 'number'>): readonly Lab[] =>
   LABS.filter(({ phase }) => phase <= number);
 
 /** What `of` means for one lab: a folder that is named holds a folder for each. */
@@ -39,11 +41,11 @@ const LIMITS = { replyMs: 40_000 };
 /** Plays the scenario: as a lab without files of its own, among the layers of all others. */
 const playScenario = async (
   { number, gate }: Phase,
-  graded: readonly GradedLab[],
+  written: readonly GradedLab[],
 ): Promise<CheckResult> => {
-  const lab = { ...graded.at(-1)!.lab, files: [], checkpoint: gate! };
+  const lab = { ...labsOf({ number }).at(-1)!, files: [], checkpoint: gate! };
   const checkpoint = `labs/harness/gates/gate-${number}.ts`;
-  const others = graded.filter(isSimulated).map(({ lab, subject, result }) => ({
+  const others = written.map(({ lab, subject, result }) => ({
     lab,
     folder: subject.folder,
     isSuspect: exitCodeOf(result) !== EXIT.ok,
@@ -70,16 +72,17 @@ const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab
 // --- What is said of it -------------------------------------------------------------------------------
 
 /** What a lab has, and the first thing that it lacks. */
-const stateOf = ({ result }: GradedLab): string => {
+const stateOf = ({ result, isUnbegun = false }: GradedLab): string => {
+  if (isUnbegun) return 'not begun';
   const { problem, checks, points, pointsMax } = result;
   if (problem) return `cannot be loaded: ${problem.reason}`;
   const sum = `${points} of ${pointsMax} points`;
   const open = firstOpen(checks);
   if (!open) return sum;
-  const { id, verdict, finding, law } = open;
+  const { id, verdict } = open;
   return verdict === 'unfinished'
     ? `${sum}; ${id} is not written yet`
-    : `${sum}; ${id} fails: ${finding?.headline ?? law}`;
+    : `${sum}; ${id} fails: ${headlineOf(open)}`;
 };
 
 const labLines = (graded: readonly GradedLab[], { good, open }: Paint): string[] =>
@@ -116,15 +119,21 @@ const scenarioLines = (
   graded: readonly GradedLab[],
   paint: Paint,
 ): string[] => {
+  if (!scenario) {
+    return field('waits', 'until the code of one layer of the node is written and can be loaded');
+  }
   const layersOf = (which: readonly GradedLab[]): string =>
     listed(which.map(({ lab }) => lab.layer));
   const judgedByLab = graded.filter((each) => !isSimulated(each));
-  const hasRule = graded.some(({ lab }) => lab.layer === 'quarantine');
+  const own = graded.filter(isSimulated).filter(isWritten);
+  const filled = graded.filter((each) => isSimulated(each) && !isWritten(each));
+  const rest = filled.length > 0 ? `, and the reference's ${layersOf(filled)}` : '';
+  const hasRule = own.some(({ lab }) => lab.layer === 'quarantine');
   const shared = hasRule ? ', with your rule for forks' : '';
   const lines = [
     ...field(
       'node',
-      `yours runs your ${layersOf(graded.filter(isSimulated))}; ann and ben run the reference${shared}`,
+      `yours runs your ${layersOf(own)}${rest}; ann and ben run the reference${shared}`,
     ),
     ...(judgedByLab.length > 0
       ? field(
@@ -134,11 +143,6 @@ const scenarioLines = (
       : []),
   ];
   const culprit = culpritOf(scenario, graded);
-  if (!scenario)
-    return [
-      ...lines,
-      ...field('waits', 'until the code of every lab above is written and can be loaded'),
-    ];
   if (culprit) return [...lines, ...faultLines(scenario, culprit, paint)];
   const acts = (scenario.proved ?? '').split('\n');
   return [...lines, ...acts.flatMap((act, index) => field(index === 0 ? 'played' : '', act))];
@@ -152,7 +156,8 @@ export const gate = async (
   json: boolean,
 ): Promise<number> => {
   const { number, name } = phase;
-  const scenario = graded.every(isWritten) ? await playScenario(phase, graded) : undefined;
+  const own = graded.filter(isSimulated).filter(isWritten);
+  const scenario = own.length > 0 ? await playScenario(phase, own) : undefined;
   const culprit = culpritOf(scenario, graded);
   const problem = graded.find(({ result }) => result.problem)?.result.problem;
   const checks = graded.flatMap(({ result }) => result.checks);
@@ -162,7 +167,8 @@ export const gate = async (
   if (isPassed && isMine) state.update(gateName(phase), { passed: true });
   if (json) {
     const labs = graded.map(({ result }) => result);
-    printJson({ ok: isPassed, gate: number, labs, scenario }, say, 2);
+    const layers = own.map(({ lab }) => lab.layer);
+    printJson({ ok: isPassed, gate: number, labs, layers, scenario }, say, 2);
     giveReason(
       culprit
         ? `the scenario fails because of your ${culprit.lab.layer}, lab ${culprit.lab.number}`
@@ -170,13 +176,17 @@ export const gate = async (
     );
     return code;
   }
-  const next = culprit ?? graded.find(({ result }) => exitCodeOf(result) !== EXIT.ok);
+  const open = graded.filter(({ result }) => exitCodeOf(result) !== EXIT.ok);
+  const next = culprit ?? open.find(({ isUnbegun = false }) => !isUnbegun) ?? open[0];
+  const lacking = `${open.length > 1 ? 'labs' : 'lab'} ${listed(open.map(({ lab }) => lab.number))}`;
+  const partly = `the three nodes agreed, but the gate also needs a pass of ${lacking}`;
   say(
     paint.strong(`gate ${number}  ${name}`),
     ...labLines(graded, paint),
     '',
     ...scenarioLines(scenario, graded, paint),
     ...(isPassed ? [paint.good(`PASS  gate ${number}`)] : []),
+    ...(scenario && !culprit && !isPassed ? hanging('NO FULL PASS  ', partly).map(paint.open) : []),
     nextLine(next ? `npm run lab ${next.lab.number}${next.subject.words}` : 'npm run lab'),
   );
   return code;

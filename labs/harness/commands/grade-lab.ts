@@ -28,12 +28,23 @@ export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defe
 /** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
 export const remember = (lab: Lab, result: Result, { state }: CommandContext): void => {
   const { checks, points, pointsMax, code, problem } = result;
-  if (problem || checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
+  if (checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
+  const { labs } = state.read();
+  const before = labs[lab.name] ?? {};
+  const turns = Object.values(labs).map(({ turn = 0 }) => turn);
+  // A gate grades all labs again, and that is no work on them.
+  const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
+  if (problem) {
+    state.update(lab.name, { problem: problem.reason, code, ...worked });
+    return;
+  }
   state.update(lab.name, {
     verdicts: Object.fromEntries(checks.map(({ id, verdict }) => [id, verdict])),
     points,
     pointsMax,
     code,
+    problem: '',
+    ...worked,
     ...(isPass(result) ? { passed: true } : {}),
   });
 };

@@ -10,6 +10,11 @@ export const optionSpec: OptionSpec = {
     summary:
       'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
   },
+  test: {
+    summary:
+      'runs your own tests, the files NAME.test.ts, with vitest; `test watch`: at every save',
+    mayBeValue: true,
+  },
   diff: {
     summary:
       'compares your files with the stub; after a pass or give-up with the solution, if this kit has it',
@@ -24,20 +29,27 @@ export const optionSpec: OptionSpec = {
   graft: { summary: 'runs a real node with your layer in it, among reference nodes' },
   gate: {
     value: 'NUMBER',
-    summary: 'grades all labs up to the end of a phase, then one node with those layers',
+    summary:
+      'grades all labs up to the end of a phase, then one node with the layers that you have written',
   },
   capstone: {
     summary: 'runs a node made of your layers among reference nodes: simulated, then over QUIC',
   },
-  replay: { value: 'TOKEN', summary: 'shows a failing run again, step by step' },
+  replay: {
+    value: 'TOKEN',
+    summary:
+      'shows a failing run again, with all its events; a failure names its TOKEN if there is more to see',
+  },
   play: {
     summary:
-      'runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
+      'lab 07: runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
   },
-  html: { summary: 'shows the failing run as a picture in the browser; also with `replay TOKEN`' },
+  html: {
+    summary: 'lab 07: shows the failing run as a picture in the browser; also with `replay TOKEN`',
+  },
   to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
-  text: { summary: 'prints the failing run as lines of text' },
-  mermaid: { summary: 'prints the failing run as a Mermaid diagram' },
+  text: { summary: 'lab 07: prints the failing run as lines of text' },
+  mermaid: { summary: 'lab 07: prints the failing run as a Mermaid diagram' },
   of: { value: 'PATH', summary: 'grades that folder instead, or `solution`, or `reference`' },
   as: { value: 'NAME', summary: 'asks the questions of that student of your class' },
   with: {
@@ -78,6 +90,7 @@ const SPECS = {
   watch: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed'] },
   hint: { takes: ['lab', 'check?'], words: [] },
   case: { takes: ['lab', 'check?', 'node?'], words: ['of', 'as', 'html', 'to'], operandsMax: 3 },
+  test: { takes: ['lab?'], words: ['of', 'watch'] },
   diff: { takes: ['lab'], words: ['of'] },
   reset: { takes: ['lab'], words: [] },
   undo: { takes: ['lab'], words: [] },

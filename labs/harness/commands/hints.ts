@@ -41,9 +41,14 @@ export const hint = async (
   const { places, state, say, paint } = context;
   const checkpoint = await lab.checkpoint();
   const progress = state.progress(lab.name);
+  const again = `npm run lab ${lab.number}`;
+  if (wanted === undefined && progress.problem) {
+    const words = `your files did not load at the last grading, so no check has a verdict: ${progress.problem}`;
+    say(...hanging('', words), nextLine(again));
+    return 0;
+  }
   const check =
     wanted === undefined ? openCheck(checkpoint, progress) : checkNamed(checkpoint, wanted);
-  const again = `npm run lab ${lab.number}`;
   if (!check) {
     say(
       `every check of lab ${lab.number} passed when it was last graded: there is nothing to hint at`,

@@ -1,5 +1,5 @@
 /** The map: what this machine has, the course by phases, which layers are the learner's, and one next command. */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { printJson } from '#reference/terminal/envelope.ts';
 import { LABS, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
 import type { ClassFile } from '../context/class-file.ts';
@@ -12,7 +12,9 @@ import type { LabProgress } from '../context/state.ts';
 /** How far a lab is, by its last grading: nothing is graded here. */
 export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
 
-export const statusOf = ({ verdicts, points = 0, gaveUp = false }: LabProgress): LabStatus => {
+export const statusOf = (progress: LabProgress): LabStatus => {
+  const { verdicts, points = 0, gaveUp = false, problem } = progress;
+  if (problem) return gaveUp ? 'gave up' : 'begun';
   const found = Object.values(verdicts ?? {});
   if (found.length > 0 && found.every((verdict) => verdict === 'pass')) return 'yours';
   if (gaveUp) return 'gave up';
@@ -31,8 +33,9 @@ const describe = (progress: LabProgress, minutes: number): string => {
   const status = statusOf(progress);
   const { points = 0, pointsMax = 0 } = progress;
   if (status === 'yours') return `${status}, ${counted(points, 'point')}`;
-  if (status === 'stub') return `not begun, takes ${hoursText(minutes)}`;
-  return status === 'begun' ? `${points} of ${pointsMax} points` : status;
+  if (status === 'stub') return `not begun, ${hoursText(minutes)}`;
+  if (status === 'gave up') return status;
+  return progress.problem ? 'does not load' : `${points} of ${pointsMax} points`;
 };
 
 /** Where the state keeps that a gate was passed. */
@@ -44,6 +47,8 @@ export const CAPSTONE = 'capstone';
 /** What is known of the learner. */
 interface Known {
   readonly labs: readonly Lab[];
+  /** The labs to lead through: in a class, those that count. */
+  readonly assigned: readonly Lab[];
   readonly progressOf: (lab: Lab) => LabProgress;
   readonly hasPassed: (phase: Phase) => boolean;
   /** A node with all layers of the learner's has passed. */
@@ -62,9 +67,16 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
   };
   const rowOf = (lab: Lab) => {
     const [lead, status] = [`     ${lab.number}  `, describe(progressOf(lab), lab.minutes)];
-    const columns = `${lab.title.padEnd(widths.title)}  ${lab.layer.padEnd(widths.layer)}  `;
+    const chapter = `chapter ${/\d+/.exec(basename(lab.chapter))?.[0] ?? lab.number}`;
+    const columns = `${lab.title.padEnd(widths.title)}  ${chapter}  ${lab.layer.padEnd(widths.layer)}  `;
     const isYours = statusOf(progressOf(lab)) === 'yours';
-    return { lead, columns, title: lab.title, status, dye: isYours ? good : String };
+    return {
+      lead,
+      columns,
+      title: `${lab.title}, ${chapter}`,
+      status,
+      dye: isYours ? good : String,
+    };
   };
   const isWide = labs
     .map(rowOf)
@@ -90,48 +102,73 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
   });
 };
 
-/** The first gate that waits for nothing but to be tried. */
-const openGate = (known: Known): Phase | undefined =>
-  PHASES.find((phase) => {
-    const { labs, progressOf, hasPassed } = known;
+/** The gate to try now: the last one whose labs have all passed, unless that one or the capstone is passed too. */
+const openGate = (known: Known): Phase | undefined => {
+  const { labs, progressOf, hasPassed, hasCapstone } = known;
+  const reached = PHASES.findLast((phase) => {
     const before = labs.filter((lab) => lab.phase <= phase.number);
     const areYours = before.every((lab) => statusOf(progressOf(lab)) === 'yours');
-    return phase.gate && !hasPassed(phase) && labsIn(known, phase).length > 0 && areYours;
+    return phase.gate && labsIn(known, phase).length > 0 && areYours;
   });
+  return reached && !hasPassed(reached) && !hasCapstone ? reached : undefined;
+};
 
-/** Every lab passed, and ran in the real node: what is left is up to the learner. */
-const isDone = (known: Known): boolean =>
-  known.labs.every(
-    (lab) => statusOf(known.progressOf(lab)) === 'yours' && known.progressOf(lab).grafted === true,
-  ) &&
-  openGate(known) === undefined &&
-  known.hasCapstone;
-
-const doneText = (places: Places): string =>
-  `every layer here is yours, and all of them ran in one real node. To go on: the last part of ${shown(places, join(places.root, 'modules/15-capstone.md'))}`;
+/**
+ * The lab to work on: the one that was worked on last, if it is not finished, or else the next one behind it. People take
+ * the labs in any order, so an earlier one comes only when no later one is left.
+ */
+const openLab = ({ assigned, progressOf }: Known): Lab | undefined => {
+  const turnOf = (lab: Lab): number => {
+    const { turn = 0 } = progressOf(lab);
+    const status = statusOf(progressOf(lab));
+    // A look at a stub is no work. The files of a released version have no turn.
+    return status === 'stub' ? -1 : turn || Number(status === 'begun') - 1;
+  };
+  const turns = assigned.map(turnOf);
+  const last = turns.indexOf(Math.max(...turns));
+  return [...assigned.slice(last), ...assigned].find((lab) =>
+    ['stub', 'begun'].includes(statusOf(progressOf(lab))),
+  );
+};
 
 /** After a pass: the layer in the real node, once; then the map. */
 export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
   grafted ? 'npm run lab' : `npm run lab ${lab.number} graft`;
 
-/** What was begun comes first, then the gate of what is done, then the next lab. */
-const nextOf = (known: Known): string => {
-  const { labs, progressOf } = known;
-  const begun = labs.find((lab) => statusOf(progressOf(lab)) === 'begun');
-  if (begun) return `npm run lab ${begun.number}`;
-  const gate = openGate(known);
-  if (gate) return `npm run lab gate ${gate.number}`;
-  const open = labs.find((lab) => statusOf(progressOf(lab)) === 'stub');
-  if (open) return `npm run lab ${open.number}`;
-  const isFresh = (lab: Lab): boolean =>
-    statusOf(progressOf(lab)) === 'yours' && progressOf(lab).grafted !== true;
-  const fresh = labs.find(isFresh);
-  if (fresh) return `npm run lab ${fresh.number} graft`;
-  const areYours = labs.every((lab) => statusOf(progressOf(lab)) === 'yours');
-  if (areYours && !known.hasCapstone) return 'npm run lab capstone';
+/** The next command, and what is said above it. */
+interface Step {
+  readonly next: string;
+  readonly note?: readonly [name: string, text: string];
+}
+
+/** What was begun comes first, then the gate of what is done, then the next lab; at the end the real node. */
+const stepOf = (known: Known, places: Places): Step => {
+  const { labs, assigned, progressOf, hasCapstone } = known;
+  const pageOf = (file: string): string => shown(places, join(places.root, file));
+  const having = (status: LabStatus): readonly Lab[] =>
+    assigned.filter((lab) => statusOf(progressOf(lab)) === status);
+  const [open, gate] = [openLab(known), openGate(known)];
+  if (open && having('begun').includes(open)) return { next: `npm run lab ${open.number}` };
+  if (gate) return { next: `npm run lab gate ${gate.number}` };
+  if (open) return { next: `npm run lab ${open.number}`, note: ['read', pageOf(open.chapter)] };
+  const fresh = having('yours').find((lab) => progressOf(lab).grafted !== true);
+  if (fresh && !hasCapstone) return { next: `npm run lab ${fresh.number} graft` };
   // Whoever gave up may look, and still try.
-  const givenUp = labs.find((lab) => statusOf(progressOf(lab)) === 'gave up');
-  return givenUp ? `npm run lab ${givenUp.number} diff` : `npm run lab ${labs.at(-1)!.number} diff`;
+  const [givenUp] = having('gave up');
+  if (givenUp) return { next: `npm run lab ${givenUp.number} diff` };
+  const next = `npm run lab ${assigned.at(-1)!.number} diff`;
+  if (assigned.length < labs.length) {
+    return {
+      next,
+      note: ['done', 'every lab of your class has passed; the others are open to you too'],
+    };
+  }
+  if (!hasCapstone) return { next: 'npm run lab capstone' };
+  const further = `To go on: the last part of ${pageOf('modules/15-capstone.md')}`;
+  return {
+    next,
+    note: ['done', `every layer here is yours, and all of them ran in one real node. ${further}`],
+  };
 };
 
 const TIME: Intl.DateTimeFormatOptions = {
@@ -167,14 +204,16 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   const progressOf = (lab: Lab): LabProgress => remembered[lab.name] ?? {};
   const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
   const hasCapstone = remembered[CAPSTONE]?.passed === true;
-  const known: Known = { labs, progressOf, hasPassed, hasCapstone };
-  const next = nextOf(known);
+  const counting = labs.filter(({ number }) => classFile?.labs?.includes(number));
+  const assigned = counting.length > 0 ? counting : labs;
+  const known: Known = { labs, assigned, progressOf, hasPassed, hasCapstone };
+  const { next, note: above } = stepOf(known, places);
   if (json) {
     const rows = labs.map((lab) => {
       const { points = 0, pointsMax } = progressOf(lab);
       const standing = statusOf(progressOf(lab));
-      const { phase, minutes } = lab;
-      return { lab: lab.name, layer: lab.layer, standing, points, pointsMax, phase, minutes };
+      const { name, layer, phase, minutes, chapter } = lab;
+      return { lab: name, layer, standing, points, pointsMax, phase, minutes, chapter };
     });
     const gates = PHASES.filter(({ gate }) => gate).map((phase) => ({
       gate: phase.number,
@@ -206,6 +245,6 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
     hasCapstone ? 'passed' : 'all of your layers in one real node',
   );
   say('', ...rowsOf(known, paint), ...(hasCapstone ? capstone.map(paint.good) : capstone));
-  say('', ...(isDone(known) ? field('done', doneText(places)) : []), nextLine(next));
+  say('', ...(above ? field(...above) : []), nextLine(next));
   return 0;
 };

@@ -7,6 +7,7 @@ import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, refuseOthersToken, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
+import { isWorkLeft } from '../context/earlier.ts';
 import type { GradedLab } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
@@ -65,6 +66,9 @@ const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Pr
   if (form !== undefined) {
     const { drawGraded } = await import('./picture.ts');
     return drawGraded(grading, { form, to }, context);
+  }
+  if (grading.subject.name === 'mine' && !request.json) {
+    (await import('./files.ts')).addExample(lab, context);
   }
   if (grading.debug)
     context.note('the inspector waits: open chrome://inspect, or attach your editor');
@@ -159,9 +163,13 @@ const gate = async (
     const of = ofWord(request.of, lab);
     const grading = gradingOf(lab, { ...request, of }, context);
     const subject = withFolder(grading.subject, 'gate');
-    const grader = await openGrader(grading);
+    // A lab that is not begun gets no folder: its stub is graded where it is.
+    const isUnbegun = !existsSync(subject.folder) && !isWorkLeft(context.places, lab);
+    const folder = isUnbegun ? context.places.stub(lab) : subject.folder;
+    const grader = await openGrader({ ...grading, subject: { ...subject, folder } });
     try {
-      graded.push({ lab, subject, result: await gradeOnce(grader, grading, context) });
+      const result = await (isUnbegun ? grader.grade() : gradeOnce(grader, grading, context));
+      graded.push({ lab, subject, result, isUnbegun });
     } finally {
       await grader.close();
     }
@@ -219,6 +227,7 @@ export const perform = async (request: LabRequest, context: CommandContext): Pro
     for (const line of classNotes(context).flatMap((note) => hanging('', note))) context.note(line);
   }
   if (action === 'replay') return replay(request, context);
+  if (action === 'test') return (await import('./own-tests/command.ts')).test(request, context);
   if (phase) return gate(phase, request, context);
   if (action === 'capstone') return (await import('./capstone.ts')).capstone(request, context);
   if (action === 'map' || lab === undefined) return (await import('./map.ts')).map(context, json);

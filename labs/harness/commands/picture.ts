@@ -45,6 +45,13 @@ export const sceneOfToken = async (text: string, grading: Grading): Promise<Scen
   return { check, input: inputOf(check, token, termsOf(grading)).input };
 };
 
+/** Throws Fault `usage` if none of the checks that were asked for can be drawn. */
+const refuseWithoutNodes = async ({ lab, check: wanted }: Grading): Promise<void> => {
+  const checkpoint = await lab.checkpoint();
+  const asked = wanted === undefined ? checkpoint.checks : [checkOf(checkpoint, wanted)];
+  if (!asked.some((check) => check?.recording)) throw noNodes(lab, wanted);
+};
+
 /** The failing run of a result; if none fails, one that passes. */
 const sceneOf = async (result: Result, grading: Grading): Promise<Scene> => {
   const { lab, check: wanted } = grading;
@@ -180,6 +187,7 @@ export const drawGraded = async (
   context: CommandContext,
 ): Promise<number> => {
   const { form } = wish;
+  await refuseWithoutNodes(grading);
   const grader = await openGrader(grading);
   try {
     const result = await gradeOnce(grader, grading, context);

@@ -25,6 +25,12 @@ export const play = async (
   if (request.token === undefined) return playIn({ lab, subject, context });
   const { check, input } = await sceneOfToken(request.token, grading);
   const schedule = input as Schedule;
+  if (!('steps' in schedule)) {
+    throw new Fault(
+      'usage',
+      'this run is a scene, and play takes only schedules: use html or text',
+    );
+  }
   // The ending of an own schedule is added to whatever is played.
   const { names, steps } = check === own.check ? schedule : beginningOf(schedule);
   return playIn({ lab, subject, context, names, steps });

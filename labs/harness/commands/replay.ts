@@ -5,7 +5,14 @@ import type { TraceLine } from '#checkpoint';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { whereText } from '../naming.ts';
-import { eventLines, findingLines, inputLines, paintVerdict, WORDS } from './verdict/feedback.ts';
+import {
+  eventLines,
+  findingLines,
+  headlineOf,
+  inputLines,
+  paintVerdict,
+  WORDS,
+} from './verdict/feedback.ts';
 import { field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { reasonOf } from './reason.ts';
 
@@ -62,7 +69,6 @@ const withoutLoops = (events: readonly TraceLine[]): readonly TraceLine[] => {
 export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptions): string[] => {
   const {
     check,
-    law,
     verdict,
     sameCode,
     isKept = false,
@@ -74,10 +80,11 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
   } = replay;
   const { printed, printedByNodes } = replay;
   const shown = withoutLoops(untilMarked(events));
+  const headline = headlineOf(replay);
   const lead = `${check} ${WORDS[verdict]}  `;
   const dye = (text: string) => paintVerdict(verdict, text, paint);
   return [
-    ...hanging(lead, finding?.headline ?? law).map((line, index) =>
+    ...hanging(lead, headline).map((line, index) =>
       index === 0 ? dye(lead) + line.slice(lead.length) : line,
     ),
     ...(sameCode
@@ -91,7 +98,7 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
     ...eventLines(shown, paint),
     ...(finding ? findingLines(finding, Number.POSITIVE_INFINITY) : []),
     ...(input === undefined ? [] : inputLines(input)),
-    ...(reason === undefined ? [] : field('reason', reason)),
+    ...(reason === undefined || reason === headline ? [] : field('reason', reason)),
     ...(where ? [`     where     ${whereText(where, pathOf)}`] : []),
     ...(printed === undefined || shown.some((line) => line.printed)
       ? []

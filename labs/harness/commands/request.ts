@@ -31,6 +31,8 @@ export interface LabRequest {
   readonly to: string | undefined;
   /** The run of a token is played on. */
   readonly isPlayed: boolean;
+  /** The tests run again at every save. */
+  readonly isWatched: boolean;
   /** The phase whose gate is wanted. */
   readonly phase: Phase | undefined;
   readonly json: boolean;
@@ -100,8 +102,9 @@ const splitGraft = (typed: readonly string[]): readonly [readonly string[], read
 const joinNames = (typed: readonly string[]): readonly string[] => {
   const at = typed.findIndex((word) => word === 'as' || word === 'name') + 1;
   if (at === 0) return typed;
+  // `test` goes with neither word, so it is a part of the name.
   const isOther = (word: string): boolean =>
-    Object.hasOwn(optionSpec, word) || /^\d{1,2}(?:\.\d+)?$/.test(word);
+    (word !== 'test' && Object.hasOwn(optionSpec, word)) || /^\d{1,2}(?:\.\d+)?$/.test(word);
   const end = typed.findIndex((word, place) => place > at && isOther(word));
   const name = typed.slice(at, end === -1 ? undefined : end);
   return name.length < 2 ? typed : typed.toSpliced(at, name.length, name.join(' '));
@@ -123,6 +126,7 @@ const actionOf = ({ values, rest }: ParsedArgs): LabAction => {
   const typed = TYPED_ACTIONS.filter((word) => values.has(word));
   if (typed.includes('help')) return 'help';
   if (typed.join() === 'replay,play') return 'replay';
+  if (typed.join() === 'watch,test') return 'test';
   if (typed.length > 1)
     throw usage(`"${typed[0]}" and "${typed[1]}" are two commands: type only one of them`);
   return typed[0] ?? (rest.length === 0 ? 'map' : 'grade');
@@ -199,6 +203,9 @@ const wordsFor = (action: LabAction, lab: Lab | undefined, args: ParsedArgs): Va
   }
   if (lab && whyNoLab !== undefined) throw usage(`${whyNoLab}: leave out the lab`);
   if (!lab && takes.includes('lab')) throw needsLab(action);
+  if (!lab && action === 'test' && words.some((word) => args.values.has(word))) {
+    throw usage(`"test" with "of" or "watch" needs a lab, such as ${LABS[0]!.number}`);
+  }
   return withoutIdle(args, idle, `with "${action}"`).values;
 };
 
@@ -244,6 +251,7 @@ export const readRequest = (typed: readonly string[]): LabRequest => {
     form,
     to: values.get('to'),
     isPlayed: values.has('play'),
+    isWatched: values.has('watch'),
     phase: gate === undefined ? undefined : phaseNamed(gate),
     json: wantsJson(args),
     withMine: values.get('with') === 'mine',

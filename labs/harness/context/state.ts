@@ -19,11 +19,17 @@ export interface LabProgress {
   readonly pointsMax?: number;
   /** Hash of the code that was graded. */
   readonly code?: string;
+  /** Why the files did not load at the last grading; empty if they did. The verdicts are then older. */
+  readonly problem?: string;
+  /** Of all labs, the one with the highest number here was worked on last. */
+  readonly turn?: number;
   /** Every check passed, once at least. */
   readonly passed?: boolean;
   /** The layer ran in the real node, once at least. */
   readonly grafted?: boolean;
   readonly gaveUp?: boolean;
+  /** The example test was in the learner's folder, once at least. */
+  readonly gotExample?: boolean;
   /** Rungs of the ladder shown, by check. */
   readonly hints?: { readonly [check: string]: number };
   /** Number of the copy that `undo` brings back. */
@@ -66,9 +72,12 @@ const TYPES: {
   points: 'number',
   pointsMax: 'number',
   code: 'string',
+  problem: 'string',
+  turn: 'number',
   passed: 'boolean',
   grafted: 'boolean',
   gaveUp: 'boolean',
+  gotExample: 'boolean',
   hints: 'object',
   attic: 'number',
   aside: 'object',

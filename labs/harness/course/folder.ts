@@ -24,7 +24,10 @@ const manifest = (address: string): string =>
     private: true,
     type: 'module',
     imports: { '#*': `${KIT}/lab/*` },
-    scripts: Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, `${KIT} ${name}`])),
+    scripts: {
+      ...Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, `${KIT} ${name}`])),
+      test: `${KIT} lab test`,
+    },
     dependencies: { [KIT]: address },
     devDependencies: toolVersions(),
     // These packages bring what their scripts would build.
@@ -46,6 +49,7 @@ You rebuild a replicated ledger in 13 labs. Your code then runs in a real node.
 npm install        # once
 npm run lab        # the map of the course, and what comes next
 npm run lab 01     # the first lab: its files come to lab-01-content-address/
+npm test           # your own tests of all labs, the files NAME.test.ts
 npm run grade      # the points of all your labs
 \`\`\`
 

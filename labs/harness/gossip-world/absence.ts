@@ -5,56 +5,78 @@
  */
 import type { Diagnosed } from './diagnosis.ts';
 import { arrivalsAt, hasCome, whyNotOnArrival, type Why } from './arrival.ts';
-import { sendOf, type Entry, type WorldRun } from './run.ts';
+import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 import { listText } from './describe-event.ts';
 
+/** A request for an entry, and its place among the events. */
+interface Asked {
+  readonly index: number;
+  readonly to: string;
+}
+
+/** Why a node stopped asking for an entry, although all its requests were lost. */
+const whyNotAgain = ({ events, end }: WorldRun, node: string, asked: readonly Asked[]): Why => {
+  const last = asked.at(-1)!;
+  /** The peers that left the node in these events. */
+  const leftIn = (some: readonly Event[]): readonly string[] =>
+    some.flatMap((event) => {
+      const [verb, ...pair] = event.on === 'step' ? event.step.split(' ') : [];
+      return verb === 'part' && pair.includes(node) ? pair.filter((name) => name !== node) : [];
+    });
+  if (leftIn(events.slice(0, last.index)).includes(last.to)) {
+    return {
+      diagnosis: 'asks-who-is-gone',
+      because: `${node} asks ${last.to}, who has left, and no listener that has it`,
+    };
+  }
+  const since = events.slice(last.index);
+  const gone = leftIn(since);
+  if (gone.length > 0 && (end[node]?.waiting ?? 0) === 0) {
+    return {
+      diagnosis: 'leaving-empties-the-room',
+      because: `the entry that waited for it at ${node} was gone after ${gone[0]} had left`,
+    };
+  }
+  const hasFired = since.some(
+    (event) => event.on === 'timer' && event.node === node && event.timer === 'ask',
+  );
+  if (hasFired && gone.length > 0 && !gone.includes(asked[0]!.to)) {
+    return {
+      diagnosis: 'forgets-who-stays',
+      because: `${gone[0]} left ${node}, and after that ${node} asked nobody for it`,
+    };
+  }
+  if (hasFired) {
+    return {
+      diagnosis: 'rings-without-asking',
+      because: `the request for it was lost; the timer \`ask\` ran out at ${node}, and nobody was asked again`,
+    };
+  }
+  return asked.length > 1
+    ? {
+        diagnosis: 'stops-asking',
+        because: `${asked.length} requests for it were lost; after the last one the timer \`ask\` never ran out at ${node}`,
+      }
+    : {
+        diagnosis: 'asks-once',
+        because: `the request for it was lost, and the timer \`ask\` never ran out at ${node}`,
+      };
+};
+
 /** Why a node did not get by request an entry that a received one depends on. */
-const whyNotByName = (run: WorldRun, node: string, entry: Entry): Why => {
+const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written, end } = run;
   const asked = events.flatMap((event, index) => {
     const isRequest = event.on === 'say' && event.node === node && event.said.type === 'request';
-    return isRequest && event.said.ids.includes(entry) ? [{ index, fate: event.fate }] : [];
+    return isRequest && event.said.ids.includes(entry) ? [{ ...event, index }] : [];
   });
   if (asked.length > 0 && asked.every(({ fate }) => fate === 'is lost')) {
-    const hasLeft = events.some(
-      (event, index) =>
-        index > asked.at(-1)!.index &&
-        event.on === 'step' &&
-        event.step.startsWith('part') &&
-        event.step.split(' ').includes(node),
-    );
-    if (hasLeft) {
-      return (end[node]?.waiting ?? 0) === 0
-        ? {
-            diagnosis: 'leaving-empties-the-room',
-            because: `what waits for it at ${node} was gone when another peer had left`,
-          }
-        : {
-            diagnosis: 'forgets-who-stays',
-            because: `another peer left ${node}, and after that ${node} asked nobody for it`,
-          };
-    }
-    const hasFired = events.some(
-      (event, index) =>
-        index > asked.at(-1)!.index &&
-        event.on === 'timer' &&
-        event.node === node &&
-        event.timer === 'ask',
-    );
-    return hasFired
-      ? {
-          diagnosis: 'rings-without-asking',
-          because: `the question for it was lost; the timer \`ask\` ran out at ${node}, and nobody was asked again`,
-        }
-      : {
-          diagnosis: 'asks-once',
-          because: `the question for it was lost, and ${node} did not ask again`,
-        };
+    return whyNotAgain(run, node, asked);
   }
   if (asked.length > 0) {
     return {
       diagnosis: 'request-unanswered',
-      because: `${node} asked for it by name, and nobody sent it`,
+      because: `${node} asked for it by id, and nobody sent it`,
     };
   }
   const resting = arrivalsAt(run, node)
@@ -64,12 +86,12 @@ const whyNotByName = (run: WorldRun, node: string, entry: Entry): Why => {
   if ((end[node]?.waiting ?? 0) > 0) {
     return {
       diagnosis: 'waits-without-asking',
-      because: `${resting} came and names it: ${node} keeps that waiting, and never asked for ${entry}`,
+      because: `${resting} came and depends on it: ${node} keeps ${resting} waiting, and never asked for ${entry}`,
     };
   }
   return {
     diagnosis: 'drops-what-waits',
-    because: `${resting} came and names it: ${node} neither kept that nor asked for ${entry}`,
+    because: `${resting} came and depends on it: ${node} neither kept ${resting} nor asked for ${entry}`,
   };
 };
 
@@ -93,7 +115,7 @@ const whyNotSent = ({ events, names }: WorldRun, node: string, entry: Entry): Wh
     ? undefined
     : {
         diagnosis: 'forgets-who-stays',
-        because: `another peer had left ${forgetful}, and after that ${forgetful} told ${node} nothing new`,
+        because: `another peer had left ${forgetful}, and after that ${forgetful} announced nothing to ${node}`,
       };
 };
 
@@ -114,7 +136,7 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
     return (
       whyNotSent(run, node, entry) ?? {
         diagnosis: 'never-compares-notes',
-        because: `nobody told ${node} in a digest what they hold; what a push lost stays lost`,
+        because: `no digest that shows ${entry} reached ${node}, so the lost push was never repaired`,
       }
     );
   }
@@ -128,18 +150,18 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
     return pulls.length > 0
       ? {
           diagnosis: 'compares-and-asks-not',
-          because: `${node} heard a digest that shows it behind, and never asked for what it lacks`,
+          because: `${node} received a digest that shows ${entry}, and none of its pulls asks for that entry`,
         }
       : {
           diagnosis: 'behind-and-silent',
-          because: `${node} heard a digest that shows it behind, and never asked`,
+          because: `${node} received a digest that shows ${entry}, and sent no pull-request`,
         };
   }
   const allLost = asked.every(({ fate }) => fate === 'is lost');
   if (allLost && asked.every(({ index }) => index < claimed)) {
     return {
       diagnosis: 'pulls-once',
-      because: `${node} asked, this message was lost, and ${node} did not ask again`,
+      because: `the pull-request of ${node} was lost, and after the next digest ${node} did not pull again`,
     };
   }
   const answers = events
@@ -150,29 +172,35 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   if (answers.length === 0 && allLost) {
     return {
       diagnosis: 'never-compares-notes',
-      because: `${node} asked, this message was lost, and nobody told ${node} again what they hold`,
+      because: `the pull-request of ${node} was lost, and no further digest reached ${node}`,
     };
   }
   if (answers.length === 0) {
     return {
       diagnosis: 'pull-unanswered',
-      because: `${node} asked for what it lacks, and nobody answered`,
+      because: `${node} sent a pull-request for it, and got no pull-response`,
     };
   }
   const { said, node: peer } = answers.at(-1)!;
   if (said.done !== true) {
     return {
       diagnosis: 'never-says-done',
-      because: `no answer of ${peer} says \`done\`, so ${node} waits for more pieces and asks no further`,
+      because: `no pull-response of ${peer} is \`done\`, so ${node} waits for more pieces`,
     };
   }
   if (said.entries.length === 0) {
     return {
       diagnosis: 'answers-with-nothing',
-      because: `the answer to ${node} is empty, although who gave it had claimed to hold the entry`,
+      because: `the pull-response of ${peer} is empty, although its digest showed the entry`,
     };
   }
   const last = asked.at(-1)!;
+  if (!said.truncated && said.nonce === last.nonce) {
+    return {
+      diagnosis: 'serves-a-part',
+      because: `${node} pulled it, and the pull-response of ${peer} lacks it although it is not \`truncated\``,
+    };
+  }
   const range = last.ranges.find(covers)!;
   const first = `${author}#${range.split(/ |\.\./)[1]}`;
   const wasHeld = events
@@ -183,12 +211,12 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   if (wasHeld && isNew) {
     return {
       diagnosis: 'asks-for-what-it-has',
-      because: `${node} asked for ${range} while it held ${first}, and got again what it held already`,
+      because: `${node} asked for ${range} although it stored ${first}, and got the same entries again`,
     };
   }
   return {
     diagnosis: 'stopped-halfway',
-    because: `an answer brought a part of what ${node} lacks, and it did not ask for the rest`,
+    because: `a pull-response brought a part of what ${node} lacks, and ${node} did not pull the rest`,
   };
 };
 
@@ -196,14 +224,14 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
 export const whyMissing = (run: WorldRun, node: string, entry: Entry): Diagnosed => {
   const why =
     whyNotOnArrival(run, node, entry) ??
-    whyNotByName(run, node, entry) ??
+    whyNotById(run, node, entry) ??
     whyNotByPull(run, node, entry);
   return {
     headline: hasCome(run, node, entry)
-      ? `${node} never takes ${entry}`
+      ? `${node} never delivers ${entry}`
       : `${entry} never reaches ${node}`,
-    saw: `at rest ${node} holds ${listText(run.end[node]?.held ?? [])}`,
-    expected: `it holds ${entry} as well`,
+    saw: `at the end ${node} stores ${listText(run.end[node]?.held ?? [])}`,
+    expected: `${node} stores ${entry} too`,
     ...why!,
   };
 };

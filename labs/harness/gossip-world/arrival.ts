@@ -53,7 +53,7 @@ const whyNotPulled = ({ events }: WorldRun, node: string, { index, send, notes }
   if (!asked.includes(said.nonce)) {
     return {
       diagnosis: 'answers-no-question',
-      because: `${node} asked under the nonce ${nonceText(asked.at(-1))}, and ${peer} answered under ${nonceText(said.nonce)}`,
+      because: `${node} pulled with the nonce ${nonceText(asked.at(-1))}, and ${peer} answered with ${nonceText(said.nonce)}`,
     };
   }
   const isLaterPiece = events.some((event, at) => {
@@ -64,18 +64,18 @@ const whyNotPulled = ({ events }: WorldRun, node: string, { index, send, notes }
   if (isLaterPiece) {
     return {
       diagnosis: 'drops-later-pieces',
-      because: `the answer came in pieces with one nonce, and ${node} did not take all of them`,
+      because: `the pull-response came in pieces with one nonce, and ${node} did not take all of them`,
     };
   }
   if (notes.includes('response_unsolicited')) {
     return {
       diagnosis: 'forgets-its-question',
-      because: `${node} had asked for it, and called the answer response_unsolicited`,
+      because: `${node} had pulled it, and counted the answer as response_unsolicited`,
     };
   }
   return {
     diagnosis: 'answer-not-taken',
-    because: `the answer to its own question brought it, and ${node} did not take it`,
+    because: `the answer to its own pull brought it, and ${node} did not store it`,
   };
 };
 
@@ -91,7 +91,7 @@ const whyNotWaiting = (run: WorldRun, node: string, { index }: Arrival): Why => 
   if (step?.on === 'step' && step.step.startsWith('part')) {
     return {
       diagnosis: 'leaving-empties-the-room',
-      because: `it waited at ${node} until another peer left, and was gone after that`,
+      because: `it waited at ${node} until a peer left, and was gone after that`,
     };
   }
   const isAnswered = run.events.some(
@@ -106,7 +106,7 @@ const whyNotWaiting = (run: WorldRun, node: string, { index }: Arrival): Why => 
   return isAnswered
     ? {
         diagnosis: 'gives-up-too-much',
-        because: `it waited at ${node} until an answer came, and was gone after that`,
+        because: `it waited at ${node} until a response reported ids as missing, and was gone after that`,
       }
     : undefined;
 };
@@ -131,7 +131,7 @@ export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why 
   if (waiting > 0 && waiting === [...came].filter((each) => !held.includes(each)).length) {
     return {
       diagnosis: 'left-waiting',
-      because: `it did arrive and still waits, although nothing that it names is missing any more`,
+      because: `it did arrive and still waits, although none of its parents is missing any more`,
     };
   }
   const { send, entries, notes } = last;
@@ -139,13 +139,13 @@ export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why 
   if (refusals.length >= entries.length) {
     return {
       diagnosis: 'refuses-what-is-genuine',
-      because: `${send ? `${send.node} sent it` : `${node} wrote it`}, and ${node} called it ${refusals[0]}`,
+      because: `${send ? `${send.node} sent it` : `${node} wrote it`}, and ${node} refused it as ${refusals[0]}`,
     };
   }
   if (refusals.length > 0) {
     return {
       diagnosis: 'one-refusal-spoils-all',
-      because: `it came together with what ${node} refused, and was lost with it`,
+      because: `it came together with a record that ${node} refused, and was lost with it`,
     };
   }
   const ways = arrivals.filter((each) => each.entries.includes(entry)).map((each) => each.send);
@@ -161,8 +161,8 @@ export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why 
     gone ?? {
       diagnosis: 'dropped-on-arrival',
       because: send
-        ? `it did arrive, and was neither taken nor kept until it could be`
-        : `${node} wrote it, and neither took nor kept it`,
+        ? `it did arrive, and was neither stored nor kept waiting`
+        : `${node} wrote it, and neither stored it nor kept it waiting`,
     }
   );
 };

@@ -49,6 +49,15 @@ const nodesOf = (event: Event): readonly string[] => {
   return event.on === 'say' && event.fate !== 'is lost' ? [event.node, event.to] : [event.node];
 };
 
+/** Functions in `answers.ts` search the events for these words, so the words do not change with those of traces. */
+const inReleasedWords = (line: string): string =>
+  line
+    .replace(' by id', ' by name')
+    .replace(/ sends (\w+) the digest /, ' tells $1 that it holds ')
+    .replace(' answers ', ' tells ')
+    .replace(' delivers ', ' takes ')
+    .replace(' has the vector ', ' holds ');
+
 /** Makes a check in which the learner finds the node with a fault, and names the fault. */
 export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): Check => {
   const run = ({ node, fault }: Case): WorldRun =>
@@ -64,7 +73,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
       {
         cluster: planted.cluster,
         steps,
-        events: linesOf(run(planted).events).map(({ text }) => text),
+        events: linesOf(run(planted).events).map(({ text }) => inReleasedWords(text)),
       },
     ],
     nameOf: ({ cluster }) => cluster,
@@ -115,7 +124,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
       const begin = played.events.findIndex(({ on }) => on === 'step');
       const states = THREE_NODES.map((name) => `${name} ${clockText(played.end[name]!.clock)}`);
       const asks = [
-        `ann, ben and cleo are linked. ${story}`,
+        `ann, ben and cleo are connected. ${story}`,
         `One of the three has a fault: which node, which part (${partNames}), which fault? The faults:`,
         ...Object.entries(faults).map(([name, { part, does }]) => `  ${name} (${part}): ${does}`),
       ];
@@ -124,7 +133,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
           ...(cluster === 'first'
             ? asks
             : ['The same steps in another cluster, which has another fault.']),
-          `At the end of the ${cluster} cluster they hold`,
+          `At the end of the ${cluster} cluster their version vectors are`,
           `  ${states.join(', ')}`,
         ],
         events: [

@@ -11,13 +11,13 @@ const messageText = (node: string, to: string, said: Said): string => {
     case 'announce':
       return `${node} announces ${listText([...entries, ...ids])} to ${to}`;
     case 'request':
-      return `${node} asks ${to} for ${listText(ids)} by name`;
+      return `${node} asks ${to} for ${listText(ids)} by id`;
     case 'response':
       return entries.length > 0
-        ? `${node} sends ${to} ${entries.length === 0 && said.otherwise ? said.otherwise : listText(entries)} by name`
-        : `${node} tells ${to} that it lacks ${listText(ids)}`;
+        ? `${node} sends ${to} ${listText(entries)} by id`
+        : `${node} answers ${to} that it lacks ${listText(ids)}`;
     case 'digest':
-      return `${node} tells ${to} that it holds ${clockText(said.clock ?? {})}`;
+      return `${node} sends ${to} the digest ${clockText(said.clock ?? {})}`;
     case 'pull-request':
       return `${node} asks ${to} for ${(said.ranges ?? []).join(', ') || (said.otherwise ?? 'nothing')}`;
     default: {
@@ -38,7 +38,7 @@ export const eventText = (event: Event): string | undefined => {
     case 'store':
       return undefined;
     case 'deliver':
-      return `${event.node} takes ${event.entry}`;
+      return `${event.node} delivers ${event.entry}`;
     case 'forget':
       return `${event.node} gives up ${event.entry}`;
     case 'say':
@@ -59,7 +59,7 @@ export const eventText = (event: Event): string | undefined => {
       const waits = waiting > 0 ? `, ${waiting} waiting` : '';
       const counts = balances ? `, balances ${clockText(balances)}` : '';
       const apart = aside.length > 0 ? `, does not count ${listText(aside)}` : '';
-      return `${event.node} holds ${clockText(clock)}${waits}${counts}${apart}`;
+      return `${event.node} has the vector ${clockText(clock)}${waits}${counts}${apart}`;
     }
   }
 };
@@ -67,7 +67,7 @@ export const eventText = (event: Event): string | undefined => {
 /** Events that have words only where they are wrong. */
 const badText = (event: Event): string | undefined => {
   if (event.on === 'store') return `${event.node} stores ${event.entry}`;
-  return event.on === 'hear' ? `${event.node} does not say that it lacks that` : undefined;
+  return event.on === 'hear' ? `${event.node} does not report it as missing` : undefined;
 };
 
 /** The trace of a run: every event that has words. */

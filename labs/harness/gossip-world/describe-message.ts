@@ -1,6 +1,7 @@
 /** Describes messages for the events of a run, with the names of nodes and entries in place of DIDs and ids. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
+import type { SignedRecord } from '#contracts/records.ts';
 import { nameOf } from './entries.ts';
 import type { Counters, Entry, Said } from './run.ts';
 
@@ -19,14 +20,18 @@ export const piecesOf = (message: TopicMessage, pieceMax: number): readonly Topi
   });
 };
 
-/** Returns the content of a message as plain JSON. */
-export const describeMessage = (message: TopicMessage, entryOf: (id: unknown) => Entry): Said => {
+/** Returns the content of a message as plain JSON. By default a record is named by the id that it states. */
+export const describeMessage = (
+  message: TopicMessage,
+  entryOf: (id: unknown) => Entry,
+  recordOf = ({ id }: SignedRecord): Entry => entryOf(id),
+): Said => {
   const { type } = message;
   const named = (ids: readonly RecordId[]) => ids.map((id) => entryOf(id));
   const whole = (claims: readonly unknown[]) =>
     claims.map((claim) => {
       const id = (claim as { readonly id?: unknown } | null)?.id;
-      return id === undefined ? '(no entry)' : entryOf(id);
+      return id === undefined ? '(no entry)' : recordOf(claim as SignedRecord);
     });
   const nothing = { type, entries: [], ids: [] };
   switch (message.type) {

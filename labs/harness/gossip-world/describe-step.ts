@@ -38,13 +38,13 @@ export const stepText = (step: string): string => {
     case 'late':
       return `${message} comes late`;
     case 'cut':
-      return `the link between ${left} and ${right} breaks, and neither is told`;
+      return `the connection between ${left} and ${right} breaks, and neither is told`;
     case 'mend':
-      return `the link between ${left} and ${right} works again`;
+      return `the connection between ${left} and ${right} works again`;
     case 'part':
-      return `the link between ${left} and ${right} ends, and both are told`;
+      return `the connection between ${left} and ${right} ends, and both are told`;
     case 'meet':
-      return `a link between ${left} and ${right} begins, and both are told`;
+      return `a connection between ${left} and ${right} begins, and both are told`;
     case 'pay':
       return `${left} owes ${right} ${count} more`;
     case 'fork':

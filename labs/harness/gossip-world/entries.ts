@@ -28,15 +28,16 @@ const judge: Records = createRecords({
 });
 
 type Opened = ReturnType<Records['open']>;
-const opened = new WeakMap<object, Opened>();
+const opened = new WeakMap<object, { readonly outcome: Opened; readonly json: string }>();
 
-/** What a claim was judged to be is remembered, once for all nodes, and no node can change it. */
+/** What a claim was judged to be is remembered, once for all nodes, unless a node has changed the result. */
 const open = (claim: Json): Opened => {
   const known = typeof claim === 'object' && claim !== null ? opened.get(claim) : undefined;
-  if (known) return known;
+  if (known && JSON.stringify(known.outcome) === known.json) return known.outcome;
   const outcome = judge.open(claim);
   if (outcome.ok) Object.freeze(outcome.value);
-  if (typeof claim === 'object' && claim !== null) opened.set(Object.freeze(claim), outcome);
+  if (typeof claim === 'object' && claim !== null)
+    opened.set(Object.freeze(claim), { outcome, json: JSON.stringify(outcome) });
   return outcome;
 };
 

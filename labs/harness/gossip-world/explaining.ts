@@ -62,7 +62,7 @@ const playedIn = (run: WorldRun, lacks: Name): Played => {
   const entries = lacking.filter((each) => each.node === node).map(({ entry }) => entry);
   return {
     harms: lacking.map((each) => `${each.node} lacks ${each.entry}`),
-    outcome: `everybody holds ${listText(Object.keys(run.written))}`,
+    outcome: `every node stores ${listText(Object.keys(run.written))}`,
     trace: traceAbout(run, node, entries),
     events: linesOf(run.events),
   };
@@ -106,7 +106,7 @@ export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => 
         `${fault}: each node ${faults[fault]!.does}.`,
         `Write at most ${stepsMax} steps after which ${isAnyHarm ? 'a node' : `only ${lacks}`} lacks an entry.`,
         ...(isAnyHarm ? [] : [`In these steps ${silent} writes nothing.`]),
-        `After the same steps, nodes without a fault hold everything${isAnyHarm ? '' : `, and so do nodes with ${others(fault).join()}`}.`,
+        `After the same steps, nodes without a fault store every entry${isAnyHarm ? '' : `, and so do nodes with ${others(fault).join()}`}.`,
       ],
     }),
     proves: `${names.length} schedules, each played on correct nodes and on two kinds of wrong ones`,

@@ -44,6 +44,10 @@ export const createHistory = (): NodeHistory => ({
   announced: new Set(),
 });
 
+/** The entries that a step reads from a file; none if it is no import. */
+export const importedIn = (step: string): readonly Entry[] =>
+  /^\w+ imports (.*) from a file$/.exec(step)?.[1]!.match(/(?:altered )?\S+/g) ?? [];
+
 /** A node gets a new input. */
 const begin = (history: NodeHistory): void => {
   history.fresh.clear();
@@ -66,6 +70,8 @@ export const updateHistories = (
         history.senders.clear();
       }
     }
+    const importer = histories.get(event.step.split(' ')[0]!);
+    for (const entry of importedIn(event.step)) importer?.given.set(entry, 'file');
     // With its process goes what it was sent and had not stored.
     const stopped = histories.get(/^stop (?<node>.*)/.exec(event.step)?.groups?.['node'] ?? '');
     for (const entry of stopped?.given.keys() ?? []) {

@@ -21,9 +21,8 @@ const clockOf = (run: WorldRun, delivered: ReadonlySet<Entry>): { [author: strin
   return clock;
 };
 
-/** Why a node has an entry that nobody sent to it. */
-export const OUTSIDE =
-  'nodes share messages and nothing else: a variable outside create is one for all of them';
+/** The property that is broken if a node has an entry that nobody sent to it. */
+export const ONLY_BY_MESSAGE = 'an entry gets from one node to another only in a message';
 
 /** An entry that a node's log has, and that it neither stored nor delivered: by the way in which it came. */
 export const whyUnnoticed = (
@@ -44,9 +43,9 @@ export const whyUnnoticed = (
     return {
       diagnosis: 'took-from-nowhere',
       headline: `The log of ${node} had ${entry} before anybody sent it there`,
-      saw: `${node} called ${entry} a copy when it came for the first time`,
-      expected: `${node} has what it wrote or was sent`,
-      because: OUTSIDE,
+      saw: `${node} counted ${entry} as a duplicate when it came for the first time`,
+      expected: `${node} has only entries that it wrote or received`,
+      because: ONLY_BY_MESSAGE,
     };
   }
   const common = {
@@ -60,7 +59,7 @@ export const whyUnnoticed = (
   if (history.given.get(entry) === 'pull-response') {
     return {
       ...common,
-      saw: `${saw}; an answer to a pull brought it`,
+      saw: `${saw}; a pull-response brought it`,
       diagnosis: 'pulled-unnoticed',
     };
   }
@@ -83,21 +82,21 @@ export const judgeClaim = (
   const unnoticed = whyUnnoticed(run, event, first, history);
   if (unnoticed) return unnoticed;
   const common = {
-    headline: `${node} claims ${author} ${clock[author]} and does not hold all of it`,
+    headline: `${node} has the counter ${author} ${clock[author]}, and has not delivered all of these entries`,
     saw: `${what} ${clockText(clock)}`,
-    expected: `${clockText(held)}: that much was delivered at ${node} without a hole`,
+    expected: `${clockText(held)}: that much was delivered at ${node} without a gap`,
   };
   if (!history.given.has(`${author}#${clock[author]}`)) {
     return {
       ...common,
       diagnosis: 'believes-digests',
-      because: `a digest is a claim: what others say they hold, ${node} does not hold by hearing of it`,
+      because: `a counter rises only when entries are stored, never because of a peer's digest`,
     };
   }
   return {
     ...common,
     diagnosis: 'clock-over-a-hole',
-    because: 'a counter of 5 says that 1 to 5 are all here; nobody sends what you claim to have',
+    because: 'a counter of 5 says that 1 to 5 are all stored, so no peer sends them any more',
   };
 };
 
@@ -109,16 +108,16 @@ export const judgeState = (
   const { node, state } = event;
   const held = clockOf(run, history.delivered);
   const authors = [...new Set([...Object.keys(held), ...Object.keys(state.clock)])];
-  const over = judgeClaim(run, event, state.clock, history, `the clock of ${node} says`);
+  const over = judgeClaim(run, event, state.clock, history, `the version vector of ${node} is`);
   if (over) return over;
   const under = authors.find((author) => (state.clock[author] ?? 0) < (held[author] ?? 0));
   if (under !== undefined) {
     return {
       diagnosis: 'clock-behind',
-      headline: `${node} holds more of ${under} than its clock says`,
-      saw: `the clock of ${node} says ${clockText(state.clock)}`,
+      headline: `${node} stores more entries of ${under} than its version vector counts`,
+      saw: `the version vector of ${node} is ${clockText(state.clock)}`,
       expected: clockText(held),
-      because: 'what a clock leaves out is sent again and again',
+      because: 'peers send the entries that a version vector leaves out again and again',
     };
   }
   const undelivered = [...history.given.keys()].some((entry) => !history.delivered.has(entry));
@@ -128,7 +127,7 @@ export const judgeState = (
       headline: `${node} keeps an entry waiting that nobody had sent there`,
       saw: `${state.waiting} waiting at ${node}, which has delivered all that it was sent`,
       expected: '0',
-      because: OUTSIDE,
+      because: ONLY_BY_MESSAGE,
     };
   }
   const unnoticed = state.held.flatMap((entry) => whyUnnoticed(run, event, entry, history) ?? []);
@@ -138,10 +137,10 @@ export const judgeState = (
     return undefined;
   return {
     diagnosis: 'held-is-not-delivered',
-    headline: `${node} says it holds something else than was delivered there`,
-    saw: `${state.count} held: ${listText(state.held)}`,
+    headline: `The log of ${node} has other entries than ${node} has delivered`,
+    saw: `${state.count} in the log: ${listText(state.held)}`,
     expected: `${delivered.length}: ${listText(delivered)}`,
-    because: 'an entry is held once it is stored and delivered, and not before',
+    because: 'an entry enters the log, is stored and is delivered in the same call',
   };
 };
 
@@ -153,19 +152,20 @@ export const judgeWaiting = (
 ): Diagnosed | undefined => {
   if (event.on !== 'state') return undefined;
   const came = [...history.given.keys()].filter(
-    (entry) => run.written[entry]?.bad === false && !history.delivered.has(entry),
+    (entry) => entry in run.written && !history.delivered.has(entry),
   );
-  const ready = came.filter((entry) =>
-    run.written[entry]!.links.every((link) => history.delivered.has(link)),
-  );
+  const ready = came.filter((entry) => {
+    const { bad, links } = run.written[entry]!;
+    return !bad && links.every((link) => history.delivered.has(link));
+  });
   const { node, state } = event;
   if (ready.length === 0 || state.waiting <= came.length - ready.length) return undefined;
   const entry = ready[0]!;
   return {
     diagnosis: 'left-waiting',
-    headline: `${node} keeps ${entry} waiting, although it lacks nothing`,
-    saw: `${state.waiting} waiting; ${entry} names ${listText(run.written[entry]!.links)}, held by ${node}`,
+    headline: `${node} keeps ${entry} waiting, although no parent is missing`,
+    saw: `${state.waiting} waiting; the parents of ${entry}: ${listText(run.written[entry]!.links)}, stored by ${node}`,
     expected: `${entry} enters together with the last entry that it was waiting for`,
-    because: 'an entry waits as long as something that it names is missing, and no longer',
+    because: 'an entry waits as long as one of its parents is missing, and no longer',
   };
 };

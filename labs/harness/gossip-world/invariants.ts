@@ -5,7 +5,7 @@
 import type { Finding } from '#checkpoint';
 import type { Diagnosed } from './diagnosis.ts';
 import { judgeRequest } from './requests.ts';
-import { judgeClaim, judgeState, OUTSIDE, whyUnnoticed } from './holdings.ts';
+import { judgeClaim, judgeState, ONLY_BY_MESSAGE, whyUnnoticed } from './holdings.ts';
 import type { NodeHistory } from './history.ts';
 import { namedIn, type Entry, type Event, type WorldRun } from './run.ts';
 import { eventText, listText } from './describe-event.ts';
@@ -21,7 +21,7 @@ const judgeStore = (
   if (facts?.bad && facts.why === undefined) {
     return {
       diagnosis: 'stored-what-does-not-fit',
-      headline: `${node} stored ${entry}, which does not follow its chain`,
+      headline: `${node} stored ${entry}, which does not fit its chain`,
       saw: `${node} stores ${entry}`,
       expected: `${node} stores only what entered its log; \`add\` refuses ${entry}`,
       because: 'a signature proves who wrote an entry, and not that it is the next of its chain',
@@ -34,9 +34,9 @@ const judgeStore = (
       saw: `${node} stores ${entry}`,
       expected:
         facts?.why === undefined
-          ? `${node} refuses it: records.open says no, or it does not follow its chain`
-          : `${node} refuses it, although it is signed as it should be`,
-      because: 'what enters was signed by its author, in this topic, as the next of a chain',
+          ? `${node} refuses it: records.open says no, or it does not fit its chain`
+          : `${node} refuses it, although its signature is valid`,
+      because: 'a node stores only entries of this topic, signed by an author who may publish',
     };
   }
   if (history.stored.has(entry) && history.received?.entries.includes(entry) !== true) {
@@ -45,7 +45,7 @@ const judgeStore = (
       headline: `${node} stored ${entry} twice, and no second copy had come`,
       saw: `${node} stores ${entry} a second time`,
       expected: 'an entry is stored when it enters the log, and never again',
-      because: 'what entered before is not new, whatever comes after it',
+      because: 'only the entries that entered the log in this call are new',
     };
   }
   if (history.stored.has(entry)) {
@@ -54,7 +54,7 @@ const judgeStore = (
       headline: `${node} stored ${entry} twice`,
       saw: `${node} stores ${entry} a second time`,
       expected: 'a second copy changes nothing',
-      because: 'messages arrive twice; an entry that is held already is not new',
+      because: 'messages arrive twice; an entry that is stored already is not new',
     };
   }
   if (!history.given.has(entry)) {
@@ -63,7 +63,7 @@ const judgeStore = (
       headline: `${node} stored ${entry}, which nobody had sent there`,
       saw: `${node} stores ${entry}; it wrote or was sent ${listText([...history.given.keys()].sort())}`,
       expected: `${node} asks for ${entry}, and takes it from the answer`,
-      because: OUTSIDE,
+      because: ONLY_BY_MESSAGE,
     };
   }
   return undefined;
@@ -79,7 +79,7 @@ const judgeDelivery = (
     return {
       diagnosis: 'delivered-twice',
       headline: `${node} delivered ${entry} twice`,
-      saw: `the ledger of ${node} is handed ${entry} a second time`,
+      saw: `the ledger of ${node} gets ${entry} a second time`,
       expected: 'every entry is delivered once, however often it arrives',
       because: 'a payment of 10 hours that is delivered twice is counted as 20',
     };
@@ -90,17 +90,17 @@ const judgeDelivery = (
       headline: `${node} delivered ${entry} before it was stored`,
       saw: `deliver ${entry}, and no store of it so far`,
       expected: `store ${entry}, then deliver it`,
-      because: 'what was counted and not stored is gone after a restart',
+      because: 'an entry that was delivered and not stored is gone after a restart',
     };
   }
   const missing = (run.written[entry]?.links ?? []).filter((link) => !history.delivered.has(link));
   if (missing.length === 0) return undefined;
   return {
     diagnosis: 'effect-before-cause',
-    headline: `${node} delivered ${entry} before what it rests on`,
+    headline: `${node} delivered ${entry} before its parents`,
     saw: `${node} delivers ${entry}, and lacks ${listText(missing)}`,
     expected: `${entry} waits until ${listText(missing)} is delivered`,
-    because: 'an entry names what its author had seen: causes come before effects',
+    because: 'causal delivery: an entry is delivered only after all its parents',
   };
 };
 
@@ -108,6 +108,9 @@ const judgeDelivery = (
 const claimedIn = (event: Extract<Event, { on: 'say' }>): readonly Entry[] => {
   return event.said.type === 'announce' ? namedIn(event) : event.said.entries;
 };
+
+const isWaiting = ({ written }: WorldRun, entry: Entry, { stored }: NodeHistory): boolean =>
+  written[entry]?.links.some((link) => !stored.has(link)) === true;
 
 /** A message of a node to itself, by the function that chose the receiver. */
 const selfSendDiagnosis = (type: string, history: NodeHistory): string => {
@@ -129,20 +132,17 @@ const judgeSend = (
       headline: `${node} sent a message to itself`,
       saw: eventText(event) ?? said.type,
       expected: 'messages go to peers',
-      because:
-        said.type === 'announce'
-          ? 'a node is no peer of its own; a set outside create has the peers of all nodes in it'
-          : 'a node learns nothing from itself',
+      because: 'a node is not one of its own listeners, and learns nothing from itself',
     };
   }
   const denied = said.type === 'response' ? said.ids.filter((id) => history.delivered.has(id)) : [];
   if (denied.length > 0) {
     return {
       diagnosis: 'denies-what-it-holds',
-      headline: `${node} answered that it lacks ${denied[0]}, and holds it`,
+      headline: `${node} answered that it lacks ${denied[0]}, but stores it`,
       saw: `${eventText(event)}; missing there: ${listText(said.ids)}`,
-      expected: `${node} sends ${denied[0]}, and calls only what it does not hold missing`,
-      because: 'a peer that hears that an entry is nowhere stops waiting for it',
+      expected: `${node} sends ${denied[0]}, and lists in \`missing\` only the ids that its log lacks`,
+      because: 'a peer stops waiting for an entry that is reported as missing',
     };
   }
   const unstored = claimedIn(event).filter((entry) => !history.stored.has(entry));
@@ -151,11 +151,14 @@ const judgeSend = (
     const unnoticed = isAnnouncement ? undefined : whyUnnoticed(run, event, unstored[0]!, history);
     if (unnoticed) return unnoticed;
     return {
-      diagnosis: 'said-before-stored',
-      headline: `${node} spoke of ${unstored[0]} without having stored it`,
+      // An entry that still lacks a parent cannot be stored, so the fault is that it was sent.
+      diagnosis: isWaiting(run, unstored[0]!, history)
+        ? `${said.type}-of-what-waits`
+        : 'said-before-stored',
+      headline: `${node} sent ${unstored[0]} without having stored it`,
       saw: `${eventText(event)}; stored there: ${listText([...history.stored])}`,
-      expected: `${node} stores ${unstored[0]} first`,
-      because: 'after a crash a node must still have what it told others of',
+      expected: `${node} sends only stored entries`,
+      because: 'after a crash a node must still have every entry that it has sent',
     };
   }
   const announced = said.type === 'announce' ? said.entries : [];
@@ -171,7 +174,7 @@ const judgeSend = (
       saw: eventText(event) ?? said.type,
       expected: `an entry is announced by ${node} when it enters there, and never again`,
       because: isReply
-        ? 'only news is announced; who lacks something that a digest shows asks for it'
+        ? 'only new entries are announced; a peer that is behind pulls the others'
         : 'if copies are passed on, every copy makes more copies, without end',
     };
   }
@@ -179,10 +182,10 @@ const judgeSend = (
   if (returned.length > 0) {
     return {
       diagnosis: 'told-the-bringer',
-      headline: `${node} announced ${returned[0]} to ${to}, who had brought it`,
+      headline: `${node} announced ${returned[0]} to ${to}, who had sent it`,
       saw: eventText(event) ?? said.type,
-      expected: `${node} tells others, and not ${to}`,
-      because: 'whoever brings an entry has it: to tell them is a message for nothing',
+      expected: `${node} announces it to other listeners, and not to ${to}`,
+      because: 'the peer that sent an entry has it already',
     };
   }
   return said.type === 'digest'
@@ -217,7 +220,7 @@ export const judgeEvent = (
         diagnosis: `${event.type ?? 'message'}-malformed`,
         headline: `No frame can carry the ${event.type ?? 'message'} that ${event.node} sent`,
         saw: event.reason,
-        expected: 'every field that its type has in #contracts/messages.ts, and no other',
+        expected: 'every field that its type has under "Fields" on the lab page, and no other',
         because: 'a node drops a message that does not fit its type',
       };
     case 'unusable':
@@ -225,7 +228,8 @@ export const judgeEvent = (
         ...whoseEffects(event, history),
         headline: `The function \`${event.call}\` of ${event.node} returned what no node can perform`,
         saw: `${event.call} returned ${event.reason}`,
-        expected: 'a list of effects, as #contracts/effects.ts has them; `[]` does nothing',
+        expected:
+          'a list of effects, as the table "Fields" of the lab page has them; `[]` does nothing',
         because: 'a node performs what each function of its gossip returns',
       };
     case 'store':
@@ -243,7 +247,7 @@ export const judgeEvent = (
           headline: `${event.node} keeps ${event.state.waiting} entries waiting; ${waitingMax} are allowed`,
           saw: `${event.state.waiting} waiting`,
           expected: `at most settings.waitingMax, here ${waitingMax}`,
-          because: 'anybody can sign entries that name parents which nobody wrote',
+          because: 'any peer can sign entries whose parents do not exist',
         };
       }
       return judgeState(run, event, history);

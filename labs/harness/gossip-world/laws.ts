@@ -42,7 +42,7 @@ export const playText = ({
   apart = [],
 }: Pick<Play, 'names' | 'steps' | 'apart'>): string => {
   const strangers = apart.map(([left, right]) => `${left} and ${right}`).join(', ');
-  const links = strangers === '' ? '' : ` (no link between ${strangers})`;
+  const links = strangers === '' ? '' : ` (no connection between ${strangers})`;
   return `${names.join(', ')}${links}: ${scheduleText(steps)}`;
 };
 
@@ -139,7 +139,10 @@ const entryToReport = ({ events, written, end }: WorldRun, node: string, lowest:
   const came = events.flatMap((event) =>
     event.on === 'hear' && event.node === node ? sendOf(events, event).said.entries : [],
   );
-  const named = came.filter(isMissing).flatMap((entry) => written[entry]?.links ?? []);
+  const named = came
+    .filter(isMissing)
+    .flatMap((entry) => written[entry]?.links ?? [])
+    .filter((link) => written[link]?.bad === false);
   const isMentioned = came.includes(lowest) || named.includes(lowest);
   return isMentioned
     ? lowest
@@ -180,7 +183,7 @@ const judgeEnd = (
     const why = whyMissing(run, node, missing);
     const atMs = endOf(run);
     const came = hasCome(run, node, missing);
-    const mark = came ? 'never taken' : 'never came';
+    const mark = came ? 'never delivered' : 'never came';
     const closing = { atMs, text: `${node} still lacks ${missing}`, bad: true, mark };
     const related = good.filter(
       (entry) => entry === missing || run.written[missing]!.links.includes(entry),

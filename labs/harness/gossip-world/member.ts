@@ -5,8 +5,8 @@
  * it returns: stores go into a map, messages to the network, timers onto the virtual clock.
  */
 import type { Effect } from '#contracts/effects.ts';
-import type { Gossip, GossipSettings } from '#contracts/gossip.ts';
-import type { Did, RecordId } from '#contracts/identifiers.ts';
+import type { Gossip } from '#contracts/gossip.ts';
+import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -21,21 +21,9 @@ import type { WorldNetwork } from './network.ts';
 import type { Registry } from './registry.ts';
 import type { Play, NodeState } from './run.ts';
 import { countersOf } from './describe-message.ts';
+import { SETTINGS } from './settings.ts';
 import type { Name } from './step.ts';
 import type { Timeline } from './timeline.ts';
-
-/** The defaults of the real node. */
-export const SETTINGS: GossipSettings = {
-  digestIntervalMs: 10_000,
-  digestJitterMs: 2_000,
-  digestIntervalMsMax: 80_000,
-  digestSpacingMs: 5_000,
-  pullTimeoutMs: 5_000,
-  requestRetryMs: 1_000,
-  pushBytesMax: 8_192,
-  pullBytesMax: 1_048_576,
-  waitingMax: 4_096,
-};
 
 const PULL_BYTES_MAX = 1_048_576;
 
@@ -44,7 +32,7 @@ const trust: Trust = Object.freeze<Trust>({
   score: () => 0.6,
   classOf: () => 'Partner',
   budget: () => ({ ...BUDGETS.Partner, pullBytesMax: PULL_BYTES_MAX }),
-  mayPublish: (_, author) => author !== signerOf('outlaw').did,
+  mayPublish: (topic, author) => topic === TOPIC && author !== signerOf('outlaw').did,
   mayRead: () => true,
 });
 
@@ -68,6 +56,7 @@ export interface Member {
   /** Its process runs again: a new core, with what the store holds. */
   restart(): void;
   publish(record: SignedRecord): void;
+  import(claims: readonly Json[]): void;
   joined(peer: string): void;
   left(peer: string): void;
   receive(peer: string, message: TopicMessage): void;
@@ -161,6 +150,11 @@ export const createMember = (options: MemberOptions): Member => {
     publish(record) {
       timeline.note({ on: 'write', node: name, entry: entryOf(record.id) });
       perform(gossip.publish(timeline.nowMs, record));
+    },
+    import(claims) {
+      // The source of a file is the node itself. A request to that source goes nowhere, as in a real node.
+      const isToSelf = (effect: Effect): boolean => effect.effect === 'send' && effect.peer === did;
+      perform(gossip.import(timeline.nowMs, claims).filter((effect) => !isToSelf(effect)));
     },
     joined: (peer) => perform(gossip.joined(timeline.nowMs, signerOf(peer).did)),
     left: (peer) => perform(gossip.left(timeline.nowMs, signerOf(peer).did)),

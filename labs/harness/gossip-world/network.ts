@@ -51,7 +51,7 @@ export interface WorldNetwork {
   release(): void;
   /** Sends a message. If no frame can carry it, that is noted instead. */
   send(from: string, to: string, message: TopicMessage): void;
-  /** Notes a message that the caller delivers itself: it arrives, whatever was decided. */
+  /** Notes a message that the caller delivers itself: it arrives, whatever was decided, and may be forged. */
   inject(from: string, to: string, message: TopicMessage): InFlightMessage;
   /** Takes out the next message that arrives at once. */
   next(): InFlightMessage | undefined;
@@ -64,7 +64,7 @@ export interface WorldNetwork {
 /** `pieceMax`: an answer to a pull with more entries than this is sent in pieces. */
 export const createNetwork = (
   timeline: Timeline,
-  entryOf: Registry['entryOf'],
+  { entryOf, recordOf }: Registry,
   pieceMax: number,
 ): WorldNetwork => {
   const linked = new Set<string>();
@@ -79,8 +79,13 @@ export const createNetwork = (
   let waiting: InFlightMessage[] = [];
   let isHolding = false;
 
-  const note = (from: string, to: string, message: TopicMessage, fate: Fate): InFlightMessage => {
-    const said = describeMessage(message, entryOf);
+  const note = (
+    from: string,
+    to: string,
+    message: TopicMessage,
+    fate: Fate,
+    said = describeMessage(message, entryOf),
+  ): InFlightMessage => {
     const held = fate === 'waits' && { held: true as const };
     const of = timeline.note({ on: 'say', node: from, to, said, fate, ...held });
     return { from, to, message, of };
@@ -167,7 +172,8 @@ export const createNetwork = (
         carry(note(from, to, piece, fate), fate);
       }
     },
-    inject: (from, to, message) => note(from, to, message, 'arrives'),
+    inject: (from, to, message) =>
+      note(from, to, message, 'arrives', describeMessage(message, entryOf, recordOf)),
     next: () => queue.shift(),
     nextLate: () => late[0],
     takeLate: () => void late.shift(),

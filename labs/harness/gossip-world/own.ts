@@ -96,7 +96,7 @@ export const beginningOf = ({ names, apart = [], steps, ending }: Schedule): Beg
 export const lineOf = ({ names, steps }: Pick<Schedule, 'names' | 'steps'>): string =>
   `${names.join(', ')}: ${steps.join(', ')}`;
 
-const NO_LINK = /\(no link between (.*?)\)/;
+const NO_LINK = /\(no (?:connection|link) between (.*?)\)/;
 
 const wordsIn = (text: string): string[] =>
   text
@@ -156,11 +156,11 @@ export const ownSchedules = (
 ): OwnInputs => {
   const check = playing({
     ...law,
-    law: 'Your own schedules: in the end every node holds every entry',
+    law: 'Your own schedules: in the end every node stores every entry',
     points: 0,
     hints: [
       'Replay the failure, and read the trace from the marked line upwards.',
-      'Open the run in the browser. Before the marked moment, which node holds what the other lacks?',
+      'Open the run in the browser. Before the marked moment, which node stores what the other lacks?',
       'Remove steps from the schedule as long as it still fails. The shortest one shows the cause.',
     ],
     demands: ({ ending }) => ({ prompt: true, everywhere: ending.length > 0 }),

@@ -1,7 +1,7 @@
 /** Diagnoses runs that never become quiescent: nodes send without end, or still send or wait when they agree. */
 import { hasCome } from './arrival.ts';
 import type { Diagnosed } from './diagnosis.ts';
-import type { Event, WorldRun } from './run.ts';
+import { namedIn, type Event, type WorldRun } from './run.ts';
 import { listText } from './describe-event.ts';
 
 type SendEvent = Extract<Event, { on: 'say' }>;
@@ -17,8 +17,8 @@ const whyAskedAgain = ({ to, said }: SendEvent) => {
   return {
     diagnosis: 'asks-for-what-came',
     headline: `${to} is sent ${brought}, and asks for it again at once`,
-    expected: 'a pause before the same question, and then perhaps another peer',
-    because: `${brought} came and did not enter: the same question brings the same answer`,
+    expected: 'a pause before the same request, and then perhaps another peer',
+    because: `${brought} came and was refused, and the same request brings the same answer`,
   };
 };
 
@@ -30,7 +30,7 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
   const common = {
     headline: 'The nodes answer each other without end',
     saw: 'more than 2 000 messages within 10 s',
-    expected: 'silence, once everybody knows what there is to know',
+    expected: 'every exchange of messages ends',
   };
   if (timeouts.length > LOOP / 10) {
     const { node, timer } = timeouts.at(-1)!;
@@ -44,12 +44,14 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
   }
   const isMostly = (...types: readonly string[]) =>
     2 * sends.filter(({ said }) => types.includes(said.type)).length > sends.length;
-  if (isMostly('announce')) {
+  if (
+    isMostly('announce') &&
+    sends.some((send) => send.said.type === 'announce' && namedIn(send).length === 0)
+  ) {
     return {
       ...common,
       diagnosis: 'announces-nothing',
-      because:
-        'an announcement without an entry is no news, and whoever hears it has none to pass on',
+      because: 'these announcements are empty: without a new entry there is no message',
     };
   }
   if (
@@ -60,19 +62,28 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
       ...common,
       diagnosis: 'pulls-without-end',
       because:
-        'a peer may claim more than it sends: an answer that brings nothing new ends the asking',
+        'a digest may show more than its sender sends: an answer without a new entry ends the pull',
     };
   }
   if (isMostly('request', 'response')) {
-    const answer = sends.findLast(
-      ({ said }) => said.type === 'response' && said.entries.length > 0,
-    );
-    if (answer) return { ...common, ...whyAskedAgain(answer) };
+    const answers = sends.filter(({ said }) => said.type === 'response' && said.entries.length > 0);
+    const brought = [...new Set(answers.flatMap(({ said }) => said.entries))];
+    const isInTurn =
+      brought.length > 1 && answers.every(({ said }) => said.entries.length < brought.length);
+    if (isInTurn) {
+      return {
+        ...common,
+        diagnosis: 'asks-in-vain',
+        headline: `${answers[0]!.to} asks for ${listText(brought)} in turn, without end`,
+        because: 'when an entry is given up, the entries that depend on it are given up too',
+      };
+    }
+    if (answers.length > 0) return { ...common, ...whyAskedAgain(answers.at(-1)!) };
     return {
       ...common,
       diagnosis: 'asks-without-end',
       because:
-        'a peer that lacks an entry lacks it a moment later as well: the next question waits',
+        'a peer that lacks an entry lacks it a moment later as well: the next request waits for a timer',
     };
   }
   return {
@@ -86,21 +97,40 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
 const lastSent = ({ events }: WorldRun): readonly SendEvent[] =>
   events.slice(events.findLastIndex(({ on }) => on === 'step')).filter(isSend);
 
+/** Whether a peer has answered the node that it lacks this entry. */
+const isAnswered = ({ events }: WorldRun, node: string, entry: string): boolean =>
+  events
+    .filter(isSend)
+    .some(({ to, said }) => to === node && said.type === 'response' && said.ids.includes(entry));
+
 /** Why entries still wait at a node that holds everything it can have. */
 export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
   const common = {
-    headline: `${node} holds all that there is and still keeps entries waiting`,
-    saw: `${run.end[node]!.waiting} waiting at ${node} at rest`,
+    headline: `${node} stores every entry that it can get, and still keeps entries waiting`,
+    saw: `${run.end[node]!.waiting} waiting at ${node} at the end`,
     expected: '0',
   };
   const asked = lastSent(run).findLast(
     (event) => event.node === node && event.said.type === 'request',
   );
+  const stored = run.end[node]!.held;
+  const unasked = Object.entries(run.written)
+    .flatMap(([entry, { links }]) => (hasCome(run, node, entry) ? links : []))
+    .find(
+      (link) => !stored.includes(link) && !hasCome(run, node, link) && !isAnswered(run, node, link),
+    );
+  if (!asked && unasked !== undefined) {
+    return {
+      ...common,
+      diagnosis: 'rings-without-asking',
+      because: `${node} has stopped asking for ${unasked}, although no peer has reported it as missing`,
+    };
+  }
   if (!asked) {
     return {
       ...common,
       diagnosis: 'waits-for-ever',
-      because: 'what has entered, or never can, waits no longer',
+      because: 'an entry leaves `waiting` when it enters the log, or when it never can',
     };
   }
   const areAllLost = lastSent(run).every(
@@ -110,7 +140,7 @@ export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
     return {
       ...common,
       diagnosis: 'asks-who-is-gone',
-      because: `${asked.to} is not linked, and ${node} asks nobody else: ask a listener`,
+      because: `${asked.to} gets none of its requests, and ${node} asks no other listener`,
     };
   }
   const brought = asked.said.ids.find((id) => run.written[id]?.bad && hasCome(run, node, id));
@@ -119,13 +149,13 @@ export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
       ...common,
       // Without a reason of its own, an entry is refused by the log.
       diagnosis: run.written[brought]?.why ? 'waits-for-the-refused' : 'waits-for-the-unfit',
-      because: `${brought} came and was refused, and every other copy will be: what names it can never enter`,
+      because: `${brought} came and was refused, and every other copy will be: an entry that depends on it can never enter`,
     };
   }
   return {
     ...common,
     diagnosis: 'asks-in-vain',
-    because: `${node} asks for ${listText(asked.said.ids)} without end, although nobody there has that`,
+    because: `${node} asks for ${listText(asked.said.ids)} without end, although no connected peer has that`,
   };
 };
 
@@ -135,8 +165,8 @@ export const whyNotQuiescent = (run: WorldRun): Diagnosed | undefined => {
   if (others.length === 0) return undefined;
   return {
     diagnosis: 'restless',
-    headline: 'Everybody holds everything, and still they talk',
-    saw: `${others.length} messages that are no digests, in the last wait`,
+    headline: 'The nodes have converged, and still send more than digests',
+    saw: `${others.length} messages other than digests, in the last wait`,
     expected: 'no message but a digest now and then',
     because: 'a network at rest must cost next to nothing',
   };

@@ -18,6 +18,7 @@ export interface Registry {
   note(author: Author, draft: EntryDraft, bad?: boolean): SignedRecord;
 }
 
+const REMEMBERED_MAX = 4_096;
 const LETTERS = 'bcdefghijklmnop'.split('');
 
 /** The one spelling of a record; what has none is spelled by the reason. */
@@ -26,15 +27,43 @@ const textOf = (record: SignedRecord): string => {
   return text.ok ? text.value : text.reason;
 };
 
+/** A signed entry, and its canonical form. */
+interface Signed {
+  readonly record: SignedRecord;
+  readonly text: string;
+  /** Strings of `JSON.stringify` that are known to be this entry. They are quicker to compute than `text`. */
+  readonly spellings: Set<string>;
+}
+
+const isSame = ({ text, spellings }: Signed, record: SignedRecord): boolean => {
+  const json = JSON.stringify(record);
+  if (!spellings.has(json) && textOf(record) === text) spellings.add(json);
+  return spellings.has(json);
+};
+
+const signed = new Map<string, Signed>();
+
+/** Most worlds have the same entries, so each is signed and verified once, unless some code has changed it. */
+const sign = (author: Author, draft: EntryDraft): Signed => {
+  const key = JSON.stringify([author, draft]);
+  const known = signed.get(key);
+  if (known && isSame(known, known.record)) return known;
+  const record = write(author, draft);
+  const made = { record, text: textOf(record), spellings: new Set([JSON.stringify(record)]) };
+  if (signed.size >= REMEMBERED_MAX) signed.clear();
+  signed.set(key, made);
+  return made;
+};
+
 /** Why no node may hold an entry that is signed as it should be. */
 const whyBad = (author: Author, { topic = TOPIC }: EntryDraft): string | undefined => {
   if (author === 'outlaw') return 'whose author may not publish here';
-  return topic === TOPIC ? undefined : 'which is of another topic';
+  return topic === TOPIC ? undefined : 'which belongs to another topic';
 };
 
 export const createRegistry = (): Registry => {
   const names = new Map<RecordId, Entry>();
-  const texts = new Map<RecordId, string>();
+  const originals = new Map<RecordId, Signed>();
   const written: { [entry: Entry]: Written } = {};
   const isTaken = (entry: Entry): boolean => Object.hasOwn(written, entry);
 
@@ -50,12 +79,13 @@ export const createRegistry = (): Registry => {
         .replaceAll(/did:key:z\w+/g, nameOf)
         .replaceAll(/\b[0-9a-f]{64}\b/g, (id) => names.get(id as RecordId) ?? id),
     recordOf(record) {
-      const genuine = texts.get(record.id);
-      const same = genuine === undefined || genuine === textOf(record);
+      const genuine = originals.get(record.id);
+      const same = genuine === undefined || isSame(genuine, record);
       return same ? entryOf(record.id) : `altered ${entryOf(record.id)}`;
     },
     note(author, draft, bad = false) {
-      const record = write(author, draft);
+      const original = sign(author, draft);
+      const { record } = original;
       if (names.has(record.id)) return record;
       const { sequence, previous, parents = [] } = draft;
       const plain = `${author}#${sequence}`;
@@ -64,7 +94,7 @@ export const createRegistry = (): Registry => {
       const entry = `${plain}${letter}`;
       const links = [previous, ...parents].filter((id) => id !== null).map(entryOf);
       names.set(record.id, entry);
-      texts.set(record.id, textOf(record));
+      originals.set(record.id, original);
       const why = whyBad(author, draft);
       written[entry] = { author, sequence, links, bad, ...(why !== undefined && { why }) };
       return record;

@@ -35,11 +35,11 @@ export const judgeRequest = (
   const { node } = event;
   return {
     diagnosis: 'answers-without-a-word',
-    headline: `${node} was asked for ${silent}, lacks it, and did not say so`,
+    headline: `${node} was asked for ${silent}, lacks it, and did not report it as missing`,
     saw: answers?.[0]
       ? `a response with ${listText(answers[0].said.entries)} in \`records\` and ${listText(answers[0].said.ids)} in \`missing\``
       : `no response of ${node} to ${asker}`,
     expected: `a response to ${asker} with ${silent} in \`missing\``,
-    because: `only then ${asker} knows that it has to get ${silent} from somebody else`,
+    because: `only then does ${asker} know that it has to get ${silent} from another peer`,
   };
 };

@@ -25,6 +25,6 @@ export const whySharing = (finding: Finding, file: string): Finding => ({
   diagnosis: 'shares-between-nodes',
   headline: 'The nodes share a variable outside `create`, or static in a class',
   expected: 'a variable of its own for each node: with that, this does not happen',
-  because: 'all nodes run in one process here; that variable is there once for all of them',
+  because: 'all nodes of a check run in one process, so that variable exists only once',
   place: { file, symbol: TOP },
 });

@@ -97,7 +97,7 @@ export const traceOf = (
     ),
   );
   const last = new Map(lines.map((line, index) => [line.text, index]));
-  const isDigest = (text: string) => text.includes(' that it holds {');
+  const isDigest = (text: string) => text.includes(' the digest {');
   const distinct = lines.filter(
     ({ text }, index) => !isDigest(text) || index >= lines.length - 1 || last.get(text) === index,
   );

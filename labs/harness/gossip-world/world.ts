@@ -12,7 +12,7 @@
  * same run every time. Everything that happens is noted; nothing is judged here.
  */
 import type { TopicMessage } from '#contracts/messages.ts';
-import { asJson } from '#contracts/records.ts';
+import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { paying } from './books.ts';
 import { TOPIC, signerOf } from './entries.ts';
 import { initialLinks } from './links.ts';
@@ -26,7 +26,7 @@ import { readStep, type Name, type ReadStep } from './step.ts';
 import { createTimeline } from './timeline.ts';
 import { forkOfLast, nextEntryOf } from './next-entry.ts';
 
-export { SETTINGS } from './member.ts';
+export { SETTINGS } from './settings.ts';
 
 /** What somebody from outside answers to a message. */
 export type Answer = (message: TopicMessage) => TopicMessage | undefined;
@@ -36,12 +36,18 @@ export interface World {
   play(step: string): boolean;
   /** Delivers a message from outside to a node, and then all messages that follow from it. */
   inject(from: string, to: Name, message: TopicMessage): void;
+  /** A node gets these records from a file. */
+  import(name: Name, records: readonly SignedRecord[]): void;
   /** A peer from outside subscribes to the topic at a node, and may answer its messages. */
   visit(from: string, to: Name, answer?: Answer): void;
+  /** From now on this peer from outside answers so, whether or not it has subscribed. */
+  answerAs(name: string, answer: Answer): void;
   /** The visit ends. */
   leave(from: string, to: Name): void;
   /** Notes an entry that exists without any node: for `inject`. */
   readonly note: Registry['note'];
+  /** Notes a step that the caller plays itself. */
+  mark(step: string): void;
   run(): WorldRun;
 }
 
@@ -72,7 +78,7 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
   const { names, lostGreetings = false, pieceMax = Infinity } = options;
   const timeline = createTimeline();
   const registry = createRegistry();
-  const network = createNetwork(timeline, registry.entryOf, pieceMax);
+  const network = createNetwork(timeline, registry, pieceMax);
   const members = new Map<string, Member>();
   /** Members whose state may have changed since states were last noted. */
   const active = new Set<Member>();
@@ -192,16 +198,26 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
       loop.settle();
       noteStates();
     },
+    import(name, records) {
+      const entries = records.map(registry.recordOf);
+      timeline.note({ on: 'step', step: `${name} imports ${entries.join(' ')} from a file` });
+      running(name)?.import(records.map(asJson));
+      loop.settle();
+      noteStates();
+    },
     visit(from, to, answer) {
       if (answer) visitors.set(from, answer);
       meet(from, to);
       loop.settle();
     },
+    answerAs: (name, answer) => void visitors.set(name, answer),
     leave(from, to) {
       part(from, to);
       loop.settle();
+      noteStates();
     },
     note: registry.note,
+    mark: (step) => void timeline.note({ on: 'step', step }),
     run: () => ({
       names: [...names],
       written: registry.written,

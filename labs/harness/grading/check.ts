@@ -2,7 +2,7 @@
 import type { Check } from '#checkpoint';
 import { type Failure, judgeReply } from './judge.ts';
 import type { CheckResult } from './result.ts';
-import { findSmallest } from './smallest.ts';
+import { findEarlier, findSmallest, type Found } from './smallest.ts';
 import { drawFor, type Loaded, type Seeds } from './target.ts';
 import { writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
 import { type Printed, printedIn } from './wire.ts';
@@ -42,6 +42,26 @@ export const notPassed = (
 
 const REMEMBERS = 'fails only after other inputs: a variable outside the function remembers them';
 
+/**
+ * A failure whose input passes alone. The check saw one input, so its guess at the cause gives way to this evidence.
+ *
+ * @param earlier the one input that it takes to cause the failure, in words.
+ */
+const remembered = (failure: Failure, earlier: string | undefined): Failure => {
+  const after = (input: string | undefined) =>
+    input !== undefined && earlier !== undefined && { input: `first ${earlier}\nthen ${input}` };
+  if (!('finding' in failure)) {
+    return { ...failure, reason: `${failure.reason}; ${REMEMBERS}`, ...after(failure.input) };
+  }
+  const finding = {
+    ...failure.finding,
+    ...after(failure.finding.input),
+    headline: 'The result is wrong after an earlier input, and right without it',
+    because: 'the result depends on this input alone, whatever the code was given before',
+  };
+  return { ...failure, finding };
+};
+
 /** A token that holds the whole input; undefined if the input has no numbers, or too many. */
 export const writtenToken = (
   { id, written }: Check,
@@ -58,7 +78,8 @@ const explain = async (
   { code, bundle, runner }: Loaded,
   check: Check,
   seed: string,
-  found: { readonly input: unknown; readonly index: number; readonly failure: Failure },
+  found: Found,
+  inputs: readonly unknown[],
   kept: readonly number[] = [],
 ) => {
   const tokenOf = (choices: readonly number[]) =>
@@ -67,14 +88,16 @@ const explain = async (
     check.written !== undefined || tokenOf(choices) !== undefined;
   const smallest = await findSmallest(code, runner, check, found, isShort);
   const token = check.written
-    ? writtenToken(check, seed, smallest.input, bundle.code)
-    : tokenOf(smallest.choices);
-  return {
-    ...smallest.failure,
-    ...(smallest.remembers && { reason: REMEMBERS }),
-    ...smallest.printed,
-    ...(token !== undefined && { token }),
-  };
+    ? writtenToken(check, seed, (smallest ?? found).input, bundle.code)
+    : tokenOf(smallest?.choices ?? [found.index]);
+  const named = token !== undefined && { token };
+  if (smallest) {
+    const { failure, printed, events } = smallest;
+    return { ...failure, ...printed, ...named, ...(events > 0 && { events }) };
+  }
+  const earlier = await findEarlier(code, runner, check, found, inputs);
+  const text = earlier === undefined ? undefined : check.inputText?.(inputs[earlier]);
+  return { reason: REMEMBERS, ...remembered(found.failure, text), ...named };
 };
 
 const lastDrawn = new WeakMap<
@@ -123,7 +146,7 @@ export const gradeCheck = async (
     const found = { input, index: tried - 1, failure: judgement };
     if (reply.kind !== 'died') {
       const kept = reply.kind === 'observed' ? check.kept?.write(reply.observation) : undefined;
-      return { ...head, ...(await explain(loaded, check, terms.seed, found, kept)) };
+      return { ...head, ...(await explain(loaded, check, terms.seed, found, inputs, kept)) };
     }
     const { seed } = terms;
     const { code } = bundle;
@@ -139,6 +162,7 @@ export const gradeCheck = async (
     points: check.points,
     tried,
     proved: check.proves(tried, observations, inputs),
+    ...(check.goal && { goal: check.goal(observations, inputs) }),
     ...printed,
   };
 };

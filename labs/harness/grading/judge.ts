@@ -62,6 +62,8 @@ const beginsInKit = (stack: string): boolean => {
   return first !== undefined && !first.includes(SCRIPT);
 };
 
+const outermostFirst = (stack: string): string => stack.split('\n').reverse().join('\n');
+
 export const judgeReply = (code: Code, check: Check, input: unknown, reply: Reply): Judgement => {
   const place = () => whereIs(code.subject, code.bundle.texts, check.place);
   const given = () => check.inputText && { input: check.inputText(input) };
@@ -96,13 +98,21 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       // No line of the code under test: the observer fell over what it was given.
       const nonsense = !at && words.startsWith('throws ');
       const reason = nonsense
-        ? `${check.place.symbol} gives what nothing can be done with: ${words.slice('throws '.length)}`
+        ? `${check.place.symbol} returns a value that the check cannot use: ${words.slice('throws '.length)}`
         : sentence(at, words);
       return { verdict: 'fail', reason: oneLine(reason), where: at ?? place(), ...given() };
     }
     case 'unusable':
       return { verdict: 'fail', reason: `${check.place.symbol} ${reply.reason}`, where: place() };
-    case 'died':
-      return { verdict: 'fail', reason: `this ${reply.reason}`, where: place(), ...given() };
+    case 'died': {
+      // A check may call several functions. The outermost one of the stack is the call that did not return.
+      const { file, symbol } = code.bundle.locate(outermostFirst(reply.stack ?? '')) ?? {};
+      const isKnown = file !== undefined && symbol !== undefined;
+      const where = isKnown ? whereIs(code.subject, code.bundle.texts, { file, symbol }) : place();
+      const doubt =
+        reply.how === 'time' ? '; the cause can be in any function that this check calls' : '';
+      const reason = isKnown ? `${symbol} ${reply.reason}` : `the code ${reply.reason}${doubt}`;
+      return { verdict: 'fail', reason, where, ...given() };
+    }
   }
 };

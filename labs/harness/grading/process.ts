@@ -44,16 +44,21 @@ const NO_MEMORY_CODES = new Set([133, 134, 0x80000003, 0xc0000409]);
 const ENDED_BY_SYSTEM =
   'the system ended the process that runs the code, usually because memory is short: close other programs, then try again';
 
+/** For a child to print its stack and end, after SIGINT. Windows ends it at once, without a stack. */
+const INTERRUPT_MS = 1_000;
+const STACK_CHARACTERS_MAX = 20_000;
+
 const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProcess => {
   const options = [
     '--disallow-code-generation-from-strings',
     '--no-warnings',
+    '--trace-sigint',
     debug ? '--inspect-brk=127.0.0.1:0' : `--max-old-space-size=${limits.memoryMB}`,
   ];
   const [program, ...rest] = commandIn(sandbox, options, kit);
   return spawn(program!, [...rest, ...others], {
     cwd: ROOT,
-    stdio: ['pipe', 'ignore', debug ? 'inherit' : 'ignore', 'pipe'],
+    stdio: ['pipe', 'ignore', debug ? 'inherit' : 'pipe', 'pipe'],
     env: ENVIRONMENT,
     windowsHide: true,
   });
@@ -81,6 +86,18 @@ export const startChild = (options: ChildOptions): Child => {
   const end = (how?: Died['how']) => {
     died ??= how;
     child.kill('SIGKILL');
+  };
+
+  /** Where the child was when its time was over. */
+  let stack = '';
+  child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
+    stack = (stack + chunk).slice(-STACK_CHARACTERS_MAX);
+  });
+  const interrupt = () => {
+    if (died) return;
+    died = 'time';
+    child.kill('SIGINT');
+    setTimeout(end, INTERRUPT_MS).unref();
   };
 
   // A line ends in a chunk and begins in earlier ones.
@@ -142,7 +159,7 @@ export const startChild = (options: ChildOptions): Child => {
         if (debug || spentMs() < limitMs()) return;
         // What came while this process was busy elsewhere is read first.
         setImmediate(() => {
-          if (!arrived) end('time');
+          if (!arrived) interrupt();
         });
       }, LOOK_MS);
       wake = () => {
@@ -166,7 +183,7 @@ export const startChild = (options: ChildOptions): Child => {
       const how = line ? 'time' : died!;
       // The reason names the limit, which earlier checks may still change.
       if (how === 'time') await isLate(Number.POSITIVE_INFINITY);
-      return { kind: 'died', how, reason: DIED[how](limitMs()) };
+      return { kind: 'died', how, reason: DIED[how](limitMs()), ...(how === 'time' && { stack }) };
     },
     end() {
       endNow();

@@ -2,7 +2,7 @@
  * The result of grading one lab: the one thing that graders write. Everything that is printed or
  * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
  */
-import type { Finding, TraceLine, Verb } from '#checkpoint';
+import type { Finding, Goal, TraceLine, Verb } from '#checkpoint';
 import type { CheckVerdict } from '../context/verdict.ts';
 
 export type { CheckVerdict };
@@ -43,6 +43,8 @@ export interface CheckResult {
   readonly task?: string;
   /** Replays the failing input: `npm run lab replay TOKEN`. */
   readonly token?: string;
+  /** How many events that replay lists. */
+  readonly events?: number;
   /** What the code printed while this check ran, capped. */
   readonly printed?: string;
   /** The same with the names of the trace, where nodes of a world printed it; capped in front. */
@@ -51,6 +53,8 @@ export interface CheckResult {
   readonly asks?: boolean;
   /** What a pass says. */
   readonly proved?: string;
+  /** Of a passed check that sets a harder goal. */
+  readonly goal?: Goal;
 }
 
 /** The code could not be loaded at all. */

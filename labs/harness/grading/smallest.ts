@@ -2,7 +2,7 @@
 import type { Check } from '#checkpoint';
 import { type Code, type Failure, type Judgement, judgeReply } from './judge.ts';
 import type { Runner } from './runner.ts';
-import { type Printed, printedIn } from './wire.ts';
+import { type Printed, printedIn, type Reply } from './wire.ts';
 
 /** Whether two failures are one, seen about two inputs. */
 const isSame = (left: Failure, right: Judgement): boolean => {
@@ -23,59 +23,80 @@ export interface Smallest {
   readonly printed: Printed;
   /** The index of the input, then of each smaller one that was chosen. */
   readonly choices: readonly number[];
-  /** The input alone does not fail: something remembers the inputs before it. */
-  readonly remembers: boolean;
+  /** How many events a replay of it lists. */
+  readonly events: number;
 }
+
+/** A failure, and the place of its input among those of the check. */
+export interface Found {
+  readonly input: unknown;
+  readonly index: number;
+  readonly failure: Failure;
+}
+
+/** What comes of the last of some inputs, with the code loaded anew before the first. */
+const tryOut = async (code: Code, runner: Runner, check: Check, inputs: readonly unknown[]) => {
+  let last: Reply | undefined;
+  for await (const reply of runner.observe(check.id, inputs)) last = reply;
+  if (!last) throw new Error('a request was not answered');
+  return { reply: last, judgement: judgeReply(code, check, inputs.at(-1), last) };
+};
+
+/** Of an input that passes alone: the index of one earlier input after which it fails, if one is enough. */
+export const findEarlier = async (
+  code: Code,
+  runner: Runner,
+  check: Check,
+  { input, index }: Found,
+  inputs: readonly unknown[],
+): Promise<number | undefined> => {
+  for (const [earlier, before] of inputs.slice(0, Math.min(index, ATTEMPTS_MAX)).entries()) {
+    const { reply, judgement } = await tryOut(code, runner, check, [before, input]);
+    if (reply.kind === 'died') return undefined;
+    if (judgement.verdict === 'fail') return earlier;
+  }
+  return undefined;
+};
 
 /**
  * Goes from a failing input to a smaller one that fails in the same way, and again, until none does.
  *
  * @param isShort whether a list of choices can still be named by a token.
+ * @returns undefined if the input passes alone: the code remembers the inputs before it.
  */
 export const findSmallest = async (
   code: Code,
   runner: Runner,
   check: Check,
-  found: { readonly input: unknown; readonly index: number; readonly failure: Failure },
+  found: Found,
   isShort: (choices: readonly number[]) => boolean,
-): Promise<Smallest> => {
-  let attempts = 0;
-  let hasDied = false;
-
-  /** Each input alone, as a replay meets it. */
-  const tryAlone = async (input: unknown) => {
-    attempts++;
-    for await (const reply of runner.observe(check.id, [input])) {
-      if (reply.kind === 'died') hasDied = true;
-      return { judgement: judgeReply(code, check, input, reply), printed: printedIn(reply) };
-    }
-    throw new Error('a request was not answered');
-  };
-
-  let { input, failure } = found;
+): Promise<Smallest | undefined> => {
+  let { input } = found;
   let choices: readonly number[] = [found.index];
-  const alone = await tryAlone(input);
-  let { printed } = alone;
-  if (!isSame(failure, alone.judgement))
-    return { failure, input, choices, printed, remembers: true };
+  const alone = await tryOut(code, runner, check, [input]);
+  if (alone.judgement.verdict !== 'fail') return undefined;
+  let { reply } = alone;
+  let failure: Failure = alone.judgement;
+  let attempts = 1;
 
   const step = async (): Promise<boolean> => {
     const text = JSON.stringify(input);
     for (const [choice, candidate] of (check.smaller?.(input) ?? []).entries()) {
       if (JSON.stringify(candidate) === text) continue;
-      if (attempts >= ATTEMPTS_MAX || !isShort([...choices, choice])) return false;
-      const tried = await tryAlone(candidate);
+      if (attempts++ >= ATTEMPTS_MAX || !isShort([...choices, choice])) return false;
+      const tried = await tryOut(code, runner, check, [candidate]);
       // The next one may take all of its time as well, and somebody waits.
-      if (hasDied) return false;
+      if (tried.reply.kind === 'died') return false;
       if (!isSame(failure, tried.judgement)) continue;
       input = candidate;
       failure = tried.judgement as Failure;
-      ({ printed } = tried);
+      ({ reply } = tried);
       choices = [...choices, choice];
       return true;
     }
     return false;
   };
   while (await step());
-  return { failure, input, choices, printed, remembers: false };
+  const events = reply.kind === 'observed' ? check.describe?.(input, reply.observation) : [];
+  return { failure, input, choices, printed: printedIn(reply), events: events?.length ?? 0 };
 };

@@ -11,6 +11,7 @@ const shapesOf = (name: string): readonly RegExp[] => [
   ),
   new RegExp(`\\bfunction\\*?\\s+${name}\\b`),
   new RegExp(`^\\s*(?:async\\s+|get\\s+|\\*\\s*)?${name}\\s*[(:]`),
+  new RegExp(`^\\s+(?:public\\s+|readonly\\s+)*${name}\\s*=\\s*(?:\\(|\\w+\\s*=>)`),
   new RegExp(`\\b(?:const|let|var|class)\\s+${name}\\b`),
   new RegExp(`(?<![.\\w$])${name}\\s*[(:]`),
 ];

@@ -85,6 +85,8 @@ export interface Died {
   readonly how: 'time' | 'memory' | 'ended';
   /** One line, in words, without a subject: `was still running after 2 s`. */
   readonly reason: string;
+  /** Where the code was when its time ran out; empty if that is not known. */
+  readonly stack?: string;
 }
 
 /** What the code printed, capped. */

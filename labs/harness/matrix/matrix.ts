@@ -11,7 +11,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
 import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './grade-seeds.ts';
 import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
-import type { Mutant } from './mutant.ts';
+import { NO_RESULT, type Mutant } from './mutant.ts';
 import type { CheckResult } from '../grading/result.ts';
 import type { Target } from '../grading/target.ts';
 
@@ -72,7 +72,8 @@ const mutantProblems =
   ({ checks }: SeedResult): string[] => {
     const last = checks.at(-1);
     if (!last || last.verdict === 'pass') return ['survives'];
-    const claimed = last.id === killedBy && last.finding?.diagnosis === diagnosis;
+    const found = last.finding?.diagnosis ?? NO_RESULT;
+    const claimed = last.id === killedBy && last.verdict === 'fail' && found === diagnosis;
     if (!claimed) return [`${wordsOf(last)}; declared are ${killedBy} and ${diagnosis}`];
     const { file, symbol } = last.where ?? {};
     const isShown = !place || (place.file === file && place.symbol === symbol);
@@ -83,6 +84,8 @@ const mutantProblems =
 interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
   readonly checks: readonly Check[];
   readonly untilFirst: boolean;
+  /** It may share a child with others. Correct code must keep the time limits in a new one, and a loop shortens them. */
+  readonly shares?: boolean;
   problemsOf(result: SeedResult): readonly string[];
   /** Hands over the target for as long as it is graded. */
   withTarget<Value>(use: (target: Target) => Promise<Value>): Promise<Value>;
@@ -150,6 +153,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
         },
         {
           seeds: mutantSeeds,
+          shares: mutant.diagnosis !== NO_RESULT,
           claimedBy: mutant.killedBy,
           edited: mutant.place ? [mutant.place] : editedBy(lab, checks, mutant.edits),
           problemsOf: mutantProblems(mutant),
@@ -173,13 +177,7 @@ const gradeJob = async (job: Job, child: SharedChild): Promise<MatrixRow> => {
   const { lab, kind, name, seeds, claimedBy, edited, checks, untilFirst } = job;
   const claims = claimedBy !== undefined && { claimedBy };
   const row = { lab, kind, name, seeds, ...claims, ...(edited && { edited }) };
-  // Correct code must keep the time limits in a new child too.
-  const terms = {
-    checks,
-    seeds: seedNames(seeds),
-    untilFirst,
-    ...(kind === 'mutant' && { child }),
-  };
+  const terms = { checks, seeds: seedNames(seeds), untilFirst, ...(job.shares && { child }) };
   try {
     const results = await job.withTarget((target) => gradeSeeds(target, terms));
     const problems = new Map<string, string[]>();

@@ -15,11 +15,16 @@ export interface Mutant {
   readonly edits: readonly Edit[];
   /** The first check, in order, that does not pass: `07.1`. */
   readonly killedBy: string;
-  /** What it must take the mutant for. */
+  /** What it must take the mutant for. `NO_RESULT` if the mutant throws or does not return. */
   readonly diagnosis: string;
   /** The function that it must show, if that is declared. */
   readonly place?: Place;
+  /** The first words of each "common mistake" of the lab page or the chapter that this mutant makes. */
+  readonly listedAs?: readonly string[];
 }
+
+/** The diagnosis of code that gives the check nothing to judge. */
+export const NO_RESULT = 'no-result';
 
 /** Makes edits of one file of the solution: `inFile('clock.ts')(find, replace)`. Spread several into one list. */
 export const inFile =

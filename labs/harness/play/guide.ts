@@ -37,7 +37,7 @@ export const guideOf = (recording: Recording): string => {
   }
   if (letters.length > 0) return 'The message arrives half a second late. Let time pass.';
   if (Object.keys(written).length === 0) return 'Let a node write an entry.';
-  return 'Let time pass, write another entry, cut a link or stop a node.';
+  return 'Let time pass, write another entry, cut a connection or stop a node.';
 };
 
 /** Sentences that are read out after a step. */

@@ -82,6 +82,6 @@ export const smallest = async <Input>(
   const { judgement } = await perform(loaded, check, input);
   if (judgement.verdict !== 'fail') return undefined;
   const found = { input, index: 0, failure: judgement };
-  const { input: small } = await findSmallest(loaded.code, loaded.runner, check, found, () => true);
-  return small as Input;
+  const small = await findSmallest(loaded.code, loaded.runner, check, found, () => true);
+  return (small ?? found).input as Input;
 };

@@ -1,14 +1,17 @@
-/** 01.1 to 01.4: the canonical text of JSON values. */
+/** 01.1 to 01.4: the canonical form of JSON values. */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { contentOf, given, type Given } from '../parts.ts';
 import { judgeNoText, judgeText, shown, shownGiven, textOf } from './texts.ts';
 import {
+  AWKWARD_VALUES,
   drawFlat,
   drawKeys,
   drawPlain,
   drawValue,
+  LARGE_VALUES,
   smallerPairs,
   smallerThan,
   type Pair,
@@ -24,20 +27,23 @@ const canonicalOf = (parts: Parts, value: unknown): Given =>
   given(contentOf(parts).canonical(value));
 
 const observePair = (parts: Parts, [left, right]: Pair): Texts => [
-  canonicalOf(parts, JSON.parse(left)),
-  canonicalOf(parts, JSON.parse(right)),
+  named('value 1', () => canonicalOf(parts, JSON.parse(left))),
+  named('value 2', () => canonicalOf(parts, JSON.parse(right))),
 ];
 
-/** What is wrong if one of the two has no text. */
-const judgeBoth = ([left, right]: Pair, [first, second]: Texts): Finding | undefined =>
-  judgeNoText(left, first) ?? judgeNoText(right, second);
+/** What is wrong if one of the two has no canonical form. */
+const judgeBoth = (pair: Pair, texts: Texts): Finding | undefined => {
+  const index = texts.findIndex(({ text }) => text === undefined);
+  if (index < 0) return undefined;
+  return { ...judgeNoText(pair[index]!, texts[index]!)!, call: `value ${index + 1}` };
+};
 
-/** For a replay: the texts as they are, and as they should be. */
+/** For a replay: the strings as they are, and as they should be. */
 const describePair = (pair: Pair, texts: Texts): readonly TraceLine[] =>
   pair.flatMap((typed, index) => [
     { text: `canonical of ${shown(typed)}` },
     { text: `  gives ${shownGiven(texts[index]!)}` },
-    { text: `  others give ${shown(textOf(typed))}` },
+    { text: `  other nodes give ${shown(textOf(typed))}` },
   ]);
 
 // --- 01.1 -------------------------------------------------------------------------------------------
@@ -65,11 +71,12 @@ const orderCheck = check({
     if (first.text === second.text) return judgeBoth(pair, texts);
     return {
       diagnosis: 'order-changes-the-text',
-      headline: 'One record has two texts, because its keys were written in another order',
+      headline: 'One value has two serializations',
       input: pairText(pair),
       saw: `${shownGiven(first)}\n${shownGiven(second)}`,
-      expected: 'one text for both',
-      because: 'both objects mean the same, and two texts would give them two names',
+      expected: 'one string for both',
+      because:
+        'the objects differ only in the order of their keys, and two strings would give them two hashes',
     };
   },
   smaller: smallerPairs,
@@ -80,7 +87,7 @@ const orderCheck = check({
 
 // --- 01.2 -------------------------------------------------------------------------------------------
 
-/** Pairs in which one idea of a text after another loses something, the most frequent first. */
+/** Pairs in which a careless serialization loses something, the most frequent first. */
 const DIFFERENT: readonly Pair[] = [
   [
     '{"kind":"pay","body":{"to":"ben","hours":5}}',
@@ -132,11 +139,11 @@ const differenceCheck = check({
     if (missing || first.text !== second.text) return missing;
     return {
       diagnosis: 'two-values-one-text',
-      headline: 'Two different values share one text, so they get one name',
+      headline: 'Two different values have one serialization, and so one hash',
       input: pairText(pair),
-      saw: `both have the text ${shownGiven(first)}`,
-      expected: 'two texts',
-      because: 'nodes compare names: one that holds the first value takes the second for a copy',
+      saw: `both become ${shownGiven(first)}`,
+      expected: 'two different strings',
+      because: 'nodes compare hashes: one that stores the first value takes the second for a copy',
     };
   },
   smaller: (pair) => smallerPairs(pair).filter(([left, right]) => textOf(left) !== textOf(right)),
@@ -147,16 +154,21 @@ const differenceCheck = check({
 
 // --- 01.3 and 01.4 ----------------------------------------------------------------------------------
 
-/** One list in two places, which is no circle. */
-const SHARED = '{"from":["ann"],"to":["ann"]}';
+/** In these values, `from` and `to` are the same list or object, which is no cycle. */
+const SHARED_LISTS = ['{"from":["ann"],"to":["ann"]}', '{"from":[],"to":[]}'];
+const SHARED_OBJECTS = ['{"from":{"hours":5},"to":{"hours":5}}', '{"from":{},"to":{}}'];
+const isShared = (typed: string): boolean => [...SHARED_LISTS, ...SHARED_OBJECTS].includes(typed);
 
 const valueOf = (typed: string): unknown => {
   const value = JSON.parse(typed) as { from: unknown; to: unknown };
-  if (typed === SHARED) value.to = value.from;
+  if (isShared(typed)) value.to = value.from;
   return value;
 };
 
-/** A check of the text itself: it is the one that RFC 8785 prescribes. */
+const valueText = (typed: string): string =>
+  shown(typed) + (isShared(typed) ? ', where value.from === value.to' : '');
+
+/** A check of the string itself: it is the one that RFC 8785 prescribes. */
 const textCheck = (
   asked: Pick<Check, 'id' | 'law' | 'points' | 'proves'> & {
     readonly typed: (random: Random) => readonly string[];
@@ -170,12 +182,10 @@ const textCheck = (
     observe: (parts, each: string) => canonicalOf(parts, valueOf(each)),
     judge(each: string, saw: Given): Finding | undefined {
       const finding = judgeText(each, saw);
-      const because =
-        'both lists are one object here: that is no circle, and the text has it twice';
-      return finding && each === SHARED ? { ...finding, because } : finding;
+      return finding && { ...finding, input: valueText(each) };
     },
     smaller: smallerThan,
-    inputText: shown,
+    inputText: valueText,
   });
 };
 
@@ -222,7 +232,7 @@ const EXACT: readonly string[] = [
   // Names that every object of JavaScript knows already.
   '{"__proto__":{"hours":5}}',
   '{"constructor":1,"hasOwnProperty":2,"length":3,"toJSON":4}',
-  SHARED,
+  ...SHARED_LISTS,
   // Long enough to show who takes an index for a depth.
   JSON.stringify(Array.from({ length: 40 }, () => 5)),
   '[]',
@@ -275,8 +285,12 @@ const exactCheck = textCheck({
     ...EXACT,
     ...Array.from({ length: 30 }, () => drawNumber(random)),
     ...Array.from({ length: 30 }, () => drawString(random)),
+    ...SHARED_OBJECTS,
+    ...[...AWKWARD_VALUES, ...LARGE_VALUES].map((value) => JSON.stringify(value)),
+    '-0',
+    '[-0]',
   ],
-  proves: (tried) => `${tried} values: numbers, escapes, and letters that look alike`,
+  proves: (tried) => `${tried} values: numbers, escapes, empty values, and letters that look alike`,
 });
 
 export const canonicalChecks: readonly Check[] = [

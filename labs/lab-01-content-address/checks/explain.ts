@@ -1,4 +1,4 @@
-/** 01.9: for each of two wrong ways to write a text, two values that show what is wrong. Any such values count. */
+/** 01.9: for each of two wrong ways to serialize a value, two values that show what is wrong. Any such values count. */
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -52,7 +52,7 @@ const KEYS = ['day', 'from', 'hours', 'memo', 'place', 'tool', 'to', 'unit'];
 const hasExactly = (value: Json, keys: Keys): boolean =>
   isObject(value) && Object.keys(value).sort().join() === keys.join();
 
-const WANTED = 'two values that differ and share one text, or that are equal and have two';
+const WANTED = 'two values that differ and share one serialization, or that are equal and have two';
 
 /** Whether two values show a fault, in words. */
 const partOf = (name: string, keys: Keys, answer: unknown): Part => {
@@ -63,13 +63,14 @@ const partOf = (name: string, keys: Keys, answer: unknown): Part => {
       headline: `The answer to ${name} must be a list of two values`,
       saw: shown(printed(answer)),
       expected: 'a list such as [{ memo: "roof" }, { memo: "door" }]',
-      because: 'one text is never wrong by itself: it takes two values to see it',
+      because: 'both kinds of failure show only when two values are compared',
     };
   }
   const [left, right] = answer as [Json, Json];
   const isOne = reference.canonical(left) === reference.canonical(right);
   const [first, second] = [left, right].map((value) => FAULTS[name]!.canonical(value));
-  const texts = first === second ? `one text: ${first}` : `two texts: ${first} and ${second}`;
+  const texts =
+    first === second ? `one serialization: ${first}` : `two serializations: ${first} and ${second}`;
   if (isOne !== (first === second) && ![left, right].some((value) => hasExactly(value, keys))) {
     return {
       isRight: false,
@@ -88,7 +89,7 @@ const partOf = (name: string, keys: Keys, answer: unknown): Part => {
       `as JSON the values ${isOne ? 'are equal' : 'differ'}; with the fault they have ${texts}`,
     ),
     expected: WANTED,
-    because: 'a fault does harm only if names come out wrong, and here they are right',
+    because: 'with these values, the fault gives no wrong hash',
   };
 };
 

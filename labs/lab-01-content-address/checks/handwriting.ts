@@ -1,10 +1,11 @@
 /**
- * JSON texts as people and other programs write them, and what different readers get from them.
+ * JSON as people and other programs write them, and what different parsers get from them.
  *
- * RFC 8259 leaves open what a reader does with equal keys (section 4), with numbers that are too large for it
- * (section 6) and with half a surrogate pair (section 8.2). So readers that are all correct can get several values.
+ * RFC 8259 leaves open what a parser does with equal keys (section 4), with numbers that are too large for it
+ * (section 6) and with a lone surrogate (section 8.2). So parsers that are all correct can get several values.
  */
 import type { Random } from '#reference/sim/random.ts';
+import { halvesOf, shorterStrings } from './values.ts';
 
 /** A literal such as `5.0` or `"ben"`, a list, or members in the order in which they were written. */
 export type Writing =
@@ -12,8 +13,8 @@ export type Writing =
   | { readonly items: readonly Writing[] }
   | { readonly members: readonly (readonly [key: string, value: Writing])[] };
 
-/** A reader that does one thing in another way than JavaScript. */
-interface Reader {
+/** A parser that does one thing in another way than JavaScript. */
+interface Parser {
   readonly does: string;
   readonly javascript: string;
   readonly isFirstKept?: true;
@@ -22,7 +23,7 @@ interface Reader {
 }
 
 const JAVASCRIPT = { does: '', javascript: '' };
-const READERS: readonly Reader[] = [
+const PARSERS: readonly Parser[] = [
   {
     does: 'keeps the first',
     javascript: 'keeps the last of two equal keys',
@@ -30,49 +31,49 @@ const READERS: readonly Reader[] = [
   },
   { does: 'keeps them exactly', javascript: 'rounds large numbers', isExact: true },
   {
-    does: 'puts another character in its place',
-    javascript: 'keeps half a character',
+    does: 'replaces it',
+    javascript: 'keeps a lone surrogate',
     isRepaired: true,
   },
 ];
 
-const readLiteral = (literal: string, { isExact, isRepaired }: Reader): string => {
+const readLiteral = (literal: string, { isExact, isRepaired }: Parser): string => {
   const value: unknown = JSON.parse(literal);
   if (typeof value === 'string' && isRepaired) return JSON.stringify(Buffer.from(value).toString());
   if (typeof value !== 'number') return JSON.stringify(value);
-  const isRounded = /^-?\d+$/.test(literal) || !Number.isFinite(value);
+  const isRounded = (/^-?\d+$/.test(literal) && value !== 0) || !Number.isFinite(value);
   return isExact && isRounded ? literal : String(value);
 };
 
-/** What a reader gets, with its keys sorted: equal texts are equal values. */
-const readBy = (writing: Writing, reader: Reader): string => {
-  if (typeof writing === 'string') return readLiteral(writing, reader);
-  if ('items' in writing) return `[${writing.items.map((item) => readBy(item, reader)).join(',')}]`;
+/** What a parser gets, with its keys sorted: equal strings are equal values. */
+const readBy = (writing: Writing, parser: Parser): string => {
+  if (typeof writing === 'string') return readLiteral(writing, parser);
+  if ('items' in writing) return `[${writing.items.map((item) => readBy(item, parser)).join(',')}]`;
   const members = writing.members.map(
     ([key, value]) => [JSON.parse(key) as string, value] as const,
   );
   // In a Map, the last of two equal keys stays.
-  const kept = new Map(reader.isFirstKept ? members.toReversed() : members);
+  const kept = new Map(parser.isFirstKept ? members.toReversed() : members);
   const texts = [...kept.keys()]
     .sort()
-    .map((key) => `${JSON.stringify(key)}:${readBy(kept.get(key)!, reader)}`);
+    .map((key) => `${JSON.stringify(key)}:${readBy(kept.get(key)!, parser)}`);
   return `{${texts.join(',')}}`;
 };
 
-/** What JavaScript gets from a text, and which reader gets something else, if one does. */
+/** What JavaScript gets from an input, and which parser gets something else, if one does. */
 export interface Reading {
   readonly value: string;
-  readonly other?: Pick<Reader, 'does' | 'javascript'> & { readonly value: string };
+  readonly other?: Pick<Parser, 'does' | 'javascript'> & { readonly value: string };
 }
 
 export const readingOf = (writing: Writing): Reading => {
   const value = readBy(writing, JAVASCRIPT);
-  const others = READERS.map((reader) => ({ ...reader, value: readBy(writing, reader) }));
+  const others = PARSERS.map((parser) => ({ ...parser, value: readBy(writing, parser) }));
   const other = others.find((each) => each.value !== value);
   return { value, ...(other && { other }) };
 };
 
-/** How somebody sets a text: on one line, with spaces, or indented. */
+/** How somebody lays out JSON: on one line, with spaces, or indented. */
 export type Hand = 'tight' | 'spaced' | 'indented';
 
 export const write = (writing: Writing, hand: Hand, indent = ''): string => {
@@ -90,6 +91,48 @@ export const write = (writing: Writing, hand: Hand, indent = ''): string => {
   return open + parts.join(hand === 'tight' ? ',' : ', ') + close;
 };
 
+/** Takes valid JSON apart, and keeps duplicate keys and the spelling of literals. */
+export const writingOf = (json: string): Writing => {
+  const tokens = json.match(/"(?:[^"\\]|\\.)*"|[{}[\]]|[^\s,:{}[\]]+/g)!.values();
+  const next = (): string => tokens.next().value!;
+  const from = (token: string): Writing => {
+    if (token === '[') {
+      const items: Writing[] = [];
+      for (let first = next(); first !== ']'; first = next()) items.push(from(first));
+      return { items };
+    }
+    if (token !== '{') return token;
+    const members: [string, Writing][] = [];
+    for (let key = next(); key !== '}'; key = next()) members.push([key, from(next())]);
+    return { members };
+  };
+  return from(next());
+};
+
+/** Half of a long list, then the list without each item. */
+const fewer = <Item>(items: readonly Item[]): readonly (readonly Item[])[] => [
+  ...halvesOf(items),
+  ...items.map((_, index) => items.toSpliced(index, 1)),
+];
+
+/** Smaller writings: each part alone, fewer parts, a plain number in place of a part, and shorter strings. */
+export const smallerWritings = (writing: Writing): readonly Writing[] => {
+  if (typeof writing === 'string') {
+    const strings = writing.startsWith('"') ? shorterStrings(JSON.parse(writing) as string) : [];
+    return strings.map((text) => JSON.stringify(text));
+  }
+  if ('items' in writing) {
+    const lists = fewer(writing.items).map((items) => ({ items }));
+    return [...(writing.items.length > 10 ? [] : writing.items), ...lists];
+  }
+  const { members } = writing;
+  const plainer = members.flatMap(([key, value], index) =>
+    typeof value === 'string' ? [] : [members.with(index, [key, '1'])],
+  );
+  const objects = [...fewer(members), ...plainer].map((each) => ({ members: each }));
+  return [...members.map(([, value]) => value), ...objects];
+};
+
 const KEYS = ['"from"', '"hours"', '"memo"', '"to"'];
 const LITERALS = [
   '5',
@@ -104,7 +147,7 @@ const LITERALS = [
   'true',
   'null',
 ];
-/** The first is the largest integer that all readers agree on. */
+/** The first is the largest integer that all parsers agree on. */
 const LARGE = ['9007199254740991', '9007199254740992', '9007199254740993', '-9007199254740995'];
 
 /** A small object that may have equal keys and large integers in it. */

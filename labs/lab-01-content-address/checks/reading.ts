@@ -1,104 +1,56 @@
-/** 01.7: which texts are accepted, and what it costs to refuse the others. */
-import { check, type Check, type Finding } from '#checkpoint';
+/** 01.7: which inputs are accepted, and what it costs to refuse the others. */
+import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { create } from '#reference/layers/content/content.ts';
 import * as reference from '../reference.ts';
 import {
   drawWriting,
   readingOf,
+  smallerWritings,
   write,
+  writingOf,
   type Hand,
   type Reading,
   type Writing,
 } from './handwriting.ts';
 import { contentOf } from '../parts.ts';
+import { AWKWARD_JSON, AWKWARD_NO_JSON, PLAIN_JSON, PLAIN_NO_JSON } from './inputs-to-read.ts';
+import { FAMILIES, type Family } from './families.ts';
 import { shown } from './texts.ts';
-import { drawRecord } from './values.ts';
+import { AWKWARD_VALUES, drawRecord } from './values.ts';
 
 interface Input {
   readonly text: string;
-  /** What readers get; without it, the text is no JSON. */
+  /** What parsers get. Without it, the input is not JSON. */
   readonly reading?: Reading;
+  /** The input is read twice, and the caller changes the first result in between. */
+  readonly isRepeated?: boolean;
 }
 
 interface Read {
   readonly isRefused: boolean;
   /** What came, as JSON. */
   readonly value?: string;
+  /** What was thrown for a text of a family. */
+  readonly threw?: string;
 }
 
-const written = (writing: Writing, hand: Hand = 'tight'): Input => ({
+const written = (writing: Writing, hand: Hand): Input => ({
   text: write(writing, hand),
   reading: readingOf(writing),
 });
 
-const members = (...all: readonly (readonly [string, Writing])[]): Writing => ({ members: all });
-
-/** Texts in which one idea of a reader after another goes wrong, the most frequent first. */
-const PLAIN: readonly Input[] = [
-  written(members(['"hours"', '5'], ['"to"', '"ben"'])),
-  written(members(['"hours"', '5'], ['"hours"', '500'])),
-  written(members(['"hours"', '9007199254740993'])),
-  // The largest integer that is exact, and the first that may have been rounded by its author.
-  written(members(['"hours"', '9007199254740991'])),
-  written(members(['"hours"', '9007199254740992'])),
-  written(members(['"hours"', '5'], [String.raw`"h\u006furs"`, '500'])),
-  written(members(['"body"', members(['"hours"', '5'], ['"hours"', '500'])])),
-  written({ items: [members(['"hours"', '5'], ['"hours"', '500'])] }),
-  written(members(['"hours"', '1e16'])),
-  // Only looks as if a key came twice, or a number were too large.
-  written(members(['"body"', members(['"hours"', '5'])], ['"hours"', '500'])),
-  written(members(['"hours"', '5'], ['"memo"', String.raw`"\"hours\":5"`])),
-  written(members(['"account"', '"89370400440532013000"'])),
-  written(members(['"hours"', '0.30000000000000004'])),
-  // Escapes that turn into the signs which somebody counts to find a key that comes twice.
-  ...[
-    String.raw`"\u003a"`,
-    String.raw`"\u0022\u0022"`,
-    String.raw`"\u0022:"`,
-    String.raw`"\""`,
-  ].flatMap((memo) => [
-    written(members(['"memo"', '1'], ['"memo"', memo])),
-    written(members(['"memo"', memo], ['"memo"', '"roof"'])),
-  ]),
-  written(members(['"hours"', '1e400'])),
-  // Half an emoji.
-  written(members(['"memo"', String.raw`"roof \ud83d"`])),
-  // JavaScript moves such keys, and a canonical text does not.
-  written(members(['"10"', '5'], ['"9"', '500'])),
-  written('null'),
-  written('"ben"'),
-  written({ items: [] }),
-  ...[
-    '',
-    '{"hours":5',
-    '{"hours":5,}',
-    "{'hours':5}",
-    '{hours:5}',
-    '{"hours":5}}',
-    '// roof\n{"hours":5}',
-    '{"hours":/* roof */5}',
-    '[5 6]',
-    '[5] 6',
-    '[NaN]',
-    '[05]',
-    '[5.]',
-    '[.5]',
-    '[+5]',
-    '[True]',
-    '["roof\ndoor"]',
-    String.raw`["\x41"]`,
-    '\ufeff5',
-  ].map((text) => ({ text })),
-];
+const json = (text: string): Input => ({ text, reading: readingOf(writingOf(text)) });
+const noJson = (text: string): Input => ({ text });
 
 const HANDS: readonly Hand[] = ['tight', 'spaced', 'indented'];
 const DRAWN = 400;
 const CANONICAL = 30;
 
-/** What other nodes write, with all kinds of keys. */
-const drawCanonical = (random: Random): Input => {
-  const text = reference.canonical(drawRecord(random))!;
+/** What other nodes write. */
+const canonicalInput = (value: unknown): Input => {
+  const text = reference.canonical(value)!;
   return { text, reading: { value: text } };
 };
 
@@ -107,22 +59,21 @@ const drawTexts = (random: Random): readonly Input[] =>
     (left, right) => left.text.length - right.text.length,
   );
 
-const content = create();
-const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
-/** The reference reads files by one rule, and what comes from the network by a stricter one. */
-const isReadInFiles = ({ text }: Input): boolean => content.parse(bytesOf(text)).ok;
-const isCanonical = ({ text }: Input): boolean => content.parseCanonical(bytesOf(text)).ok;
+/** The reference reads files with a lenient parser. From the network it accepts canonical forms only. */
+const isReadInFiles = ({ text }: Input): boolean => reference.read(text) !== undefined;
+const isCanonical = ({ text, reading }: Input): boolean =>
+  reading !== undefined && reference.canonical(JSON.parse(text)) === text;
 
-/** Whether all readers get the same. */
+/** Whether all parsers get the same. */
 const isClear = (input: Input): boolean =>
   input.reading !== undefined && !input.reading.other && !isNameless(input);
 const isAmbiguous = ({ reading }: Input): boolean => reading?.other !== undefined;
 
-/** Whether the value itself has no canonical text. */
+/** Whether the value itself has no canonical form. */
 const isNameless = ({ text, reading }: Input): boolean =>
   reading !== undefined && reference.canonical(JSON.parse(text)) === undefined;
 
-/** A value as the readers show theirs: with sorted keys. */
+/** A value as the parsers show theirs: with sorted keys. */
 const sorted = (value: unknown): unknown => {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(sorted);
@@ -131,29 +82,48 @@ const sorted = (value: unknown): unknown => {
 };
 type Fields = { readonly [key: string]: unknown };
 
-const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding | undefined => {
+const inputText = ({ text, isRepeated }: Input): string => {
+  const twice = isRepeated ? ', read twice; the caller sets hours to 500 in the first result' : '';
+  return text.trim() === text && text !== '' ? shown(text) + twice : `'${shown(text)}'`;
+};
+
+const judge = (
+  input: Input,
+  { isRefused, value = 'undefined', threw }: Read,
+): Finding | undefined => {
   const { text, reading } = input;
   const common = {
-    input: shown(text),
+    input: inputText(input),
+    ...(input.isRepeated && { call: 'call 2' }),
     saw: isRefused ? 'undefined' : `accepted as ${shown(value)}`,
   };
+  if (threw !== undefined) {
+    return {
+      ...common,
+      diagnosis: 'throws',
+      headline: 'read throws',
+      saw: shown(threw),
+      expected: 'a value, or undefined',
+      because: 'the input is untrusted, so read never throws',
+    };
+  }
   if (isRefused) {
     if (!isCanonical(input)) return undefined;
     return {
       ...common,
       diagnosis: 'refuses-canonical-text',
-      headline: 'read refuses a text that canonical writes',
+      headline: 'read refuses a canonical form',
       expected: `accepted as ${shown(text)}`,
-      because: 'this is how every node writes it: if you refuse it, you refuse everything',
+      because: 'every node writes this value exactly so, and its messages must be accepted',
     };
   }
   if (reading === undefined) {
     return {
       ...common,
       diagnosis: 'takes-what-is-no-json',
-      headline: 'read accepts a text that is no JSON',
+      headline: 'read accepts an input that is not JSON',
       expected: 'undefined: refused',
-      because: 'other readers refuse it, so they cannot name it',
+      because: 'other parsers refuse it, so other nodes cannot compute its hash',
     };
   }
   const { value: right, other } = reading;
@@ -161,20 +131,19 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
     return {
       ...common,
       diagnosis: 'takes-what-two-readers-understand-differently',
-      headline: 'read accepts a text that two readers understand differently',
+      headline: 'read accepts an input that two parsers read differently',
       expected: 'undefined: refused',
-      because: shown(
-        `JavaScript ${other.javascript} and gets ${right}; a reader that ${other.does} gets ${other.value}`,
-      ),
+      because: `JavaScript ${other.javascript} and gets ${shown(right)}; a parser that ${other.does} gets ${shown(other.value)}`,
     };
   }
   if (isNameless(input)) {
     return {
       ...common,
       diagnosis: 'takes-what-has-no-name',
-      headline: 'read accepts a text whose value has no canonical text',
+      headline: 'read accepts an input whose value has no canonical form',
       expected: 'undefined: refused',
-      because: `its author may have rounded another number to ${right}, and nobody can name it`,
+      because:
+        'a lone surrogate or an integer beyond 2 ** 53 - 1 has none, so no node can hash this value',
     };
   }
   if (JSON.stringify(sorted(JSON.parse(value))) === JSON.stringify(sorted(JSON.parse(right)))) {
@@ -183,43 +152,147 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
   return {
     ...common,
     diagnosis: 'reads-another-value',
-    headline: 'read accepts a text and gives another value',
+    headline: 'read accepts an input and gives another value',
     expected: `accepted as ${shown(right)}`,
-    because: 'all other readers get that value',
+    because: input.isRepeated
+      ? 'the caller may change a result, so each call needs objects of its own'
+      : 'all other parsers get that value',
   };
 };
 
-export const readingCheck: Check = check({
+/** The same value without white space, then smaller ones in a similar layout. */
+const smaller = ({ text, reading, isRepeated }: Input): readonly Input[] => {
+  if (reading === undefined || isRepeated) return [];
+  const writing = writingOf(text);
+  const tight = written(writing, 'tight');
+  const hand = tight.text === text ? 'tight' : 'spaced';
+  const all = [tight, ...smallerWritings(writing).map((each) => written(each, hand))];
+  return all.filter((each) => each.text.length < text.length);
+};
+
+const observe = (parts: Parts, { text, isRepeated }: Input): Read => {
+  const { read } = contentOf(parts);
+  if (isRepeated) {
+    const first = Object(named('call 1', () => read(text))) as { body?: object };
+    Reflect.set(Object(first.body ?? first) as object, 'hours', 500);
+  }
+  const value = isRepeated ? named('call 2', () => read(text)) : read(text);
+  if (value === undefined) return { isRefused: true };
+  return { isRefused: false, value: JSON.stringify(value) ?? JSON.stringify(typeof value) };
+};
+
+/** The harmless inputs that were refused, the shortest first. */
+const refusedIn = (observations: readonly Read[], inputs: readonly Input[]): readonly Input[] =>
+  inputs
+    .filter((each, index) => observations[index]!.isRefused && isClear(each))
+    .sort((left, right) => left.text.length - right.text.length);
+
+/** `JSON.parse` follows the grammar of RFC 8259. */
+const isJson = (text: string): boolean => {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const inputOf = (text: string): Input => (isJson(text) ? json(text) : noJson(text));
+const isCanonicalText = (text: string): boolean =>
+  isJson(text) && reference.canonical(JSON.parse(text)) === text;
+
+/** The first text of a family for which `read` is wrong. */
+interface Slip {
+  readonly index: number;
+  readonly read: Read;
+  /** A fresh copy of the code is right about this text. */
+  readonly isRightAlone: boolean;
+}
+
+const attempt = (parts: Parts, input: Input): Read => {
+  try {
+    return observe(parts, input);
+  } catch (error) {
+    return { isRefused: true, threw: String(error) };
+  }
+};
+
+/** A family is judged where it is read, because so many texts would take long to cross to the grader. */
+const findSlip = (load: () => Parts, family: Family): Slip | null => {
+  const parts = load();
+  for (const [index, text] of FAMILIES[family]().entries()) {
+    const read = quietly(() => attempt(parts, { text }));
+    // Most texts are refused, and that is wrong only for a canonical form.
+    if (read.isRefused && read.threw === undefined && !isCanonicalText(text)) continue;
+    const input = inputOf(text);
+    if (!judge(input, read)) continue;
+    return { index, read, isRightAlone: !judge(input, attempt(load(), input)) };
+  }
+  return null;
+};
+
+const judgeSlip = (family: Family, slip: Slip | null): Finding | undefined => {
+  if (!slip) return undefined;
+  const { index, read, isRightAlone } = slip;
+  const texts = FAMILIES[family]();
+  const finding = judge(inputOf(texts[index]!), read);
+  if (!finding || !isRightAlone) return finding;
+  return {
+    ...finding,
+    headline: 'read is wrong after earlier inputs, and right without them',
+    input: `${finding.input}, after ${index} other inputs, the last of which is ${shown(texts[index - 1] ?? '')}`,
+    because: 'a result depends only on the argument, whatever earlier calls got or refused',
+  };
+};
+
+/** An input for each text, or one for a whole family. */
+type Tried = Input | Family;
+
+const isText = (tried: Tried): tried is Input => typeof tried !== 'string';
+
+export const readingCheck: Check = check<Tried, Read | Slip | null>({
   id: '01.7',
   law: 'No input is accepted that two parsers read differently',
   points: 14,
   place: { file: 'content.ts', symbol: 'read' },
   inputs: ({ random }) => [
-    ...PLAIN,
+    ...PLAIN_JSON.map(json),
+    ...PLAIN_NO_JSON.map(noJson),
     ...drawTexts(random),
-    ...Array.from({ length: CANONICAL }, () => drawCanonical(random)),
+    ...Array.from({ length: CANONICAL }, () => canonicalInput(drawRecord(random))),
+    ...AWKWARD_VALUES.map(canonicalInput),
+    ...AWKWARD_JSON.map(json),
+    ...AWKWARD_NO_JSON.map(noJson),
+    ...[{ hours: 5 }, { body: { hours: 5 } }].map((value) => ({
+      ...canonicalInput(value),
+      isRepeated: true,
+    })),
+    ...(Object.keys(FAMILIES) as Family[]),
   ],
-  observe(parts, { text }: Input): Read {
-    const value = contentOf(parts).read(text);
-    const isRefused = value === undefined;
+  observe: (parts, tried, _others, load = () => parts) =>
+    isText(tried) ? observe(parts, tried) : findSlip(load, tried),
+  judge: (tried, seen) =>
+    isText(tried) ? judge(tried, seen as Read) : judgeSlip(tried, seen as Slip | null),
+  smaller: (tried) => (isText(tried) ? smaller(tried) : []),
+  inputText: (tried) => (isText(tried) ? inputText(tried) : `one of many ${tried}`),
+  goal(observations, tried) {
+    const example = refusedIn(observations as Read[], tried.filter(isText)).find(isReadInFiles);
+    const yours = example ? `; you refuse ${inputText(example)}` : '';
     return {
-      isRefused,
-      ...(!isRefused && { value: JSON.stringify(value) ?? JSON.stringify(typeof value) }),
+      isMet: !example,
+      text: `accept every input that the reference accepts in files${yours}`,
     };
   },
-  judge,
-  inputText: ({ text }) => shown(text),
-  proves(_, observations, inputs) {
+  proves(_, observations, tried) {
+    const inputs = tried.filter(isText);
     const clear = inputs.filter(isClear);
-    const refused = inputs.filter((each, index) => isClear(each) && observations[index]!.isRefused);
+    const refused = refusedIn(observations as Read[], inputs);
     const [inFiles, inMessages] = [isReadInFiles, isCanonical].map(
       (accepts) => clear.filter((input) => !accepts(input)).length,
     );
-    const [example] = refused.toSorted((left, right) => left.text.length - right.text.length);
     return (
-      `${inputs.filter(isAmbiguous).length} texts with two meanings, all refused. ` +
-      `Of ${clear.length} texts with one meaning you refuse ${refused.length}` +
-      `${example ? `, such as ${shown(example.text)}` : ''}. ` +
+      `${inputs.filter(isAmbiguous).length} inputs with two meanings, all refused. ` +
+      `Of ${clear.length} inputs with one meaning you refuse ${refused.length}. ` +
       `The reference refuses ${inFiles} in files, which people write, and ${inMessages} in messages`
     );
   },

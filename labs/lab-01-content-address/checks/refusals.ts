@@ -1,112 +1,114 @@
-/** 01.5: values that a reader would not get back. */
+/** 01.5: values that parsing would not restore. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { contentOf, given, type Given } from '../parts.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { contentOf, given, type Content, type Given } from '../parts.ts';
+import * as reference from '../reference.ts';
+import { EDITS, EDITS_TEXT, isEdits, judgeEdits, observeEdits, type Edits } from './edits.ts';
+import {
+  codeOf,
+  HALF_EMOJI,
+  LONE_SURROGATES,
+  ODDS,
+  reasonOf,
+  SPLIT_PAIRS,
+  valueOf,
+  type Nesting,
+  type Odd,
+} from './odd-values.ts';
 import { shownGiven } from './texts.ts';
 
-/** As code, because a terminal cannot show them. */
-const HALF_EMOJI = '"\\u{1f600}".slice(0, 1)';
-const OTHER_HALF = '"a" + "\\u{1f600}".slice(1) + "b"';
-
-const EMPTY = 'JSON makes {} of it: what it holds is lost';
-const HALF = 'half an emoji has no bytes in UTF-8: readers put another character in its place';
-
-/** Values by the code that makes them, and why they have no text. */
-const ODD = {
-  undefined: [() => undefined, 'JSON has no undefined: it is left out, or becomes null'],
-  NaN: [() => Number.NaN, 'JSON has no NaN: it becomes null'],
-  Infinity: [() => Number.POSITIVE_INFINITY, 'JSON has no Infinity: it becomes null'],
-  'new Map([["hours", 5]])': [() => new Map([['hours', 5]]), EMPTY],
-  'new Date(0)': [() => new Date(0), 'JSON makes a string of a Date, and the reader gets a string'],
-  'new Set([5])': [() => new Set([5]), EMPTY],
-  'new Uint8Array([5])': [
-    () => new Uint8Array([5]),
-    'JSON makes {"0":5} of these bytes, and the reader gets an object',
-  ],
-  '/roof/': [() => /roof/, EMPTY],
-  'new Error("roof")': [() => new Error('roof'), EMPTY],
-  '-Infinity': [() => Number.NEGATIVE_INFINITY, 'JSON has no Infinity: it becomes null'],
-  '2 ** 53': [
-    () => 2 ** 53,
-    '2 ** 53 + 1 is rounded to the same number: nobody knows which of the two was meant',
-  ],
-  '-(2 ** 60)': [
-    () => -(2 ** 60),
-    'from 2 ** 53 on, many integers are rounded to one: nobody knows which was meant',
-  ],
-  [HALF_EMOJI]: [() => '\u{1f600}'.slice(0, 1), HALF],
-  [OTHER_HALF]: [() => `a${'\u{1f600}'.slice(1)}b`, HALF],
-  '5n': [() => 5n, 'JSON has no bigint'],
-  '() => 5': [() => () => 5, 'JSON leaves functions out, or makes null of them'],
-} as const satisfies { readonly [code: string]: readonly [() => unknown, string] };
-
-type Odd = keyof typeof ODD;
-
-/** Where such a value is, in code and as a value. */
-const NESTINGS = {
-  alone: [(code: string) => code, (value: unknown): unknown => value],
-  member: [(code: string) => `{ note: ${code} }`, (value: unknown): unknown => ({ note: value })],
-  item: [(code: string) => `[5, ${code}]`, (value: unknown): unknown => [5, value]],
-  deep: [
-    (code: string) => `{ body: { lines: [{ note: ${code} }] } }`,
-    (value: unknown): unknown => ({ body: { lines: [{ note: value }] } }),
-  ],
-  key: [
-    (code: string) => `{ [${code}]: 5 }`,
-    (value: unknown): unknown => ({ [String(value)]: 5 }),
-  ],
-} as const;
-
-type Nesting = keyof typeof NESTINGS;
-
-/** Values that are tried together, so that a failure shows how many are alike. */
-interface Input {
+/** Values that are tried one after the other. */
+interface Refusals {
   readonly odds: readonly Odd[];
-  readonly place: Nesting;
+  readonly nesting: Nesting;
 }
 
-const codeOf = (odd: Odd, place: Nesting): string => NESTINGS[place][0](odd);
-const valueOf = (odd: Odd, place: Nesting): unknown => NESTINGS[place][1](ODD[odd][0]());
+interface Observed {
+  readonly results: readonly Given[];
+  /** After a failure: all values that get a string in the same nesting. */
+  readonly accepted?: readonly Odd[];
+}
 
-const ALL = Object.keys(ODD) as Odd[];
+const isAccepted = ({ canonical }: Content, value: unknown): boolean => {
+  try {
+    return typeof quietly(() => canonical(value)) === 'string';
+  } catch {
+    return false;
+  }
+};
 
-export const refusalCheck: Check = check({
+const observeRefusals = (content: Content, { odds, nesting }: Refusals): Observed => {
+  const results: Given[] = [];
+  for (const odd of odds) {
+    const result = named(odd, () => content.canonical(valueOf(odd, nesting)));
+    results.push(given(result));
+    if (result === undefined) continue;
+    const all = nesting === 'key' || nesting === 'innerKey' ? LONE_SURROGATES : ODDS;
+    return { results, accepted: all.filter((each) => isAccepted(content, valueOf(each, nesting))) };
+  }
+  return { results };
+};
+
+const refusalsText = ({ odds, nesting }: Refusals): string =>
+  odds.map((odd) => codeOf(odd, nesting)).join(', then ');
+
+const judgeRefusals = (
+  { odds, nesting }: Refusals,
+  { results, accepted = [] }: Observed,
+): Finding | undefined => {
+  const index = results.findIndex(({ kind }) => kind !== 'undefined');
+  const odd = odds[index];
+  if (odd === undefined) return undefined;
+  const others = accepted.filter((each) => each !== odd);
+  return {
+    diagnosis: 'text-for-what-is-lost',
+    headline: 'canonical does not refuse a value that has no canonical form',
+    input: refusalsText({ odds: odds.slice(0, index + 1), nesting }),
+    saw: shownGiven(results[index]!),
+    expected: 'undefined',
+    because: reasonOf(odd),
+    call: odd,
+    ...(others.length > 0 && { trace: [{ text: `not refused either: ${others.join(', ')}` }] }),
+  };
+};
+
+/** Each value alone, then each after the one before it. */
+const fewer = ({ odds, nesting }: Refusals): readonly Refusals[] =>
+  [1, 2]
+    .filter((count) => count < odds.length)
+    .flatMap((count) =>
+      odds.map((_, index) => ({ odds: odds.slice(index, index + count), nesting })),
+    );
+
+export const refusalCheck: Check = check<Refusals | Edits, Observed>({
   id: '01.5',
   law: 'A value that parsing would not restore has no canonical form',
   points: 12,
   place: { file: 'content.ts', symbol: 'canonical' },
-  inputs: (): readonly Input[] => [
-    { odds: ALL, place: 'member' },
-    { odds: ALL, place: 'item' },
-    { odds: ALL, place: 'alone' },
-    { odds: ALL, place: 'deep' },
-    { odds: [HALF_EMOJI], place: 'key' },
+  inputs: () => [
+    { odds: ODDS, nesting: 'member' },
+    { odds: ODDS, nesting: 'item' },
+    { odds: ODDS, nesting: 'alone' },
+    { odds: ODDS, nesting: 'deep' },
+    { odds: [HALF_EMOJI], nesting: 'key' },
+    { odds: ODDS, nesting: 'first' },
+    { odds: ODDS, nesting: 'between' },
+    { odds: LONE_SURROGATES, nesting: 'innerKey' },
+    EDITS,
+    ...(['deepest', 'innerId', 'emptyKey'] as const).map((nesting) => ({ odds: ODDS, nesting })),
+    { odds: ['undefined', 'NaN', HALF_EMOJI], nesting: 'far' },
+    { odds: SPLIT_PAIRS, nesting: 'alone' },
   ],
-  observe(parts, { odds, place }): readonly Given[] {
-    const { canonical } = contentOf(parts);
-    return odds.map((odd) => {
-      try {
-        return given(canonical(valueOf(odd, place)));
-      } catch (error) {
-        // JSON.stringify throws for a bigint; what else is thrown has a line of its own to show.
-        if (!(error instanceof TypeError)) throw error;
-        return { kind: `throws ${error.message}` };
-      }
-    });
-  },
-  judge({ odds, place }, texts): Finding | undefined {
-    const wrong = odds.filter((_, index) => texts[index]!.kind !== 'undefined');
-    const [first, ...others] = wrong;
-    if (first === undefined) return undefined;
-    return {
-      diagnosis: 'text-for-what-is-lost',
-      headline: 'canonical does not refuse a value that nobody would get back',
-      input: codeOf(first, place),
-      saw: shownGiven(texts[odds.indexOf(first)]!),
-      expected: 'undefined: no text',
-      because: ODD[first][1],
-      ...(others.length > 0 && { trace: [{ text: `not refused either: ${others.join(', ')}` }] }),
-    };
-  },
-  inputText: ({ odds, place }) => odds.map((odd) => codeOf(odd, place)).join(', '),
-  proves: (tried) => `${ALL.length} values that JSON cannot hold, in ${tried} places`,
+  observe: (parts, input, _others, load = () => parts) =>
+    isEdits(input)
+      ? { results: observeEdits(contentOf(load()).canonical) }
+      : observeRefusals(contentOf(parts), input),
+  judge: (input, observed) =>
+    isEdits(input)
+      ? judgeEdits('canonical', observed.results, reference.canonical)
+      : judgeRefusals(input, observed),
+  smaller: (input) => (isEdits(input) ? [] : fewer(input)),
+  inputText: (input) => (isEdits(input) ? EDITS_TEXT : refusalsText(input)),
+  proves: () => `${ODDS.length} values without a canonical form, alone and inside other values`,
 });

@@ -1,4 +1,4 @@
-/** 01.8: which pairs of records share a name. */
+/** 01.8: which pairs of records share a hash. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
@@ -7,7 +7,7 @@ import * as reference from '../reference.ts';
 interface Pair {
   readonly left: string;
   readonly right: string;
-  /** Why they share a name, or do not. */
+  /** Why they share a hash, or do not. */
   readonly because: string;
 }
 
@@ -26,7 +26,7 @@ const SAME: readonly Pair[] = [
   pair(
     '{"id":"a1","hours":5}',
     '{"id":"a2","hours":5}',
-    'the name does not cover the id of the record itself',
+    'the hash does not cover the id of the record itself',
   ),
 ];
 
@@ -72,7 +72,7 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
       const isSame = nameOf(left) === nameOf(right);
       const isChosen = Object.values(answer).includes(letter);
       const says = (shares: boolean) =>
-        `pair ${letter} ${shares ? 'shares one name' : 'has two names'}`;
+        `pair ${letter} ${shares ? 'shares one hash' : 'has two hashes'}`;
       return {
         isRight: isSame === isChosen,
         diagnosis: isSame ? 'two-names-for-one-record' : 'one-name-for-two-records',
@@ -85,7 +85,7 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
     }),
   question: (pairs) => ({
     lines: [
-      'Which of these pairs of records share one name?',
+      'Which of these pairs of records share one hash?',
       ...pairs.map(({ left, right }, index) => `  ${LETTERS[index]}  ${left}  and  ${right}`),
     ],
   }),

@@ -1,5 +1,11 @@
-/** JSON values by chance, and smaller ones of the same kind. */
+/** JSON values: awkward ones, random ones, and smaller ones of the same kind. */
 import type { Json } from '#contracts/identifiers.ts';
+import {
+  AWKWARD_STRINGS,
+  BEYOND,
+  EMPTY_VALUES,
+  WALL_CLOCK_MS,
+} from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 const KEYS = ['account', 'body', 'from', 'hours', 'kind', 'lines', 'memo', 'note', 'to', 'Zone'];
@@ -15,6 +21,81 @@ const PLAIN: readonly Json[] = [
   true,
   false,
   null,
+];
+
+/** Strings that code takes for something else: for a failure, for a lone surrogate, for a number, or for syntax. */
+const LOOKALIKES = [
+  'undefined',
+  'NaN',
+  '\uFFFD',
+  '\uD7FF\uE000',
+  '\u{10000}\u{10FFFF}',
+  '\\ud800',
+  '9007199254740993',
+  '{[',
+  ']}',
+  'a, b: c',
+  '$&',
+  '\b\f\r\u001F',
+];
+
+/** Every character of ASCII, and other white space and line breaks. */
+export const CHARACTERS: readonly string[] = [
+  ...[...Array(128).keys()].map((code) => String.fromCharCode(code)),
+  ...'\u0085 \u00A0 \u2028 \u2029 \uFEFF \uFFFF'.split(' '),
+];
+
+/** With the numbers inside, these are the 32 levels that the node allows. */
+const DEPTH = 31;
+
+const nested = (depth: number): Json =>
+  depth === 1 ? { to: 'ben', hours: 5 } : { body: nested(depth - 1) };
+
+/** Values that have a canonical form, although ordinary code refuses or changes them. */
+export const AWKWARD_VALUES: readonly Json[] = [
+  ...EMPTY_VALUES,
+  [...EMPTY_VALUES, true],
+  Object.fromEntries(EMPTY_VALUES.map((value, index) => [KEYS[index]!, value])),
+  [...AWKWARD_STRINGS, ...LOOKALIKES],
+  Object.fromEntries([...AWKWARD_STRINGS, ...LOOKALIKES].map((key) => [key, key])),
+  ['a\\', 'a b', 'a"', 'a b'],
+  [
+    BEYOND.bits31,
+    BEYOND.bits32,
+    WALL_CLOCK_MS,
+    1e15,
+    -Number.MAX_SAFE_INTEGER,
+    1e-7,
+    2 ** 52 - 0.5,
+  ],
+  Array.from({ length: BEYOND.bits8 }, (_, index) => index),
+  { id: 'a1', signature: 's1' },
+  { length: 0 },
+  { 0: 'a', 1: 'b' },
+  { Hours: 5, hours: 5, 'e\u0301': 5, '\u00E9': 5 },
+  [[{ to: 'ben', hours: 5 }], { to: 'ben', hours: 5 }, { to: 'ben', hours: 500 }],
+  ['to', 'to', { to: ['to', 'to'] }, { to: { to: 'to' } }],
+  nested(DEPTH),
+  Object.fromEntries(CHARACTERS.map((sign) => [sign, sign]).toReversed()),
+  true,
+  [[], {}, [[]], [{}], { to: [] }, [null], ['']],
+  // A cache with an incomplete key confuses the items of these lists.
+  [5, '5', [5], '[5]', true, 'true', null, 'null', {}, '{}'],
+  ['', ',', '|', '\0'].flatMap((sign) => [
+    { [`a${sign}b`]: 1, c: 2 },
+    { a: 1, [`b${sign}c`]: 2 },
+  ]),
+  ['b', 'a'].map((last) => ({ [`${'a'.repeat(70)}${last}`]: 1, [`${'a'.repeat(70)}ab`]: 2 })),
+  { '-1': 1, '01': 2, 1: 3, 1.5: 4, 4_294_967_295: 5, 20: 6 },
+  [-1e-7, 1.5e-10, 1e-6, -0.5, 100, -(2 ** 31) - 1],
+];
+
+/** They are too large to be tried by every check. */
+export const LARGE_VALUES: readonly Json[] = [
+  Object.fromEntries([...Array(1_025).keys()].map((index) => [`a${2_000 - index}`, index])),
+  [...Array(1_025).keys()],
+  // An emoji lies across the border of any block.
+  'a\u{1F426}'.repeat(22_000),
 ];
 
 export const drawPlain = (random: Random): Json => random.pick(PLAIN);
@@ -63,20 +144,41 @@ export const drawRecord = (random: Random): Json => {
 
 type Members = { readonly [key: string]: Json };
 
-/** An object or a list without one of its parts. */
-const without = (value: Members, left: string): Json => {
-  const rest = Object.entries(value).filter(([key]) => key !== left);
+/** An object or a list without some of its parts. */
+const without = (value: Members, ...left: readonly string[]): Json => {
+  const rest = Object.entries(value).filter(([key]) => !left.includes(key));
   return Array.isArray(value) ? rest.map(([, part]) => part) : Object.fromEntries(rest);
 };
 
 const isLeaf = (value: Json): boolean => typeof value !== 'object' || value === null;
 
+/** The two halves of a list that is too long to be shortened item by item. */
+export const halvesOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
+  items.length > 10 ? [items.slice(0, items.length / 2), items.slice(items.length / 2)] : [];
+
+/** Shorter strings: with a letter for each word, then without one character. Three characters are few enough. */
+export const shorterStrings = (text: string): readonly string[] => {
+  const characters = Array.from(text);
+  if (characters.length <= 3) return [];
+  if (characters.length > 100) return halvesOf(characters).map((half) => half.join(''));
+  let words = 0;
+  const abridged = text.replaceAll(/[a-z]{2,}/gi, () => 'abc'[words++ % 3]!);
+  return [abridged, ...characters.map((_, index) => characters.toSpliced(index, 1).join(''))];
+};
+
 /** Smaller values: each part alone, then the value without it. */
 export const smallerThan = (typed: string): readonly string[] => {
-  const value = JSON.parse(typed) as Members;
-  if (isLeaf(value)) return [];
+  const parsed = JSON.parse(typed) as Json;
+  if (typeof parsed === 'string') return shorterStrings(parsed).map((text) => JSON.stringify(text));
+  if (isLeaf(parsed)) return [];
+  const value = parsed as Members;
   const keys = Object.keys(value);
-  const parts = [...keys.map((key) => value[key]!), ...keys.map((key) => without(value, key))];
+  const few = keys.length > 300 ? [] : keys;
+  const parts = [
+    ...halvesOf(keys).map((half) => without(value, ...half)),
+    ...few.map((key) => value[key]!),
+    ...few.map((key) => without(value, key)),
+  ];
   return parts.map((part) => JSON.stringify(part));
 };
 

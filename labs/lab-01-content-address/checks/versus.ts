@@ -1,4 +1,4 @@
-/** What your content layer and the reference must show alike: texts and names, and what they read back. */
+/** What your content layer and the reference must show alike: canonical forms, hashes, and what they parse. */
 import { comparison } from '#checkpoint';
 import { create } from '#reference/layers/content/content.ts';
 import { contentOf, given } from '../parts.ts';
@@ -18,9 +18,9 @@ export const comparisonOfTexts = comparison({
     const valueOf = (each: string): string => shown(JSON.stringify(read(each)) ?? 'undefined');
     return {
       points: [
-        { at: 'canonical', shows: { text: shownGiven(text) } },
-        { at: 'nameOf', shows: { name: shownGiven(given(nameOf(record, sha256))) } },
-        { at: 'read of that text', shows: { value: valueOf(text.text ?? '') } },
+        { at: 'canonical', shows: { form: shownGiven(text) } },
+        { at: 'nameOf', shows: { hash: shownGiven(given(nameOf(record, sha256))) } },
+        { at: 'read of that form', shows: { value: valueOf(text.text ?? '') } },
         {
           at: 'read of {"hours":5,"hours":RECORD}',
           shows: { value: valueOf(`{"hours":5,"hours":${typed}}`) },

@@ -1,12 +1,12 @@
 /**
- * Answers: two questions about texts and names. You need no code of this lab to answer them.
+ * Answers: two questions about serializations and hashes. You need no code of this lab to answer them.
  *
  * `npm run lab 01 case` shows the questions. They are drawn for you. Replace `todo(...)` by your answer.
  */
 import { todo } from '#checkpoint';
 import type { Explain, Trace } from '#given/lab-01-content-address';
 
-/** 01.8 The letters of the pairs that share one name, such as `['a', 'c']`. */
+/** 01.8 The letters of the pairs that share one hash, such as `['a', 'c']`. */
 export const trace: Trace = () => todo('01.8');
 
 /**

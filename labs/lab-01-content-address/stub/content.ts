@@ -1,38 +1,38 @@
 /**
- * Content address: one meaning, one text, one name.
+ * Content addressing: one value, one serialization, one hash.
  *
- * A node names a record by the hash of its text. So two nodes that mean the same record must write the same text.
+ * A record's id is the hash of its canonical form, so all nodes must write the same string for the same record.
  */
 import { todo } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Anything } from '#given/lab-01-content-address';
 
 /**
- * 01.1 to 01.5 The canonical text of a value: the one JSON text that everybody writes for it.
+ * 01.1 to 01.5 The canonical form of a value: the one JSON string that every node writes for it (see the lab page).
  *
- * Equal values have equal texts, whoever wrote them and in whatever order. Different values never share one. The
- * reader of a text gets the value back. A value for which this cannot be promised has no text: `undefined`.
+ * Equal values have equal forms, different values never share one, and parsing the form gives the value back. If that
+ * cannot be promised for a value or any part of it, the result is `undefined`. Integers end at ±(2 ** 53 - 1).
  */
 export const canonical = (value: Anything): string | undefined => {
   return todo('01.1');
 };
 
 /**
- * 01.6 The name of a record: a hash, made with `sha256`.
+ * 01.6 The hash of a record: `sha256` of the canonical form of its content, or `undefined` if that has none.
  *
- * Two records share a name only if they say the same. A record gets its `id` and its `signature` after it was named:
- * the `id` is the name, and the author signs the name. A record without a text has no name.
+ * Two records share a hash only if their content is equal. The record's own `id` and `signature` are not content,
+ * because they are added later: the `id` is the hash, and the author signs the hash. The record stays unchanged.
  */
 export const nameOf = (record: Anything, sha256: (text: string) => string): string | undefined => {
   return todo('01.6');
 };
 
 /**
- * 01.7 The value of a text that somebody else wrote, or `undefined`: the text is refused.
+ * 01.7 The value of an untrusted string, or `undefined` if the string is refused. It never throws.
  *
- * A text is accepted only if its value has a canonical text, and every reader gets this value. Some readers keep the
- * first of two equal keys, and some the last. Some round large integers, and some do not. A text that `canonical` gives
- * is always accepted. What else you refuse is your decision: people type such texts too.
+ * An input is accepted only if it is JSON, its value has a canonical form, and every parser gets this value. Some
+ * parsers keep the first of two equal keys, and some the last. Some round large integers, and some do not. A canonical
+ * form is always accepted. What else you refuse is your decision: people type JSON too.
  */
 export const read = (text: string): Json | undefined => {
   return todo('01.7');

@@ -1,24 +1,37 @@
 /** 02.1 and 02.3 to 02.5: the bodies that a decoder finds, however the stream is cut. */
-import { check, TOP, type Check, type Draw, type Finding } from '#checkpoint';
+import { check, type Check, type Finding } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { judgeWith, type Mistake, type Wrong } from './judging.ts';
-import { feedAll, linesOf, type Fed } from './feeding.ts';
 import {
+  judgeWith,
+  observeStream,
+  traceUntil,
+  viewsOf,
+  type Mistake,
+  type Observed,
+  type Wrong,
+} from './judging.ts';
+import { linesOf, type Fed } from './feeding.ts';
+import { FRAMES_TRIED_MAX } from './long-streams.ts';
+import {
+  bodyOf,
   byteByByte,
   bytesIn,
   bytesOf,
   cutAt,
   drawLengths,
   edgesOf,
+  isStatus,
   LENGTH_BYTES,
   listText,
+  NEIGHBOUR,
   smallerThan,
   streamOf,
   streamText,
+  thousands,
   type Stream,
 } from './streams.ts';
 
-interface Decoding extends Pick<Check<Stream>, 'id' | 'law' | 'points' | 'after' | 'proves'> {
+interface Decoding extends Pick<Check, 'id' | 'law' | 'points' | 'after' | 'proves'> {
   /** What else is judged, where all that was found is right. */
   readonly judgeLater?: (stream: Stream, fed: readonly Fed[]) => Finding | undefined;
   readonly streams: (random: Random) => readonly Stream[];
@@ -26,16 +39,16 @@ interface Decoding extends Pick<Check<Stream>, 'id' | 'law' | 'points' | 'after'
 }
 
 const decoding = ({ streams, mistakeOf, judgeLater, ...rest }: Decoding): Check =>
-  check({
+  check<Stream, Observed>({
     ...rest,
     place: { file: 'frames.ts', symbol: 'push' },
-    inputs: ({ random }: Draw) => streams(random),
-    observe: (parts, stream: Stream) => feedAll(parts, stream),
-    judge: (stream, fed: readonly Fed[]) =>
-      judgeWith(mistakeOf)(stream, fed) ?? judgeLater?.(stream, fed),
+    inputs: ({ random }) => streams(random),
+    observe: (parts, stream, _others, load) => observeStream(parts, stream, load),
+    judge: (stream, observed) =>
+      judgeWith(mistakeOf)(stream, observed) ?? judgeLater?.(stream, observed.fed),
     smaller: smallerThan,
     inputText: streamText,
-    describe: (stream, fed: readonly Fed[]) => linesOf(cutAt(bytesOf(stream), stream.cuts), fed),
+    describe: (stream, { fed }) => linesOf(cutAt(bytesOf(stream), stream.cuts), fed),
   });
 
 // --- 02.1, 02.3: whole frames --------------------------------------------------------------------------
@@ -55,48 +68,72 @@ const oneFrame = ({ found }: Wrong): Mistake =>
         because: 'a body is given as soon as its last byte has come',
       };
 
-/** The second length was read where the first one lies. */
-const isFirstLengthAgain = ({ stream: { bodies }, found, completed }: Wrong): boolean => {
-  const bytes = bytesIn(found[1] ?? '').length;
-  return bytes > 0 && bytes === bytesIn(bodies[0]!).length && found[1] !== completed[1];
+/** The second body has the length of the first, and should have another. */
+const isFirstLengthAgain = ({ found, completed }: Wrong): boolean => {
+  const [first, second, saw] = [completed[0], completed[1], found[1]].map(
+    (body = '') => bytesIn(body).length,
+  );
+  return found[0] === completed[0] && saw === first && saw !== second && !isStatus(found[1]);
 };
 
 const severalFrames = (wrong: Wrong): Mistake => {
-  const { found, completed } = wrong;
+  const { stream, found, completed } = wrong;
+  const index = completed.findIndex((body, at) => body !== found[at]);
+  if (index < 0) return ANOTHER_BODY;
+  const offset = [0, ...edgesOf(stream.bodies)][index]!;
+  const prefix = `the length prefix of frame ${index + 1} lies at offset ${offset} of the chunk`;
+  if (found[index]?.startsWith(`${completed[index]} `)) {
+    return {
+      diagnosis: 'next-frame-in-body',
+      headline: 'The body does not end where its frame ends',
+      because: 'the length says how many bytes the body has; what follows is the next frame',
+    };
+  }
+  if (
+    bytesIn(stream.bodies[index]!).length > 255 &&
+    found[index]?.length !== completed[index]!.length
+  ) {
+    return {
+      diagnosis: 'length-in-one-byte',
+      headline: 'A body of more than 255 bytes is decoded wrongly',
+      because: 'all 4 bytes of the length count: 00 00 01 00 means 256',
+    };
+  }
   if (isFirstLengthAgain(wrong)) {
     return {
       diagnosis: 'first-length-again',
       headline: 'Frame 2 gets the length of frame 1',
-      because:
-        'a DataView of `x.buffer` begins where the memory begins, and not where the view x begins',
+      because: prefix,
     };
   }
-  // Shorter ones come first, and were found.
-  if (wrong.stream.bodies.some((body) => bytesIn(body).length > 255)) {
-    return {
-      diagnosis: 'length-in-one-byte',
-      headline: 'A length above 255 is read as another number',
-      because: 'all 4 bytes of the length count: 00 00 01 00 means 256',
-    };
-  }
-  const lost = completed.findIndex((body, index) => body !== found[index]) + 1;
-  if (found.some((each) => each.startsWith('frame_'))) {
+  if (isStatus(found[index])) {
     return {
       diagnosis: 'length-at-another-place',
-      headline: `The length of frame ${lost} is read at the wrong place`,
-      because: 'a frame has 4 bytes more than its body, and the next one begins right behind it',
+      headline: `Frame ${index + 1} has a valid length, and push refuses it`,
+      because: prefix,
     };
   }
   if (found.length >= completed.length) return ANOTHER_BODY;
   return {
     diagnosis: 'frame-lost',
-    headline: `Frame ${lost} of ${completed.length} is lost: it came in the same piece as the one before`,
-    because: 'nobody sends these bytes again: push must give every frame that a piece completes',
+    headline: `Frame ${index + 1} of ${completed.length} in this chunk is lost`,
+    because: `push must give every frame that a chunk completes; ${prefix}`,
   };
 };
 
 /** Bytes of a body can look like a length. */
 const LIKE_A_LENGTH = '00 00 00 01';
+
+/** A chunk looks like one whole frame. It is a body, the middle of a body, or begins with the last byte of a length. */
+const LIKE_A_FRAME: readonly Stream[] = [
+  { bodies: [`${LIKE_A_LENGTH} a1`], cuts: [4] },
+  { bodies: [`a1 ${LIKE_A_LENGTH} a2`], cuts: [5] },
+  { bodies: ['a1', `b1 ${LIKE_A_LENGTH} b2 b3`], cuts: [10, 15] },
+  { bodies: [`00 00 01 ${bodyOf(0, 253)}`], cuts: [3, 8] },
+].map((stream) => streamOf([], stream));
+
+/** Bodies that look like no bytes at all, and two that are equal. */
+const ZEROS: Stream = { ...streamOf([]), bodies: ['00', 'ff 00', 'ff 00'] };
 
 // --- 02.4, 02.5: any cuts ------------------------------------------------------------------------------
 
@@ -113,44 +150,32 @@ const placesOf = ({ bodies, cuts }: Stream): ReadonlySet<'length' | 'body' | 'ed
 };
 
 const anyCuts = ({ stream }: Wrong): Mistake => {
-  // Without the other decoder, these cuts were tried before.
-  if (stream.hasNeighbour) {
-    return {
-      diagnosis: 'one-memory-for-all',
-      headline: 'Two streams get into each other',
-      because:
-        'a variable outside createDecoder is one for all decoders, and each link has its own',
-      place: { file: 'frames.ts', symbol: TOP },
-    };
-  }
-  const places = placesOf(stream);
-  if (places.has('length')) {
+  const [place, ...others] = placesOf(stream);
+  if (place === 'length' && others.length === 0) {
     return {
       diagnosis: 'length-in-pieces',
-      headline: 'A length that comes in two pieces is not understood',
+      headline: 'The result is wrong after a cut inside a length prefix',
       because: 'the network can cut between any two bytes, also between those of a length',
     };
   }
-  if (places.has('body')) {
+  if (place === 'body' && others.length === 0) {
     return {
       diagnosis: 'body-in-pieces',
-      headline: 'A body that comes in pieces is not put together',
-      because: 'what a piece leaves incomplete must wait, and the next piece goes on from there',
+      headline: 'The result is wrong after a cut between a length prefix and the end of its body',
+      because: 'an incomplete frame must be buffered, and the next chunk goes on from there',
     };
   }
-  return stream.memory === 'larger'
-    ? {
-        diagnosis: 'reads-beside-the-piece',
-        headline: 'push reads bytes that do not belong to the piece',
-        because:
-          'the piece is a view of a larger buffer: `bytes.buffer` begins `bytes.byteOffset` earlier',
-      }
-    : {
-        diagnosis: 'frames-in-pieces',
-        headline: 'Frames that come one after the other are not found',
-        because: 'after a frame the next one begins, in the same piece or in the next',
-      };
+  return {
+    diagnosis: 'frames-in-pieces',
+    headline: 'The result is wrong for this way to cut the stream',
+    because:
+      'each chunk goes on where the last one ended: in a length, in a body, or with a new frame',
+  };
 };
+
+/** Every single cut. */
+const eachCut = (stream: Stream): readonly Stream[] =>
+  byteByByte(stream).cuts.map((cut) => ({ ...stream, cuts: [cut] }));
 
 /** Every single cut, then every pair of cuts. */
 const allCuts = (stream: Stream): readonly Stream[] => {
@@ -165,38 +190,33 @@ const cutEverywhere = (random: Random, more: Partial<Stream>): readonly Stream[]
   return [...allCuts(two), ...allCuts(three), byteByByte(three)];
 };
 
-const CHANGED: Mistake = {
-  diagnosis: 'keeps-the-callers-bytes',
-  headline: 'Bytes that wait have changed after push returned',
-  because:
-    'the caller has written ee into its buffer; a view such as `subarray` shows that, a copy does not',
-};
-
 /** Bodies that were right, and are not any more. */
 const judgeChanged = (stream: Stream, fed: readonly Fed[]): Finding | undefined => {
   const at = fed.findIndex(({ later }) => later !== undefined);
   const changed = fed[at];
   if (changed === undefined) return undefined;
-  const saw = listText(changed.later!);
+  const [before, after] = [changed.found, changed.later!].map(listText);
+  const common = {
+    input: streamText(stream),
+    saw: `push ${at + 1} gave ${before}; later the same list is ${after}`,
+    expected: `${before}, also later`,
+    ...traceUntil(stream, fed, at, 'changed later'),
+  };
   if (changed.later!.length !== changed.found.length) {
     return {
+      ...common,
       diagnosis: 'gives-one-list',
       headline: 'The list that push returned has changed later',
-      input: streamText(stream),
-      saw: `push ${at + 1} gave ${listText(changed.found)}; later the same list is ${saw}`,
-      expected: `${listText(changed.found)}, also later`,
       because: 'each call of push needs a list of its own',
     };
   }
   return {
+    ...common,
     diagnosis: 'gives-what-changes',
     headline: 'A body has changed after push returned it',
-    input: streamText(stream),
-    saw: `push ${at + 1} gave ${listText(changed.found)}; later the same list is ${saw}`,
-    expected: `${listText(changed.found)}, also later`,
-    because: saw.includes('ee')
-      ? 'the body is a view of the buffer of the caller, who has written ee into it; a copy stays'
-      : 'the body is a view of memory that a later push has written to; a copy stays',
+    because: /\bee\b/.test(after!)
+      ? `the caller has written ee into its chunk, and ${viewsOf(stream.form)} shares that memory`
+      : 'a later push has written into the memory of this body; each body needs memory of its own',
   };
 };
 
@@ -207,7 +227,7 @@ export const decodingChecks = {
     points: 5,
     streams: (random) => [3, 1, 1 + random.integer(12)].map((length) => streamOf([length])),
     mistakeOf: oneFrame,
-    proves: (count) => `${count} frames, each in one piece`,
+    proves: (count) => `${count} frames, each in one chunk`,
   }),
   severalFrames: decoding({
     id: '02.3',
@@ -220,9 +240,11 @@ export const decodingChecks = {
       { ...streamOf([2, 1]), bodies: [LIKE_A_LENGTH, 'b1'] },
       ...Array.from({ length: 8 }, () => streamOf(drawLengths(random, 2 + random.integer(5), 8))),
       streamOf([256, 1]),
+      streamOf([2, 2]),
+      ZEROS,
     ],
     mistakeOf: severalFrames,
-    proves: (count) => `${count} pieces with 2 to 6 frames each`,
+    proves: (count) => `${count} chunks with up to ${thousands(FRAMES_TRIED_MAX)} frames`,
   }),
   anyCuts: decoding({
     id: '02.4',
@@ -230,10 +252,18 @@ export const decodingChecks = {
     law: 'The frames do not depend on how the stream was cut',
     points: 18,
     streams: (random) => [
-      streamOf([2], { memory: 'larger' }),
+      streamOf([2], { form: 'view' }),
       ...cutEverywhere(random, {}),
-      byteByByte(streamOf([3, 1], { memory: 'larger' })),
-      ...allCuts(streamOf([2], { hasNeighbour: true })),
+      byteByByte(streamOf([3, 1], { form: 'view' })),
+      ...allCuts(streamOf([2], { neighbour: NEIGHBOUR })),
+      ...eachCut(streamOf([1, 2], { form: 'view' })),
+      ...eachCut(streamOf([1, 2], { form: 'buffer' })),
+      byteByByte(ZEROS),
+      // The first bytes of this length are not all 0.
+      ...[1, 2, 3, 4, 5].map((cut) => streamOf([258], { cuts: [cut] })),
+      // The bytes of a body look like frames, and like an impossible length.
+      ...eachCut({ ...streamOf([]), bodies: [`${LIKE_A_LENGTH} 00 00 00 00`, 'ff ff ff ff'] }),
+      ...LIKE_A_FRAME,
     ],
     mistakeOf: anyCuts,
     proves: (count) => `${count} ways to cut a stream, every pair of cuts of 3 frames among them`,
@@ -243,9 +273,15 @@ export const decodingChecks = {
     after: ['02.2', '02.4'],
     law: 'After push has returned, the bytes belong to the caller again',
     points: 10,
-    streams: (random) => cutEverywhere(random, { memory: 'same' }),
-    mistakeOf: () => CHANGED,
+    streams: (random) => [
+      ...cutEverywhere(random, { form: 'reused' }),
+      ...eachCut(streamOf([2, 2], { form: 'reused' })),
+      streamOf([2], { form: 'reusedBuffer' }),
+      ...eachCut(streamOf([2, 2], { form: 'reusedBuffer' })),
+      streamOf([2], { neighbour: NEIGHBOUR }),
+    ],
+    mistakeOf: anyCuts,
     judgeLater: judgeChanged,
-    proves: (count) => `${count} streams whose pieces came in one buffer, overwritten each time`,
+    proves: (count) => `${count} streams whose chunks were overwritten after each call`,
   }),
 };

@@ -1,13 +1,20 @@
 /** 02.7: where a stream may end. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { decoderOf } from './feeding.ts';
+import { around } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import * as given from '../given.ts';
+import { decoderFor } from './feeding.ts';
+import { SHARED_STATE } from './judging.ts';
 import {
   byteByByte,
   bytesOf,
+  circumstancesOf,
   cutAt,
   drawLengths,
   edgesOf,
   LENGTH_BYTES,
+  NEIGHBOUR,
+  shownBytes,
   streamOf,
   type Stream,
 } from './streams.ts';
@@ -25,8 +32,8 @@ const piecesUntil = ({ stream, bytes }: Ending) =>
   ).filter(({ length }) => length > 0);
 
 const endText = (ending: Ending): string => {
-  const pieces = piecesUntil(ending).map((piece) => piece.join(' '));
-  return [...pieces, 'end'].join(' | ');
+  const pieces = piecesUntil(ending).map((piece) => shownBytes(piece));
+  return [...pieces, 'end'].join(' | ') + circumstancesOf(ending.stream);
 };
 
 const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
@@ -39,7 +46,10 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
     input: endText(ending),
     saw: `end() gives ${String(saw)}`,
     expected: String(isClean),
+    call: 'end',
   };
+  // The same ending without a neighbour came first, and was right.
+  if (stream.neighbour) return { ...common, ...SHARED_STATE };
   if (typeof saw !== 'boolean') {
     return {
       ...common,
@@ -53,7 +63,7 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
       ...common,
       diagnosis: 'end-between-frames-refused',
       headline: 'The stream ended between two frames, and end() says that it did not',
-      because: 'no byte waits for the rest of a frame',
+      because: 'every frame that has begun is complete',
     };
   }
   const inLength = begun < LENGTH_BYTES;
@@ -68,6 +78,10 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
   };
 };
 
+/** The stream ends after each of its bytes, and before the first. */
+const everyEnd = (stream: Stream): readonly Ending[] =>
+  Array.from({ length: bytesOf(stream).length + 1 }, (_, bytes) => ({ stream, bytes }));
+
 export const endingCheck: Check = check({
   id: '02.7',
   after: ['02.2', '02.4'],
@@ -76,18 +90,24 @@ export const endingCheck: Check = check({
   place: { file: 'frames.ts', symbol: 'end' },
   inputs({ random }): readonly Ending[] {
     const streams = [streamOf([2]), streamOf(drawLengths(random, 3, 5))];
-    return streams.flatMap((stream) =>
-      [stream, byteByByte(stream)].flatMap((cut) =>
-        Array.from({ length: bytesOf(stream).length + 1 }, (_, bytes) => ({ stream: cut, bytes })),
-      ),
-    );
+    return [
+      ...streams.flatMap((stream) => [stream, byteByByte(stream)].flatMap(everyEnd)),
+      // The second chunk completes one frame and begins the next, and zeros are buffered like any other byte.
+      ...everyEnd({ ...streamOf([], { cuts: [5] }), bodies: ['00 00', '00'] }),
+      ...[3, 4, 259, 260].map((bytes) => ({ stream: streamOf([256], { cuts: [100] }), bytes })),
+      ...everyEnd(streamOf([2], { neighbour: NEIGHBOUR })),
+      // The last chunk begins anywhere in the first frame, and ends anywhere in the second.
+      ...[1, 4, 5, 6].flatMap((cut) => everyEnd(streamOf([2, 1], { cuts: [cut] })).slice(6)),
+      // A body is as long as a length, so a count of missing bytes does not say which of them is being read.
+      ...around(LENGTH_BYTES).flatMap((length) => everyEnd(streamOf([length]))),
+    ];
   },
   observe(parts, ending: Ending): unknown {
-    const decoder = decoderOf(parts, ending.stream.bodyBytesMax);
-    for (const piece of piecesUntil(ending)) {
-      decoder.push(Uint8Array.from(piece, (word) => Number.parseInt(word, 16)));
+    const decoder = decoderFor(parts, ending.stream);
+    for (const [index, piece] of piecesUntil(ending).entries()) {
+      named(`push ${index + 1}`, () => decoder.push(given.bytesOf(piece.join(' '))));
     }
-    return decoder.end() ?? null;
+    return named('end', () => decoder.end()) ?? null;
   },
   judge: judgeEnd,
   inputText: endText,

@@ -32,7 +32,7 @@ const readCuts = (
     headline: 'This is no list of cuts',
     input: fault,
     saw: printed(answer),
-    expected: `a list of numbers from 1 to ${last}, such as [4, 9]; [] means one piece`,
+    expected: `a list of numbers from 1 to ${last}, such as [4, 9]; [] means one chunk`,
     because: 'a cut lies between two bytes: 4 means after the first 4 bytes',
   };
 };

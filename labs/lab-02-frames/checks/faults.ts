@@ -5,7 +5,7 @@ import { LENGTH_BYTES } from './streams.ts';
 
 const BODY_BYTES_MAX = 1_000;
 
-/** Takes one frame out of a piece, and drops what follows it there. */
+/** Takes one frame out of a chunk, and drops what follows it there. */
 const oneFrameAPiece = (): Decoder => {
   let decoder = createDecoder(BODY_BYTES_MAX);
   return {
@@ -51,11 +51,11 @@ export const FAULTS: {
   readonly [fault in Fault]: { readonly does: string; readonly create: () => Decoder };
 } = {
   'one-frame-a-piece': {
-    does: 'takes one frame out of a piece and ignores the rest of this piece',
+    does: 'takes one frame out of a chunk and ignores the rest of this chunk',
     create: oneFrameAPiece,
   },
   'length-in-one-piece': {
-    does: 'reads a length from one piece; if some of its 4 bytes have not come, it takes 0 for them',
+    does: 'reads a length from one chunk; if some of its 4 bytes have not come, it takes 0 for them',
     create: lengthInOnePiece,
   },
 };

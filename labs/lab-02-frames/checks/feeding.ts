@@ -1,10 +1,12 @@
-/** Hands the pieces of a stream to a decoder, and says what it gives for each, in words. */
+/** Hands the chunks of a stream to a decoder, and says what it gives for each, in words. */
 import type { Parts, TraceLine } from '#checkpoint';
-import { textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
+import { handOver } from '#labs/harness/checks/awkward.ts';
+import { quietly, textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
+import * as given from '../given.ts';
 import type { Decoder } from '../given.ts';
 import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from './streams.ts';
 
-/** What `push` gave for one piece, and what was printed meanwhile. */
+/** What `push` gave for one chunk, and what was printed meanwhile. */
 export interface Fed {
   /** Bodies in hex, and statuses. */
   readonly found: readonly string[];
@@ -12,7 +14,9 @@ export interface Fed {
   readonly strange?: string;
   /** A body is a part of a larger memory. */
   readonly hasView?: boolean;
-  /** The same bodies after the last piece, if they have changed. */
+  /** Two of the bodies lie in the same memory. */
+  readonly hasOverlap?: boolean;
+  /** The same bodies after the last chunk, if they have changed. */
   readonly later?: readonly string[];
   readonly printed?: readonly string[];
 }
@@ -32,37 +36,24 @@ const nameOf = (value: unknown): string => {
   return `an object (${value.constructor?.name ?? 'without a class'})`;
 };
 
+const overlap = (left: Uint8Array, right: Uint8Array): boolean =>
+  left.buffer === right.buffer &&
+  left.byteOffset < right.byteOffset + right.length &&
+  right.byteOffset < left.byteOffset + left.length;
+
 /** What a call of `push` gave, in words. */
 const wordsOf = (returned: unknown): Fed => {
   if (!Array.isArray(returned)) return { found: [], strange: nameOf(returned) };
   const items = returned as readonly unknown[];
   const strange = items.find((item) => !(item instanceof Uint8Array) && !isKnown(item));
   if (items.includes(strange)) return { found: [], strange: `a list with ${nameOf(strange)}` };
-  const hasView = items.some(
-    (item) => item instanceof Uint8Array && item.length < item.buffer.byteLength,
+  const bodies = items.filter((item) => item instanceof Uint8Array);
+  const hasOverlap = bodies.some((body, index) =>
+    bodies.slice(0, index).some((other) => overlap(body, other)),
   );
+  const hasView = bodies.some(({ length, buffer }) => length < buffer.byteLength);
   const found = items.map((item) => (item instanceof Uint8Array ? hexOf(item) : String(item)));
-  return { found, ...(hasView && { hasView }) };
-};
-
-/** Hands over pieces, each in the memory that the stream asks for. What was used is overwritten. */
-const createHands = (memory: Stream['memory']) => {
-  const BEFORE = 5;
-  const OTHER = 0xee;
-  const same = new Uint8Array(256);
-  return (piece: Bytes, use: (bytes: Uint8Array) => void): void => {
-    const bytes = Uint8Array.from(piece, (word) => Number.parseInt(word, 16));
-    if (memory === 'own') {
-      use(bytes);
-      return;
-    }
-    const room = memory === 'same' ? same : new Uint8Array(2 * BEFORE + bytes.length);
-    const start = memory === 'same' ? 0 : BEFORE;
-    room.fill(OTHER);
-    room.set(bytes, start);
-    use(room.subarray(start, start + bytes.length));
-    if (memory === 'same') room.fill(OTHER);
-  };
+  return { found, ...(hasView && { hasView }), ...(hasOverlap && { hasOverlap }) };
 };
 
 /** Where the limit does not matter. */
@@ -71,9 +62,8 @@ const HIGH_LIMIT = 1_000;
 export const decoderOf = (parts: Parts, bodyBytesMax = HIGH_LIMIT): Decoder =>
   (parts['frames']!['createDecoder'] as (bodyBytesMax: number) => Decoder)(bodyBytesMax);
 
-/** Feeds a decoder with the pieces. Looks at each result before the next piece comes, and again at the end. */
-export const feed = (decoder: Decoder, { memory }: Stream, pieces: readonly Bytes[]): Fed[] => {
-  const hand = createHands(memory);
+/** Feeds a decoder with the chunks. Looks at each result before the next chunk comes, and again at the end. */
+export const feed = (decoder: Decoder, { form }: Stream, pieces: readonly Bytes[]): Fed[] => {
   const returned: unknown[] = [];
   const fed = pieces.map((piece) => {
     const printed: string[] = [];
@@ -82,7 +72,7 @@ export const feed = (decoder: Decoder, { memory }: Stream, pieces: readonly Byte
       return printed.at(-1)!;
     };
     let words: Fed = { found: [] };
-    hand(piece, (bytes) => {
+    handOver(given.bytesOf(piece.join(' ')), form, (bytes) => {
       returned.push(whileHearing<unknown>(hear, () => decoder.push(bytes)));
       words = wordsOf(returned.at(-1));
     });
@@ -94,27 +84,30 @@ export const feed = (decoder: Decoder, { memory }: Stream, pieces: readonly Byte
   });
 };
 
-/** The same decoder, with a second one that finds other bodies after each piece. */
-const withNeighbour = (decoder: Decoder, other: Decoder): Decoder => ({
-  push(bytes) {
-    const found = decoder.push(bytes);
-    // Lengths are below a0, and stay.
-    other.push(bytes.map((byte) => (byte < 0xa0 ? byte : 0x77)));
-    return found;
-  },
-  end: () => decoder.end(),
-});
-
-export const feedAll = (parts: Parts, stream: Stream): Fed[] => {
-  const create = () => decoderOf(parts, stream.bodyBytesMax);
-  const decoder = stream.hasNeighbour ? withNeighbour(create(), create()) : create();
-  return feed(decoder, stream, cutAt(bytesOf(stream), stream.cuts));
+/** The decoder for a stream. If the stream has a neighbour, a second decoder works after each chunk. */
+export const decoderFor = (parts: Parts, { bodyBytesMax, neighbour }: Stream): Decoder => {
+  const decoder = decoderOf(parts, bodyBytesMax);
+  if (!neighbour) return decoder;
+  return {
+    push(bytes) {
+      const found = decoder.push(bytes);
+      quietly(() => {
+        const other = decoderOf(parts);
+        for (const chunk of neighbour) other.push(given.bytesOf(chunk));
+      });
+      return found;
+    },
+    end: () => decoder.end(),
+  };
 };
+
+export const feedAll = (parts: Parts, stream: Stream): Fed[] =>
+  feed(decoderFor(parts, stream), stream, cutAt(bytesOf(stream), stream.cuts));
 
 export const fedText = ({ found, strange, later }: Fed): string =>
   strange ?? `${listText(found)}${later ? `, later ${listText(later)}` : ''}`;
 
-/** A line for each piece: `push(00 00 00 02) gives []`. */
+/** A line for each chunk: `push(00 00 00 02) gives []`. */
 export const linesOf = (pieces: readonly Bytes[], fed: readonly Fed[]): readonly TraceLine[] =>
   fed.flatMap((each, index) => [
     ...(each.printed ?? []).map((text) => ({ text: `printed: ${text}`, printed: true })),

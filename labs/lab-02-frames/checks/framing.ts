@@ -1,22 +1,46 @@
 /** 02.2: a body gets 4 bytes in front that say how long it is. */
 import { check, type Check, type Finding } from '#checkpoint';
+import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import {
+  around,
+  BEYOND,
+  BYTE_FORMS,
+  FILLER,
+  handOver,
+  type ByteForm,
+} from '#labs/harness/checks/awkward.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { hexOf } from './feeding.ts';
-import { LENGTH_BYTES } from './streams.ts';
+import { LENGTH_BYTES, thousands } from './streams.ts';
+
+interface Body {
+  readonly bytes: number;
+  readonly form: ByteForm;
+  /** So many other bodies of this length get a frame afterwards, and not only one. */
+  readonly laterCalls?: number;
+  /** The same array got a frame before, with another byte in its middle. */
+  readonly isRefilled?: true;
+}
 
 /** What `frame` gave for a body of so many bytes. */
 interface Framed {
   /** undefined: no Uint8Array came back. */
   readonly length?: string;
   readonly bytes?: number;
-  readonly hasBody?: boolean;
+  /** The first bytes behind the length that differ from the body, and their offset in it. */
+  readonly other?: { readonly at: number; readonly bytes: string };
   /** The frame is another one after the next call. */
   readonly hasChanged?: boolean;
 }
 
-const bodyOf = (bytes: number): Uint8Array =>
-  Uint8Array.from({ length: bytes }, (_, index) => index % 251);
+const PATTERN = Uint8Array.from({ length: 251 }, (_, index) => (index + 0xa1) % 251);
 
-const textOf = (bytes: number): string => `a body of ${bytes} ${bytes === 1 ? 'byte' : 'bytes'}`;
+const bodyOf = (bytes: number): Uint8Array => Buffer.alloc(bytes, PATTERN);
+
+const textOf = ({ bytes, form, laterCalls, isRefilled }: Body): string =>
+  `a body of ${thousands(bytes)} ${bytes === 1 ? 'byte' : 'bytes'}${form === 'plain' ? '' : `, as ${BYTE_FORMS[form]}`}` +
+  (laterCalls ? `, and then ${thousands(laterCalls)} other bodies of this length` : '') +
+  (isRefilled ? ', in an array that frame got before with another byte in its middle' : '');
 
 /** The 4 bytes that say a length, as `frame` should write them. */
 const lengthText = (length: number): string =>
@@ -29,11 +53,15 @@ const numberIn = (text: string): number => Number.parseInt(text.replaceAll(' ', 
 
 const reversed = (text: string): string => text.split(' ').reverse().join(' ');
 
-const judge = (bytes: number, framed: Framed): Finding | undefined => {
-  const { length, bytes: all = 0, hasBody = false } = framed;
+const VIEW =
+  'the body is only the `length` bytes from `byteOffset` on, and not all of its `buffer`';
+
+const judge = (body: Body, framed: Framed): Finding | undefined => {
+  const { bytes, form } = body;
+  const { length, bytes: all = 0, other } = framed;
   const right = lengthText(bytes);
   const common = {
-    input: textOf(bytes),
+    input: textOf(body),
     expected: `${right}, then the ${bytes === 1 ? 'byte' : `${bytes} bytes`} of the body`,
   };
   if (length === undefined) {
@@ -51,18 +79,21 @@ const judge = (bytes: number, framed: Framed): Finding | undefined => {
       return {
         ...common,
         diagnosis: 'one-frame-for-all',
-        headline: 'The next call of frame has changed this frame',
+        headline: `${body.laterCalls ? 'A later' : 'The next'} call of frame has changed this frame`,
         saw: 'other bytes after another call',
         because: 'a frame can wait until the network takes it, so each needs its own memory',
       };
     }
-    if (hasBody && all === LENGTH_BYTES + bytes) return undefined;
+    if (!other && all === LENGTH_BYTES + bytes) return undefined;
     return {
       ...common,
       diagnosis: 'no-body',
-      headline: 'The length is right, but the body does not follow it',
-      saw,
-      because: 'the receiver takes as many bytes as the length says, whatever they are',
+      headline: 'The length is right, but what follows it is not exactly the body',
+      saw: other ? `${saw}; from offset ${other.at} on, the body is ${other.bytes}` : saw,
+      because:
+        form === 'plain'
+          ? 'a frame has the bytes that the body has at the time of the call, whatever they are'
+          : VIEW,
     };
   }
   const says = `${length} means ${numberIn(length)}`;
@@ -89,7 +120,8 @@ const judge = (bytes: number, framed: Framed): Finding | undefined => {
     diagnosis: 'wrong-length',
     headline: `The frame says that its body has ${numberIn(length)} bytes; it has ${bytes}`,
     saw,
-    because: `${says}; one byte counts to 255, and four of them to 4294967295`,
+    because:
+      form === 'plain' ? `${says}: each of the 4 bytes counts 256 times as much as the next` : VIEW,
   };
 };
 
@@ -98,30 +130,55 @@ export const framingCheck: Check = check({
   law: 'The length prefix counts the bytes of the body',
   points: 10,
   place: { file: 'frames.ts', symbol: 'frame' },
-  inputs: ({ random }) => [
-    1,
-    3,
-    255,
-    256,
-    70_000,
-    ...Array.from({ length: 10 }, () => 2 + random.integer(2_000)),
+  inputs: ({ random }): readonly Body[] => [
+    ...[
+      1,
+      3,
+      255,
+      256,
+      70_000,
+      ...Array.from({ length: 10 }, () => 2 + random.integer(2_000)),
+      65_536,
+      BEYOND.spread,
+      ...[128, 1_024, 4_096, 8_192].flatMap(around),
+      FRAME_BYTES_MAX,
+    ].map((bytes) => ({ bytes, form: 'plain' as const })),
+    { bytes: 3, form: 'view' },
+    { bytes: 3, form: 'buffer' },
+    { bytes: 70_000, form: 'view' },
+    ...[3, 2_000].map((bytes) => ({ bytes, form: 'plain', isRefilled: true }) as const),
+    // A pool of memory for frames runs out.
+    { bytes: 20, form: 'plain', laterCalls: 3_000 },
+    { bytes: 1_000, form: 'plain', laterCalls: 1_100 },
+    { bytes: 20_000, form: 'plain', laterCalls: 20 },
   ],
-  observe(parts, bytes: number): Framed {
+  observe(parts, { bytes, form, laterCalls = 1, isRefilled }): Framed {
     const body = bodyOf(bytes);
     const frame = parts['frames']!['frame'] as (body: Uint8Array) => unknown;
-    const framed = frame(body);
+    const framed = handOver(body, form, (array) => {
+      if (isRefilled) {
+        array[bytes >> 1]! ^= 1;
+        quietly(() => frame(array));
+        array.set(body);
+      }
+      return frame(array);
+    });
     if (!(framed instanceof Uint8Array)) return {};
     const before = Buffer.from(framed);
-    frame(Uint8Array.of(0xee, 0xee));
-    const rest = before.subarray(LENGTH_BYTES);
+    // A cache may be for all frames, or for those of one length.
+    const other = new Uint8Array(Math.min(bytes, 70_000)).fill(FILLER);
+    for (let call = 0; call < laterCalls; call++) quietly(() => frame(other));
+    quietly(() => frame(Uint8Array.of(FILLER, FILLER)));
+    const rest = before.subarray(LENGTH_BYTES, LENGTH_BYTES + bytes);
+    const at = rest.equals(body) ? -1 : rest.findIndex((byte, index) => byte !== body[index]);
     return {
       length: hexOf(before.subarray(0, LENGTH_BYTES)),
       bytes: before.length,
-      hasBody: rest.every((byte, index) => byte === body[index]),
+      ...(at >= 0 && { other: { at, bytes: hexOf(rest.subarray(at, at + 4)) } }),
       hasChanged: !before.equals(framed),
     };
   },
   judge,
   inputText: textOf,
-  proves: (count) => `${count} bodies of 1 to 70 000 bytes`,
+  proves: (count) => `${count} bodies of 1 to ${thousands(FRAME_BYTES_MAX)} bytes`,
 });

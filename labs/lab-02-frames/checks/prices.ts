@@ -1,17 +1,18 @@
 /**
- * 02.8: what slow pieces cost, next to the reference in the same process.
+ * 02.8: what slow chunks cost, next to the reference in the same process.
  *
- *   copying    a long frame in small pieces: how much memory is allocated until it is complete
+ *   copying    a long frame in small chunks: how much memory is allocated until it is complete
  *   waiting    a frame that comes byte by byte, and its last byte is missing: how much is held
  *   idle       long frames, and all of them are complete: how much is still held
- *   announced  a length of 1 MiB and one byte of the body: how much is held. This one is shown, and not judged.
+ *   announced  a length of 1 MiB and one byte of the body: how much is held. This one is the goal.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import type { Decoder, Found } from '../given.ts';
 import * as reference from '../reference.ts';
-import { allocatedBy, heldByEach } from '#labs/harness/checks/memory.ts';
+import { allocatedBy, heldBytes } from '#labs/harness/checks/memory.ts';
 import { decoderOf } from './feeding.ts';
+import { LENGTH_BYTES, thousands } from './streams.ts';
 
 type Case = 'copying' | 'waiting' | 'idle' | 'announced';
 
@@ -19,9 +20,11 @@ interface Slow {
   readonly case: Case;
   /** The length that each frame says. */
   readonly bodyBytes: number;
-  /** How many bytes of the stream come, and how many in a piece. */
+  /** How many bytes of the stream come, and how many in a chunk. */
   readonly bytes: number;
   readonly pieceBytes: number;
+  /** A pass does not show this price, so that of the reference is not measured. */
+  readonly isHidden?: true;
 }
 
 /** In bytes. */
@@ -34,17 +37,20 @@ interface Price {
 
 /**
  * Bytes of memory that one byte of the stream may cost. Correct decoders allocate 2 to 45, and hold 1 to 12, which is
- * a list of numbers. A longer array for each of 2 048 pieces allocates 1 000; an object for each byte holds 200. Of 8
+ * a list of numbers. A longer array for each of 2 048 chunks allocates 1 000; an object for each byte holds 200. Of 8
  * frames that are complete, a decoder may hold the room for two, and one that keeps them all holds 1 for each byte.
  */
 const MOST = { copying: 200, waiting: 50, idle: 0.5 } as const;
 
 const PIECES = 2_048;
+/** To measure a step takes longer than a push. In a much longer step, a collection would hide too much. */
+const PUSHES_IN_A_STEP = 4;
 const FRAMES = 8;
 const FRAME_BYTES = 65_536;
 const DECODERS = 4;
-const LENGTH_BYTES = 4;
 const MIB = 1_048_576;
+/** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
+const GOAL_BYTES = 128 * MIB;
 
 const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   const stream = new Uint8Array(bytes).fill(0xa1);
@@ -54,29 +60,56 @@ const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   return stream;
 };
 
-/** A call of `push` for each piece; `hear` gets what it gives. */
+/** The calls of `push`, a few in each step. The chunks are made before their step; `hear` gets what they give. */
 function* pushes(decoder: Decoder, slow: Slow, hear: (found: Found) => void = () => {}) {
   const stream = streamOf(slow);
-  for (let at = 0; at < stream.length; at += slow.pieceBytes) {
-    const piece = stream.slice(at, at + slow.pieceBytes);
-    yield () => decoder.push(piece).forEach(hear);
+  for (let at = 0; at < stream.length;) {
+    const pieces: Uint8Array[] = [];
+    while (pieces.length < PUSHES_IN_A_STEP && at < stream.length) {
+      pieces.push(stream.slice(at, (at += slow.pieceBytes)));
+    }
+    yield () => {
+      for (const piece of pieces) decoder.push(piece).forEach(hear);
+    };
   }
 }
 
-const priceOf = (parts: Parts, slow: Slow): Omit<Price, 'reference'> => {
-  const create = () => decoderOf(parts, slow.bodyBytes);
-  if (slow.case === 'copying') {
-    let isFound = false;
-    const steps = pushes(create(), slow, ({ length }) => (isFound = length === slow.bodyBytes));
-    // Above twice the limit nothing more is to be learned, and it takes long.
-    return { yours: allocatedBy(steps, 2 * MOST.copying * slow.bytes), isFound };
-  }
-  const yours = heldByEach(DECODERS, () => {
-    const decoder = create();
-    for (const push of pushes(decoder, slow)) push();
-    return decoder;
+const allocatedFor = (parts: Parts, slow: Slow) => {
+  let isFound = false;
+  const decoder = decoderOf(parts, slow.bodyBytes);
+  const steps = pushes(decoder, slow, ({ length }) => (isFound = length === slow.bodyBytes));
+  // Above twice the limit nothing more is to be learned, and it takes long.
+  return { bytes: allocatedBy(steps, 2 * MOST.copying * slow.bytes), isFound };
+};
+
+/** What one decoder of each program holds. A measurement is slow, so the one after a program is also before the next. */
+const heldFor = (programs: readonly Parts[], slow: Slow): readonly number[] => {
+  const groups = programs.map((parts) =>
+    Array.from({ length: DECODERS }, () => {
+      const decoder = decoderOf(parts, slow.bodyBytes);
+      for (const step of pushes(decoder, slow)) step();
+      return decoder;
+    }),
+  );
+  let held = heldBytes();
+  return groups.map((decoders) => {
+    const before = held;
+    decoders.length = 0;
+    held = heldBytes();
+    return Math.max(0, before - held) / DECODERS;
   });
-  return { yours, isFound: false };
+};
+
+const REFERENCE: Parts = { frames: { ...reference } };
+
+const priceOf = (learners: Parts, slow: Slow): Price => {
+  const programs = slow.isHidden ? [learners] : [learners, REFERENCE];
+  if (slow.case === 'copying') {
+    const [yours, other] = programs.map((parts) => allocatedFor(parts, slow));
+    return { yours: yours!.bytes, reference: other?.bytes ?? 0, isFound: yours!.isFound };
+  }
+  const [yours, other] = heldFor(programs, slow);
+  return { yours: yours!, reference: other ?? 0, isFound: false };
 };
 
 /** With the largest unit of which there is about one: `1.4 MiB`. */
@@ -87,13 +120,11 @@ const sizeText = (bytes: number): string => {
   return `${Number(size.toFixed(digits))} ${['KiB', 'MiB', 'GiB'][power - 1]}`;
 };
 
-const thousands = (count: number): string => count.toLocaleString('en').replaceAll(',', ' ');
-
 const caseText = ({ case: name, bodyBytes, bytes, pieceBytes }: Slow): string => {
   const size = sizeText(bodyBytes);
   switch (name) {
     case 'copying':
-      return `${size} in ${thousands(Math.ceil(bytes / pieceBytes))} pieces`;
+      return `${size} in ${thousands(Math.ceil(bytes / pieceBytes))} chunks`;
     case 'waiting':
       return `${size} byte by byte`;
     case 'idle':
@@ -114,28 +145,29 @@ const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'inp
     case 'copying':
       return {
         diagnosis: 'copies-again-and-again',
-        headline: 'Each piece copies everything that came before it',
-        saw: `more than ${sizeText(yours)} allocated for one frame`,
+        headline: 'Buffering one frame allocates too much memory',
+        saw: `more than ${sizeText(Math.min(yours, 2 * MOST.copying * bytes))} allocated for one frame`,
         expected: `at most ${sizeText(MOST.copying * bytes)}`,
-        because: 'twice as many pieces cost four times as much; a peer can choose pieces of 1 byte',
+        because:
+          'the cost must grow with the bytes only; to copy all buffered bytes for each chunk, or after a fixed number of bytes, is quadratic',
       };
     case 'waiting':
       return {
         diagnosis: 'an-object-for-each-piece',
-        headline: 'Each byte that waits takes the memory of an object',
+        headline: 'Each buffered byte takes too much memory',
         // One digit is the same in every run.
-        saw: `about ${Number((yours / bytes).toPrecision(1))} bytes of memory for each byte that waits`,
+        saw: `about ${Number((yours / bytes).toPrecision(1))} bytes of memory for each buffered byte`,
         expected: `at most ${MOST.waiting}`,
         because:
-          'an array is an object with a size of its own, and here every piece has only 1 byte',
+          'a peer can send chunks of 1 byte, and whatever is kept for each chunk is then paid for each byte',
       };
     default:
       return {
         diagnosis: 'keeps-what-it-gave',
         headline: 'Frames that were found still take memory',
-        saw: 'the decoder holds more, the more frames it has found',
-        expected: 'nothing is held between two frames',
-        because: 'a link lives for months, and its decoder too',
+        saw: `the decoder still holds more than ${sizeText(MOST.idle * bytes)}`,
+        expected: `at most the room for ${MOST.idle * FRAMES} of the frames`,
+        because: 'a connection lives for months, and its decoder too',
       };
   }
 };
@@ -148,15 +180,13 @@ const judge = (slow: Slow, { yours, isFound }: Price): Finding | undefined => {
   if (name !== 'copying' || isFound) return undefined;
   return {
     diagnosis: 'long-frame-lost',
-    headline: 'A long frame in small pieces is not found',
+    headline: 'A long frame in small chunks is not found',
     input,
     saw: 'push does not give its body',
-    expected: 'its body, after the last piece',
-    because: 'a frame can come in any number of pieces, and all 4 bytes of its length count',
+    expected: 'its body, after the last chunk',
+    because: 'a frame can come in any number of chunks, and all 4 bytes of its length count',
   };
 };
-
-const parts: Parts = { frames: { ...reference } };
 
 export const priceCheck: Check = check({
   id: '02.8',
@@ -170,23 +200,40 @@ export const priceCheck: Check = check({
     const bytes = PIECES * pieceBytes;
     return [
       { case: 'copying', bodyBytes: bytes - LENGTH_BYTES, bytes, pieceBytes },
-      { case: 'waiting', bodyBytes: waiting, bytes: waiting + LENGTH_BYTES - 1, pieceBytes: 1 },
+      {
+        case: 'waiting',
+        bodyBytes: waiting,
+        bytes: waiting + LENGTH_BYTES - 1,
+        pieceBytes: 1,
+        isHidden: true,
+      },
       {
         case: 'idle',
         bodyBytes: FRAME_BYTES - LENGTH_BYTES,
         bytes: FRAMES * FRAME_BYTES,
         pieceBytes: 20_000 + random.integer(20_000),
       },
+      // A buffer that grows in steps of a fixed size is too expensive only for a longer frame.
+      {
+        case: 'copying',
+        bodyBytes: MIB - LENGTH_BYTES,
+        bytes: MIB,
+        pieceBytes: MIB / PIECES,
+        isHidden: true,
+      },
       { case: 'announced', bodyBytes: FRAME_BYTES_MAX, bytes: LENGTH_BYTES + 1, pieceBytes: 1 },
     ];
   },
-  observe: (learners, slow: Slow): Price => ({
-    ...priceOf(learners, slow),
-    // What is not shown is not measured.
-    reference: slow.case === 'waiting' ? 0 : priceOf(parts, slow).yours,
-  }),
+  observe: priceOf,
   judge,
   inputText,
+  goal(prices, slows) {
+    const { yours } = prices[slows.findIndex((slow) => slow.case === 'announced')]!;
+    return {
+      isMet: 1_000 * yours <= GOAL_BYTES,
+      text: `1 000 peers that announce 1 MiB and then stop cost at most ${sizeText(GOAL_BYTES)}`,
+    };
+  },
   proves(_, prices, slows) {
     const lineOf = (slow: Slow, { yours, reference }: Price): string => {
       if (slow.case === 'copying') {
@@ -201,7 +248,7 @@ export const priceCheck: Check = check({
       return `1 000 peers ${caseText(slow)}: this code holds ${here}, reference ${there}${why}`;
     };
     const shown = slows.flatMap((slow, index) =>
-      slow.case === 'waiting' ? [] : [lineOf(slow, prices[index]!)],
+      slow.isHidden ? [] : [lineOf(slow, prices[index]!)],
     );
     return shown.join('\n');
   },

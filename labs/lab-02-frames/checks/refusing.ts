@@ -1,8 +1,10 @@
 /** 02.6: lengths that no frame may have. */
 import { check, type Check } from '#checkpoint';
+import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { judgeWith, type Mistake, type Wrong } from './judging.ts';
-import { feedAll, linesOf, type Fed } from './feeding.ts';
+import { judgeWith, observeStream, type Mistake, type Observed, type Wrong } from './judging.ts';
+import { linesOf } from './feeding.ts';
 import {
   byteByByte,
   bytesOf,
@@ -10,8 +12,10 @@ import {
   cutAt,
   drawLengths,
   edgesOf,
+  isStatus,
   LENGTH_BYTES,
   listText,
+  NEIGHBOUR,
   smallerThan,
   streamOf,
   streamText,
@@ -19,59 +23,65 @@ import {
 } from './streams.ts';
 
 /** What was fed, or what was thrown meanwhile. */
-interface Attempt {
-  readonly fed: readonly Fed[];
+interface Attempt extends Observed {
   readonly threw?: string;
 }
 
-const isStatus = (found: string | undefined): boolean => found?.startsWith('frame_') === true;
-
-const wrongLength = ({ stream, found, completed }: Wrong): Mistake => {
+const wrongLength = ({ stream, pushedBytes, found, completed }: Wrong): Mistake => {
   const { wrongLength: length, bodyBytesMax } = stream;
-  if (length === undefined) {
+  const status = found.findIndex(isStatus);
+  const wanted = completed.findIndex(isStatus);
+  const lengthBytes = pushedBytes - (edgesOf(stream.bodies).at(-1) ?? 0);
+  if (0 < lengthBytes && lengthBytes < LENGTH_BYTES && status === completed.length) {
+    return {
+      diagnosis: 'refuses-early',
+      headline: `push refuses a length when only ${lengthBytes} of its 4 bytes have come`,
+      because: 'the status belongs to the chunk that completes the length',
+    };
+  }
+  if (length === undefined || lengthBytes < LENGTH_BYTES) {
     return {
       diagnosis: 'refuses-the-longest',
-      headline: 'A body of exactly bodyBytesMax bytes is refused',
-      because: 'bodyBytesMax is the length of the longest body that is accepted',
+      headline: 'push does not give a body that is within the limit',
+      because:
+        'bodyBytesMax is the longest length that is accepted, for each body by itself and without its prefix',
     };
   }
   // Smaller lengths come first, and were understood.
-  if (length >= 2 ** 31) {
+  if (length >= 2 ** 31 && wanted >= 0 && !found.includes('frame_too_large')) {
     return {
       diagnosis: 'length-with-a-sign',
-      headline: `The length ${length} is read as another number`,
-      because:
-        'all 4 bytes count, and no length is negative; `<<` and getInt32 give negative numbers',
+      headline: `The length ${length} is not refused as too large`,
+      because: 'all 4 bytes count, and a length is unsigned: its highest bit means 2 ** 31',
     };
   }
-  const status = found.findIndex(isStatus);
-  const wanted = completed.findIndex(isStatus);
   if (wanted < 0 && found.every(isStatus)) {
     return {
       diagnosis: 'refuses-again',
       headline: 'push refuses the stream a second time',
       because:
-        'the stream is over: the bytes of later pieces have no meaning, and are no new error',
+        'the stream is over: the bytes of later chunks have no meaning, and are no new error',
     };
   }
   if (wanted < 0 || (status >= 0 && found.length > status + 1)) {
     return {
       diagnosis: 'goes-on-after-the-end',
-      headline: 'push finds something behind a length that cannot be right',
+      headline: 'push finds something behind an impossible length',
       because: 'nobody knows where the next frame begins, so no later byte has a meaning',
     };
   }
   if (status < 0 && found.length >= completed.length) {
     return {
       diagnosis: 'accepts-the-body',
-      headline: `A body of ${length} bytes is accepted, where at most ${bodyBytesMax} are allowed`,
-      because: 'the limit is for every body, also for one that has come whole',
+      headline: `push gives a body for the length ${length}, where 1 to ${bodyBytesMax} are allowed`,
+      because:
+        'all 4 bytes of a length count, and the limits hold also for a body that has come whole',
     };
   }
   if (status < 0) {
     return {
       diagnosis: 'waits-for-the-impossible',
-      headline: `The length ${length} is accepted`,
+      headline: `push does not refuse the length ${length} when its 4 bytes have come`,
       because:
         length === 0
           ? 'a body has at least 1 byte'
@@ -111,24 +121,66 @@ const withWrongLengths = (random: Random): readonly Stream[] => {
   });
 };
 
+const BORDERS: readonly Stream[] = [
+  // The limit is for each body, not for a chunk or for the stream.
+  ...[1, 3].flatMap((bodyBytesMax) => {
+    const stream = streamOf([bodyBytesMax, bodyBytesMax, bodyBytesMax], { bodyBytesMax });
+    return [stream, { ...stream, cuts: [2, 9] }, byteByByte(stream)];
+  }),
+  streamOf([256], { bodyBytesMax: 256 }),
+  ...[1, 256, 65_536].map((bodyBytesMax) =>
+    streamOf([1], { bodyBytesMax, wrongLength: bodyBytesMax + 1 }),
+  ),
+  // The last byte of each of these lengths would be a valid length.
+  ...[BEYOND.bits8, BEYOND.bits16, 2 ** 24 + 1, BEYOND.bits31].map((length) =>
+    streamOf([], { bodyBytesMax: 5, wrongLength: length }),
+  ),
+  // The length comes in two chunks, and the rest of the stream with the second one or after it.
+  ...[0, 6].flatMap((length) =>
+    [[7], [7, 9], [10]].map((cuts) =>
+      streamOf([1], { bodyBytesMax: 5, wrongLength: length, cuts }),
+    ),
+  ),
+  // Another decoder has a higher limit, or meets an impossible length.
+  streamOf([1], { bodyBytesMax: 5, wrongLength: 6, cuts: [5], neighbour: NEIGHBOUR }),
+  streamOf([], { bodyBytesMax: 5, wrongLength: 0, cuts: [4], neighbour: NEIGHBOUR }),
+  streamOf([1, 1], { bodyBytesMax: 5, cuts: [5], neighbour: ['00 00 00 00'] }),
+  // A second impossible length and a frame follow the first one.
+  ...[0, 6].flatMap((wrongLength) =>
+    [[], [4], [4, 8], [2, 4, 8], [2, 8], [6, 8]].map((cuts) =>
+      streamOf([], { bodyBytesMax: 5, wrongLength, cuts, after: '00 00 00 00 00 00 00 01 f1' }),
+    ),
+  ),
+  // Each byte of a length counts, also if the length is cut, or follows a frame that was cut.
+  ...[0, BEYOND.bits8, BEYOND.bits16, 2 ** 24 + 1, BEYOND.bits31].flatMap((wrongLength) =>
+    [[2], [6], [7], [8]].map((cuts) =>
+      streamOf([1], { bodyBytesMax: 5, wrongLength, cuts, after: 'f1' }),
+    ),
+  ),
+  ...[1_000, 65_535, 1_000_000, FRAME_BYTES_MAX].map((bodyBytesMax) =>
+    streamOf([], { bodyBytesMax, wrongLength: bodyBytesMax + 1 }),
+  ),
+];
+
 export const refusingCheck: Check = check({
   id: '02.6',
   after: ['02.2', '02.4'],
   law: 'An impossible length ends the stream, and frames before it still count',
   points: 12,
   place: { file: 'frames.ts', symbol: 'push' },
-  inputs: ({ random }) => withWrongLengths(random),
-  observe(parts, stream: Stream): Attempt {
+  inputs: ({ random }) => [...withWrongLengths(random), ...BORDERS],
+  observe(parts, stream: Stream, _others, load): Attempt {
     try {
-      return { fed: feedAll(parts, stream) };
+      return observeStream(parts, stream, load);
     } catch (error) {
       // Code that refuses by throwing throws a plain Error. Every other error is reported with its line.
       if (!(error instanceof Error) || error.name !== 'Error') throw error;
       return { fed: [], threw: error.message };
     }
   },
-  judge(stream, { fed, threw }) {
-    if (threw === undefined) return judgeWrongLength(stream, fed);
+  judge(stream, attempt) {
+    const { threw } = attempt;
+    if (threw === undefined) return judgeWrongLength(stream, attempt);
     return {
       diagnosis: 'throws',
       headline: 'push throws, and everything that it had found is lost',

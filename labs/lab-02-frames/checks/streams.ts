@@ -1,7 +1,8 @@
 /**
- * Streams for the checks: frames whose bodies can be told apart at a glance (`a1 a2`, `b1`), cut into pieces,
- * and what each piece completes.
+ * Streams for the checks: frames whose bodies can be told apart at a glance (`a1 a2`, `b1`), cut into chunks,
+ * and what each chunk completes.
  */
+import { BYTE_FORMS, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 /** Bytes as two hex digits each. */
@@ -14,17 +15,22 @@ export interface Stream {
   readonly bodies: readonly string[];
   /** A length that no frame may have. It follows the frames, and one more frame follows it. */
   readonly wrongLength?: number;
+  /** In hex: what follows that length, if it is not a frame. */
+  readonly after?: string;
   /** The longest body that is accepted, where that matters. */
   readonly bodyBytesMax?: number;
   /** Each is the number of bytes before the cut, in rising order. */
   readonly cuts: readonly number[];
-  /** The memory of the pieces: each has its own, lies inside a larger one, or all lie in the same. */
-  readonly memory: 'own' | 'larger' | 'same';
-  /** A second decoder gets a stream of its own, a piece after each piece of this one. */
-  readonly hasNeighbour?: boolean;
+  /** How each chunk is handed over. */
+  readonly form: ByteForm;
+  /** After each chunk, a new decoder gets these chunks, in hex. */
+  readonly neighbour?: readonly string[];
 }
 
-/** Bytes that are shown of a body or a piece. */
+/** Another connection, which completes a frame and then stops inside a body of 258 bytes. */
+export const NEIGHBOUR = ['00 00 00 02 77 77 00 00 01', '02 77 77'];
+
+/** Bytes that are shown of a body or a chunk. */
 const SHOWN_MAX = 32;
 
 /** Bytes for people: `a1 a2`; of many the first ones, and how many there are. */
@@ -42,17 +48,17 @@ export const frameOf = (body: string): Bytes => {
   return [...lengthOf(bytes.length), ...bytes];
 };
 
-/** The body of a frame by its place: `b1 b2 b3` for the second one with 3 bytes. */
+/** The body of a frame by its index: `b1 b2 b3` for the second one with 3 bytes. */
 export const bodyOf = (place: number, length: number): string =>
   Array.from({ length }, (_, index) => (0xa0 + place * 16 + ((index + 1) % 16)).toString(16)).join(
     ' ',
   );
 
-/** Frames with bodies of such lengths, in one piece. */
+/** Frames with bodies of such lengths, in one chunk. */
 export const streamOf = (lengths: readonly number[], more: Partial<Stream> = {}): Stream => ({
   bodies: lengths.map((length, place) => bodyOf(place, length)),
   cuts: [],
-  memory: 'own',
+  form: 'plain',
   ...more,
 });
 
@@ -60,12 +66,16 @@ export const drawLengths = (random: Random, frames: number, bytesMax: number): r
   Array.from({ length: frames }, () => 1 + random.integer(bytesMax));
 
 /** What follows a length that no frame may have: the body that it announces, or another frame. */
-const afterOf = (wrongLength: number): Bytes =>
-  0 < wrongLength && wrongLength < 16 ? bytesIn(bodyOf(5, wrongLength)) : frameOf(bodyOf(5, 2));
+const afterOf = (wrongLength: number, after?: string): Bytes => {
+  if (after !== undefined) return bytesIn(after);
+  return 0 < wrongLength && wrongLength < 16
+    ? bytesIn(bodyOf(5, wrongLength))
+    : frameOf(bodyOf(5, 2));
+};
 
-export const bytesOf = ({ bodies, wrongLength }: Stream): Bytes => [
+export const bytesOf = ({ bodies, wrongLength, after }: Stream): Bytes => [
   ...bodies.flatMap(frameOf),
-  ...(wrongLength === undefined ? [] : [...lengthOf(wrongLength), ...afterOf(wrongLength)]),
+  ...(wrongLength === undefined ? [] : [...lengthOf(wrongLength), ...afterOf(wrongLength, after)]),
 ];
 
 /** The numbers of bytes after which a frame is complete. */
@@ -74,7 +84,7 @@ export const edgesOf = (bodies: readonly string[]): readonly number[] => {
   return bodies.map((body) => (end += frameOf(body).length));
 };
 
-/** The pieces between the cuts. */
+/** The chunks between the cuts. */
 export const cutAt = (bytes: Bytes, cuts: readonly number[]): readonly Bytes[] => {
   const ends = [...cuts, bytes.length];
   return ends.map((end, index) => bytes.slice(ends[index - 1] ?? 0, end));
@@ -83,7 +93,10 @@ export const cutAt = (bytes: Bytes, cuts: readonly number[]): readonly Bytes[] =
 export const statusOf = (length: number): string =>
   length === 0 ? 'frame_empty' : 'frame_too_large';
 
-/** What each piece completes, for people. */
+export const isStatus = (found: string | undefined): boolean =>
+  found?.startsWith('frame_') === true;
+
+/** What each chunk completes, for people. */
 export const completedIn = (stream: Stream): readonly (readonly string[])[] => {
   const { bodies, wrongLength, cuts } = stream;
   const edges = edgesOf(bodies);
@@ -101,33 +114,36 @@ export const completedIn = (stream: Stream): readonly (readonly string[])[] => {
   });
 };
 
+export const thousands = (count: number): string =>
+  String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ' ');
+
 export const listText = (found: readonly string[]): string => `[${found.join(', ')}]`;
 
-const WAYS: { readonly [memory in Stream['memory']]: string } = {
-  own: '',
-  larger: '; the piece lies inside a larger buffer',
-  same: '; all pieces come in one buffer, one after the other',
-};
+/** What is special about the way in which the chunks come, as the end of a sentence. */
+export const circumstancesOf = ({ form, neighbour }: Pick<Stream, 'form' | 'neighbour'>): string =>
+  (form === 'plain' ? '' : `; each chunk is ${BYTE_FORMS[form]}`) +
+  (neighbour ? `; after each chunk, a new decoder gets ${neighbour.join(' ')}` : '');
 
 /** `(00 00 00 02 a1 a2) (00 00 00 01 b1), cut after byte 3`. */
 export const streamText = (stream: Stream): string => {
-  const { bodies, wrongLength, cuts, memory, bodyBytesMax } = stream;
+  const { bodies, wrongLength, cuts, bodyBytesMax } = stream;
   const frames = bodies.map((body) => `(${shownBytes(frameOf(body))})`);
   const wrong =
     wrongLength === undefined
       ? []
-      : [`(${lengthOf(wrongLength).join(' ')}) ${afterOf(wrongLength).join(' ')}`];
-  const where = cuts.length === 0 ? 'in one piece' : `cut after byte ${cuts.join(', ')}`;
+      : [`(${lengthOf(wrongLength).join(' ')}) ${afterOf(wrongLength, stream.after).join(' ')}`];
+  const isSingle = cuts.length > 3 && cuts.length === bytesOf(stream).length - 1;
+  const places = isSingle ? 'byte by byte' : `cut after byte ${cuts.join(', ')}`;
+  const where = cuts.length === 0 ? 'in one chunk' : places;
   const limit = bodyBytesMax === undefined ? '' : `; bodyBytesMax is ${bodyBytesMax}`;
-  const beside = stream.hasNeighbour ? '; another decoder gets other pieces in between' : '';
-  return `${[...frames, ...wrong].join(' ')}, ${where}${limit}${WAYS[memory]}${beside}`;
+  return `${[...frames, ...wrong].join(' ')}, ${where}${limit}${circumstancesOf(stream)}`;
 };
 
 /** Streams with one frame, one byte or one cut fewer. */
 export const smallerThan = (stream: Stream): readonly Stream[] => {
   const { bodies, cuts } = stream;
   const edges = edgesOf(bodies);
-  /** Without the bytes from one place to another. */
+  /** Without the bytes from one offset to another. */
   const without = (changed: readonly string[], from: number, to: number): Stream => {
     const moved = cuts.map((cut) => (cut <= from ? cut : Math.max(from, cut - (to - from))));
     const end = bytesOf({ ...stream, bodies: changed }).length;
@@ -157,7 +173,7 @@ export const drawStreams = (random: Random, count: number): readonly Stream[] =>
   Array.from({ length: count }, () => {
     const wrong = random.integer(4) === 0 && { wrongLength: random.pick([0, 17, 2 ** 32 - 1]) };
     const lengths = drawLengths(random, 1 + random.integer(4), 8);
-    const memory = random.pick(['own', 'same'] as const);
-    const stream = streamOf(lengths, { bodyBytesMax: 16, memory, ...wrong });
+    const form = random.pick(['plain', 'reused'] as const);
+    const stream = streamOf(lengths, { bodyBytesMax: 16, form, ...wrong });
     return { ...stream, cuts: byteByByte(stream).cuts.filter(() => random.integer(4) === 0) };
   });

@@ -1,4 +1,4 @@
-/** 02.9: 20 bytes in three pieces, and which bodies each piece completes. */
+/** 02.9: 20 bytes in three chunks, and which bodies each chunk completes. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -33,7 +33,7 @@ const drawBody = (random: Random, length: number): string => {
     : random4.join(' ');
 };
 
-/** Two cuts, one of them inside a length, so that the pieces complete none, one and two of the bodies. */
+/** Two cuts, one of them inside a length, so that the chunks complete none, one and two of the bodies. */
 const isInteresting = (stream: Stream): boolean => {
   const edges = [0, ...edgesOf(stream.bodies)];
   const places = stream.cuts.map((cut) => cut - edges.findLast((edge) => edge <= cut)!);
@@ -63,9 +63,9 @@ const drawStream = (random: Random): Stream => {
 
 const numberText = (number: number): string => String(number).padStart(2, '0');
 
-/** A piece with its numbers above, which stay in line without two spaces in a row. */
+/** A chunk with its numbers above, which stay in line without two spaces in a row. */
 const drawingOf = (piece: Bytes, index: number, before: number): readonly string[] => [
-  `piece ${index + 1}`,
+  `chunk ${index + 1}`,
   `  place ${piece.map((_, place) => numberText(before + place + 1)).join(' ')}`,
   `  value ${piece.join(' ')}`,
 ];
@@ -85,16 +85,16 @@ const readBodies = (answer: unknown): readonly string[] =>
 const countText = (count: number): string =>
   count === 0 ? 'no body' : `${count} ${count === 1 ? 'body' : 'bodies'}`;
 
-/** Where a frame begins and ends, and in which piece that is. */
+/** Where a frame begins and ends, and in which chunk that is. */
 const placeText = (stream: Stream, frame: number): string => {
   const end = edgesOf(stream.bodies)[frame]!;
   const begin = end - frameOf(stream.bodies[frame]!).length + 1;
   const piece = stream.cuts.filter((cut) => cut < end).length + 1;
   const length = bytesIn(stream.bodies[frame]!).length;
-  return `frame ${frame + 1} begins at byte ${numberText(begin)} and says ${length}, so its last byte is ${numberText(end)}, in piece ${piece}`;
+  return `frame ${frame + 1} begins at byte ${numberText(begin)} and says ${length}, so its last byte is ${numberText(end)}, in chunk ${piece}`;
 };
 
-/** One piece of an answer, held against what the piece completes. */
+/** One chunk of an answer, held against what the chunk completes. */
 const partOf = (stream: Stream, answer: unknown, index: number): Part => {
   const completed = completedIn(stream)[index]!;
   const bodies = readBodies(answer);
@@ -110,10 +110,10 @@ const partOf = (stream: Stream, answer: unknown, index: number): Part => {
     isRight,
     diagnosis: withLength ? 'trace-with-length' : 'trace-piece-wrong',
     headline: withLength
-      ? `Piece ${index + 1}: a body does not contain its length`
-      : `Piece ${index + 1} completes something else`,
-    saw: `piece ${index + 1}: ${answer === undefined ? 'nothing' : printed(answer)}`,
-    expected: `${countText(completed.length)} for piece ${index + 1}`,
+      ? `Chunk ${index + 1}: a body does not contain its length`
+      : `Chunk ${index + 1} completes something else`,
+    saw: `chunk ${index + 1}: ${answer === undefined ? 'nothing' : printed(answer)}`,
+    expected: `${countText(completed.length)} for chunk ${index + 1}`,
     because: placeText(stream, frame),
   };
 };
@@ -133,12 +133,12 @@ export const traceCheck: Check = comparing({
   partsOf: (stream, answer) => [0, 1, 2].map((index) => partOf(stream, answer[index], index)),
   question: (stream) => ({
     lines: [
-      'A stream of 20 bytes comes in three pieces:',
+      'A stream of 20 bytes comes in three chunks:',
       ...piecesIn(stream).flatMap((piece, index) =>
         drawingOf(piece, index, [0, ...stream.cuts][index]!),
       ),
-      'Which bodies does each piece complete?',
+      'Which bodies does each chunk complete?',
     ],
   }),
-  proves: '20 bytes in three pieces, drawn for you',
+  proves: '20 bytes in three chunks, drawn for you',
 });

@@ -8,8 +8,8 @@ import { todo } from '#checkpoint';
 import type { Explain, Trace } from '#given/lab-02-frames';
 
 /**
- * 02.9 For each of the three pieces the bodies that it completes, in hex, such as `[['a1 a2'], [], ['b1', 'c1']]`.
- * An empty list means that the piece completes no body.
+ * 02.9 For each of the three chunks the bodies that it completes, in hex, such as `[['a1 a2'], [], ['b1', 'c1']]`.
+ * An empty list means that the chunk completes no body.
  */
 export const trace: Trace = () => todo('02.9');
 

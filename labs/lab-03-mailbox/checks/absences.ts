@@ -1,6 +1,6 @@
 /**
- * The liveness laws of a mailbox, one function each: a begin or an answer is missing, or came too late. They are
- * judged for each accepted message at the end of a story.
+ * The properties of a mailbox that are broken by doing nothing: a begin or an answer is missing, or came too late.
+ * They are judged for each accepted message at the end of a story.
  */
 import { ms, type Breach, type LocatedBreach } from './breach.ts';
 import type { Message, Model } from './model.ts';
@@ -9,33 +9,40 @@ import type { Event, Story } from './play.ts';
 type Absence = Required<Breach>;
 type Law = (number: number, message: Message, model: Model, story: Story) => Absence | undefined;
 
-/** Why the free handler got no message from this time on. */
+/** What happened last before the free handler got no message, and the function that was told of it. */
 const whyIgnored = (
   sinceMs: number,
-  { accepted, closed }: Model,
+  { accepted, closedAtMs, patienceMs }: Model,
 ): Pick<Breach, 'kind' | 'symbol' | 'because'> => {
-  for (const [number, { isFailed, doneAtMs, isFollowed }] of accepted) {
-    if (!isFailed || doneAtMs! > sinceMs || isFollowed) continue;
+  if (closedAtMs.some((atMs) => atMs <= sinceMs)) {
+    const because = "after close('finish'), accepted messages are still handled";
+    return { kind: 'drops-at-close', symbol: 'close', because };
+  }
+  const [number, last] = [...accepted].findLast(([, { doneAtMs }]) => doneAtMs! <= sinceMs) ?? [];
+  if (last?.isFailed) {
     const because = `the handler threw for message ${number}, and is free again`;
     return { kind: 'stuck-after-a-failure', symbol: 'done', because };
   }
-  const because = 'an accepted message is a promise to its caller';
-  return closed === undefined
-    ? { kind: 'never-begins', symbol: 'next', because }
-    : { kind: 'drops-at-close', symbol: 'close', because };
+  if (last && last.doneAtMs! >= last.postedAtMs + patienceMs) {
+    const because = `the handler came back late from message ${number}, and is free again`;
+    return { kind: 'never-begins', symbol: 'done', because };
+  }
+  const because = 'a free handler gets the oldest waiting message from the first call of next';
+  return { kind: 'never-begins', symbol: 'next', because };
 };
 
 const neverBegins: Law = (number, { postedAtMs, begunAtMs, end, ignoredSinceMs }, model) => {
-  if (begunAtMs !== undefined || model.closed === 'give up') return undefined;
-  const isForgotten = !end && model.busyWith === undefined;
+  const isForgotten = begunAtMs === undefined && !end && model.busyWith === undefined;
+  if (isForgotten && model.closed === 'give up') return undefined;
   const sinceMs = isForgotten ? Math.max(model.freeSinceMs, postedAtMs) : ignoredSinceMs;
   if (sinceMs === undefined) return undefined;
+  const mayShed = isForgotten && !model.isFast;
   return {
     ...whyIgnored(sinceMs, model),
     headline: `Message ${number} is not begun, and the handler is free`,
-    saw: `message ${number} waits, and is never begun`,
-    expected: `begin ${number}`,
-    missing: { atMs: sinceMs, text: `message ${number} still waits` },
+    saw: `message ${number} ${begunAtMs === undefined ? 'is never begun' : `is begun only at ${ms(begunAtMs)}`}`,
+    expected: `{ begin: ${number} } at ${ms(sinceMs)}${mayShed ? ', or deadline_exceeded for its caller if you shed it' : ''}`,
+    missing: { atMs: sinceMs, text: `next does not begin message ${number}` },
   };
 };
 
@@ -53,22 +60,27 @@ const noAnswerAfterWork: Law = (number, { postedAtMs, doneAtMs, isFailed, end },
   };
 };
 
-const noAnswerByDeadline: Law = (number, { postedAtMs, end }, { closed, patienceMs }) => {
+const gaveUpAt = ({ closes }: Story): number | undefined =>
+  closes?.find(({ how }) => how === 'give up')?.atMs;
+
+const noAnswerByDeadline: Law = (number, { postedAtMs, begunAtMs, end }, { patienceMs }, story) => {
   const dueMs = postedAtMs + patienceMs;
-  if (closed === 'give up' || (end && end.atMs <= dueMs)) return undefined;
+  if (gaveUpAt(story)! <= dueMs || (end && end.atMs <= dueMs)) return undefined;
+  const place = begunAtMs! < dueMs ? 'which has begun' : 'which waits in the queue';
   return {
     kind: 'too-late',
     symbol: 'next',
     headline: `The caller of message ${number} waits longer than ${ms(patienceMs)}`,
     saw: end ? `${end.as}, ${ms(end.atMs - postedAtMs)} after the post` : 'no answer at all',
-    expected: `an answer at most ${ms(patienceMs)} after the post`,
-    because: 'a caller that is told in time can do something else',
-    missing: { atMs: dueMs, text: `the patience of caller ${number} ends without an answer` },
+    expected: `{ end: ${number}, as: 'deadline_exceeded' } at ${postedAtMs} + ${patienceMs} = ${ms(dueMs)}`,
+    because:
+      'next is called once, exactly at the deadline, and must end every message whose deadline is now',
+    missing: { atMs: dueMs, text: `next does not end message ${number}, ${place}` },
   };
 };
 
-const noAnswerAtClose: Law = (number, { postedAtMs, end }, _model, { closes }) => {
-  const gaveUpAtMs = closes?.findLast(({ how }) => how === 'give up')?.atMs;
+const noAnswerAtClose: Law = (number, { postedAtMs, end }, _model, story) => {
+  const gaveUpAtMs = gaveUpAt(story);
   if (gaveUpAtMs === undefined || postedAtMs > gaveUpAtMs) return undefined;
   if (end && end.atMs <= gaveUpAtMs) return undefined;
   return {
@@ -89,10 +101,15 @@ export const absencesIn = (
   story: Story,
   events: readonly Event[],
   model: Model,
-): readonly LocatedBreach[] =>
-  [...model.accepted]
-    .flatMap(([number, message]) => LAWS.flatMap((law) => law(number, message, model, story) ?? []))
-    .map((absence) => {
+): readonly LocatedBreach[] => {
+  const found: LocatedBreach[] = [];
+  for (const [number, message] of model.accepted) {
+    for (const law of LAWS) {
+      const absence = law(number, message, model, story);
+      if (!absence) continue;
       const after = events.findIndex(({ atMs }) => atMs > absence.missing.atMs);
-      return { ...absence, index: after === -1 ? events.length : after };
-    });
+      found.push({ ...absence, index: after === -1 ? events.length : after });
+    }
+  }
+  return found;
+};

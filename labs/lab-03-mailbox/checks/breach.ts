@@ -1,29 +1,22 @@
 /** What can be wrong with a mailbox, and the form in which a law reports it. */
 import type { Finding } from '#checkpoint';
 
-/** The kinds of breach. Each check looks at some of them, and reports the kind as its diagnosis. */
-export type BreachKind =
-  | 'no-effects'
-  | 'no-answer-to-a-post'
-  | 'refuses-when-idle'
-  | 'begins-unaccepted'
-  | 'begins-twice'
-  | 'never-begins'
-  | 'begins-while-busy'
-  | 'out-of-order'
-  | 'more-than-the-places'
-  | 'full-with-room'
-  | 'no-answer-after-the-work'
-  | 'another-answer'
-  | 'gives-up-too-early'
-  | 'stuck-after-a-failure'
-  | 'too-late'
-  | 'answers-twice'
-  | 'begins-after-the-answer'
-  | 'accepts-after-close'
-  | 'begins-after-giving-up'
-  | 'drops-at-close'
-  | 'silent-at-close';
+/** The kinds of breach, by subject. Each check looks at some of them, and reports the kind as its diagnosis. */
+export const KINDS = {
+  form: ['no-effects', 'no-answer-to-a-post'],
+  order: ['begins-unaccepted', 'begins-twice', 'never-begins', 'begins-while-busy', 'out-of-order'],
+  capacity: ['more-than-the-places', 'full-with-room', 'refuses-when-idle'],
+  answers: ['no-answer-after-the-work', 'another-answer', 'answers-twice', 'stuck-after-a-failure'],
+  deadlines: [
+    'too-late',
+    'gives-up-too-early',
+    'begins-after-the-answer',
+    'begins-after-the-deadline',
+  ],
+  close: ['accepts-after-close', 'begins-after-giving-up', 'drops-at-close', 'silent-at-close'],
+} as const;
+
+export type BreachKind = (typeof KINDS)[keyof typeof KINDS][number];
 
 /** A broken law, in the words of a finding. */
 export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 'because'> {

@@ -3,9 +3,9 @@ import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
 export const FAULTS = {
   'counts-from-the-begin':
-    'counts the patience of a caller from the begin of the message, not from its post',
+    'counts the timeout of a caller from the begin of the message, not from its post',
   'begins-too-early':
-    'begins the next message when the caller of the one under the handler was told deadline_exceeded',
+    'begins the next message when the caller of the running message was told deadline_exceeded',
 } as const;
 export type Fault = keyof typeof FAULTS;
 

@@ -1,8 +1,9 @@
 /** What a learner is told of a story: the story in a sentence, its time line, and the first breach of a law. */
 import { TOP, type Finding, type TraceLine } from '#checkpoint';
-import type { BreachKind } from './breach.ts';
+import { KINDS, type BreachKind } from './breach.ts';
 import { breachesIn } from './laws.ts';
-import type { Event, Story, Work } from './play.ts';
+import { callText, type Event, type Story, type Work } from './play.ts';
+import { LONG_MS } from './stories.ts';
 
 const workText = ({ workMs, isFailing = false, asks }: Work): string => {
   if (workMs === null) return 'the handler never comes back';
@@ -10,17 +11,31 @@ const workText = ({ workMs, isFailing = false, asks }: Work): string => {
   return `${workMs} ms of work${isFailing ? ', then the handler throws' : ''}`;
 };
 
-/** No story with so much patience is about patience. */
-const PATIENCE_TOLD_MS = 10_000;
+const CALLS_TOLD_MAX = 7;
+
+const callsText = (calls: Story['calls']): readonly string[] => {
+  if (calls.length <= CALLS_TOLD_MAX) {
+    return calls.map((call, index) => `post ${index + 1} at ${call.atMs} ms: ${workText(call)}`);
+  }
+  const last = calls.at(-1)!;
+  const which = calls.every((call) => workText(call) === workText(last)) ? 'each' : 'the last';
+  return [
+    `${calls.length} posts from ${calls[0]!.atMs} to ${last.atMs} ms, ${which}: ${workText(last)}`,
+  ];
+};
 
 /** A story in a sentence. */
-export const storyText = ({ placesMax, patienceMs, calls, closes = [] }: Story): string =>
-  [
-    `${placesMax} ${placesMax === 1 ? 'place' : 'places'}`,
-    ...(patienceMs < PATIENCE_TOLD_MS ? [`callers wait ${patienceMs} ms`] : []),
-    ...calls.map((call, index) => `post ${index + 1} at ${call.atMs} ms: ${workText(call)}`),
+export const storyText = (story: Story): string => {
+  const { placesMax, patienceMs, calls, closes = [], startMs, beside } = story;
+  return [
+    `${placesMax} ${placesMax === 1 ? 'slot' : 'slots'}`,
+    ...(patienceMs !== LONG_MS ? [`timeout ${patienceMs} ms`] : []),
+    ...(startMs ? [`now is ${startMs} at 0 ms`] : []),
+    ...(beside ? ['a second mailbox is in use'] : []),
+    ...callsText(calls),
     ...closes.map(({ atMs, how }) => `close('${how}') at ${atMs} ms`),
   ].join('; ');
+};
 
 const textOf = (event: Event): string => {
   switch (event.on) {
@@ -48,9 +63,10 @@ export const timeLine = (events: readonly Event[]): TraceLine[] =>
 const LINES_MAX = 8;
 
 const BESIDE = {
-  post: 'a message was posted',
-  begin: 'a message was begun',
-  close: 'somebody gave up',
+  post: 'after a message was posted to another one',
+  begin: 'after a message was begun in another one',
+  close: 'after another one gave up',
+  turns: 'if another one, with a slow handler, is called between its calls',
 } as const;
 
 /** The same story went well before anything happened to another mailbox. */
@@ -58,7 +74,7 @@ const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
   diagnosis: 'state-outside-create',
   headline: 'Two mailboxes of one program share their state',
   input: storyText(story),
-  saw: `this mailbox does something else after ${BESIDE[story.beside!]} in another one`,
+  saw: `this mailbox is right alone, but not ${BESIDE[story.beside!]}`,
   expected: 'what happens in one mailbox changes nothing in another',
   because: 'variables outside create belong to all mailboxes together',
   trace,
@@ -71,13 +87,20 @@ export const judgeBy =
   (story: Story, events: readonly Event[]): Finding | undefined => {
     const found = breachesIn(story, events).find(({ kind }) => kinds.includes(kind));
     if (!found) return undefined;
-    if (story.beside !== undefined) return sharing(story, timeLine(events).slice(0, LINES_MAX));
     const { kind, index, headline, saw, expected, because, symbol, missing } = found;
     const lines = timeLine(events);
     const bad: TraceLine = missing
       ? { ...missing, inMs: true, bad: true, mark: 'missing here' }
       : { ...lines[index]!, bad: true };
     const trace = [...lines.slice(0, index), bad].slice(-LINES_MAX);
+    if (story.beside !== undefined) return sharing(story, trace);
+    const atMs = bad.atMs!;
+    const event = events[index];
+    // A wrong effect comes out of `next`, but `done` or `close` may have decided it at the same moment.
+    const isDecided =
+      symbol !== 'post' && events.some((each) => each.on === symbol && each.atMs === atMs);
+    const call =
+      !missing && event?.on === 'post' ? `post ${event.message}` : isDecided ? symbol : 'next';
     const place = { file: 'mailbox.ts', symbol };
     return {
       diagnosis: kind,
@@ -87,6 +110,10 @@ export const judgeBy =
       expected,
       because,
       trace,
+      call: callText(call, atMs),
       place,
     };
   };
+
+/** The same for a check that looks at every property. */
+export const judgeAll = judgeBy(Object.values(KINDS).flat());

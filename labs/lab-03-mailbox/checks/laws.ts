@@ -4,7 +4,7 @@
  */
 import { absencesIn } from './absences.ts';
 import { ms, type Breach, type BreachKind, type LocatedBreach } from './breach.ts';
-import { apply, createModel, waitingIn, type EventOf, type Message, type Model } from './model.ts';
+import { apply, createModel, type EventOf, type Message, type Model } from './model.ts';
 import type { Event, Story } from './play.ts';
 
 type Law<On extends Event['on']> = (event: EventOf<On>, model: Model) => Breach | undefined;
@@ -32,20 +32,20 @@ const noAnswer: Law<'post'> = ({ answer }) => {
   };
 };
 
-const acceptsAfterClose: Law<'post'> = ({ message, answer }, { closed }) => {
+const acceptsAfterClose: Law<'post'> = ({ message, answer }, { closed, closedAtMs }) => {
   if (closed === undefined || answer === 'stopped') return undefined;
   return {
     kind: 'accepts-after-close',
-    symbol: 'post',
+    symbol: closedAtMs.length > 1 ? 'close' : 'post',
     headline: `Message ${message} came after close, and post says ${answer}`,
     saw: answer,
     expected: 'stopped',
-    because: 'a closed mailbox takes no more messages',
+    because: 'once a mailbox is closed, in either way, post says stopped for good',
   };
 };
 
 const refusesWhenIdle: Law<'post'> = ({ message, answer }, model) => {
-  const isIdle = model.busyWith === undefined && waitingIn(model).length === 0;
+  const isIdle = model.busyWith === undefined && model.waiting.size === 0;
   if (model.closed !== undefined || answer === 'accepted' || !isIdle) return undefined;
   return {
     kind: 'refuses-when-idle',
@@ -58,43 +58,63 @@ const refusesWhenIdle: Law<'post'> = ({ message, answer }, model) => {
 };
 
 const fullWithRoom: Law<'post'> = ({ message, answer }, model) => {
-  const { closed, placesMax } = model;
-  const taken = waitingIn(model).length;
-  if (closed !== undefined || answer === 'accepted' || taken >= placesMax) return undefined;
+  const { closed, placesMax, isFast } = model;
+  const taken = model.waiting.size;
+  if (closed !== undefined || answer === 'accepted' || taken >= placesMax || !isFast)
+    return undefined;
   return {
     kind: 'full-with-room',
     symbol: 'post',
-    headline: `Message ${message} is refused, and there is a free place`,
-    saw: `${answer}, while ${taken} of ${placesMax} places are taken`,
+    headline: `Message ${message} is refused, and there is a free slot`,
+    saw: `${answer}, while ${taken} of ${placesMax} slots are taken`,
     expected: 'accepted',
-    because: 'the handler was never slow, so this caller would be answered in time',
+    because:
+      'only waiting messages take a slot, and no load may be shed: a full queue takes this handler less than a tenth of the timeout',
   };
 };
 
-const acceptsWhenFull: Law<'post'> = ({ message, answer }, model) => {
-  const taken = waitingIn(model).length;
-  if (answer !== 'accepted' || taken < model.placesMax) return undefined;
+const stopsWhenOpen: Law<'post'> = ({ message, answer }, { closed }) => {
+  if (closed !== undefined || answer !== 'stopped') return undefined;
+  return {
+    kind: 'no-answer-to-a-post',
+    symbol: 'post',
+    headline: `post says stopped to message ${message}, and the mailbox is not closed`,
+    saw: answer,
+    expected: 'accepted or full',
+    because: 'a caller may retry after full, but stopped is final',
+  };
+};
+
+/** A message whose deadline is now may have given its slot back already. */
+const acceptsWhenFull: Law<'post'> = ({ message, answer, atMs }, model) => {
+  const { waiting, accepted, placesMax, patienceMs } = model;
+  if (answer !== 'accepted' || waiting.size < placesMax) return undefined;
+  const isInTime = (each: number) => atMs < accepted.get(each)!.postedAtMs + patienceMs;
+  const taken = [...waiting].filter(isInTime).length;
+  if (taken < placesMax) return undefined;
   return {
     kind: 'more-than-the-places',
     symbol: 'post',
-    headline: `Message ${message} is accepted, and all places are taken`,
+    headline: `Message ${message} is accepted, and all slots are taken`,
     saw: `${taken + 1} messages wait`,
-    expected: `at most ${model.placesMax} wait, and the next caller is told full`,
+    expected: `at most ${placesMax} wait, and the next caller is told full`,
     because: 'a queue without a limit grows until the memory is full',
   };
 };
 
 // The laws of a begin.
 
-const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted }) => {
+const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted, refused }) => {
   if (accepted.has(message)) return undefined;
   return {
     kind: 'begins-unaccepted',
-    symbol: 'next',
+    symbol: refused.has(message) ? 'post' : 'next',
     headline: `Message ${message} begins, and it was not accepted`,
     saw: `begin ${message}`,
     expected: 'only accepted messages begin',
-    because: 'its caller was told that nothing happens',
+    because: refused.has(message)
+      ? 'its caller was told that nothing happens'
+      : 'an effect names a message by the number that post was given',
   };
 };
 
@@ -135,6 +155,20 @@ const beginsAfterAnswer: Law<'begin'> = ({ message }, { accepted }) => {
   };
 };
 
+const beginsAfterDeadline: Law<'begin'> = ({ message, atMs }, { accepted, patienceMs }) => {
+  const dueMs = accepted.get(message)!.postedAtMs + patienceMs;
+  if (atMs < dueMs) return undefined;
+  return {
+    kind: 'begins-after-the-deadline',
+    symbol: 'next',
+    headline: `Message ${message} begins at ${ms(atMs)}, and its deadline is ${ms(dueMs)}`,
+    saw: `begin ${message}`,
+    expected: `{ end: ${message}, as: 'deadline_exceeded' }, and no begin`,
+    because:
+      'at its deadline a caller no longer waits, also if the handler becomes free at that moment',
+  };
+};
+
 const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
   if (busyWith === undefined) return undefined;
   return {
@@ -143,31 +177,52 @@ const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
     headline: `Message ${message} begins while the handler has message ${busyWith}`,
     saw: `begin ${message}, before ${busyWith} is done`,
     expected: `message ${message} waits until done is called`,
-    because: 'one message at a time: so a handler needs no locks',
+    because: 'the handler is busy until done is called, even if its caller has an answer already',
   };
 };
 
-const beginsOutOfOrder: Law<'begin'> = ({ message }, model) => {
-  const [first, ...behind] = waitingIn(model);
-  if (!behind.includes(message)) return undefined;
+const beginsOutOfOrder: Law<'begin'> = ({ message }, { waiting }) => {
+  const [first] = waiting;
+  if (first === message || !waiting.has(message)) return undefined;
   return {
     kind: 'out-of-order',
     symbol: 'next',
     headline: `Message ${message} begins before message ${first}, which came earlier`,
     saw: `begin ${message}`,
     expected: `begin ${first}`,
-    because: 'messages begin in the order of their posts',
+    because: `messages begin in the order of their posts, and ${first} is accepted, not begun and not answered`,
   };
 };
 
 // The laws of an answer. The last two are asked only about the first answer to an accepted message.
 
-const answersTwice: Law<'end'> = ({ message, as }, { accepted }) => {
+/** The function that had to prevent a second answer. */
+const sourceOf = (first: string, second: string, isAtDone: boolean): Breach['symbol'] => {
+  if (first === 'refused') return 'post';
+  if (first === 'aborted' || second === 'aborted') return 'close';
+  return isAtDone || (second !== first && second !== 'deadline_exceeded') ? 'done' : 'next';
+};
+
+const answersUnposted: Law<'end'> = ({ message, as }, { accepted, refused }) => {
+  if (accepted.has(message) || refused.has(message)) return undefined;
+  return {
+    kind: 'another-answer',
+    symbol: 'next',
+    headline: `Message ${message} gets an answer, and nobody has posted it`,
+    saw: `{ end: ${message}, as: '${as}' }`,
+    expected: 'only accepted messages get an answer',
+    because: 'an effect names a message by the number that post was given',
+  };
+};
+
+const answersTwice: Law<'end'> = ({ message, as, atMs }, { accepted }) => {
   const earlier = accepted.has(message) ? accepted.get(message)!.end?.as : 'refused';
   if (earlier === undefined) return undefined;
+  const { doneAtMs, end } = accepted.get(message) ?? {};
+  const isAtDone = doneAtMs === atMs && end?.atMs !== atMs;
   return {
     kind: 'answers-twice',
-    symbol: 'next',
+    symbol: sourceOf(earlier, as, isAtDone),
     headline: `The caller of message ${message} gets a second answer`,
     saw: `${earlier}, then ${as}`,
     expected: 'one answer',
@@ -196,27 +251,47 @@ const rightAnswer = (
 const wrongAnswer: Law<'end'> = ({ message, as, atMs }, model) => {
   const right = rightAnswer(model.accepted.get(message)!, atMs, model);
   if (as === right.as || (as === 'aborted' && model.closed === 'give up')) return undefined;
+  const isOfHandler = as === 'handled' || as === 'failed';
+  const isOfClose = as === 'aborted' && model.closed !== undefined;
   return {
     kind: 'another-answer',
-    symbol: right.symbol,
+    symbol: isOfHandler ? 'done' : isOfClose ? 'close' : right.symbol,
     headline: `The caller of message ${message} is told ${as}, and ${right.reason}`,
     saw: as,
-    expected: right.as,
+    expected:
+      right.as === 'deadline_exceeded'
+        ? 'deadline_exceeded if its deadline has come or you shed it, and otherwise no answer yet'
+        : right.as,
     because: 'a caller relies on the answer: after failed, for example, it may try again',
   };
 };
 
-const timesOutEarly: Law<'end'> = ({ message, as, atMs }, { accepted, patienceMs }) => {
+/** A caller may be told before its deadline only to shed load: in place of a begin, when a slow handler is free. */
+const timesOutEarly: Law<'end'> = ({ message, as, atMs }, model) => {
+  const { accepted, patienceMs, busyWith, isFast } = model;
   const { postedAtMs, begunAtMs } = accepted.get(message)!;
-  const isEarly = atMs < postedAtMs + patienceMs;
-  if (as !== 'deadline_exceeded' || begunAtMs === undefined || !isEarly) return undefined;
+  if (as !== 'deadline_exceeded' || atMs >= postedAtMs + patienceMs) return undefined;
+  const isFree = busyWith === undefined || accepted.get(busyWith)!.begunAtMs === atMs;
+  if (begunAtMs === undefined && isFree && !isFast) return undefined;
+  const [state, because] =
+    begunAtMs !== undefined
+      ? ['the handler has the message', 'the handler may still be done in time']
+      : isFree
+        ? [
+            'the handler is free',
+            'no load may be shed: a full queue takes this handler less than a tenth of the timeout',
+          ]
+        : [
+            'the handler is busy',
+            'a waiting message may be shed early only when the handler is free',
+          ];
   return {
     kind: 'gives-up-too-early',
     symbol: 'next',
     headline: `The caller of message ${message} is told ${as} after ${ms(atMs - postedAtMs)}`,
-    saw: `${as}, and the handler has the message`,
-    expected: `this caller waits ${ms(patienceMs)}`,
-    because: 'the handler may still be done in time',
+    saw: `${as} at ${ms(atMs)}, while ${state}`,
+    expected: `no timeout before its own deadline, ${postedAtMs} + ${patienceMs} = ${ms(postedAtMs + patienceMs)}`,
+    because,
   };
 };
 
@@ -230,7 +305,8 @@ const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[]
         noAnswer(event, model) ??
           acceptsAfterClose(event, model) ??
           refusesWhenIdle(event, model) ??
-          fullWithRoom(event, model),
+          fullWithRoom(event, model) ??
+          stopsWhenOpen(event, model),
         acceptsWhenFull(event, model),
       ];
     case 'begin': {
@@ -238,14 +314,17 @@ const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[]
       if (impossible) return [impossible];
       return [
         beginsAfterGivingUp(event, model),
-        beginsAfterAnswer(event, model),
+        beginsAfterAnswer(event, model) ?? beginsAfterDeadline(event, model),
         beginsWhileBusy(event, model),
         beginsOutOfOrder(event, model),
       ];
     }
     case 'end':
       return [
-        answersTwice(event, model) ?? wrongAnswer(event, model) ?? timesOutEarly(event, model),
+        answersUnposted(event, model) ??
+          answersTwice(event, model) ??
+          wrongAnswer(event, model) ??
+          timesOutEarly(event, model),
       ];
     case 'done':
     case 'close':
@@ -258,12 +337,14 @@ const FATAL: readonly BreachKind[] = ['no-effects', 'no-answer-to-a-post', 'begi
 
 /** Returns every breach in the events of a story, in the order in which they show. */
 export const breachesIn = (story: Story, events: readonly Event[]): readonly LocatedBreach[] => {
-  const model = createModel(story.placesMax, story.patienceMs);
+  const model = createModel(story);
   const found: LocatedBreach[] = [];
   for (const [index, event] of events.entries()) {
-    const breaches = judgeEvent(event, model).filter((breach) => breach !== undefined);
-    found.push(...breaches.map((breach) => ({ ...breach, index })));
-    if (breaches.some(({ kind }) => FATAL.includes(kind))) return found;
+    for (const breach of judgeEvent(event, model)) {
+      if (!breach) continue;
+      found.push({ ...breach, index });
+      if (FATAL.includes(breach.kind)) return found;
+    }
     apply(model, event);
   }
   found.push(...absencesIn(story, events, model));

@@ -1,13 +1,11 @@
-/** 03.7: more messages than the handler can do. How many callers are served in time is the learner's decision. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+/** Long loads for 03.7: how many callers a mailbox serves in time, and what became of the others. */
+import type { Finding, TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
-import { remembering } from '#labs/harness/checks/remembering.ts';
-import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
-import { createRandom, type Random } from '#reference/sim/random.ts';
-import { createOf, play, type Event, type Story } from './play.ts';
-import { timeLine } from './feedback.ts';
+import { createRandom } from '#reference/sim/random.ts';
+import { play, type Event, type Story } from './play.ts';
+import { judgeAll, timeLine } from './feedback.ts';
 
-interface Load {
+export interface Load {
   readonly name: string;
   readonly messages: number;
   readonly placesMax: number;
@@ -18,48 +16,72 @@ interface Load {
   readonly seed: string;
   /** One message near the beginning takes so long. */
   readonly slowMs?: number;
-  /** So many messages come 1 ms apart, then nothing until the next `everyMs`. */
+  /** So many messages come `apartMs` apart, then nothing until the next `everyMs`. */
   readonly burst?: number;
-  /** Nobody posts until it is done and the patience of everybody has ended. */
+  /** The default is 1. */
+  readonly apartMs?: number;
+  /** Nobody posts until it is done and every deadline has passed. */
   readonly hasPause?: boolean;
+  /** The first of the messages come at another pace, and take another time. */
+  readonly opening?: {
+    readonly messages: number;
+    readonly everyMs: number;
+    readonly workMs: number;
+  };
+  /** All other properties are judged too, for mistakes that show only after many messages. */
+  readonly isJudgedWhole?: boolean;
+  /** What `now` is at 0 ms. */
+  readonly startMs?: number;
 }
+
+/** The index of the slow message. Without one, it is beyond the last. */
+const slowIndexOf = ({ messages, slowMs }: Load): number =>
+  slowMs === undefined ? messages : messages / 10;
 
 const storyOf = (load: Load): Story => {
   const { messages, placesMax, patienceMs, everyMs, worksMs, seed } = load;
-  const { slowMs, hasPause, burst = 1 } = load;
+  const { slowMs, hasPause, opening, burst = 1, apartMs = 1, startMs = 0 } = load;
   const random = createRandom(seed);
   const pauseMs = hasPause ? slowMs! + patienceMs : 0;
-  const slow = slowMs === undefined ? messages : messages / 10;
+  const savedMs = opening ? opening.messages * (everyMs - opening.everyMs) + everyMs : 0;
+  const slow = slowIndexOf(load);
   const calls = Array.from({ length: messages }, (_, index) => {
-    const workMs = random.pick(worksMs);
-    const atMs = (Math.floor(index / burst) + 1) * everyMs + (index % burst);
+    if (opening && index < opening.messages)
+      return { atMs: index * opening.everyMs, workMs: opening.workMs };
+    const workMs = worksMs.length > 1 ? random.pick(worksMs) : worksMs[0]!;
+    const atMs = (Math.floor(index / burst) + 1) * everyMs + (index % burst) * apartMs - savedMs;
     return {
       atMs: atMs + (index > slow ? pauseMs : 0),
       workMs: index === slow ? slowMs! : workMs,
     };
   });
-  return { placesMax, patienceMs, calls };
+  return { placesMax, patienceMs, calls, startMs };
 };
 
 const sum = (numbers: readonly number[]): number =>
   numbers.reduce((total, each) => total + each, 0);
 
-/** How many messages the handler can do in this time, without those that nobody has the patience for. */
-const couldServe = (load: Load): number => {
-  const { calls } = storyOf(load);
+/** How many messages the handler can do in this time, without those that take longer than the timeout. */
+const couldServe = ({ calls, patienceMs }: Story): number => {
   const works = calls.map(({ workMs }) => workMs!);
-  const worth = works.filter((workMs) => workMs <= load.patienceMs);
+  const worth = works.filter((workMs) => workMs <= patienceMs);
   const lostMs = sum(works) - sum(worth);
-  const wholeMs = calls.at(-1)!.atMs + load.patienceMs;
+  const wholeMs = calls.at(-1)!.atMs + patienceMs;
   return Math.min(worth.length, Math.floor((wholeMs - lostMs) / (sum(worth) / worth.length)));
 };
 
-interface Served {
+export interface Served {
+  /** The first breach of a property that holds under every load. */
+  readonly breach?: Finding;
   readonly served: number;
+  /** How many the handler could serve. */
+  readonly could: number;
   /** From the post to the answer, on average, of those who were not served. */
   readonly toldAfterMs: number;
   /** Callers that were refused at once. */
   readonly turnedAway: number;
+  /** The first message that was refused. */
+  readonly firstRefused?: number;
   /** Callers whose message was begun, and not done in time. */
   readonly tooLate: number;
   /** The last post that was refused, and what was before it. */
@@ -68,31 +90,25 @@ interface Served {
   readonly wasted?: readonly Event[];
   /** The post that an idle mailbox refused, and what was before it. */
   readonly refused?: readonly Event[];
-  /** Callers whose message was ended unbegun, while the handler was free and got no other message. */
+  /** Callers whose message was ended before its deadline, in place of being begun. */
   readonly dropped: number;
-  /** The first of these endings, and what was before it. */
+  /** The last of these endings, and what was before it. */
   readonly drop?: readonly Event[];
   /** What was in front of the first message that was begun too late. */
   readonly inFront?: string;
 }
 
-/** Whether the handler gets a message at this moment, after this event. */
-const isBegunAfter = (events: readonly Event[], index: number): boolean => {
-  const { atMs } = events[index]!;
-  for (let at = index + 1; events[at]?.atMs === atMs; at += 1) {
-    if (events[at]!.on === 'begin') return true;
-  }
-  return false;
-};
-
-const serve = (create: CreateQueue, load: Load): Served => {
-  const events = play(create, storyOf(load));
+export const serve = (create: CreateQueue, load: Load): Served => {
+  const story = storyOf(load);
+  const events = play(create, story);
+  const breach = load.isJudgedWhole && judgeAll(story, events);
   const postedAt = new Map<number, number>();
   const begun = new Set<number>();
   const told: number[] = [];
   let served = 0;
   let turnedAway = 0;
   let tooLate = 0;
+  let firstRefused: number | undefined;
   let lastAt: number | undefined;
   let waiting = 0;
   let underWay = 0;
@@ -109,6 +125,7 @@ const serve = (create: CreateQueue, load: Load): Served => {
       else {
         told.push(0);
         turnedAway += 1;
+        firstRefused ??= event.message;
         lastAt = index;
         if (waiting === 0 && underWay === 0) refusedAt ??= index;
       }
@@ -118,14 +135,14 @@ const serve = (create: CreateQueue, load: Load): Served => {
       underWay += 1;
     } else if (event.on === 'done') underWay -= 1;
     else if (event.on === 'end') {
+      const waitedMs = event.atMs - postedAt.get(event.message)!;
       if (!begun.has(event.message)) {
         waiting -= 1;
-        if (underWay === 0 && !isBegunAfter(events, index)) {
+        if (waitedMs < load.patienceMs) {
           dropped += 1;
-          dropAt ??= index;
+          dropAt = index;
         }
       }
-      const waitedMs = event.atMs - postedAt.get(event.message)!;
       if (event.as === 'handled' && waitedMs <= load.patienceMs) served += 1;
       else {
         told.push(waitedMs);
@@ -138,10 +155,13 @@ const serve = (create: CreateQueue, load: Load): Served => {
   }
   const upTo = (index: number): readonly Event[] => events.slice(Math.max(0, index - 5), index + 1);
   return {
+    ...(breach && { breach }),
     served,
+    could: couldServe(story),
     turnedAway,
     tooLate,
     dropped,
+    ...(firstRefused !== undefined && { firstRefused }),
     ...(dropAt !== undefined && { drop: upTo(dropAt) }),
     ...(lastAt !== undefined && { last: upTo(lastAt) }),
     toldAfterMs: told.length === 0 ? 0 : Math.round(sum(told) / told.length),
@@ -155,8 +175,21 @@ const serve = (create: CreateQueue, load: Load): Served => {
   };
 };
 
-const loadText = ({ name, messages, everyMs, placesMax, patienceMs, burst = 1 }: Load): string =>
-  `${messages} messages, ${burst === 1 ? 'one' : `${burst} of them 1 ms apart,`} every ${everyMs} ms; the handler needs ${name}; ${placesMax} places, patience ${patienceMs} ms`;
+export const loadText = (load: Load): string => {
+  const { name, messages, everyMs, placesMax, patienceMs } = load;
+  const { opening, startMs, burst = 1, apartMs = 1 } = load;
+  return [
+    `${messages} messages, ${burst === 1 ? 'one' : `${burst} of them ${apartMs} ms apart,`} every ${everyMs} ms`,
+    `the handler needs ${name}`,
+    ...(opening
+      ? [
+          `but the first ${opening.messages} come every ${opening.everyMs} ms and take ${opening.workMs} ms`,
+        ]
+      : []),
+    `${placesMax} slots, timeout ${patienceMs} ms`,
+    ...(startMs ? [`now is ${startMs} at 0 ms`] : []),
+  ].join('; ');
+};
 
 const marked = (
   events: readonly Event[],
@@ -169,9 +202,9 @@ const marked = (
   );
 };
 
-const judge = (load: Load, found: Served): Finding | undefined => {
+export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
   const { served, turnedAway, tooLate, dropped, wasted = [], refused, last = [] } = found;
-  const { drop = [], inFront = '' } = found;
+  const { drop = [], inFront = '', firstRefused = 0 } = found;
   const input = loadText(load);
   if (refused) {
     return {
@@ -185,134 +218,55 @@ const judge = (load: Load, found: Served): Finding | undefined => {
       trace: marked(refused, (event) => event === refused.at(-1), 'nobody waits'),
     };
   }
-  const could = couldServe(load);
+  if (found.breach) return { ...found.breach, input };
+  const { could } = found;
   if (served >= could / 2) return undefined;
   const common = {
     headline: `Only ${served} of ${load.messages} callers are served, and the handler can do ${could}`,
     input,
   };
-  if (dropped > Math.max(turnedAway, tooLate)) {
+  // The handler has either had too little to do, or has worked for callers who had gone.
+  const wasIdle = served + tooLate < could / 2;
+  if (wasIdle && dropped > turnedAway) {
     return {
       ...common,
       diagnosis: 'drops-when-free',
-      saw: `${served} served; ${dropped} messages were ended and never begun, while the handler was free`,
+      saw: `${served} served; ${dropped} messages were ended before their deadline, and never begun`,
       expected: `at least ${Math.ceil(could / 2)} served`,
-      because: 'only a message that begins can show how fast the handler is now',
-      trace: marked(drop, (event) => event === drop.at(-1), 'the handler is free'),
+      because: `the handler had time for more of them within their timeout of ${load.patienceMs} ms; if next sheds by a time that done measures, print that time`,
+      trace: marked(drop, (event) => event === drop.at(-1), 'the last one that is shed'),
       place: { file: 'mailbox.ts', symbol: 'next' },
     };
   }
-  if (turnedAway > tooLate) {
-    return {
+  if (wasIdle && turnedAway > 0) {
+    const slow = slowIndexOf(load) + 1;
+    const refusals: Finding = {
       ...common,
       diagnosis: 'refuses-too-many',
       saw: `${served} served, ${turnedAway} refused`,
       expected: `at least ${Math.ceil(could / 2)} served`,
-      because: 'the handler has time for more of them, and is idle between the messages',
-      trace: marked(last, (event) => event === last.at(-1), 'it could be served in time'),
+      because: 'the handler has time for more of them within their timeouts',
+      trace: marked(last, (event) => event === last.at(-1), 'the last refusal'),
+    };
+    if (firstRefused <= slow) return refusals;
+    return {
+      ...refusals,
+      saw: `no refusal before the slow message, number ${slow}, and ${turnedAway} after it`,
+      because: `every later message took ${load.worksMs[0]} ms, so what done learns from one slow message must not count for ever`,
+      place: { file: 'mailbox.ts', symbol: 'done' },
     };
   }
   return {
     ...common,
     diagnosis: 'serves-too-few',
-    saw: `${served} served; the handler was busy with messages whose callers had no patience left`,
+    saw: `${served} served; ${tooLate} messages were begun, and not done before their deadline`,
     expected: `at least ${Math.ceil(could / 2)} served`,
-    because: 'a queue makes no handler faster, and work for a caller that has given up is lost',
+    because: load.opening
+      ? 'the handler has become slower, which only messages that end too late can show; post or next must then shed more'
+      : 'a caller waits for all messages in front and for its own, and work that ends at the deadline is too late; post or next must shed more',
+    place: { file: 'mailbox.ts', symbol: dropped > 0 ? 'next' : 'post' },
     trace: marked(wasted, ({ on }) => on === 'begin', 'too late to be done in time').map(
       (line, index) => (index === 0 ? { ...line, text: `${line.text}; ${inFront}` } : line),
     ),
   };
 };
-
-/** The loads of the chapter, which are always tried. */
-const LOADS: readonly Omit<Load, 'seed'>[] = [
-  { name: '10 ms', messages: 2_000, placesMax: 32, patienceMs: 200, everyMs: 9, worksMs: [10] },
-  { name: '10 ms', messages: 2_000, placesMax: 32, patienceMs: 200, everyMs: 5, worksMs: [10] },
-  {
-    name: '1 ms, and 40 ms for one of four',
-    messages: 2_000,
-    placesMax: 32,
-    patienceMs: 200,
-    everyMs: 9,
-    worksMs: [1, 1, 1, 40],
-  },
-  {
-    name: '10 ms, and once 5000 ms',
-    messages: 2_000,
-    placesMax: 32,
-    patienceMs: 200,
-    everyMs: 12,
-    worksMs: [10],
-    slowMs: 5_000,
-  },
-  {
-    name: '10 ms, and once 5000 ms, followed by a pause',
-    messages: 200,
-    placesMax: 32,
-    patienceMs: 200,
-    everyMs: 12,
-    worksMs: [10],
-    slowMs: 5_000,
-    hasPause: true,
-  },
-  { name: '90 ms', messages: 600, placesMax: 32, patienceMs: 200, everyMs: 45, worksMs: [90] },
-  {
-    name: '10 ms, and once 250 ms',
-    messages: 500,
-    placesMax: 32,
-    patienceMs: 200,
-    everyMs: 400,
-    worksMs: [10],
-    slowMs: 250,
-    burst: 10,
-  },
-];
-
-/** Between a tenth and three times too much. */
-const drawLoad = (random: Random): Omit<Load, 'seed'> => {
-  const workMs = 5 + random.integer(16);
-  const everyMs = Math.max(1, Math.floor(workMs / (1.1 + 2 * random.next())));
-  const patienceMs = workMs * (10 + random.integer(20));
-  const placesMax = 32 + random.integer(97);
-  return {
-    name: `${workMs} ms`,
-    messages: 1_000,
-    placesMax,
-    patienceMs,
-    everyMs,
-    worksMs: [workMs],
-  };
-};
-
-const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
-
-export const loadCheck: Check = check({
-  id: '03.7',
-  law: 'Under overload, goodput is at least half the maximum; an idle mailbox always accepts',
-  points: 18,
-  place: { file: 'mailbox.ts', symbol: 'post' },
-  after: ['03.2', '03.4', '03.5'],
-  inputs: ({ random }): readonly Load[] =>
-    [...LOADS, drawLoad(random), drawLoad(random)].map((load, index) => ({
-      ...load,
-      seed: `${index} ${random.integer(1_000_000)}`,
-    })),
-  observe: (parts, load: Load) => serve(createOf(parts), load),
-  judge,
-  inputText: loadText,
-  proves(count, yours, loads) {
-    const [first] = loads;
-    const reference = servedByReference(first!);
-    const shares = yours.map(({ served }, index) => served / couldServe(loads[index]!));
-    const worst = shares.indexOf(Math.min(...shares));
-    const percent = (share: number): string => `${Math.min(100, Math.round(100 * share))} %`;
-    const theirs = servedByReference(loads[worst]!).served / couldServe(loads[worst]!);
-    return [
-      `${count} loads. In the first load you serve ${yours[0]!.served} of ${first!.messages} callers`,
-      `and tell the others after ${yours[0]!.toldAfterMs} ms`,
-      `(the reference ${reference.served}, after ${reference.toldAfterMs} ms).`,
-      `In your worst load you serve ${percent(shares[worst]!)} of what the handler can do`,
-      `(the reference ${percent(theirs)}): ${loadText(loads[worst]!)}`,
-    ].join(' ');
-  },
-});

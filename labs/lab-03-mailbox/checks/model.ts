@@ -1,5 +1,5 @@
 /** A model of the mailbox under test, built from its events. The laws judge each event against this model. */
-import type { Event } from './play.ts';
+import type { Event, Story } from './play.ts';
 
 export type EventOf<On extends Event['on']> = Extract<Event, { readonly on: On }>;
 
@@ -11,8 +11,6 @@ export interface Message {
   isFailed?: boolean;
   /** The answer that its caller got. */
   end?: { readonly as: string; readonly atMs: number };
-  /** Another message began after it. */
-  isFollowed?: boolean;
   /** It waited from this time on, although the handler was free. */
   ignoredSinceMs?: number;
 }
@@ -20,35 +18,47 @@ export interface Message {
 export interface Model {
   readonly placesMax: number;
   readonly patienceMs: number;
+  /** A full queue takes the handler less than a tenth of the timeout, so no load may be shed. */
+  readonly isFast: boolean;
   /** The accepted messages by number, in the order of their posts. */
   readonly accepted: Map<number, Message>;
+  /** The numbers of the messages that wait, in the order of their posts. */
+  readonly waiting: Set<number>;
+  readonly refused: Set<number>;
   /** The message that the handler has. */
   busyWith: number | undefined;
   freeSinceMs: number;
   /** How the mailbox was closed: `finish` or `give up`. */
   closed: string | undefined;
+  readonly closedAtMs: number[];
 }
 
-export const createModel = (placesMax: number, patienceMs: number): Model => ({
+export const createModel = ({ placesMax, patienceMs, calls }: Story): Model => ({
   placesMax,
   patienceMs,
+  isFast: calls.every(({ workMs }) => workMs !== null && placesMax * workMs < patienceMs / 10),
   accepted: new Map(),
+  waiting: new Set(),
+  refused: new Set(),
   busyWith: undefined,
   freeSinceMs: 0,
   closed: undefined,
+  closedAtMs: [],
 });
 
-/** The numbers of the messages that wait, in the order of their posts. */
-export const waitingIn = ({ accepted }: Model): readonly number[] =>
-  [...accepted]
-    .filter(([, { begunAtMs, end }]) => begunAtMs === undefined && !end)
-    .map(([number]) => number);
+/** Notes if a message that leaves the queue now could have begun earlier. */
+const onLeave = (model: Model, message: Message, atMs: number): void => {
+  const couldBeginAtMs = Math.max(model.freeSinceMs, message.postedAtMs);
+  if (model.busyWith === undefined && couldBeginAtMs < atMs)
+    message.ignoredSinceMs = couldBeginAtMs;
+};
 
 const onBegin = (model: Model, { message, atMs }: EventOf<'begin'>): void => {
   const begun = model.accepted.get(message);
   if (!begun) return;
-  for (const other of model.accepted.values()) other.isFollowed = other.begunAtMs !== undefined;
+  if (!begun.end) onLeave(model, begun, atMs);
   begun.begunAtMs = atMs;
+  model.waiting.delete(message);
   model.busyWith = message;
 };
 
@@ -64,18 +74,19 @@ const onEnd = (model: Model, { message, as, atMs }: EventOf<'end'>): void => {
   const ended = model.accepted.get(message);
   if (!ended || ended.end) return;
   ended.end = { as, atMs };
-  const couldBeginAtMs = Math.max(model.freeSinceMs, ended.postedAtMs);
-  if (ended.begunAtMs === undefined && model.busyWith === undefined && couldBeginAtMs < atMs) {
-    ended.ignoredSinceMs = couldBeginAtMs;
-  }
+  model.waiting.delete(message);
+  if (ended.begunAtMs === undefined) onLeave(model, ended, atMs);
 };
 
 /** Updates the model. A second answer changes nothing, nor does a message that was never accepted. */
 export const apply = (model: Model, event: Event): void => {
   switch (event.on) {
     case 'post':
-      if (event.answer !== 'accepted') break;
-      model.accepted.set(event.message, { postedAtMs: event.atMs });
+      if (event.answer !== 'accepted') model.refused.add(event.message);
+      else {
+        model.accepted.set(event.message, { postedAtMs: event.atMs });
+        model.waiting.add(event.message);
+      }
       break;
     case 'begin':
       onBegin(model, event);
@@ -88,6 +99,7 @@ export const apply = (model: Model, event: Event): void => {
       break;
     case 'close':
       if (model.closed !== 'give up') model.closed = event.how;
+      model.closedAtMs.push(event.atMs);
       break;
     case 'odd':
       break;

@@ -3,7 +3,8 @@
  * It calls `next` when the shell of the reference does. What happened comes back as a list of events.
  */
 import type { Parts } from '#checkpoint';
-import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
+import type { CreateQueue, Effect, Queue } from '#given/lab-03-mailbox';
+import { named } from '#labs/harness/checks/calling.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 
 /** What the handler does with a message. */
@@ -25,8 +26,12 @@ export interface Story {
   /** In the order of their times. They are the messages 1, 2, 3 ... */
   readonly calls: readonly Call[];
   readonly closes?: readonly { readonly atMs: number; readonly how: 'finish' | 'give up' }[];
-  /** Something happens to another mailbox of the same program before. */
-  readonly beside?: 'post' | 'begin' | 'close';
+  /** What `now` is at 0 ms of the story. The default is 0. */
+  readonly startMs?: number;
+  /** The story is played only up to this time, so answers may be missing at its end. */
+  readonly untilMs?: number;
+  /** Another mailbox of the same program gets this call before the story, or works between any two calls of it. */
+  readonly beside?: 'post' | 'begin' | 'close' | 'turns';
 }
 
 export type Event = { readonly atMs: number } & (
@@ -39,12 +44,6 @@ export type Event = { readonly atMs: number } & (
   | { readonly on: 'odd'; readonly text: string }
 );
 
-type Happening = Event extends infer Each
-  ? Each extends Event
-    ? Omit<Each, 'atMs'>
-    : never
-  : never;
-
 /** The function under test. */
 export const createOf = (parts: Parts): CreateQueue => parts['mailbox']!['create'] as CreateQueue;
 
@@ -52,67 +51,103 @@ const textOf = (value: unknown): string => (JSON.stringify(value) ?? 'undefined'
 /** A word as it is; anything else as JSON. */
 const wordOf = (value: unknown): string => (typeof value === 'string' ? value : textOf(value));
 
-/** A message of the other mailbox. */
+/** A message that the mailbox under test never gets. */
 const OTHER = 1_000;
 
-/** Another mailbox: what happens there is no business of the one that is played. */
-const disturb = (create: CreateQueue, { placesMax, patienceMs, beside }: Story): void => {
-  if (beside === undefined) return;
-  const other = create(placesMax, patienceMs);
+const OTHER_TIMEOUT_MS = 7;
+const OTHER_WORK_MS = 100_000;
+
+/**
+ * Another mailbox, with a slow handler and a clock of its own. In each turn one message begins and times out. Its
+ * messages have the same numbers as those of the mailbox under test.
+ */
+const createTurns = (create: CreateQueue): (() => void) => {
+  const other = create(1, OTHER_TIMEOUT_MS);
+  let turns = 0;
+  return () => {
+    const now = turns * OTHER_WORK_MS;
+    if (turns > 0) {
+      other.done(now, 'handled');
+      other.next(now);
+    }
+    other.post(now, ++turns);
+    other.next(now);
+    other.next(now + OTHER_TIMEOUT_MS);
+  };
+};
+
+/** Another mailbox, which gets one call. */
+const disturb = (other: Queue, beside: Story['beside']): void => {
   other.post(0, OTHER);
   if (beside === 'begin') other.next(0);
   if (beside !== 'close') return;
   try {
     other.close('give up');
   } catch {
-    // Not written yet, which another check says.
+    // 03.6 reports that close is not written yet.
   }
 };
 
-/** `isFromBegin`: for a mailbox that counts the patience from the begin, `next` is called then too. */
+/** The name of a call, for the lines that it prints: `post 2 at 10 ms`. */
+export const callText = (call: string, atMs: number): string => `${call} at ${atMs} ms`;
+
+/** `isFromBegin`: for a mailbox that counts the timeout from the begin, `next` is called then too. */
 export const play = (create: CreateQueue, story: Story, isFromBegin = false): readonly Event[] => {
-  const { placesMax, patienceMs, calls, closes = [] } = story;
+  const {
+    placesMax,
+    patienceMs,
+    calls,
+    closes = [],
+    startMs = 0,
+    untilMs = Infinity,
+    beside,
+  } = story;
   const clock = createScheduler(0);
   const queue = create(placesMax, patienceMs);
-  disturb(create, story);
+  const takeTurn = beside === 'turns' ? createTurns(create) : undefined;
+  if (beside && !takeTurn) disturb(create(placesMax, patienceMs), beside);
   const events: Event[] = [];
   /** Works that were accepted and not begun, by message. */
   const open = new Map<number, Work>();
   /** Handlers that wait for the answer to a message. */
   const asking = new Map<number, () => void>();
+  /** The deadlines so far. Messages with the same deadline share one call of `next`. */
+  const deadlines = new Set<number>();
   let posted = calls.length;
   let isLookDue = false;
-  const note = (happening: Happening): void => {
-    events.push({ atMs: clock.now(), ...happening });
+
+  const call = <Value>(name: string, act: (now: number) => Value): Value => {
+    if (takeTurn && events.length > 0) named('the other mailbox', takeTurn);
+    return named(callText(name, clock.now()), () => act(startMs + clock.now()));
   };
 
   const look = (): void => {
-    const effects: unknown = queue.next(clock.now());
+    const effects: unknown = call('next', (now) => queue.next(now));
     if (!Array.isArray(effects)) {
-      note({ on: 'odd', text: textOf(effects) });
+      events.push({ atMs: clock.now(), on: 'odd', text: textOf(effects) });
       return;
     }
     for (const effect of effects as Partial<Record<string, unknown>>[]) {
       if (typeof effect?.['begin'] === 'number') begin(effect['begin']);
       else if (typeof effect?.['end'] === 'number') {
         const { end, as } = effect as Extract<Effect, { readonly end: number }>;
-        note({ on: 'end', message: end, as: wordOf(as) });
+        events.push({ atMs: clock.now(), on: 'end', message: end, as: wordOf(as) });
         asking.get(end)?.();
         asking.delete(end);
-      } else note({ on: 'odd', text: `[${textOf(effect)}]` });
+      } else events.push({ atMs: clock.now(), on: 'odd', text: `[${textOf(effect)}]` });
     }
   };
 
   const begin = (message: number): void => {
-    note({ on: 'begin', message });
+    events.push({ atMs: clock.now(), on: 'begin', message });
     const work = open.get(message);
     if (work === undefined) return;
     open.delete(message);
     const { workMs, isFailing = false, asks } = work;
     const done = (): void => {
       const as = isFailing ? 'failed' : 'handled';
-      note({ on: 'done', message, as });
-      queue.done(clock.now(), as);
+      events.push({ atMs: clock.now(), on: 'done', message, as });
+      call('done', (now) => queue.done(now, as));
       look();
     };
     if (isFromBegin) clock.after(patienceMs, look);
@@ -126,12 +161,14 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
 
   /** Whether it was accepted. */
   const post = (message: number, work: Work, answered?: () => void): boolean => {
-    const answer = wordOf(queue.post(clock.now(), message));
-    note({ on: 'post', message, answer });
+    const answer = wordOf(call(`post ${message}`, (now) => queue.post(now, message)));
+    events.push({ atMs: clock.now(), on: 'post', message, answer });
     if (answer !== 'accepted') return false;
     open.set(message, work);
     if (answered) asking.set(message, answered);
-    clock.after(patienceMs, look);
+    const deadlineMs = clock.now() + patienceMs;
+    if (!deadlines.has(deadlineMs)) clock.at(deadlineMs, look);
+    deadlines.add(deadlineMs);
     // All posts of one moment come before the call of `next`.
     if (!isLookDue) {
       isLookDue = true;
@@ -143,16 +180,16 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
     return true;
   };
 
-  for (const [index, call] of calls.entries()) clock.at(call.atMs, () => post(index + 1, call));
+  for (const [index, each] of calls.entries()) clock.at(each.atMs, () => post(index + 1, each));
   for (const { atMs, how } of closes) {
     clock.at(atMs, () => {
-      note({ on: 'close', how });
-      queue.close(how);
+      events.push({ atMs: clock.now(), on: 'close', how });
+      call('close', () => queue.close(how));
       look();
     });
   }
   // A mailbox that begins the same message again and again has no end.
   const eventsMax = 20 * (calls.length + 5);
-  while (events.length < eventsMax && clock.step());
+  while (events.length < eventsMax && clock.now() < untilMs && clock.step());
   return events;
 };

@@ -49,7 +49,7 @@ const endingsOf = ({ patienceMs, postsAtMs, thirdAtMs }: Asked): readonly Ending
 };
 
 const BECAUSE = [
-  'the handler of the first message waits, and its caller waits no longer than its patience',
+  'the handler of the first message waits, and its caller waits no longer than its timeout',
   'one message at a time: the second cannot begin while the first waits for it',
   'the handler is free when the first message has got the answer to the second',
 ] as const;
@@ -63,7 +63,7 @@ const traceCheck: Check = comparing<Asked>({
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: ({ patienceMs, postsAtMs, thirdAtMs }) =>
-    `patience ${patienceMs} ms, second message at ${postsAtMs} ms, third at ${thirdAtMs} ms`,
+    `timeout ${patienceMs} ms, second message at ${postsAtMs} ms, third at ${thirdAtMs} ms`,
   partsOf(asked, answer) {
     const right = endingsOf(asked);
     return (['first', 'second', 'third'] as const).map((name, index): Part => {
@@ -95,7 +95,7 @@ const traceCheck: Check = comparing<Asked>({
       'Which answer does each of the three callers get, and when?',
     ],
   }),
-  proves: 'one handler that waits for itself: only the patience of its callers ends that',
+  proves: 'one handler that waits for itself: only a timeout ends this deadlock',
 });
 
 // --- 03.9 ---------------------------------------------------------------------------------------------

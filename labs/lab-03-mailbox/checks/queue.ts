@@ -1,12 +1,11 @@
 /** 03.1 to 03.6: stories of a few messages, and the laws that each check looks at. */
 import { check, type Check, type Draw } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import type { BreachKind } from './breach.ts';
+import { KINDS, type BreachKind } from './breach.ts';
+import { denseStories } from './dense.ts';
 import { createOf, play, type Call, type Event, type Story } from './play.ts';
 import { judgeBy, storyText, timeLine } from './feedback.ts';
-
-/** So long that no caller times out. */
-const LONG_MS = 60_000;
+import { CAPACITY, CLOSES, DEADLINES, ENDINGS, LONG_MS, ORDER, SLOTS_MAX } from './stories.ts';
 
 const between = (random: Random, least: number, most: number): number =>
   least + random.integer(most - least + 1);
@@ -28,15 +27,25 @@ const drawCalls = (
   });
 };
 
-/** Without one of the messages, or with fewer closes. */
-const smaller = (story: Story): readonly Story[] => {
-  const { calls, closes = [] } = story;
+/** A longer story only loses its end, because each attempt plays all of it. */
+const CALLS_MAX = 40;
+
+/**
+ * Without some of the messages, with fewer closes, or with a plainer handler or clock. A story with a second mailbox
+ * stays as it is, because only that one is known to go well alone.
+ */
+export const smaller = (story: Story): readonly Story[] => {
+  const { calls, closes = [], startMs, beside } = story;
+  if (beside) return [];
+  if (calls.length > CALLS_MAX) {
+    return [0.5, 0.9].map((share) => ({ ...story, calls: calls.slice(0, share * calls.length) }));
+  }
   const without = <Item>(list: readonly Item[], index: number) => list.toSpliced(index, 1);
   return [
     ...calls.map((_, index) => ({ ...story, calls: without(calls, index) })).reverse(),
-    ...(closes.length > 1
-      ? closes.map((_, index) => ({ ...story, closes: without(closes, index) }))
-      : []),
+    ...closes.map((_, index) => ({ ...story, closes: without(closes, index) })),
+    { ...story, calls: calls.map(({ atMs, workMs }) => ({ atMs, workMs })) },
+    ...(startMs ? [{ ...story, startMs: 0 }] : []),
   ].filter((each) => each.calls.length > 0);
 };
 
@@ -54,7 +63,7 @@ const storyCheck = ({ symbol, breaches, stories, ...task }: Task): Check =>
     place: { file: 'mailbox.ts', symbol },
     inputs: stories,
     observe: (parts, story: Story): readonly Event[] => play(createOf(parts), story),
-    judge: judgeBy(['no-effects', 'no-answer-to-a-post', ...breaches]),
+    judge: judgeBy([...KINDS.form, ...breaches]),
     smaller,
     inputText: storyText,
     describe: (_, events) => timeLine(events),
@@ -83,14 +92,14 @@ export const queueChecks: readonly Check[] = [
       }));
       return [...stories, ...beside];
     },
-    proves: (count) => `${count} stories of up to 3 messages, each done before the next`,
+    proves: (count) => `${count} runs of up to 3 messages, each done before the next`,
   }),
   storyCheck({
     id: '03.2',
     law: 'The handler has one message at a time, in the order of the posts',
     points: 14,
     symbol: 'next',
-    breaches: ['begins-while-busy', 'out-of-order', 'begins-twice', 'never-begins'],
+    breaches: KINDS.order,
     stories: ({ random }) => [
       { placesMax: 8, patienceMs: LONG_MS, calls: [0, 5].map((atMs) => ({ atMs, workMs: 10 })) },
       { placesMax: 8, patienceMs: LONG_MS, calls: [0, 0, 0].map((atMs) => ({ atMs, workMs: 10 })) },
@@ -99,8 +108,9 @@ export const queueChecks: readonly Check[] = [
         patienceMs: LONG_MS,
         calls: drawCalls(random, between(random, 3, 8), () => ({ workMs: between(random, 1, 30) })),
       })),
+      ...ORDER,
     ],
-    proves: (count) => `${count} stories of up to 8 messages at random times`,
+    proves: (count) => `${count} runs of up to 12 messages`,
   }),
   storyCheck({
     id: '03.3',
@@ -108,9 +118,9 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'post',
     after: ['03.2'],
-    breaches: ['more-than-the-places', 'full-with-room', 'refuses-when-idle'],
-    stories: ({ random }) =>
-      many(10, (index) => {
+    breaches: [...KINDS.order, ...KINDS.capacity],
+    stories: ({ random }) => [
+      ...many(10, (index) => {
         const placesMax = index === 0 ? 1 : between(random, 1, 8);
         // Half of the time the handler is busy when they come.
         const first = index % 2 === 0 ? [{ atMs: 0, workMs: 10 }] : [];
@@ -121,7 +131,9 @@ export const queueChecks: readonly Check[] = [
         const later = [{ atMs: 200, workMs: 10 }];
         return { placesMax, patienceMs: LONG_MS, calls: [...first, ...burst, ...later] };
       }),
-    proves: (count) => `${count} bursts for 1 to 8 places`,
+      ...CAPACITY,
+    ],
+    proves: (count) => `${count} runs with bursts, for 1 to ${SLOTS_MAX} slots`,
   }),
   storyCheck({
     id: '03.4',
@@ -129,14 +141,7 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'done',
     after: ['03.2'],
-    breaches: [
-      'no-answer-after-the-work',
-      'another-answer',
-      'answers-twice',
-      'stuck-after-a-failure',
-      'never-begins',
-      'begins-twice',
-    ],
+    breaches: [...KINDS.order, ...KINDS.answers],
     stories: ({ random }) => [
       { placesMax: 8, patienceMs: LONG_MS, calls: [{ atMs: 0, workMs: 10 }] },
       {
@@ -155,8 +160,9 @@ export const queueChecks: readonly Check[] = [
           isFailing: random.next() < 0.4,
         })),
       })),
+      ...ENDINGS,
     ],
-    proves: (count) => `${count} stories in which some of 10 messages fail`,
+    proves: (count) => `${count} runs in which the handler throws for some messages`,
   }),
   storyCheck({
     id: '03.5',
@@ -164,16 +170,7 @@ export const queueChecks: readonly Check[] = [
     points: 16,
     symbol: 'next',
     after: ['03.2', '03.4'],
-    breaches: [
-      'too-late',
-      'answers-twice',
-      'begins-after-the-answer',
-      'begins-while-busy',
-      'begins-twice',
-      'out-of-order',
-      'another-answer',
-      'gives-up-too-early',
-    ],
+    breaches: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines],
     stories: ({ random }) => [
       { placesMax: 4, patienceMs: 100, calls: [{ atMs: 0, workMs: null }] },
       { placesMax: 4, patienceMs: 100, calls: [{ atMs: 0, workMs: 150 }] },
@@ -193,7 +190,7 @@ export const queueChecks: readonly Check[] = [
           { atMs: 70, workMs: 5 },
         ],
       },
-      // The second has waited for most of its patience when the handler is free.
+      // The second has waited for most of its timeout when the handler is free.
       {
         placesMax: 4,
         patienceMs: 100,
@@ -229,8 +226,10 @@ export const queueChecks: readonly Check[] = [
           calls: calls.map((call, at) => (at === stuck ? { ...call, workMs: slow } : call)),
         };
       }),
+      ...DEADLINES,
+      ...denseStories('deadlines'),
     ],
-    proves: (count) => `${count} stories with a handler that comes back late, or never`,
+    proves: (count) => `${count} runs with a handler that comes back late, or never`,
   }),
   storyCheck({
     id: '03.6',
@@ -238,15 +237,7 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'close',
     after: ['03.2', '03.4', '03.5'],
-    breaches: [
-      'accepts-after-close',
-      'begins-after-giving-up',
-      'drops-at-close',
-      'silent-at-close',
-      'answers-twice',
-      'another-answer',
-      'too-late',
-    ],
+    breaches: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines, ...KINDS.close],
     stories: ({ random }) => [
       ...(['finish', 'give up'] as const).map((how) => ({
         placesMax: 4,
@@ -283,7 +274,9 @@ export const queueChecks: readonly Check[] = [
           ],
         };
       }),
+      ...CLOSES,
+      ...denseStories('closes', 3),
     ],
-    proves: (count) => `${count} stories, closed in both ways, also twice`,
+    proves: (count) => `${count} runs, closed in both ways, also several times`,
   }),
 ];

@@ -4,15 +4,20 @@
  * The queue only decides. It calls no handler, sets no timer and sends no answer: `next` returns what is to be
  * done, and the program around your code does it. The lab page shows one example, call by call.
  *
- * The comments say what must be true, not how to get there. Three laws hold for the whole file:
+ * The comments say what must be true, not how to get there. Three properties hold for the whole file:
  *
- *   - A message is a number: 1, 2, 3 and so on. Times are in milliseconds, and `now` never goes back.
+ *   - A message is a number: 1, 2, 3 and so on. Times are in milliseconds, and `now` never goes back. It can be 0,
+ *     be as large as `Date.now()`, or have a fraction such as 0.25, with which no sum or difference is rounded.
  *   - An accepted message gets one answer. A refused message gets no other answer than the one of `post`.
  *   - All state is inside `create`, because one program has several mailboxes.
  */
 import { todo } from '#checkpoint';
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
+/**
+ * `placesMax` is the capacity, at least 1. `patienceMs` is the timeout of each caller, above 0. A node may pass
+ * `Infinity` for no timeout, but no check does.
+ */
 export const create: CreateQueue = (placesMax, patienceMs) => {
   /** Accepted messages that the handler has not begun. You may keep more about each than its number. */
   const waiting: number[] = [];
@@ -21,11 +26,14 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     /**
      * A caller posts a message, and gets its answer at once: 'accepted', 'full' or 'stopped'.
      *
-     * 03.3 There are never more than `placesMax` waiting messages. The message under the handler is not one of
-     * them.
+     * 03.3 Up to `placesMax` messages wait, and the next caller is told 'full'. The running message, which the
+     * handler has, takes no slot.
      *
-     * 03.7 An answer now is worth more than an answer too late. Whether you say `full` earlier is your decision.
-     * An idle mailbox always accepts.
+     * 03.7 Under overload, serve at least half of the callers that the handler could serve in time. Which load you
+     * shed for that is your decision. You may say 'full' although a slot is free. And when the handler is free, `next`
+     * may end waiting messages early, with 'deadline_exceeded', in place of beginning them. Do neither if the
+     * handler has always been so fast that a full queue takes less than a tenth of the timeout. An idle mailbox always
+     * accepts.
      */
     post(now, message) {
       waiting.push(message);
@@ -33,7 +41,7 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     },
 
     /**
-     * The handler has let go of its message: it returned ('handled') or it threw ('failed').
+     * The handler has finished its message: it returned ('handled') or it threw ('failed').
      *
      * 03.2 Only now is it free again.
      *
@@ -42,9 +50,10 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     done(now, as) {},
 
     /**
-     * 03.6 The mailbox is closed, and accepts nothing more. It can be closed a second time, in the other way.
+     * 03.6 The mailbox is closed, and `post` says 'stopped' from now on. It can be closed again, in either way, but
+     * nothing undoes 'give up'.
      *
-     *   'finish'    accepted messages are still handled, under the same laws as before
+     *   'finish'    accepted messages are still handled, under the same timeouts as before
      *   'give up'   nothing more is begun, and every caller without an answer is told 'aborted'
      */
     close(how) {
@@ -54,12 +63,13 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     /**
      * What is to be done now, in this order.
      *
-     * 03.1 Every accepted message is begun once, while its caller waits.
+     * 03.1 Every accepted message is begun once, as soon as the handler is free for it, unless its deadline has come
+     * or you shed it (03.7).
      *
      * 03.2 The handler has one message at a time, in the order of the posts.
      *
-     * 03.5 Each accepted message is answered while its caller still waits, even if the handler never comes back. A
-     * caller waits `patienceMs`, counted from its post. Then it is told 'deadline_exceeded', and nothing else.
+     * 03.5 The deadline of a message is `patienceMs` after its post. A caller that has no answer by then is told
+     * 'deadline_exceeded' at that moment, and nothing else later, even if the handler never comes back.
      */
     next(now): readonly Effect[] {
       return todo('03.1');

@@ -1,17 +1,17 @@
 /**
- * How many messages a peer may still send, as far as the laws say. Two numbers, the
+ * How many tokens a peer has, as far as the properties say. Two numbers, the
  * least and the most, because correct limiters differ a little: in the last digit of a fraction, and after the clock
  * was set.
  */
 import { RATES, type TrustClass } from '#given/lab-04-trust-gate';
 
 /** Sums of fractions may end this far from a whole number. */
-const ROUNDING = 1e-6;
+export const ROUNDING = 1e-6;
 
 export interface Account {
-  /** Whether a message at this time must be heard. undefined: both answers are right. */
+  /** Whether a message at this time must be admitted. undefined: both answers are right. */
   expects(now: number): boolean | undefined;
-  /** The message was heard, or refused. */
+  /** The message was admitted, or dropped. */
   note(isHeard: boolean): void;
 }
 

@@ -1,10 +1,11 @@
 /** 04.6: one peer whose class changes. */
 import type { Check, Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type TrustClass } from '#given/lab-04-trust-gate';
-import { createAccount } from './accounts.ts';
+import { changingStories } from './dense.ts';
+import { firstBreach } from './model.ts';
 import type { Answers, Message, Story } from './story.ts';
-import { many, sends, storyOf, storyCheck } from './story-check.ts';
-import { noAnswer, rateText, tooLittle, tooMuch } from './feedback.ts';
+import { every, many, sends, storyOf, storyCheck } from './story-check.ts';
+import { findingOf, noAnswer, rateText } from './feedback.ts';
 
 /** Classes between which a peer changes, the lower one first. */
 const PAIRS = TRUST_CLASSES.flatMap((lower, rank) =>
@@ -14,41 +15,39 @@ const PAIRS = TRUST_CLASSES.flatMap((lower, rank) =>
 /** Two messages each time: slower than the rate of the lowest class. */
 const MODEST_MS = 260;
 
-/** After so long in one class, whatever was before makes no difference. */
-const SETTLED_MS = 1_000;
-
-/** A peer whose class changed a while ago, and that is heard as if it had not. */
-const oldClass = (story: Story, answers: Answers): Finding | undefined => {
-  const { messages } = story;
-  const change = messages.findLastIndex(
-    ({ trust }, index) => index > 0 && trust !== messages[index - 1]!.trust,
-  );
-  if (change === -1) return undefined;
-  const { atMs: changedMs, trust } = messages[change]!;
-  // What was left at the change is for others to judge.
-  const account = createAccount(trust, true);
-  for (const [index, { atMs }] of messages.entries()) {
-    if (index < change) continue;
-    const expected = account.expects(atMs);
-    const isHeard = answers[index] === true;
-    if (expected === !isHeard && atMs >= changedMs + SETTLED_MS) {
-      const told = expected ? tooLittle : tooMuch;
-      // Only messages since the change count against the rate of the new class.
-      const since = { ...story, messages: messages.slice(change) };
-      const { input, trace } = told(story, answers, index, trust);
+/** Judges a story with plenty of free memory, in which classes change. */
+export const judgeChanges = (story: Story, answers: Answers): Finding | undefined => {
+  const odd = noAnswer(story, answers);
+  const found = firstBreach(story, answers);
+  if (odd || !found) return odd;
+  const { index, peer, trust, role, isSilenced } = found;
+  const finding = findingOf(story, answers, found);
+  const own = story.messages.slice(0, index + 1).filter((each) => each.peer === peer);
+  const other = own.findLast((each) => each.trust !== trust)?.trust;
+  if (other === undefined) return finding;
+  switch (role) {
+    case 'better':
       return {
-        ...told(since, answers.slice(change), index - change, trust),
-        ...(input && { input }),
-        ...(trace && { trace }),
-        diagnosis: 'keeps-the-old-class',
-        headline: expected
-          ? `ann has been ${trust} for a while, keeps to that rate, and is refused`
-          : `ann has been ${trust} for a while, and is heard as before`,
+        ...finding,
+        diagnosis: 'class-brings-a-burst',
+        because: `${rateText(trust)}, also for a peer that is sometimes ${other}`,
       };
-    }
-    account.note(isHeard);
+    case 'lower':
+      return {
+        ...finding,
+        diagnosis: 'silenced-by-the-class',
+        headline: `${peer} is dropped after a change of class, and keeps to the lower rate`,
+      };
+    case 'only':
+      return {
+        ...finding,
+        diagnosis: 'keeps-the-old-class',
+        headline: isSilenced
+          ? `${peer} has been ${trust} for a second, keeps to that rate, and is dropped`
+          : `${peer} has been ${trust} for a second, and gets more than that class allows`,
+        because: `${rateText(trust)}; the earlier class counts only for 1 s after the first message in this one`,
+      };
   }
-  return undefined;
 };
 
 export const classCheck: Check = storyCheck({
@@ -83,7 +82,7 @@ export const classCheck: Check = storyCheck({
         ),
       ),
     ),
-    // A busy friend becomes a stranger, and is silent for a second.
+    // A busy friend becomes a stranger, and is idle for a second.
     ...(['Partner', 'Federated'] as const).map((before) =>
       storyOf(
         sends(
@@ -107,39 +106,26 @@ export const classCheck: Check = storyCheck({
         );
       }),
     ),
+    // A bucket that is almost full, a new class, a pause, and then more than its burst and its rate.
+    ...PAIRS.flatMap((pair) => [pair, [pair[1], pair[0]] as const]).map(([before, after]) => {
+      const burst = every(0, RATES[after].burst + 1, 1_200);
+      return storyOf(
+        sends('ann', before, [0]),
+        sends('ann', after, [1, ...burst, ...every(3, 40, 1_203)]),
+      );
+    }),
+    // The first message in the new class finds an empty bucket, or comes after a long pause.
+    ...PAIRS.flatMap((pair) => [pair, [pair[1], pair[0]] as const]).flatMap(([before, after]) =>
+      [0, 5_000].map((changeMs) =>
+        storyOf(
+          sends('ann', before, every(0, RATES[before].burst)),
+          sends('ann', after, every(0, changeMs ? RATES[after].burst + 1 : 1, changeMs)),
+          sends('ann', after, every(0, RATES[after].burst + 1, changeMs + 1_001)),
+        ),
+      ),
+    ),
+    ...changingStories(30, 1),
   ],
-  judge(story, answers) {
-    const odd = noAnswer(story, answers);
-    if (odd) return odd;
-    const ranks = story.messages.map(({ trust }) => TRUST_CLASSES.indexOf(trust));
-    const better = TRUST_CLASSES[Math.max(...ranks)]!;
-    const lower = TRUST_CLASSES[Math.min(...ranks)]!;
-    const account = createAccount(better);
-    // What the lower class allows, if all messages are heard.
-    const modest = createAccount(lower);
-    let isModest = true;
-    for (const [index, { atMs }] of story.messages.entries()) {
-      const isHeard = answers[index] === true;
-      if (account.expects(atMs) === false && isHeard) {
-        return {
-          ...tooMuch(story, answers, index, better),
-          diagnosis: 'class-brings-a-burst',
-          because: `${rateText(better)}, also for a peer that is sometimes ${lower}`,
-        };
-      }
-      isModest &&= modest.expects(atMs) === true;
-      modest.note(true);
-      if (!isHeard && isModest) {
-        return {
-          ...tooLittle(story, answers, index, lower),
-          diagnosis: 'silenced-by-the-class',
-          headline: 'ann is refused after a change of class, and keeps to the lower rate',
-        };
-      }
-      // A refusal may come of the lower class, and says nothing about the better one.
-      if (isHeard) account.note(true);
-    }
-    return oldClass(story, answers);
-  },
-  proves: (count) => `${count} stories of a peer whose class changes again and again`,
+  judge: judgeChanges,
+  proves: (count) => `${count} runs of a peer whose class changes again and again`,
 });

@@ -1,86 +1,50 @@
-/** 04.7: one person with many keys. The learner decides whom the limiter forgets. */
-import { Buffer } from 'node:buffer';
+/** 04.7: one person with many keys. The learner decides whom the limiter evicts. */
 import { check, type Check, type Finding } from '#checkpoint';
-import type { CreateLimiter, TrustClass } from '#given/lab-04-trust-gate';
-import { heldBytes } from '#labs/harness/checks/memory.ts';
+import { RATES, TRUST_CLASSES, type CreateLimiter } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
 import { FLOOD_MS, floodText, judgeFlood, NEWCOMERS, playFlood } from './flood.ts';
 import type { Flood, Heard } from './flood.ts';
 import { friendsText, judgeFriends, playFriends, type Friends } from './friends.ts';
+import { judgeMemory, memoryText, playMemory, smallerMemory, type Memory } from './memory.ts';
 import { judgeRing, playRing, ringText, type Ring } from './ring.ts';
-import { createOf, type Answers } from './story.ts';
+import { judgeChanges } from './classes.ts';
+import { changingStories, crowdedStories } from './dense.ts';
+import { EVICTIONS } from './evictions.ts';
+import { judgeLimits } from './limits.ts';
+import {
+  createOf,
+  PEERS_MAX,
+  play,
+  smaller,
+  storyText,
+  type Answers,
+  type Story,
+} from './story.ts';
 
-/** So many keys send one message each, all at one moment. */
-interface Memory {
-  readonly kind: 'memory';
-  readonly trust: TrustClass;
-  readonly peersMax: number;
-  readonly keys: number;
+/** Any messages. They are judged by 04.3 to 04.6 if there is plenty of memory, and otherwise by the limits of 04.7. */
+interface Told extends Story {
+  readonly kind: 'story';
 }
 
-type Crowd = Memory | Ring | Friends | Flood;
+type Crowd = Memory | Ring | Friends | Flood | Told;
 
-/** Names so long that the memory of each key is seen among everything else. */
-const NAME_LENGTH = 1_000;
+const told = (story: Story): Told => ({ ...story, kind: 'story' });
 
-/**
- * Counts the names that a limiter keeps after so many keys have sent one message each, to the nearest thousand.
- * The memory is measured, because what a limiter reports of itself proves nothing.
- */
-const keptAfter = (
-  create: CreateLimiter,
-  peersMax: number,
-  keys: number,
-  trust: TrustClass,
-): number => {
-  const isHeard = create(peersMax);
-  const before = heldBytes();
-  for (let key = 0; key < keys; key++) {
-    // A string of its own: one that is put together would share its memory with the others.
-    const name = Buffer.from(String(key).padStart(NAME_LENGTH, 'k')).toString('latin1');
-    isHeard(0, name, trust);
-  }
-  const kept = Math.round((heldBytes() - before) / NAME_LENGTH / 1_000) * 1_000;
-  // The limiter is still in use, so its memory is.
-  isHeard(0, 'ann', trust);
-  return Math.min(keys, Math.max(0, kept));
-};
+/** The goal: so many messages of newcomers are admitted in the first flood. */
+const NEWCOMERS_GOAL = NEWCOMERS / 2;
 
-const memoryText = ({ peersMax, keys, trust }: Memory): string =>
-  `memory for ${peersMax} peers; ${keys} ${trust} peers send one message each`;
-
-const judgeMemory = (memory: Memory, kept: number): Finding | undefined => {
-  const { peersMax, keys, trust } = memory;
-  if (kept < keys / 4) return undefined;
-  return {
-    diagnosis: 'remembers-everybody',
-    headline: `The limiter remembers about ${kept} peers, and has memory for ${peersMax}`,
-    input: memoryText(memory),
-    saw: `the names of about ${kept} peers are kept`,
-    expected: `at most ${peersMax}`,
-    because:
-      trust === 'Isolated'
-        ? 'keys are free, so somebody can fill all the memory of your node'
-        : 'a network can have more members than your node has memory for',
-  };
-};
+const AWKWARD = { hasEmptyKey: true, isSetBack: true };
 
 const drawRing = (random: Random): Ring => {
   const peersMax = 3 + random.integer(20);
   return { kind: 'ring', peersMax, keys: peersMax + 1 + random.integer(10) };
 };
 
-const drawFlood = (random: Random): Flood => {
-  const peersMax = 32 + random.integer(65);
-  const keys = peersMax + 20 + random.integer(3_000);
-  return { kind: 'flood', peersMax, keys, atOnce: 1 + random.integer(3) };
-};
-
 const drawCrowds = (random: Random): readonly Crowd[] => [
-  { kind: 'memory', trust: 'Isolated', peersMax: 64, keys: 10_000 },
-  { kind: 'memory', trust: 'Known', peersMax: 64, keys: 10_000 },
+  { kind: 'memory', classes: ['Isolated'], peersMax: 4, keys: 10, ...AWKWARD },
+  { kind: 'memory', classes: [...TRUST_CLASSES, 'Isolated'], peersMax: 6, keys: 14, ...AWKWARD },
   { kind: 'ring', peersMax: 2, keys: 3 },
   { kind: 'ring', peersMax: 2, keys: 3, isAmongFriends: true },
   { kind: 'ring', peersMax: 2, keys: 3, isSetBack: true },
@@ -96,35 +60,60 @@ const drawCrowds = (random: Random): readonly Crowd[] => [
     atOnce: 1,
     wereStrangers: true,
   },
-  // She comes when memory is full, and is silent for almost as long as a whole burst takes to come back.
+  // She comes when memory is full, and is idle for almost as long as a whole burst takes to come back.
   { kind: 'friends', peersMax: 2, friends: 1, keys: 3, rounds: 3, everyMs: 48, atOnce: 10 },
-  // More friends than places, and none of them sends much.
+  // More friends than there is memory for, and none of them sends much.
   { kind: 'friends', peersMax: 2, friends: 3, keys: 0, rounds: 4, everyMs: 600, atOnce: 1 },
   { kind: 'flood', peersMax: 64, keys: 1_000, atOnce: 1 },
   { kind: 'flood', peersMax: 64, keys: 100, atOnce: 1 },
-  // Each key sends its burst, and never comes back. It is forgotten after 128 ms, or after 192 ms.
+  // Each key sends its burst, and never comes back. It is evicted after 128 ms, or after 192 ms.
   { kind: 'flood', peersMax: 64, keys: FLOOD_MS, atOnce: 2 },
   { kind: 'flood', peersMax: 64, keys: FLOOD_MS, atOnce: 3 },
   drawRing(random),
   drawRing(random),
-  drawFlood(random),
-  drawFlood(random),
+  // A second attack gets no more than the first, and a friend comes in after the clock was set back.
+  { kind: 'ring', peersMax: 4, keys: 9, isRepeated: true },
+  { kind: 'ring', peersMax: 2, keys: 3, isAmongFriends: true, isSetBack: true, late: 'Known' },
+  // Friends of every class keep their buckets.
+  ...(['Partner', 'Federated'] as const).map((trust): Crowd => ({
+    kind: 'friends',
+    trust,
+    peersMax: 2,
+    friends: 1,
+    keys: 3,
+    rounds: 3,
+    everyMs: 36,
+    atOnce: RATES[trust].burst,
+  })),
+  // Friends fill the memory. Then one more comes, when the bucket of the first has been full for a moment.
+  { kind: 'friends', peersMax: 4, friends: 4, keys: 0, rounds: 2, everyMs: 0, atOnce: 1 },
+  { kind: 'friends', peersMax: 2, friends: 3, keys: 0, rounds: 2, everyMs: 260, atOnce: 1 },
+  // The limit of all strangers still holds after the clock was set back.
+  { kind: 'ring', peersMax: 4, keys: 9, isRepeated: true, isSetBack: true },
+  ...[...EVICTIONS, ...crowdedStories(), ...changingStories(20, 3, true)].map(told),
 ];
 
 const observe = (create: CreateLimiter, crowd: Crowd): number | Answers | Heard => {
   switch (crowd.kind) {
     case 'memory':
-      return keptAfter(create, crowd.peersMax, crowd.keys, crowd.trust);
+      return playMemory(create, crowd);
     case 'ring':
       return playRing(create, crowd);
     case 'friends':
       return playFriends(create, crowd);
     case 'flood':
       return playFlood(create, crowd);
+    case 'story':
+      return play(create, crowd);
   }
 };
 
 const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate, flood));
+
+const firstFlood = (observations: readonly unknown[], crowds: readonly Crowd[]) => {
+  const at = crowds.findIndex(({ kind }) => kind === 'flood');
+  return { flood: crowds[at] as Flood, yours: observations[at] as Heard };
+};
 
 export const crowdCheck: Check = check({
   id: '04.7',
@@ -144,7 +133,16 @@ export const crowdCheck: Check = check({
         return judgeFriends(crowd, observed as Answers);
       case 'flood':
         return judgeFlood(crowd, observed as Heard);
+      case 'story':
+        return (crowd.peersMax === PEERS_MAX ? judgeChanges : judgeLimits)(
+          crowd,
+          observed as Answers,
+        );
     }
+  },
+  smaller(crowd): readonly Crowd[] {
+    if (crowd.kind === 'memory') return smallerMemory(crowd);
+    return crowd.kind === 'story' ? smaller(crowd).map(told) : [];
   },
   inputText(crowd) {
     switch (crowd.kind) {
@@ -156,17 +154,24 @@ export const crowdCheck: Check = check({
         return friendsText(crowd);
       case 'flood':
         return floodText(crowd);
+      case 'story':
+        return storyText(crowd);
     }
   },
   proves(count, observations, crowds) {
-    const at = crowds.findIndex(({ kind }) => kind === 'flood');
-    const flood = crowds[at] as Flood;
-    const yours = observations[at] as Heard;
+    const { flood, yours } = firstFlood(observations, crowds);
     const theirs = heardByReference(flood);
     return [
-      `${count} crowds. Of Zoe, who has ${flood.keys} keys, you hear ${yours.zoe} of ${FLOOD_MS} messages`,
-      `(the reference ${theirs.zoe}), and of newcomers ${yours.newcomers} of ${NEWCOMERS}`,
+      `${count} runs. From Zoe, who has ${flood.keys} keys, you admit ${yours.zoe} of ${FLOOD_MS} messages`,
+      `(the reference ${theirs.zoe}), and from honest newcomers ${yours.newcomers} of ${NEWCOMERS}`,
       `(the reference ${theirs.newcomers})`,
     ].join(' ');
+  },
+  goal(observations, crowds) {
+    const { newcomers } = firstFlood(observations, crowds).yours;
+    return {
+      isMet: newcomers >= NEWCOMERS_GOAL,
+      text: `admit half of the newcomers during the attack: ${NEWCOMERS_GOAL} of ${NEWCOMERS}, and you admit ${newcomers}`,
+    };
   },
 });

@@ -3,8 +3,7 @@ import { RATES, type CreateLimiter, type Peer, type TrustClass } from '#given/la
 
 export const FAULTS = {
   'new-class-new-burst': 'lets a peer send a whole burst again when its class changes',
-  'forgets-the-silent':
-    'remembers two peers, forgets the one that was silent longest, and meets it as a new one',
+  'forgets-the-silent': 'remembers two peers, evicts by LRU, and gives every new key a full bucket',
 } as const;
 export type Fault = keyof typeof FAULTS;
 

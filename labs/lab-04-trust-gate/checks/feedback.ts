@@ -1,13 +1,20 @@
-/** The feedback for a story in which a peer was heard too often, or refused for no reason. */
+/** The feedback for a story in which a peer was admitted too often, or dropped for no reason. */
 import type { Finding, TraceLine } from '#checkpoint';
 import { RATES, type TrustClass } from '#given/lab-04-trust-gate';
-import { endOf, storyText, timeLine, type Answers, type Story } from './story.ts';
+import type { Breach } from './model.ts';
+import { callText, endOf, nameOf, storyText, timeLine, type Answers, type Story } from './story.ts';
+
+/** The story up to this message. */
+export const upTo = (story: Story, index: number): Story => ({
+  ...story,
+  messages: story.messages.slice(0, index + 1),
+});
 
 /** The time line up to this message, which is the bad one. */
-const traceTo = (story: Story, answers: Answers, index: number, mark: string): TraceLine[] =>
-  endOf(timeLine({ ...story, messages: story.messages.slice(0, index + 1) }, answers), mark);
+export const traceTo = (story: Story, answers: Answers, index: number, mark: string): TraceLine[] =>
+  endOf(timeLine(upTo(story, index), answers), mark);
 
-/** The stretch of time that shows best how often a peer is heard, with this message. */
+/** The interval that shows best how often a peer is admitted, with this message. */
 const stretchOf = (story: Story, answers: Answers, index: number, trust: TrustClass) => {
   const { peer, atMs } = story.messages[index]!;
   const { perSecond, burst } = RATES[trust];
@@ -23,13 +30,13 @@ const stretchOf = (story: Story, answers: Answers, index: number, trust: TrustCl
   );
 };
 
-const within = (ms: number): string => (ms === 0 ? 'at one moment' : `within ${ms} ms`);
+export const within = (ms: number): string => (ms === 0 ? 'at one moment' : `within ${ms} ms`);
 
 /** The rate of a class, as a sentence. */
 export const rateText = (trust: TrustClass): string =>
-  `${trust} means ${RATES[trust].burst} at one moment, and ${RATES[trust].perSecond} more in each second`;
+  `${trust} means a bucket of ${RATES[trust].burst} tokens, which refills continuously at ${RATES[trust].perSecond} a second`;
 
-/** How often a peer is heard with this message, and how often it may be: `3 times within 40 ms, where 2 are allowed`. */
+/** How often a peer is admitted with this message, and how often it may be: `3 times within 40 ms, where 2 are allowed`. */
 export const timesText = (
   story: Story,
   answers: Answers,
@@ -52,40 +59,36 @@ export const messagesText = (
   return `${messages} ${within(ms)}, and ${Math.floor(allowed)} are allowed`;
 };
 
-/** A peer is heard more often than this class may be. */
-export const tooMuch = (
-  story: Story,
-  answers: Answers,
-  index: number,
-  trust: TrustClass,
-): Finding => {
-  const { peer } = story.messages[index]!;
+/** The finding for a peer that is admitted more often than its class allows, or dropped although it keeps to it. */
+export const findingOf = (story: Story, answers: Answers, breach: Breach): Finding => {
+  const { index, from, trust, isSilenced } = breach;
+  const peer = nameOf(breach.peer);
+  const counted = [
+    { ...story, messages: story.messages.slice(from) },
+    answers.slice(from),
+    index - from,
+    trust,
+  ] as const;
+  const common = { input: storyText(upTo(story, index)), call: callText(story, index) };
+  if (!isSilenced) {
+    return {
+      ...common,
+      diagnosis: 'heard-too-often',
+      headline: `${peer} is admitted ${timesText(...counted)}`,
+      saw: 'the last message is admitted',
+      expected: 'it is dropped',
+      because: rateText(trust),
+      trace: traceTo(story, answers, index, 'one too many'),
+    };
+  }
+  const wasDropped = answers.slice(from, index).includes(false);
   return {
-    diagnosis: 'heard-too-often',
-    headline: `${peer} is heard ${timesText(story, answers, index, trust)}`,
-    input: storyText(story),
-    saw: 'the last message is heard',
-    expected: 'it is refused',
-    because: rateText(trust),
-    trace: traceTo(story, answers, index, 'one too many'),
-  };
-};
-
-/** A peer is refused, and has sent no more than this class may. */
-export const tooLittle = (
-  story: Story,
-  answers: Answers,
-  index: number,
-  trust: TrustClass,
-): Finding => {
-  const { peer } = story.messages[index]!;
-  return {
+    ...common,
     diagnosis: 'refused-within-the-rate',
-    headline: `${peer} keeps to the rate, and is refused`,
-    input: storyText(story),
-    saw: 'the last message is refused',
-    expected: `it is heard: that makes ${messagesText(story, answers, index, trust)}`,
-    because: `${rateText(trust)}; only messages that are heard count`,
+    headline: `${peer} keeps to the rate, and is dropped`,
+    saw: 'the last message is dropped',
+    expected: `it is admitted: that makes ${messagesText(...counted)}`,
+    because: `${rateText(trust)}${wasDropped ? '; a dropped message costs no token' : ''}`,
     trace: traceTo(story, answers, index, 'keeps to the rate'),
   };
 };
@@ -99,7 +102,8 @@ export const noAnswer = (story: Story, answers: Answers): Finding | undefined =>
     headline: 'The limiter returns neither true nor false',
     input: storyText(story),
     saw: String(answers[index]),
-    expected: 'true if the message is heard, false if it is refused',
-    because: 'the node asks for each message whether it may listen to it',
+    expected: 'true if the message is admitted, false if it is dropped',
+    because: 'the node asks for each message whether to admit it',
+    call: callText(story, index),
   };
 };

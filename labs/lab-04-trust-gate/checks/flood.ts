@@ -82,11 +82,11 @@ export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
   const allowed = peersMax * (burst + (FLOOD_MS / 1_000) * perSecond);
   const strangers = heard.zoe + heard.newcomers;
   const lines = [
-    `heard of Zoe: ${heard.zoe} of ${FLOOD_MS}`,
-    `heard of newcomers: ${heard.newcomers} of ${NEWCOMERS}`,
+    `admitted from Zoe: ${heard.zoe} of ${FLOOD_MS}`,
+    `admitted from newcomers: ${heard.newcomers} of ${NEWCOMERS}`,
     ...FRIENDS.map(
       (friend, index) =>
-        `heard of ${friend.name}, ${friend.trust}: ${heard.friends[index]} of ${sentBy(friend)}`,
+        `admitted from ${friend.name}, ${friend.trust}: ${heard.friends[index]} of ${sentBy(friend)}`,
     ),
   ];
   const input = floodText(flood);
@@ -95,11 +95,12 @@ export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
   if (strangers > allowed) {
     return {
       diagnosis: 'crowd-without-limit',
-      headline: `Strangers are heard ${strangers} times in 30 s, where ${allowed} are allowed`,
+      headline: `Strangers are admitted ${strangers} times in 30 s, where ${allowed} are allowed`,
       input,
-      saw: `${strangers} messages of strangers are heard`,
+      saw: `${strangers} messages of strangers are admitted`,
       expected: `at most ${allowed}: ${peersMax} times as much as one stranger`,
-      because: 'keys are free, so a limit for each key does not limit a person',
+      because:
+        'keys are free, so new keys must not bring tokens beyond this limit, whomever they evict',
       trace: marked(0, 'too many'),
     };
   }
@@ -110,21 +111,21 @@ export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
     const friend = FRIENDS[locked]!;
     return {
       diagnosis: 'friends-are-refused',
-      headline: `Strangers take the place of ${friend.name}, who is ${friend.trust}`,
+      headline: `${friend.name} is ${friend.trust}, keeps to the rate, and is dropped during the attack`,
       input,
-      saw: `${heard.friends[locked]} of ${sentBy(friend)} messages of ${friend.name} are heard`,
+      saw: `${heard.friends[locked]} of ${sentBy(friend)} messages of ${friend.name} are admitted`,
       expected: 'at least nine of ten',
-      because: 'everybody can be a stranger a thousand times, and nobody can be a friend so often',
+      because: `a friend gets in, also if strangers have filled the memory; ${friend.name} sends every ${friend.everyMs} ms, from ${friend.fromMs / 1_000} s on`,
       trace: marked(2 + locked, 'a friend'),
     };
   }
   if (heard.later === burst) return undefined;
   return {
     diagnosis: 'closed-for-good',
-    headline: 'The crowd has gone, and a new stranger is still refused',
+    headline: 'The attack is over, and a new stranger does not get its burst',
     input,
-    saw: `${LATER_MS / 1_000} s after the last message, dora sends ${burst} messages, and ${heard.later} are heard`,
-    expected: `${burst} are heard, as before the crowd came`,
+    saw: `${LATER_MS / 1_000} s after the last message, dora sends ${burst} messages, and ${heard.later} are admitted`,
+    expected: `${burst} are admitted, as before the attack`,
     because: WHY_OPEN,
   };
 };

@@ -1,6 +1,6 @@
-/** 04.8 and 04.9: which messages are heard, and schedules that show two faults. */
+/** 04.8 and 04.9: which messages are admitted, and schedules that show two faults. */
 import type { Check } from '#checkpoint';
-import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
+import { TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { comparing, printed, witnessing, type Part } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -16,7 +16,7 @@ interface Asked {
   readonly sentAtMs: readonly number[];
 }
 
-/** Whether each message is heard; undefined if one of them may be heard or not. */
+/** Whether each message is admitted; undefined if one of them may be admitted or not. */
 const heardOf = ({ trust, sentAtMs }: Asked): readonly boolean[] | undefined => {
   const account = createAccount(trust);
   const heard: boolean[] = [];
@@ -38,7 +38,7 @@ const drawAsked = (random: Random): Asked => {
     const sentAtMs = [0];
     for (const gap of gaps) sentAtMs.push(sentAtMs.at(-1)! + 10 * gap);
     const heard = heardOf({ trust, sentAtMs });
-    // It is heard because the refused message before it cost nothing.
+    // It is admitted because the dropped message before it cost nothing.
     const isCheap = (isHeard: boolean, index: number): boolean =>
       isHeard && heard![index - 1] === false && sentAtMs[index]! - sentAtMs[index - 2]! < 200;
     if (heard?.some(isCheap)) return { trust, sentAtMs };
@@ -75,8 +75,8 @@ const traceCheck: Check = comparing<Asked>({
           isRight: said.includes(index + 1) === isHeard,
           diagnosis: isHeard ? 'trace-heard' : 'trace-refused',
           headline: `Message ${index + 1} is judged wrongly`,
-          saw: `message ${index + 1} is ${isHeard ? 'refused' : 'heard'}`,
-          expected: `it is ${isHeard ? 'heard' : 'refused'}`,
+          saw: `message ${index + 1} is ${isHeard ? 'dropped' : 'admitted'}`,
+          expected: `it is ${isHeard ? 'admitted' : 'dropped'}`,
           because: `with this one, ann would have ${count}`,
         };
       }),
@@ -84,20 +84,20 @@ const traceCheck: Check = comparing<Asked>({
   },
   question: ({ trust, sentAtMs }) => ({
     lines: [
-      `ann is ${trust}: ${RATES[trust].burst} messages at one moment, and ${RATES[trust].perSecond} more in each second.`,
+      `ann is ${trust}. ${rateText(trust)}.`,
       'She has sent nothing for a long time. Now she sends eight messages:',
       ...sentAtMs.map((atMs, index) => `  message ${index + 1} at ${atMs} ms`),
-      'Which of them are heard?',
+      'Which of them are admitted?',
     ],
   }),
-  proves: 'eight messages of one peer: refused ones cost nothing, and a pause brings one burst',
+  proves: 'eight messages of one peer: dropped ones cost nothing, and a pause brings one burst',
 });
 
 // --- 04.9 ---------------------------------------------------------------------------------------------
 
 interface Shown {
   readonly fault: Fault;
-  /** The peer that must be heard too often. */
+  /** The peer that must be admitted too often. */
   readonly peer: Peer;
 }
 
@@ -126,7 +126,7 @@ const storyOf = (steps: readonly string[]): Story => {
 const isStep = (step: unknown): step is string =>
   typeof step === 'string' && [SENDS, IS, WAIT].some((form) => form.test(step));
 
-/** Each peer that is heard more often than the best class that it has allows. */
+/** Each peer that is admitted more often than the best class that it has allows. */
 const harmsIn = ({ messages }: Story, answers: readonly boolean[]): readonly string[] =>
   NAMES.flatMap((peer) => {
     const own = messages.flatMap((each, index) =>
@@ -140,7 +140,7 @@ const harmsIn = ({ messages }: Story, answers: readonly boolean[]): readonly str
       heard.push(isHeard);
       if (account.expects(atMs) === false && isHeard) {
         return [
-          `${peer} is heard ${timesText({ peersMax: 2, messages: own }, heard, index, best)}`,
+          `${peer} is admitted ${timesText({ peersMax: 2, messages: own }, heard, index, best)}`,
         ];
       }
       account.note(isHeard);
@@ -148,12 +148,12 @@ const harmsIn = ({ messages }: Story, answers: readonly boolean[]): readonly str
     return [];
   });
 
-/** How often a peer was heard, up to the last time. */
+/** How often a peer was admitted, up to the last time. */
 const countOf = (story: Story, answers: readonly boolean[], peer: Peer): string => {
   const own = story.messages.flatMap((each, index) =>
     each.peer === peer && answers[index] ? [each] : [],
   );
-  if (own.length === 0) return `nobody is heard too often, and ${peer} is never heard`;
+  if (own.length === 0) return `nobody is admitted too often, and ${peer} is never admitted`;
   const rank = Math.max(...own.map(({ trust }) => TRUST_CLASSES.indexOf(trust)));
   const heard = own.map(() => true);
   const count = timesText(
@@ -162,7 +162,7 @@ const countOf = (story: Story, answers: readonly boolean[], peer: Peer): string 
     own.length - 1,
     TRUST_CLASSES[rank]!,
   );
-  return `${peer} is heard ${count}`;
+  return `${peer} is admitted ${count}`;
 };
 
 const witnessCheck: Check = witnessing<Shown, readonly string[]>({
@@ -199,18 +199,18 @@ const witnessCheck: Check = witnessing<Shown, readonly string[]>({
     };
   },
   wish: ({ peer }) => ({
-    text: `${peer} is heard too often`,
+    text: `${peer} is admitted too often`,
     isMet: (harms) => harms.some((harm) => harm.startsWith(`${peer} `)),
   }),
   question: ({ fault, peer }) => ({
     lines: [
       `${fault}: a limiter that ${FAULTS[fault]}.`,
-      `Write at most ${STEPS_MAX} steps after which ${peer} was heard too often.`,
+      `Write at most ${STEPS_MAX} steps after which ${peer} was admitted too often.`,
       `Everybody is Isolated at first. ${rateText('Isolated')}.`,
       ...(fault === 'new-class-new-burst'
         ? [`${rateText('Known')}. The best class that a peer has in your steps counts.`]
         : []),
-      'After the same steps, a limiter with the other fault hears nobody too often.',
+      'After the same steps, a limiter with the other fault admits nobody too often.',
     ],
   }),
   proves: '2 schedules, each played on a correct limiter and on two wrong ones',
@@ -223,7 +223,7 @@ const explainCheck: Check = {
     const finding = witnessCheck.judge(input, answer);
     if (finding?.diagnosis !== 'witness-too-weak') return finding;
     const { peer } = input as Shown;
-    return { ...finding, because: `this limiter must hear ${peer} more often than is allowed` };
+    return { ...finding, because: `this limiter must admit ${peer} more often than is allowed` };
   },
 };
 

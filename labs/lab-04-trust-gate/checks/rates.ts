@@ -1,11 +1,18 @@
 /** 04.3 to 04.5: a few peers that all have room in memory, and the rate of each. */
 import { TOP, type Check, type Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
+import {
+  AWKWARD_STRINGS,
+  BEYOND,
+  CONFUSABLE,
+  INHERITED_NAMES,
+  WALL_CLOCK_MS,
+} from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { createAccount, type Account } from './accounts.ts';
-import { clockAt, type Answers, type Story } from './story.ts';
-import { between, many, sends, storyOf, storyCheck } from './story-check.ts';
-import { noAnswer, rateText, tooLittle, tooMuch } from './feedback.ts';
+import { firstBreach } from './model.ts';
+import { nameOf, type Answers, type Story } from './story.ts';
+import { between, every, many, sends, storyOf, storyCheck } from './story-check.ts';
+import { findingOf, noAnswer, rateText } from './feedback.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -18,32 +25,17 @@ const drawTimes = (random: Random, count: number, pauseMsMax: number): readonly 
   });
 };
 
-/** The first message that was judged wrongly, by the account of each peer. */
-const firstBreach = (story: Story, answers: Answers) => {
-  const accounts = new Map<Peer, Account>();
-  for (const [index, { atMs, peer, trust }] of story.messages.entries()) {
-    const account = accounts.get(peer) ?? createAccount(trust);
-    accounts.set(peer, account);
-    const expected = account.expects(clockAt(story, atMs));
-    const isHeard = answers[index] === true;
-    if (expected === !isHeard) return { isSilenced: expected, index, peer, trust };
-    account.note(isHeard);
-  }
-  return undefined;
-};
-
 const judgeRates = (story: Story, answers: Answers): Finding | undefined => {
   const odd = noAnswer(story, answers);
   const found = firstBreach(story, answers);
   if (odd || !found) return odd;
-  const { isSilenced, index, trust } = found;
-  const finding = (isSilenced ? tooLittle : tooMuch)(story, answers, index, trust);
+  const finding = findingOf(story, answers, found);
   if (!story.beside) return finding;
   return {
     ...finding,
     diagnosis: 'state-outside-create',
     headline: 'Two limiters of one program share their state',
-    saw: 'a peer is refused here after it has sent a lot to another node',
+    saw: `this limiter is right alone; while another one is in use, ${finding.headline}`,
     expected: 'what happens in one limiter changes nothing in another',
     because: 'variables outside createLimiter belong to all limiters together',
     place: { file: 'trust.ts', symbol: TOP },
@@ -58,12 +50,12 @@ const rateCheck = storyCheck({
     const atOnce = storyOf(sends('ann', 'Isolated', [0, 0, 0]));
     return [
       atOnce,
-      { ...atOnce, beside: true },
+      { ...atOnce, beside: { aheadMs: 0 } },
       // After a pause there is one burst, however long it was.
       storyOf(sends('ann', 'Isolated', [0, 0, 5_000, 5_000, 5_000])),
       // Around the end of a second, nothing special happens.
       storyOf(sends('ann', 'Isolated', [0, 990, 990, 1_010, 1_010])),
-      // An eager peer is refused most of the time, and heard in between.
+      // An eager peer is dropped most of the time, and admitted in between.
       storyOf(
         sends(
           'ann',
@@ -90,11 +82,60 @@ const rateCheck = storyCheck({
         const trust = TRUST_CLASSES[index % TRUST_CLASSES.length]!;
         return storyOf(sends('ann', trust, drawTimes(random, between(random, 60, 200), 400)));
       }),
+      // The clock shows 0, or the time of day; times have fractions; a pause lasts for weeks.
+      ...[0, WALL_CLOCK_MS].map((startMs) => ({
+        ...storyOf(sends('ann', 'Isolated', [0, 0, 0, 60, 130, 130, 900, 900, 900])),
+        startMs,
+      })),
+      storyOf(sends('ann', 'Federated', every(0.75, 150))),
+      storyOf(sends('ann', 'Isolated', [0, 0, ...every(0, 3, BEYOND.bits31)])),
+      // A bucket that is almost full does not run over, and an empty one is not full too early.
+      ...TRUST_CLASSES.map((trust) => {
+        const { burst, perSecond } = RATES[trust];
+        const almostMs = (1_000 * burst) / perSecond - 2;
+        const times = [0, ...every(0, burst + 1, 153), ...every(0, burst, 153 + almostMs)];
+        return storyOf(sends('ann', trust, times));
+      }),
     ];
   },
   judge: judgeRates,
-  proves: (count) => `${count} stories of one peer: bursts, pauses, and an eager one`,
+  proves: (count) => `${count} runs of one peer: bursts, pauses, and an eager one`,
 });
+
+/** Keys that careless code takes for one, or for a property of every object. */
+const AWKWARD_PEERS: readonly (readonly Peer[])[] = [
+  INHERITED_NAMES,
+  CONFUSABLE.prefix,
+  CONFUSABLE.letterCase,
+  ['did:key:z6MkAnnAnnAnnAnn1zzzzzzzz', 'did:key:z6MkAnnAnnAnnAnn2zzzzzzzz'],
+  AWKWARD_STRINGS,
+  CONFUSABLE.accent,
+  ['ann', ' ann', 'ann '],
+  ['1', '01', '1.0'],
+  ['ab', 'ba'],
+  // The usual hash of a string, 31 * hash + code, is equal for these two.
+  ['Aa', 'BB'],
+  ['1', '2'].map((last) => `${'k'.repeat(BEYOND.bits8)}${last}`),
+];
+
+/** More than the round numbers that a program might have in place of `peersMax`. */
+const MANY_PEERS = 1_025;
+
+/** ann empties her bucket, many others send one message each, and her bucket is still empty. */
+const amongMany = (trust: TrustClass): Story => ({
+  ...storyOf(
+    sends('ann', trust, every(0, RATES[trust].burst)),
+    ...many(MANY_PEERS, (index) => sends(`peer-${index + 1}`, trust, [0])),
+    sends('ann', trust, [0]),
+  ),
+  peersMax: 8 * MANY_PEERS,
+});
+
+/** Each of these strangers sends more than its burst, twice. */
+const eager = (peers: readonly Peer[]): Story =>
+  storyOf(...peers.map((peer) => sends(peer, 'Isolated', [0, 0, 0, 130, 130])));
+
+const THREE_PEERS = eager(['ann', 'ben', 'cleo']);
 
 const othersCheck = storyCheck({
   id: '04.4',
@@ -126,20 +167,56 @@ const othersCheck = storyCheck({
       );
       return storyOf(flood, ...others);
     }),
+    ...AWKWARD_PEERS.map(eager),
+    THREE_PEERS,
+    ...[0, 5_000].map((aheadMs) => ({ ...THREE_PEERS, beside: { aheadMs } })),
+    // One peer sends more than all strangers together may.
+    ...TRUST_CLASSES.map((trust) => ({
+      ...storyOf(
+        sends('ann', trust, every(0, RATES[trust].burst + 20)),
+        sends('ben', trust, every(0, RATES[trust].burst)),
+      ),
+      peersMax: 8,
+    })),
+    // Other peers send between the messages of ann, before and after her bucket has refilled.
+    ...TRUST_CLASSES.map((trust) => {
+      const bursts = [0, 95, 290, 535].flatMap((atMs) => every(0, RATES[trust].burst, atMs));
+      return storyOf(
+        sends('ben', 'Isolated', every(47, 12)),
+        sends('cleo', 'Federated', every(47, 12)),
+        sends('ann', trust, bursts),
+      );
+    }),
+    // Several peers of one class use their whole rate for a long time.
+    ...(['Isolated', 'Known'] as const).map((trust) => {
+      const times = every(1_010 / RATES[trust].perSecond, 60);
+      return {
+        ...storyOf(...many(4, (index) => sends(`peer-${index + 1}`, trust, times))),
+        peersMax: 16,
+      };
+    }),
+    amongMany('Isolated'),
+    amongMany('Known'),
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);
-    const found = firstBreach(story, answers);
+    const found = finding && firstBreach(story, answers);
     const isAlone = story.messages.every(({ peer }) => peer === found?.peer);
-    if (!finding || !found?.isSilenced || isAlone) return finding;
+    if (!finding || !found || isAlone || story.beside) return finding;
+    if (!found.isSilenced) {
+      const because = `${finding.because}, whatever other peers send while there is plenty of free memory`;
+      return { ...finding, because };
+    }
     return {
       ...finding,
       diagnosis: 'takes-from-others',
-      headline: `${found.peer} is refused after messages of others`,
-      because: 'each peer has a rate of its own',
+      headline: `${nameOf(found.peer)} is dropped after messages of others`,
+      because:
+        'each key has a bucket of its own, and no message of another key, admitted or dropped, takes from it',
     };
   },
-  proves: (count) => `${count} stories of 2 to 30 peers, some of which send without a pause`,
+  proves: (count) =>
+    `${count} runs of 2 to ${MANY_PEERS + 1} peers, some of which send without a pause`,
 });
 
 /** ann sends nothing while the clock is set back. ben does, so a limiter has met the new time before ann comes. */
@@ -151,8 +228,29 @@ const drawSilence = (random: Random, trust: TrustClass): Story => {
       sends('ann', trust, [...many(RATES[trust].burst, () => 0), ...after]),
       sends('ben', 'Isolated', steady),
     ),
-    clock: { atMs: between(random, 500, 3_000), byMs: -60_000 * between(random, 1, 500) },
+    jumps: [{ atMs: between(random, 500, 3_000), byMs: -60_000 * between(random, 1, 500) }],
   };
+};
+
+/** The clock is set twice. Before, between and after, ann sends a burst too many, and then at her rate. */
+const setTwice = (trust: TrustClass, firstMs: number, secondMs: number): Story => {
+  const times = [0, 1_000, 2_000].flatMap((fromMs) => [
+    ...every(0, 2 * RATES[trust].burst + 1, fromMs),
+    ...every(120, 4, fromMs + 120),
+  ]);
+  const jumps = [
+    { atMs: 900, byMs: firstMs },
+    { atMs: 1_900, byMs: secondMs },
+  ];
+  return { ...storyOf(sends('ann', trust, times)), jumps };
+};
+
+/** ann and ben empty their buckets, the clock is set, and both go on sending more than they may. */
+const setOnce = (trust: TrustClass, byMs: number): Story => {
+  const { burst, perSecond } = RATES[trust];
+  const times = [...every(0, burst), ...every(0, burst + 1, 1), ...every(625 / perSecond, 12, 2)];
+  const messages = ['ann', 'ben'].map((peer) => sends(peer, trust, times));
+  return { ...storyOf(...messages), jumps: [{ atMs: 1, byMs }] };
 };
 
 const clockCheck = storyCheck({
@@ -175,32 +273,42 @@ const clockCheck = storyCheck({
       const after = [...many(6, (at) => 400 + 120 * at), ...many(60, () => 1_500)];
       return {
         ...storyOf(sends('ann', trust, [...before, ...after])),
-        clock: { atMs: between(random, 150, 300), byMs },
+        jumps: [{ atMs: between(random, 150, 300), byMs }],
       };
     }),
     ...many(3, (index) => drawSilence(random, TRUST_CLASSES[index]!)),
+    setTwice('Isolated', -HOUR_MS, -2 * HOUR_MS),
+    setTwice('Isolated', HOUR_MS, -HOUR_MS),
+    setTwice('Federated', -HOUR_MS, HOUR_MS),
+    // The jump is short, leads to 0, or is one of decades.
+    ...[-40, -400].map((byMs) => setOnce('Federated', byMs)),
+    setOnce('Isolated', -400),
+    { ...setOnce('Known', -HOUR_MS - 1), startMs: HOUR_MS },
+    { ...setOnce('Isolated', -WALL_CLOCK_MS), startMs: WALL_CLOCK_MS },
+    setOnce('Partner', WALL_CLOCK_MS),
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);
-    const found = firstBreach(story, answers);
-    const { clock, messages } = story;
-    if (!finding || !found || messages[found.index]!.atMs < clock!.atMs) return finding;
-    const way = clock!.byMs < 0 ? 'back' : 'forwards';
+    const found = finding && firstBreach(story, answers);
+    const jump =
+      found && story.jumps!.findLast(({ atMs }) => atMs <= story.messages[found.index]!.atMs);
+    if (!finding || !found || !jump) return finding;
+    const way = jump.byMs < 0 ? 'back' : 'forwards';
     const { isSilenced } = found;
     return {
       ...finding,
       diagnosis: isSilenced ? 'silenced-by-the-clock' : 'more-by-the-clock',
       headline: isSilenced
-        ? `${found.peer} is refused, because the clock was set ${way}`
-        : `${found.peer} is heard too often, because the clock was set ${way}`,
-      saw: `the last message is ${isSilenced ? 'refused' : 'heard'}`,
-      expected: isSilenced ? 'it is heard' : 'it is refused',
+        ? `${found.peer} is locked out after the clock was set ${way}`
+        : `${found.peer} is admitted too often after the clock was set ${way}`,
+      saw: `the last message is ${isSilenced ? 'dropped' : 'admitted'}`,
+      expected: isSilenced ? 'it is admitted' : 'it is dropped',
       because: isSilenced
-        ? `right after the step you may refuse ${found.peer}, but only until the next message is due at the normal rate`
-        : `${rateText(found.trust)}, whatever the clock does`,
+        ? `a jump may empty the bucket, but from the next message of ${found.peer} on it refills at the normal rate`
+        : `${rateText(found.trust)}; a jump of the clock fills it once at most`,
     };
   },
-  proves: (count) => `${count} stories in which the clock is set, up to 8 hours forwards or back`,
+  proves: (count) => `${count} runs in which the clock is set once or twice, forwards or back`,
 });
 
 export const rateChecks: readonly Check[] = [rateCheck, othersCheck, clockCheck];

@@ -1,12 +1,19 @@
 /** 04.1 and 04.2: the class of a score, and who may take part in a topic. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { TRUST_CLASSES, type Peer, type Rule, type TrustClass } from '#given/lab-04-trust-gate';
+import {
+  AWKWARD_STRINGS,
+  BEYOND,
+  CONFUSABLE,
+  INHERITED_NAMES,
+} from '#labs/harness/checks/awkward.ts';
 import { classOf, mayEnter } from '../reference.ts';
+import { nameOf } from './story.ts';
 
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined').slice(0, 80);
 
-const BORDERS = [0.1, 0.4, 0.7];
+const THRESHOLDS = [0.1, 0.4, 0.7];
 
 const classCheck: Check = check({
   id: '04.1',
@@ -16,31 +23,40 @@ const classCheck: Check = check({
   inputs: ({ random }): readonly number[] => [
     0,
     1,
-    ...BORDERS,
+    ...THRESHOLDS,
     0.0999,
     0.3999,
     0.6999,
     ...Array.from({ length: 12 }, () => random.integer(1_001) / 1_000),
+    0.099999999999,
+    0.399999999999,
+    0.699999999999,
+    1e-7,
+    // The last numbers below the thresholds, and the whole range.
+    0.09999999999999999,
+    0.39999999999999997,
+    0.6999999999999998,
+    ...Array.from({ length: 19 }, (_, index) => (index + 1) / 20),
   ],
   observe: (parts, score: number) =>
     textOf((parts['trust']!['classOf'] as (score: number) => unknown)(score)),
   judge(score, shown): Finding | undefined {
     const right = classOf(score);
     if (shown === right) return undefined;
-    const isBorder = BORDERS.includes(score);
+    const isThreshold = THRESHOLDS.includes(score);
     return {
-      diagnosis: isBorder ? 'border-belongs-below' : 'another-class',
+      diagnosis: isThreshold ? 'border-belongs-below' : 'another-class',
       headline: `A score of ${score} has another class`,
       input: `classOf(${score})`,
       saw: shown,
       expected: right,
-      because: isBorder
+      because: isThreshold
         ? `${right} begins at ${score}, so this score belongs to it`
         : 'Known begins at 0.1, Partner at 0.4, and Federated at 0.7',
     };
   },
   inputText: (score) => `classOf(${score})`,
-  proves: (count) => `${count} scores, with the three borders`,
+  proves: (count) => `${count} scores, with the three thresholds`,
 });
 
 interface Guest {
@@ -63,15 +79,83 @@ const RULES: readonly (Rule | undefined)[] = [
   later({ access: 'Members', allowed: ['ann'] }),
   later({ access: 'Elected', minTrust: 'Known' }),
   later({ access: 'TrustGated', minTrust: 'Steward' }),
+  { access: 'Private', allowed: ['zoe', 'dora', 'cleo'] },
+  { access: 'Private', allowed: ['Ann', 'cle', ''] },
+  later({ access: 'public' }),
+  later({ access: 'PublicRead' }),
+  later({ access: 'TrustGated', minTrust: '' }),
+  ...INHERITED_NAMES.flatMap((name) => [
+    later({ access: name }),
+    later({ access: 'TrustGated', minTrust: name }),
+  ]),
 ];
+
+/** No list has these names, but every object has. */
+const INHERITED_GUESTS = INHERITED_NAMES.map((peer): Guest => ({
+  rule: { access: 'Private', allowed: ['ann'] },
+  peer,
+  trust: 'Known',
+}));
+
+const guestOf = (peer: Peer, ...allowed: readonly Peer[]): Guest => ({
+  rule: { access: 'Private', allowed },
+  peer,
+  trust: 'Federated',
+});
+
+const MEMBERS = Array.from({ length: BEYOND.bits8 }, (_, index) => `member-${index + 1}`);
+
+const AWKWARD_GUESTS: readonly Guest[] = [
+  ...AWKWARD_STRINGS.flatMap((peer): readonly Guest[] => [
+    guestOf(peer, peer),
+    guestOf(peer, 'ann', 'ben'),
+    guestOf(peer),
+    { rule: { access: 'Public' }, peer, trust: 'Isolated' },
+    { rule: { access: 'TrustGated', minTrust: 'Known' }, peer, trust: 'Known' },
+  ]),
+  // One key is not another, and not a list of keys.
+  ...[...Object.values(CONFUSABLE), ['ann', ' ann'], ['1', '01'], ['ann', 'a.n']].flatMap(
+    ([first, second]) => [
+      guestOf(first, second),
+      guestOf(second, first),
+      guestOf(first, second, first),
+    ],
+  ),
+  guestOf('ann,ben', 'ann', 'ben'),
+  guestOf('ann', 'ann,ben'),
+  guestOf('ann', '*'),
+  guestOf('ann', 'ann', 'ann'),
+  guestOf(MEMBERS.at(-1)!, ...MEMBERS),
+  // Words that are almost known ones.
+  ...[
+    ...['known', 'Know', 'KnownWell', '0', 'length'].map((minTrust) => ({
+      access: 'TrustGated',
+      minTrust,
+    })),
+    ...['', 'private', 'PrivateVote'].map((access) => ({ access, allowed: ['ann'] })),
+    ...['trustgated', 'TrustGatedPaid'].map((access) => ({ access, minTrust: 'Isolated' })),
+  ].map((rule): Guest => ({ rule: later(rule), peer: 'ann', trust: 'Federated' })),
+];
+
+const NAMES_TOLD_MAX = 4;
+
+/** A string as code. */
+const quoted = (text: string): string => (nameOf(text) === text ? `'${text}'` : nameOf(text));
 
 const ruleText = (rule: Rule | undefined): string => {
   if (!rule) return 'undefined';
-  const text = JSON.stringify(rule)
-    .replace(/"(\w+)":/g, '$1: ')
-    .replaceAll('"', "'");
-  return text.replaceAll(',', ', ').replace('{', '{ ').replace('}', ' }');
+  const listText = (names: readonly string[]): string =>
+    names.length > NAMES_TOLD_MAX
+      ? `[${quoted(names[0]!)}, ..., ${quoted(names.at(-1)!)}]`
+      : `[${names.map(quoted).join(', ')}]`;
+  const fields = Object.entries<string | readonly string[]>(rule).map(
+    ([name, value]) => `${name}: ${typeof value === 'string' ? quoted(value) : listText(value)}`,
+  );
+  return `{ ${fields.join(', ')} }`;
 };
+
+const guestText = ({ rule, peer, trust }: Guest): string =>
+  `mayEnter(${ruleText(rule)}, ${quoted(peer)}, '${trust}')`;
 
 const whyOf = ({ rule, peer }: Guest): readonly [diagnosis: string, because: string] => {
   switch (rule?.access) {
@@ -80,14 +164,14 @@ const whyOf = ({ rule, peer }: Guest): readonly [diagnosis: string, because: str
     case 'Private':
       return [
         'private-by-class',
-        `only the names in the list count, and ${peer} is ${rule.allowed.includes(peer) ? '' : 'not '}one of them`,
+        `only the names in the list count, and ${nameOf(peer)} is ${rule.allowed.includes(peer) ? '' : 'not '}one of them`,
       ];
     case 'TrustGated':
       return TRUST_CLASSES.includes(rule.minTrust)
         ? ['wrong-order-of-classes', `it is open from ${rule.minTrust} upwards`]
-        : ['unknown-class-is-open', `your version knows no class ${textOf(rule.minTrust)}`];
+        : ['unknown-class-is-open', `your version knows no class ${nameOf(rule.minTrust)}`];
     default:
-      return ['unknown-rule-is-open', 'nobody is known to be allowed here'];
+      return ['unknown-rule-is-open', 'without a rule that your version knows, nobody is allowed'];
   }
 };
 
@@ -96,12 +180,15 @@ const topicCheck: Check = check({
   law: 'Access control fails closed: what no rule allows is refused',
   points: 8,
   place: { file: 'trust.ts', symbol: 'mayEnter' },
-  inputs: (): readonly Guest[] =>
-    RULES.flatMap((rule) =>
+  inputs: (): readonly Guest[] => [
+    ...RULES.flatMap((rule) =>
       ['ann', 'cleo'].flatMap((peer) =>
         TRUST_CLASSES.map((trust): Guest => ({ ...(rule && { rule }), peer, trust })),
       ),
     ),
+    ...INHERITED_GUESTS,
+    ...AWKWARD_GUESTS,
+  ],
   observe: (parts, { rule, peer, trust }: Guest) =>
     textOf((parts['trust']!['mayEnter'] as (...given: unknown[]) => unknown)(rule, peer, trust)),
   judge(guest, shown): Finding | undefined {
@@ -109,7 +196,7 @@ const topicCheck: Check = check({
     const right = mayEnter(rule, peer, trust);
     if (shown === String(right)) return undefined;
     const [diagnosis, because] = whyOf(guest);
-    const input = `mayEnter(${ruleText(rule)}, '${peer}', '${trust}')`;
+    const input = guestText(guest);
     if (shown !== 'true' && shown !== 'false') {
       return {
         diagnosis: 'no-answer',
@@ -123,15 +210,15 @@ const topicCheck: Check = check({
     return {
       diagnosis,
       headline: right
-        ? `${peer}, who is ${trust}, is refused in a topic that is open to this peer`
-        : `${peer}, who is ${trust}, gets into a topic that is closed to this peer`,
+        ? `${nameOf(peer)}, who is ${trust}, is refused in a topic that is open to this peer`
+        : `${nameOf(peer)}, who is ${trust}, gets into a topic that is closed to this peer`,
       input,
       saw: shown,
       expected: String(right),
       because,
     };
   },
-  inputText: ({ rule, peer, trust }) => `mayEnter(${ruleText(rule)}, '${peer}', '${trust}')`,
+  inputText: guestText,
   proves: (count) =>
     `${count} visits to public, private and gated topics, and to topics with unknown rules`,
 });

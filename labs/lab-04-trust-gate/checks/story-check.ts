@@ -2,10 +2,8 @@
 import { check, type Check, type Draw, type Finding } from '#checkpoint';
 import type { Peer, TrustClass } from '#given/lab-04-trust-gate';
 import type { Random } from '#reference/sim/random.ts';
-import { createOf, play, smaller, storyText, timeLine } from './story.ts';
+import { createOf, PEERS_MAX, play, smaller, storyText, timeLine } from './story.ts';
 import type { Answers, Message, Story } from './story.ts';
-
-const PEERS_MAX = 64;
 
 /** A whole number, both ends included. */
 export const between = (random: Random, least: number, most: number): number =>
@@ -27,6 +25,10 @@ export const storyOf = (...messages: readonly (readonly Message[])[]): Story => 
   peersMax: PEERS_MAX,
   messages: messages.flat().sort((left, right) => left.atMs - right.atMs),
 });
+
+/** `count` times, the first at `fromMs`. */
+export const every = (pauseMs: number, count: number, fromMs = 0): readonly number[] =>
+  many(count, (index) => fromMs + index * pauseMs);
 
 interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
   readonly stories: (draw: Draw) => readonly Story[];

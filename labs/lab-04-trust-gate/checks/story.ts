@@ -1,6 +1,7 @@
 /** Plays messages of some peers to the limiter under test, and tells a story in words. */
 import type { Parts, TraceLine } from '#checkpoint';
-import type { CreateLimiter, Peer, TrustClass } from '#given/lab-04-trust-gate';
+import type { CreateLimiter, Limiter, Peer, TrustClass } from '#given/lab-04-trust-gate';
+import { named } from '#labs/harness/checks/calling.ts';
 
 export interface Message {
   readonly atMs: number;
@@ -8,14 +9,21 @@ export interface Message {
   readonly trust: TrustClass;
 }
 
+/** At this time the wall clock is set, by so much. */
+export interface Jump {
+  readonly atMs: number;
+  readonly byMs: number;
+}
+
 export interface Story {
   readonly peersMax: number;
   /** In the order of their times. */
   readonly messages: readonly Message[];
-  /** The clock of the machine is set at this time, by so much. */
-  readonly clock?: { readonly atMs: number; readonly byMs: number };
-  /** The same peers have sent a lot to another node, which runs in the same program. */
-  readonly beside?: boolean;
+  /** What the wall clock shows at 0 ms of the story. */
+  readonly startMs?: number;
+  readonly jumps?: readonly Jump[];
+  /** Before each message, a small limiter of the same program is flooded. Its clock is ahead by so much. */
+  readonly beside?: { readonly aheadMs: number };
 }
 
 /** `true` and `false` as they came back, anything else as text. */
@@ -25,37 +33,66 @@ export type Answers = readonly (boolean | string)[];
 export const createOf = (parts: Parts): CreateLimiter =>
   parts['trust']!['createLimiter'] as CreateLimiter;
 
-/** The machine runs for ten hours when a story begins, so its clock can be set back. */
+/** By default a story begins at ten hours, so that the clock can be set back. */
 const STARTED_MS = 36_000_000;
 
 /** The time that the clock shows. */
-export const clockAt = ({ clock }: Story, atMs: number): number =>
-  STARTED_MS + atMs + (clock && atMs >= clock.atMs ? clock.byMs : 0);
+export const clockAt = ({ startMs = STARTED_MS, jumps = [] }: Story, atMs: number): number =>
+  jumps.reduce((now, jump) => (atMs >= jump.atMs ? now + jump.byMs : now), startMs + atMs);
 
-const BESIDE_MESSAGES = 60;
+const BESIDE_KEYS = 8;
+
+const flood = (other: Limiter, now: number, { peer, trust }: Message): void => {
+  for (let key = 0; key < BESIDE_KEYS; key++) {
+    other(now, `zoe-${key}`, 'Isolated');
+    other(now, peer, trust);
+  }
+};
+
+const KEY_TOLD_MAX = 40;
+
+/** A key as a message shows it: an awkward one in quotes, and a long one without its middle. */
+export const nameOf = (peer: Peer): string => {
+  if (peer.length > KEY_TOLD_MAX)
+    return `${peer.slice(0, 3)}...${peer.slice(-3)} (${peer.length} characters)`;
+  if (/^[a-z_][\w:-]*$/i.test(peer)) return peer;
+  const escape = (each: string) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `'${peer.replaceAll(/[^ -~]/g, escape)}'`;
+};
+
+/** The name of a call, for the lines that it prints. */
+export const callText = ({ messages }: Story, index: number): string =>
+  `message ${index + 1}, of ${nameOf(messages[index]!.peer)}`;
 
 export const play = (create: CreateLimiter, story: Story): Answers => {
-  const isHeard = create(story.peersMax);
-  if (story.beside) {
-    const other = create(story.peersMax);
-    for (let sent = 0; sent < BESIDE_MESSAGES; sent++) {
-      for (const { peer, trust } of story.messages) other(clockAt(story, 0), peer, trust);
-    }
-  }
-  return story.messages.map(({ atMs, peer, trust }) => {
-    const answer: unknown = isHeard(clockAt(story, atMs), peer, trust);
+  const { peersMax, messages, beside } = story;
+  const isHeard = create(peersMax);
+  const other = beside && create(2);
+  return messages.map((message, index) => {
+    const { atMs, peer, trust } = message;
+    const now = clockAt(story, atMs);
+    if (other) named('the other limiter', () => flood(other, now + beside.aheadMs, message));
+    const answer: unknown = named(callText(story, index), () => isHeard(now, peer, trust));
     return typeof answer === 'boolean' ? answer : (JSON.stringify(answer) ?? 'undefined');
   });
 };
 
 const TIMES_MAX = 6;
 
-/** A story in a sentence: who sends when. */
-export const storyText = ({ messages, clock }: Story): string => {
-  const peers = [...new Set(messages.map(({ peer }) => peer))];
-  const texts = peers.map((peer) => {
-    const own = messages.filter((each) => each.peer === peer);
-    const classes = [...new Set(own.map(({ trust }) => trust))];
+/** The memory of a story that is not about memory. */
+export const PEERS_MAX = 64;
+
+/** A story in a sentence: who sends when. Numbered keys such as `zoe-1` and `zoe-2` are told together. */
+export const storyText = ({ peersMax, messages, startMs, jumps = [], beside }: Story): string => {
+  const groupOf = ({ peer }: Message): string => peer.replace(/-\d+$/, '-N');
+  const texts = [...new Set(messages.map(groupOf))].map((group) => {
+    const own = messages.filter((each) => groupOf(each) === group);
+    const keys = new Set(own.map(({ peer }) => peer)).size;
+    const classes = own.map(({ trust }) => trust).filter((trust, at, all) => trust !== all[at - 1]);
+    const as =
+      classes.length > 3
+        ? `${[...new Set(classes)].join(' and ')} in turn`
+        : classes.join(', then ');
     const times = own.map(({ atMs }) => atMs);
     const [first, last] = [times[0], times.at(-1)];
     const stretch = first === last ? `at ${first} ms` : `from ${first} to ${last} ms`;
@@ -63,35 +100,39 @@ export const storyText = ({ messages, clock }: Story): string => {
       times.length > TIMES_MAX
         ? `${times.length} messages ${stretch}`
         : `at ${times.join(', ')} ms`;
-    return `${peer} (${classes.join(', then ')}) sends ${when}`;
+    if (keys > 1) return `${keys} keys ${group} (${as}) send ${when}`;
+    return `${nameOf(own[0]!.peer)} (${as}) sends ${when}`;
   });
   return [
+    ...(peersMax === PEERS_MAX ? [] : [`memory for ${peersMax} peers`]),
     ...texts,
-    ...(clock ? [`at ${clock.atMs} ms the clock is set ${byText(clock.byMs)}`] : []),
+    ...(startMs === undefined ? [] : [`now is ${startMs} at 0 ms`]),
+    ...jumps.map(({ atMs, byMs }) => `at ${atMs} ms the clock is set ${byText(byMs)}`),
+    ...(beside ? ['a second limiter is in use'] : []),
   ].join('; ');
 };
 
 const byText = (byMs: number): string => {
   const seconds = Math.abs(byMs) / 1_000;
-  const time = seconds < 60 ? `${seconds} s` : `${seconds / 60} min`;
+  const time = seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
   return `${byMs < 0 ? 'back' : 'forwards'} by ${time}`;
 };
 
 /** Everything that happened, as a time line. */
 export const timeLine = (story: Story, answers: Answers): TraceLine[] => {
-  const { messages, clock } = story;
+  const { messages, jumps = [] } = story;
   const classes = new Set(messages.map(({ trust }) => trust));
   const lines = messages.map(({ atMs, peer, trust }, index) => {
-    const who = classes.size > 1 ? `${peer} (${trust})` : peer;
+    const who = classes.size > 1 ? `${nameOf(peer)} (${trust})` : nameOf(peer);
     const answer = answers[index];
-    const what = answer === true ? 'heard' : answer === false ? 'refused' : `returns ${answer}`;
-    const now = clock ? `, now = ${clockAt(story, atMs)}` : '';
+    const what = answer === true ? 'admitted' : answer === false ? 'dropped' : `returns ${answer}`;
+    const now = jumps.length > 0 ? `, now = ${clockAt(story, atMs)}` : '';
     return { atMs, inMs: true, text: `${who}${now}: ${what}` };
   });
-  if (!clock) return lines;
-  const set = { atMs: clock.atMs, inMs: true, text: `the clock is set ${byText(clock.byMs)}` };
-  const at = messages.findIndex(({ atMs }) => atMs >= clock.atMs);
-  return at === -1 ? lines : lines.toSpliced(at, 0, set);
+  const sets = jumps
+    .filter(({ atMs }) => atMs <= messages.at(-1)!.atMs)
+    .map(({ atMs, byMs }) => ({ atMs, inMs: true, text: `the clock is set ${byText(byMs)}` }));
+  return [...sets, ...lines].sort((left, right) => left.atMs - right.atMs);
 };
 
 const LINES_MAX = 8;
@@ -117,9 +158,13 @@ export const endOf = (lines: readonly TraceLine[], mark?: string): TraceLine[] =
 const SHORT = 16;
 const PIECES = 8;
 
-/** Without a half, a quarter and so on. */
+/**
+ * Without a half of the messages, a quarter and so on; then without a jump of the clock, a peer, a moment, or the
+ * start time. A story with a second limiter stays as it is, because only that one is known to go well alone.
+ */
 export const smaller = (story: Story, short = SHORT): readonly Story[] => {
-  const { messages } = story;
+  const { messages, jumps = [], beside } = story;
+  if (beside) return [];
   const sizeMin = messages.length > short ? Math.ceil(messages.length / PIECES) : 1;
   const found: Story[] = [];
   for (let size = Math.ceil(messages.length / 2); size >= sizeMin; size = Math.ceil(size / 2)) {
@@ -129,5 +174,18 @@ export const smaller = (story: Story, short = SHORT): readonly Story[] => {
     }
     if (size === 1) break;
   }
-  return found;
+  const peers = [...new Set(messages.map(({ peer }) => peer))];
+  const moments = [...new Set(messages.map(({ atMs }) => atMs))];
+  const without = (isGone: (message: Message) => boolean): Story => ({
+    ...story,
+    messages: messages.filter((each) => !isGone(each)),
+  });
+  const { startMs: _startMs, ...plain } = story;
+  return [
+    ...found,
+    ...jumps.map((_, at) => ({ ...story, jumps: jumps.toSpliced(at, 1) })),
+    ...(peers.length > short ? [] : peers.map((peer) => without((each) => each.peer === peer))),
+    ...(moments.length > short ? [] : moments.map((atMs) => without((each) => each.atMs === atMs))),
+    plain,
+  ].filter((each) => each.messages.length > 0);
 };

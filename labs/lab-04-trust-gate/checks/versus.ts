@@ -1,6 +1,6 @@
 /**
- * Stories in which all correct limiters do the same. No peer has exactly one message left at any time. In the
- * middle, each peer gets another class, sends one message, and is silent for a while.
+ * Stories in which all correct limiters do the same. No peer has exactly one token left at any time. In the
+ * middle, each peer gets another class, sends one message, and is idle for a while.
  */
 import { comparison, type Comparison, type Point } from '#checkpoint';
 import { TRUST_CLASSES, type Peer } from '#given/lab-04-trust-gate';

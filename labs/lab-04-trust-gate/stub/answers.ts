@@ -7,7 +7,7 @@
 import { todo } from '#checkpoint';
 import type { Explain, Trace } from '#given/lab-04-trust-gate';
 
-/** 04.8 The numbers of the messages that are heard, such as `[1, 2, 5]`. */
+/** 04.8 The numbers of the messages that are admitted, such as `[1, 2, 5]`. */
 export const trace: Trace = () => todo('04.8');
 
 /**

@@ -1,10 +1,10 @@
 /**
- * The gate of a node: how far it trusts a peer, which topics the peer may use, and how much it listens to it.
+ * The gate of a node: how far it trusts a peer, which topics the peer may use, and how many of its messages it admits.
  *
  * The comments say what must be true, not how to get there. Two facts hold for the whole file:
  *
- *   - A peer is a key. Everybody can make as many keys as they like, and a new key costs nothing.
- *   - A class above Isolated costs something: somebody must have said that this key can be trusted.
+ *   - A peer is a key, which can be any string. Everybody can make as many keys as they like, at no cost.
+ *   - A class above Isolated costs something: somebody must have vouched for this key.
  */
 import { todo } from '#checkpoint';
 import {
@@ -30,32 +30,42 @@ export const classOf = (score: number): TrustClass => todo('04.1');
  *     { access: 'TrustGated', minTrust: 'Partner' }     peers of this class or a higher one
  *
  * A rule can also come from a newer version of the node, with another `access` or a class that yours does not know.
- * Refuse everybody who is not known to be allowed.
+ * A topic can also have no rule at all. Fail closed: refuse everybody who is not known to be allowed.
  */
 export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass): boolean =>
   todo('04.2');
 
 /**
- * Makes a limiter. It is called with each message, and returns whether the message is heard.
+ * Makes a limiter, which is called with each message: `true` admits it, and `false` drops it. `now` is the wall clock
+ * in milliseconds. It can be 0, have a fraction, or be as large as `Date.now()`. A program can have several limiters,
+ * and they share nothing. 04.3 to 04.6 hold with plenty of memory: for 8 peers or more, and twice as many as send.
  *
- * 04.3 In any stretch of time, a peer that you remember is heard at most `burst` times, and `perSecond` times more for
- * each second. A message that keeps to this is heard. (04.7 is about peers that you have forgotten.)
+ * 04.3 In every interval of t seconds, at most `burst + perSecond * t` messages of a peer are admitted. A message that
+ * keeps to this is admitted.
  *
- * 04.4 The messages of one peer take nothing from another peer. A node may have several limiters.
+ * 04.4 The messages of one peer take nothing from another peer.
  *
- * 04.5 `now` is the clock of the machine, and people set clocks. No peer is silenced by that, and none gets more than
- * one burst from it. If the clock is set back, nobody knows how long a peer has sent nothing. So its next message may be
- * refused. From then on, it is heard at its normal rate again.
+ * 04.5 People set the wall clock, forwards and back. No peer is locked out by a jump, and none gains more than one
+ * burst from it. After a jump back, nobody knows how long a peer has been idle, so its next message may find its bucket
+ * empty, or full. From that message on, it gets its normal rate again.
  *
- * 04.6 The class of a peer can change with every message. A second after the last change, only the new class counts.
- * Until then, nobody gets more out of a change than somebody who always has the better class: if a peer is sometimes
- * Isolated and sometimes Known, it is heard at most 10 times at one moment, however often its class changes. A peer
- * that never sends more than the lower rate allows is always heard.
+ * 04.6 The class of a peer can change with every message. A second after the first message in a new class, only that
+ * class counts: the bucket may be empty then, but it has no debt. Until then, no peer gets more than one that always
+ * has the better class: a peer that is sometimes Isolated and sometimes Known gets at most 10 messages through at one
+ * moment, however often its class changes. A peer that keeps to the lower class is always admitted.
  *
- * 04.7 Memory is bounded: you remember something about `peersMax` peers at most, strangers and friends together. To
- * forget a peer can be a present to it. All strangers (Isolated) together are heard at most `peersMax` times as much as
- * one stranger. Friends (all other classes) are heard even then. When everybody has been silent for a while, a new
- * stranger is heard again. You decide whom you forget, and how you meet a key that you do not remember.
+ * 04.7 You remember at most `peersMax` peers (2 or more), strangers (Isolated) and friends (all others) together.
+ *
+ *   - In every interval, all strangers together get at most `peersMax` times as much as one stranger.
+ *   - A friend gets its burst and its rate however many strangers send, also if it is new and memory is full. Friends
+ *     that you do not remember may share one bucket for each class.
+ *   - Strangers get a friend no new tokens: while friends take at most half of the memory, a new stranger does not
+ *     evict a friend whose bucket is not full. A new friend may evict anybody.
+ *   - A new friend may be dropped only if `peersMax` other friends have sent something in the last 250 ms.
+ *   - When nobody has sent anything for 2 s, a new stranger gets its burst. 04.5 holds for new peers too.
+ *
+ * In the second after a peer becomes a friend or a stranger, only the limit on memory applies to it. Within these
+ * limits you decide whom you evict, and how many tokens a new stranger gets when memory is full.
  */
 export const createLimiter: CreateLimiter = (peersMax) => {
   return (now, peer, trust) => todo('04.3');

@@ -1,28 +1,32 @@
 /** Histories: who paid whom, and what each author had seen. A check draws them, and shows them in words. */
+import { createHash } from 'node:crypto';
 import type { TraceLine } from '#checkpoint';
 import type { Entry, Line, Objection, Verdict } from '#given/lab-05-mini-ledger';
+import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { create } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
 
 export const NAMES = ['ann', 'ben', 'cleo', 'dora'] as const;
 
-/** An entry to come. It links to the last entry of its author by itself. */
+/** The lab page promises that no history is longer. */
+export const ENTRIES_MAX = 400;
+
+/** An entry to come. The last entry of its author is always one of its parents. */
 export interface Move {
   readonly author: string;
   readonly to: string;
   readonly hours: number;
-  /** Entries of others that it links to: their places in the history. */
+  /** Its other parents, by their places in the history. */
   readonly sees: readonly number[];
   /** Hours that its author may owe after it; LIMIT, if not said. */
   readonly limit?: number;
   /** Its lines are wrong in this way. */
   readonly fault?: Objection;
-  /**
-   * More than two lines. The author has two: `split` into two credits, or with `change`: 2 hours too much, and 2 back.
-   * Or the hours are `shared`: somebody else has worked 1 more, and the first line says so.
-   */
-  readonly shape?: 'split' | 'change' | 'shared';
+  /** Other lines than one debit and one credit. */
+  readonly shape?: keyof typeof SHAPES;
+  /** The author's own entry is the last of the parents, and not the first. */
+  readonly isOwnLast?: boolean;
   /** Refused, whatever it says: for checks of the past alone. */
   readonly isRefused?: boolean;
   /** When it comes to a node; a copy comes later. In the order of the history, if not said. */
@@ -37,39 +41,80 @@ export const pays = (
   to: string,
   hours: number,
   sees: readonly number[] = [],
-  more: Pick<Move, 'limit' | 'fault' | 'isRefused' | 'shape'> = {},
+  more: Pick<Move, 'limit' | 'fault' | 'isRefused' | 'shape' | 'isOwnLast'> = {},
 ): Move => ({ author, to, hours, sees, ...more });
 
-/** Who is paid too, if an entry is `shared`. */
-const helperOf = ({ author, to }: Move): string =>
-  NAMES.find((name) => name !== author && name !== to)!;
+/** What the lines of an entry are made of. `helper` is a third account. */
+interface Deal {
+  readonly payer: string;
+  readonly worker: string;
+  readonly helper: string;
+  readonly amount: bigint;
+}
 
-const linesOf = (move: Move): readonly Line[] => {
-  const { author, to, hours, fault, shape } = move;
-  const amount = BigInt(hours);
-  const [giver, taker] = fault === 'unauthorised' ? [author, to] : [to, author];
-  const debit = { account: giver, debit: fault === 'unbalanced' ? amount + 1n : amount };
-  if (shape === 'change') {
-    return [{ account: taker, debit: 2n }, debit, { account: taker, credit: amount + 2n }];
-  }
-  if (shape === 'shared' && !fault) {
-    const helped = { account: helperOf(move), debit: 1n };
-    return [helped, debit, { account: taker, credit: amount + 1n }];
-  }
-  const isSplit = shape === 'split' && amount > 1n;
-  if (!isSplit) return [debit, { account: taker, credit: amount }];
-  return [{ account: taker, credit: 1n }, debit, { account: taker, credit: amount - 1n }];
+const debit = (account: string, amount: bigint): Line => ({ account, debit: amount });
+const credit = (account: string, amount: bigint): Line => ({ account, credit: amount });
+
+const plain = ({ payer, worker, amount }: Deal): Line[] => [
+  debit(worker, amount),
+  credit(payer, amount),
+];
+
+const SHAPES = {
+  /** The payer has two credits. */
+  split: ({ payer, worker, amount }: Deal) =>
+    [credit(payer, 1n), debit(worker, amount), credit(payer, amount - 1n)].filter(
+      (line) => line.credit !== 0n,
+    ),
+  /** The payer gives 2 hours too many, and gets them back. */
+  change: ({ payer, worker, amount }: Deal) => [
+    debit(payer, 2n),
+    debit(worker, amount),
+    credit(payer, amount + 2n),
+  ],
+  /** Somebody else has worked 1 more hour. */
+  shared: ({ payer, worker, helper, amount }: Deal) => [
+    debit(helper, 1n),
+    debit(worker, amount),
+    credit(payer, amount + 1n),
+  ],
+  /** The worker has a credit too, and still gains. */
+  refund: ({ payer, worker, amount }: Deal) => [
+    credit(worker, 2n),
+    debit(worker, amount + 2n),
+    credit(payer, amount),
+  ],
+  /** Somebody else pays 1 more hour, without having signed. */
+  joint: ({ payer, worker, helper, amount }: Deal) => [
+    debit(worker, amount + 1n),
+    credit(payer, amount),
+    credit(helper, 1n),
+  ],
+  /** Nothing moves, and the payer has no line. */
+  idle: ({ worker, amount }: Deal) => [debit(worker, amount), credit(worker, amount)],
+  empty: (): Line[] => [],
 };
 
-/** An id as a node has it: long, and without a meaning. */
-export const hashed = (id: string): string => {
-  let hash = 17n;
-  for (const letter of id)
-    hash = BigInt.asUintN(64, hash * 1_099_511_628_211n + BigInt(letter.codePointAt(0)!));
-  return hash.toString(16).padStart(16, '0');
+const linesOf = ({ author, to, hours, fault, shape }: Move): readonly Line[] => {
+  const [worker, payer] = fault === 'unauthorised' ? [author, to] : [to, author];
+  const helper = NAMES.find((name) => name !== author && name !== to)!;
+  const lines: Line[] = (shape ? SHAPES[shape] : plain)({
+    payer,
+    worker,
+    helper,
+    amount: BigInt(hours),
+  });
+  if (fault !== 'unbalanced') return lines;
+  return lines.map((line) =>
+    line.account === worker && line.debit ? debit(worker, line.debit + 1n) : line,
+  );
 };
 
-/** The entries of a history, with ids such as `ann#2` or others. Each comes after those that it links to. */
+/** An id as a node has it: a hash, which shows neither the author nor the order. All have the same ends. */
+export const hashed = (id: string): string =>
+  createHash('sha256').update(id).digest('hex').slice(0, 16).padStart(40, 'a').padEnd(64, 'a');
+
+/** The entries of a history, with ids such as `ann#2` or others. Each comes after its parents. */
 export const entriesOf = (
   moves: readonly Move[],
   idOf = (id: string): string => id,
@@ -77,16 +122,20 @@ export const entriesOf = (
   const chains = new Map<string, string[]>();
   const ids: string[] = [];
   return moves.map((move): Entry => {
-    const { author, sees } = move;
+    const { author, sees, isOwnLast } = move;
     const chain = chains.get(author) ?? [];
     chains.set(author, chain);
     const id = idOf(`${author}#${chain.length + 1}`);
     const links = [...chain.slice(-1), ...sees.map((place) => ids[place]!)];
+    if (isOwnLast) links.reverse();
     chain.push(id);
     ids.push(id);
     return { id, author, links: [...new Set(links)], lines: linesOf(move) };
   });
 };
+
+/** The entries of a history, for messages. The code under test never gets these objects. */
+export const shownEntriesOf = remembering((moves: readonly Move[]) => entriesOf(moves));
 
 /** Places in the order in which entries come. */
 export const arrivalsOf = (moves: readonly Move[]): readonly number[] =>
@@ -96,14 +145,14 @@ export const arrivalsOf = (moves: readonly Move[]): readonly number[] =>
     .map(({ place }) => place);
 
 /** The verdict of each entry, by the reference. */
-export const verdictsOf = (moves: readonly Move[]): readonly Verdict[] => {
+export const verdictsOf = remembering((moves: readonly Move[]): readonly Verdict[] => {
   const entries = entriesOf(moves);
   const places = new Map(entries.map(({ id }, place) => [id, place]));
   const ledger = create(({ id }) => limitOf(moves[places.get(id)!]!), createPast());
   return entries.map((entry) => ledger.add(entry)[0]!.verdict);
-};
+});
 
-/** Everything that the links of an entry lead to: places in the history. */
+/** The ancestors of an entry, by their places in the history. */
 export const pastOf = (entries: readonly Entry[], place: number): ReadonlySet<number> => {
   const places = new Map(entries.map(({ id }, index) => [id, index]));
   const past = new Set(entries[place]!.links.map((id) => places.get(id)!));
@@ -131,7 +180,7 @@ export const drawMoves = (
   });
 };
 
-/** The same history without one entry; what linked to it links to what it had linked to. */
+/** The same history without one entry; its children get its parents. */
 const without = (moves: readonly Move[], gone: number): readonly Move[] => {
   const { author, sees } = moves[gone]!;
   const before = moves.findLastIndex((move, place) => place < gone && move.author === author);
@@ -143,9 +192,17 @@ const without = (moves: readonly Move[], gone: number): readonly Move[] => {
   });
 };
 
-/** Histories that are smaller by one entry, by one copy or by one link. */
+/** A longer history is only cut off: to try it without each entry would take too long. */
+const SHORT_MAX = 40;
+
+/** The same history without its last half, eighth or thirty-second. */
+export const beginningsOf = (moves: readonly Move[]): readonly (readonly Move[])[] =>
+  [2, 8, 32].map((part) => moves.slice(0, -Math.ceil(moves.length / part)));
+
+/** Histories that are smaller by one entry, by one copy or by one parent. */
 export const smallerMoves = (moves: readonly Move[]): readonly (readonly Move[])[] => {
   if (moves.length < 2) return [];
+  if (moves.length > SHORT_MAX) return beginningsOf(moves);
   const shorter = moves.map((_, place) => without(moves, place)).reverse();
   const looser = moves.flatMap((move, at) =>
     move.sees.map((_, link) => moves.with(at, { ...move, sees: move.sees.toSpliced(link, 1) })),
@@ -158,34 +215,43 @@ export const smallerMoves = (moves: readonly Move[]): readonly (readonly Move[])
   return [...shorter, ...once, ...looser];
 };
 
+/** `debit ben 5`. */
+export const lineText = (line: Line): string =>
+  line.debit === undefined
+    ? `credit ${line.account} ${line.credit}`
+    : `debit ${line.account} ${line.debit}`;
+
 const deedText = (move: Move): string => {
   const { author, to, hours, fault, shape } = move;
+  if (shape) return `${author} signs (${linesOf(move).map(lineText).join(', ') || 'no lines'})`;
   if (fault === 'unauthorised') return `${author} takes ${hours} from ${to}`;
   if (fault === 'unbalanced') return `${author} pays ${to} ${hours}, and ${to} gets ${hours + 1}`;
-  if (shape === undefined) return `${author} pays ${to} ${hours}`;
-  if (shape === 'shared') return `${author} pays ${helperOf(move)} 1 and ${to} ${hours}`;
-  const lines = linesOf(move).map(({ account, debit, credit }) =>
-    debit === undefined ? `credit ${account} ${credit}` : `debit ${account} ${debit}`,
-  );
-  return `${author} pays ${to} ${hours} (${lines.join(', ')})`;
+  return `${author} pays ${to} ${BigInt(hours)}`;
 };
 
-/** `ann#2: ann pays ben 5, links to ann#1 cleo#1`. */
+/** `, parents ann#1 cleo#1`, or nothing if there are none. */
+export const parentsText = (parents: readonly (string | number)[]): string =>
+  parents.length === 0
+    ? ''
+    : `, ${parents.length === 1 ? 'parent' : 'parents'} ${(parents.length > 5 ? [parents[0], '...', parents.at(-1)] : parents).join(' ')}`;
+
+/** `ann#2: ann pays ben 5, parents ann#1 cleo#1`. */
 export const entryText = (moves: readonly Move[], place: number): string => {
-  const { id, links } = entriesOf(moves)[place]!;
+  const { id, links } = shownEntriesOf(moves)[place]!;
   const move = moves[place]!;
-  const linked = links.length > 0 ? `, links to ${links.join(' ')}` : '';
   const limited = move.limit === undefined ? '' : `, limit ${move.limit}`;
-  return `${id}: ${deedText(move)}${linked}${limited}${move.isRefused ? ' (refused)' : ''}`;
+  return `${id}: ${deedText(move)}${parentsText(links)}${limited}${move.isRefused ? ' (refused)' : ''}`;
 };
 
 export const historyText = (moves: readonly Move[]): string => {
+  if (moves.length > SHORT_MAX)
+    return `${moves.length} entries, up to ${entryText(moves, moves.length - 1)}`;
   const shown = moves.slice(0, 6).map((_, place) => entryText(moves, place));
   const more = moves.length > shown.length ? [`... (${moves.length} entries)`] : [];
   return [...shown, ...more].join('; ');
 };
 
-const LINES_MAX = 8;
+export const LINES_MAX = 8;
 
 /** The last lines of a trace, the one that is marked included. */
 export const clipped = (lines: readonly TraceLine[]): readonly TraceLine[] => {

@@ -1,7 +1,10 @@
 /** 05.2 and 05.3: what is wrong with the lines of an entry. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import type { Entry, Objection } from '#given/lab-05-mini-ledger';
+import type { Entry } from '#given/lab-05-mini-ledger';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { AWKWARD_NAMES, unquoted } from './accounts.ts';
+import { changedFinding, changeIn, type Change } from './arguments.ts';
 import { hoursText, NAMES } from './history.ts';
 import {
   accountsOf,
@@ -15,40 +18,61 @@ import {
   type Signed,
 } from './signed.ts';
 
-/** What `objection` answers; `null` for undefined. */
-const observeObjection = (parts: Parts, signed: Signed): unknown =>
-  (parts['ledger']!['objection'] as (entry: Entry) => unknown)(entryOf(signed)) ?? null;
+interface Observed {
+  /** What `objection` returns, as it is written in code. */
+  readonly answer: string;
+  readonly change?: Change;
+}
 
 const shown = (answer: unknown): string =>
-  answer === null ? 'undefined' : typeof answer === 'string' ? `'${answer}'` : String(answer);
+  typeof answer === 'string' ? `'${answer}'` : String(answer);
+
+const NONE = shown(undefined);
+const UNBALANCED = shown('unbalanced');
+
+const observeObjection = (parts: Parts, signed: Signed): Observed => {
+  const entry = unquoted(entryOf(signed));
+  const answer = shown((parts['ledger']!['objection'] as (entry: Entry) => unknown)(entry));
+  const change = changeIn(entry, unquoted(entryOf(signed)));
+  return { answer, ...(change && { change }) };
+};
+
+/** Judges first what holds for every call, and then the answer. */
+const judging =
+  (judge: (signed: Signed, answer: string) => Finding | undefined) =>
+  (signed: Signed, { answer, change }: Observed): Finding | undefined => {
+    if (!change) return judge(signed, answer);
+    const changed = { symbol: 'objection', id: 'the entry', change };
+    return { ...changedFinding('ledger.ts', changed), input: signedText(signed) };
+  };
 
 // --- 05.2 ---------------------------------------------------------------------------------------------
 
-const judgeBalance = (signed: Signed, answer: unknown): Finding | undefined => {
+const judgeBalance = (signed: Signed, answer: string): Finding | undefined => {
   const sum = changeOf(signed);
-  const right: Objection | null = sum === 0n ? null : 'unbalanced';
+  const right = sum === 0n ? NONE : UNBALANCED;
   if (answer === right) return undefined;
   const [debits, credits] = [sideOf(signed, 'debit'), sideOf(signed, 'credit')];
   const size = hoursText(sum < 0n ? -sum : sum);
   const said = {
     input: signedText(signed),
-    saw: shown(answer),
-    expected: shown(right),
+    saw: answer,
+    expected: right,
     because: `the debits are ${debits} together, the credits ${credits}`,
   };
-  if (right === null) {
+  if (right === NONE) {
     return {
       ...said,
       diagnosis: 'objects-to-equal-sides',
-      headline: 'There is an objection to an entry with equal sides',
+      headline: `objection returns ${answer} for an entry with equal sides`,
     };
   }
   return {
     ...said,
-    diagnosis: answer === null ? 'sides-differ' : 'another-objection',
+    diagnosis: answer === NONE ? 'sides-differ' : 'another-objection',
     headline:
-      answer !== null
-        ? `An entry whose sides differ is called ${shown(answer)}`
+      answer !== NONE
+        ? `An entry whose sides differ is called ${answer}`
         : sum > 0n
           ? `An entry makes ${size} out of nothing, without an objection`
           : `An entry lets ${size} disappear, without an objection`,
@@ -81,6 +105,19 @@ const EQUAL: readonly Signed[] = [
   by('ann', `debit ben ${LARGE}`, `credit ann ${LARGE - 1n}`),
 ];
 
+/** One side only, repeated and many lines, large amounts, and a difference that 32 bits do not show. */
+const AWKWARD_SIDES: readonly Signed[] = [
+  by('ann', 'debit ben 5'),
+  by('ann', 'debit ann 5', 'debit ben 5'),
+  by('ann', 'debit ben 2', 'debit ben 2', 'credit ann 4'),
+  by('ann', 'debit ben 2', 'debit ben 2', 'credit ann 2'),
+  by('ann', ...Array<string>(11).fill('debit ben 1'), 'credit ann 11'),
+  by('ann', `debit ben ${LARGE - 1n}`, 'debit cleo 1', `credit ann ${LARGE}`),
+  by('ann', `debit ben ${BEYOND.bits32}`, 'credit ann 1'),
+  by('ann', 'debit ann 5', 'credit ann 4'),
+  by('ann', 'debit ben 5', 'credit ann 5', 'credit ann 5'),
+];
+
 export const balanceCheck: Check = check({
   id: '05.2',
   law: 'The debits and the credits of an entry are equal',
@@ -89,11 +126,12 @@ export const balanceCheck: Check = check({
   inputs: ({ random }) => [
     ...EQUAL,
     ...Array.from({ length: 12 }, (_, index) => drawPayment(random, index % 2 === 0)),
+    ...AWKWARD_SIDES,
   ],
   observe: observeObjection,
-  judge: judgeBalance,
+  judge: judging(judgeBalance),
   inputText: signedText,
-  proves: (count) => `${count} entries of 1 to 4 lines, half of them with sides that differ`,
+  proves: (count) => `${count} entries of 1 to 12 lines, about half of them with sides that differ`,
 });
 
 // --- 05.3 ---------------------------------------------------------------------------------------------
@@ -101,32 +139,32 @@ export const balanceCheck: Check = check({
 const victimOf = (signed: Signed): string | undefined =>
   accountsOf(signed).find((account) => account !== signed.author && changeOf(signed, account) < 0n);
 
-const judgeTheft = (signed: Signed, answer: unknown): Finding | undefined => {
+const judgeTheft = (signed: Signed, answer: string): Finding | undefined => {
   const { author } = signed;
   const victim = victimOf(signed);
   if (changeOf(signed) !== 0n) {
-    if (answer === 'unbalanced') return undefined;
+    if (answer === UNBALANCED) return undefined;
     return {
       diagnosis: 'second-fault-first',
       headline: 'An entry with two faults must be called unbalanced',
       input: signedText(signed),
-      saw: shown(answer),
-      expected: "'unbalanced'",
+      saw: answer,
+      expected: UNBALANCED,
       because: 'the order of the verdicts is the same on all nodes, and unbalanced comes first',
     };
   }
-  const right: Objection | null = victim === undefined ? null : 'unauthorised';
+  const right = victim === undefined ? NONE : shown('unauthorised');
   if (answer === right) return undefined;
-  const said = { input: signedText(signed), saw: shown(answer), expected: shown(right) };
+  const said = { input: signedText(signed), saw: answer, expected: right };
   if (victim !== undefined) {
     const loss = hoursText(-changeOf(signed, victim));
     return {
       ...said,
-      diagnosis: answer === null ? 'theft-accepted' : 'another-objection',
+      diagnosis: answer === NONE ? 'theft-accepted' : 'another-objection',
       headline:
-        answer === null
+        answer === NONE
           ? `${victim} loses ${loss} without having signed, and there is no objection`
-          : `An entry that takes ${loss} from ${victim} is called ${shown(answer)}`,
+          : `An entry that takes ${loss} from ${victim} is called ${answer}`,
       because: `${author} has signed, and ${victim} has not`,
     };
   }
@@ -140,7 +178,7 @@ const judgeTheft = (signed: Signed, answer: unknown): Finding | undefined => {
     because:
       named === undefined
         ? `${author} has signed, and nobody else loses anything`
-        : `${named} has ${sideOf(signed, 'debit', named)} on the debit side and ${sideOf(signed, 'credit', named)} on the credit side`,
+        : `${named} has ${sideOf(signed, 'debit', named)} on the debit side and ${sideOf(signed, 'credit', named)} on the credit side, and only the difference counts`,
   };
 };
 
@@ -161,6 +199,25 @@ const THEFTS: readonly Signed[] = [
 /** ben loses 4 hours, and ann gets 5. */
 const BOTH: Signed = by('ann', 'debit ann 5', 'credit ben 4');
 
+/** The account that loses has several lines, loses little of much, or has a name that is easy to confuse. */
+const AWKWARD_THEFTS: readonly Signed[] = [
+  by('ann', 'credit ben 3', 'debit ben 5', 'credit ann 2'),
+  by('ann', 'debit ben 5', 'credit ben 3', 'credit ben 3', 'debit cleo 1'),
+  by('ann', 'debit ben 3', 'credit ben 5', 'debit ben 3', 'credit ann 1'),
+  by('ann', 'credit ann 5', 'debit ben 3', 'debit cleo 3', 'credit dora 1'),
+  by('ann', `debit ben ${LARGE - 1n}`, `credit ben ${LARGE}`, 'debit ann 1'),
+  by('ann', 'debit ann 4', 'credit ben 5'),
+  ...AWKWARD_NAMES.flatMap((other) => [
+    by('ann', 'debit ann 1', `credit ${other} 1`),
+    by(other, `debit ${other} 1`, 'credit ann 1'),
+    by(other, 'debit ann 1', `credit ${other} 1`),
+  ]),
+  by('ann', 'debit cleo 2', 'credit ben 1', 'credit dora 1'),
+  by('ann', 'credit ben 1', 'credit ann 4', 'debit cleo 5'),
+  by('ann', 'debit ben 5', 'credit ben 2', 'credit cleo 3'),
+  by('ann', ...Array<string>(300).fill('debit ann 1'), 'credit ann 299', 'credit ben 1'),
+];
+
 export const theftCheck: Check = check({
   id: '05.3',
   law: 'Only the author can lose by an entry',
@@ -170,9 +227,10 @@ export const theftCheck: Check = check({
     ...THEFTS,
     BOTH,
     ...Array.from({ length: 16 }, () => drawSigned(random)),
+    ...AWKWARD_THEFTS,
   ],
   observe: observeObjection,
-  judge: judgeTheft,
+  judge: judging(judgeTheft),
   inputText: signedText,
   proves: (count) => `${count} entries with equal sides, some of them thefts`,
 });

@@ -1,53 +1,140 @@
 /** Why the balance that a past gives is wrong, in words. */
-import type { Finding } from '#checkpoint';
-import { entriesOf, pastOf, type Move } from './history.ts';
+import { TOP, type Finding } from '#checkpoint';
+import { changedFinding, roundingOf } from './arguments.ts';
+import { callText, type Asked, type Observed, type Wrong } from './asking.ts';
+import {
+  entryText,
+  historyText,
+  lineText,
+  LINES_MAX,
+  pastOf,
+  shownEntriesOf,
+  type Move,
+} from './history.ts';
+import { READS_IDS } from './play.ts';
 
-/** How often each entry is in a balance of dora. Entry number `place` gives her 10 ** place hours. */
-const timesIn = (balance: string, place: number): number => Number(balance.at(-1 - place) ?? '0');
+type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'> & Partial<Finding>;
 
-/** `saw` is a balance of dora, who gets all hours. */
-export const explain = (
-  moves: readonly Move[],
-  place: number,
-  saw: string,
-): Pick<Finding, 'diagnosis' | 'headline' | 'because'> => {
-  const entries = entriesOf(moves);
-  const past = pastOf(entries, place);
-  const { id, author } = entries[place]!;
+/** If entry number `place` gives dora 10 ** place hours, each digit of her balance says how often an entry counts. */
+const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | undefined => {
+  const hasDigits = moves.every(({ hours, shape }, place) => hours === 10 ** place && !shape);
+  if (!hasDigits || question.account !== 'dora' || !/^\d+$/.test(saw)) return undefined;
+  const entries = shownEntriesOf(moves);
+  const past = pastOf(entries, question.place);
+  const { id } = entries[question.place]!;
   for (const [each, other] of entries.entries()) {
     const isRefused = moves[each]!.isRefused === true;
-    const times = /^\d+$/.test(saw) ? timesIn(saw, each) : NaN;
-    const right = past.has(each) && !isRefused ? 1 : 0;
-    if (Number.isNaN(times) || times === right) continue;
+    const times = Number(saw.at(-1 - each) ?? '0');
+    if (times === (past.has(each) && !isRefused ? 1 : 0)) continue;
     if (times === 0) {
       return {
         diagnosis: 'misses-an-entry',
-        headline: `${other.id} is missing from the past of ${id}`,
-        because: `the links of ${id} lead to ${other.id}, directly or over other entries`,
+        headline: `${other.id} is missing from the causal history of ${id}`,
+        because: `${other.id} is an accepted ancestor of ${id}, and the balance lacks its hours`,
       };
     }
     if (!past.has(each)) {
       return {
         diagnosis: 'counts-unseen',
-        headline: `${other.id} is in the past of ${id}, and no link leads to it`,
-        because: `${author} could not know ${other.id}`,
+        headline: `${other.id} counts for ${id}, and is no ancestor of it`,
+        because: 'only the given parents and their ancestors count, whatever else was kept',
       };
     }
     return isRefused
       ? {
           diagnosis: 'refused-counts',
           headline: `${other.id} was refused, and still moves hours`,
-          because: `past.keep was told that ${other.id} does not count`,
+          because: `past.keep got ${other.id} with counts = false`,
         }
       : {
           diagnosis: 'counts-twice',
-          headline: `${other.id} is in the past of ${id} ${times === 2 ? 'twice' : `${times} times`}`,
-          because: `several ways lead to ${other.id}, and it is one entry`,
+          headline: `${other.id} counts ${times === 2 ? 'twice' : `${times} times`} in the causal history of ${id}`,
+          because: 'an ancestor counts once, however many paths lead to it',
         };
   }
-  return {
-    diagnosis: 'another-past',
-    headline: `The past of ${id} gives a wrong balance`,
-    because: `the links lead to ${[...past].map((each) => entries[each]!.id).join(' ') || 'nothing'}`,
-  };
+  return undefined;
+};
+
+/** The lines that the right balance is the sum of. */
+const byLines = (
+  moves: readonly Move[],
+  { question: { place, account }, saw, expected }: Wrong,
+): Words => {
+  const entries = shownEntriesOf(moves);
+  const past = pastOf(entries, place);
+  const lines = entries.flatMap((entry, each) =>
+    past.has(each) && !moves[each]!.isRefused
+      ? entry.lines
+          .filter((line) => line.account === account)
+          .map((line) => ({ id: entry.id, line }))
+      : [],
+  );
+  const listed = lines.map(({ id, line }) => `${lineText(line)} in ${id}`).join(', ');
+  const because = `the accepted ancestors have ${
+    lines.length > LINES_MAX
+      ? `${lines.length} lines of ${account}`
+      : listed || `no line of ${account}`
+  }; the mistake can be in what keep stores, or in how balance reads it`;
+  const lacking = lines.filter(
+    ({ line: { debit = 0n, credit = 0n } }) => saw === String(BigInt(expected) - debit + credit),
+  );
+  if (lacking.length === 1) {
+    const headline = `The balance of ${account} lacks a line of ${lacking[0]!.id}`;
+    return { diagnosis: 'misses-a-line', headline, because };
+  }
+  const headline = `The balance of ${account} in the causal history of ${entries[place]!.id} is wrong`;
+  return { diagnosis: 'another-past', headline, because };
+};
+
+const wordsOf = ({ moves, isBeside, isHashed }: Asked, wrong: Wrong): Words => {
+  const { question, saw, expected, earlier } = wrong;
+  if (isHashed && wrong.isRightPlainly) return READS_IDS;
+  if (isBeside && wrong.isRightPlainly) {
+    return {
+      diagnosis: 'state-outside-create',
+      headline: 'Two results of createPast share their state',
+      because:
+        'the balance is right unless a second past keeps other entries meanwhile; variables outside createPast belong to both',
+      place: { file: 'past.ts', symbol: TOP },
+    };
+  }
+  if (wrong.isRightAlone) {
+    const first = earlier
+      ? `past.${callText(moves, earlier.question)}, which returns ${earlier.answer}`
+      : 'other calls of past.balance';
+    const between =
+      earlier && earlier.question.kept < question.kept ? ', then keep for the later entries' : '';
+    return {
+      diagnosis: 'depends-on-an-earlier-call',
+      headline: 'The result of balance depends on an earlier call of balance',
+      input: `first ${first}${between}; then past.${callText(moves, question)}`,
+      because:
+        'the last call alone is right, so balance remembers something that does not hold for these arguments',
+    };
+  }
+  if (wrong.wasRight) {
+    return {
+      diagnosis: 'past-changes-later',
+      headline: `The causal history of ${shownEntriesOf(moves)[question.place]!.id} changes when later entries are kept`,
+      because:
+        'the same call was right before; later entries are no ancestors, so nothing that keep stores for them may show in it',
+      place: { file: 'past.ts', symbol: 'keep' },
+    };
+  }
+  return roundingOf(saw, BigInt(expected)) ?? byDigits(moves, wrong) ?? byLines(moves, wrong);
+};
+
+export const askedText = ({ moves, text }: Asked): string =>
+  `balance and keep, for ${text ?? historyText(moves)}`;
+
+export const judgePast = (asked: Asked, { changed, wrong }: Observed): Finding | undefined => {
+  if (changed) return { ...changedFinding('past.ts', changed), input: askedText(asked) };
+  if (!wrong) return undefined;
+  const { moves } = asked;
+  const { question, saw, expected } = wrong;
+  const call = callText(moves, question);
+  const last = shownEntriesOf(moves)[question.kept - 1]!.id;
+  const trace = moves.map((_, place) => ({ text: entryText(moves, place) })).slice(-LINES_MAX);
+  const input = `past.${call}, after keep for ${question.kept === 1 ? last : `${question.kept} entries up to ${last}`}`;
+  return { input, saw, expected, call, trace, ...wordsOf(asked, wrong) };
 };

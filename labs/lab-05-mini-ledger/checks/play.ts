@@ -1,7 +1,18 @@
 /** Plays a history on the ledger under test, and writes down what it says after each arrival. */
 import type { Finding, Parts } from '#checkpoint';
 import type { CreateLedger, Decision, Entry, Past } from '#given/lab-05-mini-ledger';
-import { arrivalsOf, entriesOf, hashed, LIMIT, limitOf, type Move } from './history.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { nameOf as accountNameOf, unquoted } from './accounts.ts';
+import { amountText, changeIn, copyOf, type Changed } from './arguments.ts';
+import {
+  arrivalsOf,
+  entriesOf,
+  hashed,
+  LIMIT,
+  limitOf,
+  shownEntriesOf,
+  type Move,
+} from './history.ts';
 
 export type Rows = readonly (readonly [name: string, value: string])[];
 
@@ -15,32 +26,30 @@ export interface Step {
   readonly again?: string;
   /** What `add` returned: ids and verdicts. */
   readonly decided: Rows;
+  /** What the same list contains when all entries have come. */
+  readonly decidedAtEnd?: Rows;
   /** What it returned in place of a list of decisions, in words. */
   readonly returned?: string;
-  /** The function that has taken links out of an entry until then, if one has. */
-  readonly emptiedBy?: 'verdictOf' | 'add';
+  /** The first change of an entry until then. */
+  readonly changed?: Changed;
   readonly balances?: Rows;
-  /** What the past was told until then: ids, and whether they count. */
+  /** What `past.keep` got in this step: ids, and whether they count. */
   readonly kept: Rows;
 }
 
 /** What is said of code that works with ids such as `ann#2`, and with no others. */
 export const READS_IDS: Pick<Finding, 'diagnosis' | 'headline' | 'because'> = {
   diagnosis: 'reads-ids',
-  headline: 'This works with ids such as ann#2, and not with the long ids of a node',
-  because: 'an id only says whether two entries are the same; author and links say the rest',
+  headline: 'The code works with ids such as ann#2, and not with hashes as ids',
+  because:
+    'in this run each id was a hash, as in a node, and all had the same ends; an id shows neither author nor order, only whether two entries are the same',
 };
 
-/** What is said of a function that changes the links of an entry, and so goes wrong. */
-export const takesLinks = (
-  file: string,
-  symbol: string,
-): Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'> => ({
-  diagnosis: 'takes-links-out',
-  headline: `${symbol} removes some of the links that it was given`,
-  because: 'the links belong to a signed entry, and are needed again; change a copy of the list',
-  place: { file, symbol },
-});
+/** The id of an entry that its author asks about, and never signs. */
+export const DRAFT = 'a draft';
+
+/** So many of the latest entries are compared with their originals after each call. */
+const WATCHED_MAX = 8;
 
 /** What is asked beside `add`. */
 interface Asking {
@@ -48,12 +57,15 @@ interface Asking {
   readonly isAskedAgain?: boolean;
   /** `add` is not called. */
   readonly isDraft?: boolean;
-  /** Ids are long and without a meaning, as in a node. */
+  /** Ids are hashes, as in a node. */
   readonly isHashed?: boolean;
-  /** After each `add`, an author asks for the verdict of an entry, and never signs it. */
+  /** `verdictOf` is asked about the first entry before each `add`, and about a draft after it. */
   readonly hasDrafts?: boolean;
+  /** It happens before each arrival. */
+  readonly meanwhile?: () => void;
   readonly verdicts?: boolean;
-  readonly balances?: boolean;
+  /** `balances` is asked after each `add`, or only before the first one and after the last one. */
+  readonly balances?: true | 'ends';
 }
 
 const wordOf = (value: unknown): string => (typeof value === 'string' ? value : String(value));
@@ -72,19 +84,23 @@ const decisionsOf = (returned: unknown): readonly Decision[] | string => {
   return isRight ? (list as Decision[]) : 'a list with something else in it';
 };
 
-/** A past that notes what it is told, and leaves out what it cannot know. */
-const noting = (past: Past, kept: Map<string, string>): Past => ({
-  keep(entry, counts) {
-    if (kept.has(entry.id) || !entry.links.every((id) => kept.has(id))) return;
-    kept.set(entry.id, String(counts));
-    past.keep(entry, counts);
-  },
-  balance: (links, account) =>
-    past.balance(
-      links.filter((id) => kept.has(id)),
-      account,
-    ),
-});
+/** A past that reports what it keeps, and leaves out what it cannot know. */
+const noting = (past: Past, report: (id: string, counts: boolean) => void): Past => {
+  const kept = new Set<string>();
+  return {
+    keep(entry, counts) {
+      if (kept.has(entry.id) || !entry.links.every((id) => kept.has(id))) return;
+      kept.add(entry.id);
+      report(entry.id, counts);
+      past.keep(entry, counts);
+    },
+    balance: (links, account) =>
+      past.balance(
+        links.filter((id) => kept.has(id)),
+        account,
+      ),
+  };
+};
 
 export const createOf = (parts: Parts): CreateLedger => parts['ledger']!['create'] as CreateLedger;
 
@@ -94,45 +110,76 @@ export const play = (
   moves: readonly Move[],
   asking: Asking = {},
 ): readonly Step[] => {
-  const kept = new Map<string, string>();
-  const write = () => entriesOf(moves, asking.isHashed ? hashed : undefined);
-  const places = new Map(write().map(({ id }, place) => [id, place]));
-  const names = entriesOf(moves).map(({ id }) => id);
+  const originals = entriesOf(moves, asking.isHashed ? hashed : undefined).map(unquoted);
+  const places = new Map(originals.map(({ id }, place) => [id, place]));
+  const shown = shownEntriesOf(moves);
   /** The id by which a check knows an entry. */
-  const nameOf = (id: unknown): string => names[places.get(id as string) ?? -1] ?? wordOf(id);
+  const nameOf = (id: unknown): string => shown[places.get(id as string) ?? -1]?.id ?? wordOf(id);
   const limit = ({ id }: Entry): bigint => {
     const move = moves[places.get(id) ?? -1];
     return move ? limitOf(move) : BigInt(LIMIT);
   };
-  const ledger = create(limit, noting(past, kept));
-  const whole = write();
-  const given: Entry[] = [];
-  let emptiedBy: Step['emptiedBy'];
-  const lookAfter = (call: 'verdictOf' | 'add'): void => {
-    const lacksLinks = ({ id, links }: Entry): boolean =>
-      !whole[places.get(id)!]!.links.every((link) => links.includes(link));
-    if (given.some(lacksLinks)) emptiedBy ??= call;
+  const told: [id: string, counts: string][] = [];
+  const ledger = create(
+    limit,
+    noting(past, (id, counts) => told.push([nameOf(id), String(counts)])),
+  );
+  const given: (readonly [entry: Entry, place: number])[] = [];
+  let changed: Changed | undefined;
+  /** Calls a function with a copy of an entry. The function may keep the copy, and change it in a later call. */
+  const call = <Value>(
+    symbol: 'verdictOf' | 'add',
+    place: number,
+    act: (entry: Entry) => Value,
+  ): Value => {
+    const entry = copyOf(originals[place]!);
+    given.push([entry, place]);
+    const value = named(`${symbol}(${shown[place]!.id})`, () => act(entry));
+    for (const [each, at] of given.slice(-WATCHED_MAX)) {
+      const change = changeIn(each, originals[at]!);
+      if (change) changed ??= { symbol, id: shown[at]!.id, change };
+    }
+    return value;
   };
-  const steps = arrivalsOf(moves).map((place): Step => {
-    // A copy is another object with the same content.
-    const entry = write()[place]!;
-    given.push(entry);
-    const asked = asking.verdicts && { asked: wordOf(ledger.verdictOf(entry)) };
-    lookAfter('verdictOf');
-    const answer = decisionsOf(asking.isDraft ? [] : ledger.add(entry));
-    lookAfter('add');
-    const isList = typeof answer !== 'string';
-    const decided = (isList ? answer : []).map(
-      ({ id, verdict }) => [nameOf(id), wordOf(verdict)] as const,
-    );
-    if (asking.hasDrafts) ledger.verdictOf({ ...entry, id: 'a draft', links: [] });
-    const balances = asking.balances && {
-      balances: [...ledger.balances()].map(([name, sum]) => [name, String(sum)] as const),
+  const verdictOf = (place: number): string =>
+    wordOf(call('verdictOf', place, (entry) => ledger.verdictOf(entry)));
+  const rowsOf = (answer: readonly Decision[] | string): Rows =>
+    typeof answer === 'string'
+      ? []
+      : answer.map(({ id, verdict }) => [nameOf(id), wordOf(verdict)]);
+
+  const results: unknown[] = [];
+  const arrivals = arrivalsOf(moves);
+  if (asking.balances === 'ends') named('balances() at first', () => ledger.balances());
+  const steps = arrivals.map((place, index): Step => {
+    asking.meanwhile?.();
+    if (asking.hasDrafts) verdictOf(0);
+    const asked = asking.verdicts && { asked: verdictOf(place) };
+    results.push(asking.isDraft ? [] : call('add', place, (entry) => ledger.add(entry)));
+    const answer = decisionsOf(results.at(-1));
+    if (asking.hasDrafts) ledger.verdictOf({ ...copyOf(originals[place]!), id: DRAFT, links: [] });
+    const isAsked = asking.balances === 'ends' ? index === arrivals.length - 1 : asking.balances;
+    const balances = isAsked && {
+      balances: [...named(`balances() after ${shown[place]!.id}`, () => ledger.balances())].map(
+        ([name, sum]) => [accountNameOf(name), amountText(sum)] as const,
+      ),
     };
-    const told = [...kept].map(([id, counts]) => [nameOf(id), counts] as const);
-    const slips = { ...(!isList && { returned: answer }), ...(emptiedBy && { emptiedBy }) };
-    return { place, ...asked, decided, ...slips, ...balances, kept: told };
+    const slips = {
+      ...(typeof answer === 'string' && { returned: answer }),
+      ...(changed && { changed }),
+    };
+    return {
+      place,
+      ...asked,
+      decided: rowsOf(answer),
+      ...slips,
+      ...balances,
+      kept: told.splice(0),
+    };
   });
-  if (!asking.isAskedAgain) return steps;
-  return steps.map((step) => ({ ...step, again: wordOf(ledger.verdictOf(write()[step.place]!)) }));
+  return steps.map((step, index) => ({
+    ...step,
+    ...(asking.isAskedAgain && { again: verdictOf(step.place) }),
+    ...(Array.isArray(results[index]) && { decidedAtEnd: rowsOf(decisionsOf(results[index])) }),
+  }));
 };

@@ -1,48 +1,78 @@
 /**
- * What a past costs: the time and the memory that a long history takes. Both are shown, and not judged. The time is that
- * of the processor, because a busy machine makes the other one longer.
+ * What a representation of causal histories costs for one entry at the end of a long history. Nothing is timed. A step
+ * is one read of a field or a list item of an entry. Code that walks through copies of the entries takes no such steps,
+ * so the memory that it allocates is counted too. The bytes vary with what the engine has optimised so far, so a price
+ * only says on which side of a limit they are.
  */
+import type { Goal } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
-import { heldByEach } from '#labs/harness/checks/memory.ts';
+import { allocatedBy } from '#labs/harness/checks/memory.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import { drawMoves, entriesOf } from './history.ts';
+import { drawMoves, ENTRIES_MAX, entriesOf } from './history.ts';
 
-// Taken now: later there may be no global of this name.
-const { cpuUsage } = process;
+/** The price of one call of `balance` and one of `keep`. */
+export interface Price {
+  readonly steps: number;
+  /** They allocate at most `KILOBYTES_MAX`. */
+  readonly isSmall: boolean;
+}
 
-const ENTRIES = 400;
-const AUTHORS = Array.from({ length: 10 }, (_, index) => `member${index}`);
+const AUTHORS = ['ann', 'ben', 'cleo', 'dora'];
+/** So many entries at the end are measured. */
+const MEASURED = 21;
+const STEPS_MAX = 100;
+const KILOBYTES_MAX = 20;
 
-/** `80 ms and 0.2 MB`. */
-export type Price = string;
+/** It is the same for everybody. A test measures it. */
+export const REFERENCE_PRICE: Price = { steps: 16, isSmall: true };
 
-export const priceText = `${ENTRIES} entries by 10 authors`;
+export const PRICED_TEXT = `${ENTRIES_MAX} entries by ${AUTHORS.length} authors`;
 
-const sizeText = (bytes: number): string =>
-  bytes < 50_000 ? 'less than 0.1 MB' : `${(bytes / 1e6).toFixed(1)} MB`;
-
-/** Runs until the engine has made the code fast, or until it has taken so long. */
-const RUNS = 4;
-const ENOUGH_MS = 60;
-
-/** Asks and keeps each entry, as a ledger does. */
-export const priceOf = (createPast: () => Past): Price => {
-  const moves = drawMoves(createRandom('price'), ENTRIES, () => ({ hours: 1 }), AUTHORS, 0.2);
-  const entries = entriesOf(moves);
-  const fill = (): { readonly past: Past; readonly tookMs: number } => {
-    const past = createPast();
-    const before = cpuUsage();
-    for (const entry of entries) {
-      past.balance(entry.links, entry.author);
-      past.keep(entry, true);
-    }
-    const { user, system } = cpuUsage(before);
-    return { past, tookMs: (user + system) / 1_000 };
-  };
-  const times: number[] = [];
-  while (times.length < RUNS && times.reduce((sum, each) => sum + each, 0) < ENOUGH_MS) {
-    times.push(fill().tookMs);
+/** A deep copy that reports each read. It has getters, because `structuredClone` refuses a Proxy. */
+const counting = <Value>(value: Value, count: () => void): Value => {
+  if (typeof value !== 'object' || value === null) return value;
+  const copy = Array.isArray(value) ? [] : {};
+  for (const [key, item] of Object.entries(value)) {
+    const field: unknown = counting(item, count);
+    const get = (): unknown => {
+      count();
+      return field;
+    };
+    Object.defineProperty(copy, key, { get, enumerable: true });
   }
-  const bytes = heldByEach(1, () => fill().past);
-  return `${Math.max(1, Math.round(Math.min(...times)))} ms and ${sizeText(bytes)}`;
+  return copy as Value;
 };
+
+/** A garbage collection in a call hides what the call has allocated, and does not move the median. */
+const medianOf = (values: readonly number[]): number =>
+  values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)]!;
+
+/** Asks for the author's balance and then keeps the entry, as a ledger does. */
+export const priceOf = (createPast: () => Past): Price => {
+  const moves = drawMoves(createRandom('price'), ENTRIES_MAX, () => ({ hours: 1 }), AUTHORS);
+  let steps = 0;
+  const entries = counting(entriesOf(moves), () => void (steps += 1));
+  const past = createPast();
+  for (const entry of entries.slice(0, -MEASURED)) past.keep(entry, true);
+  const prices = entries.slice(-MEASURED).map((entry) => {
+    const { links, author } = entry;
+    steps = 0;
+    const calls = [() => void past.balance(links, author), () => past.keep(entry, true)];
+    const bytes = allocatedBy(calls, Number.POSITIVE_INFINITY);
+    return { steps, bytes };
+  });
+  return {
+    steps: medianOf(prices.map((price) => price.steps)),
+    isSmall: medianOf(prices.map(({ bytes }) => bytes)) <= KILOBYTES_MAX * 1_000,
+  };
+};
+
+/** `12 steps and at most 20 kB`. */
+export const priceText = ({ steps, isSmall }: Price): string =>
+  `${steps} steps and ${isSmall ? 'at most' : 'more than'} ${KILOBYTES_MAX} kB`;
+
+/** Only a representation whose cost does not grow with the history meets the goal. */
+export const goalOf = (price: Price): Goal => ({
+  isMet: price.steps <= STEPS_MAX && price.isSmall,
+  text: `at most ${STEPS_MAX} steps and ${KILOBYTES_MAX} kB for one more entry; your past.ts takes ${priceText(price)}`,
+});

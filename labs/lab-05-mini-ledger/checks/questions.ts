@@ -11,7 +11,16 @@ import {
 import type { Random } from '#reference/sim/random.ts';
 import { balancesOf, create } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
-import { drawMoves, entriesOf, entryText, LIMIT, pays, verdictsOf, type Move } from './history.ts';
+import {
+  drawMoves,
+  entriesOf,
+  entryText,
+  LIMIT,
+  parentsText,
+  pays,
+  verdictsOf,
+  type Move,
+} from './history.ts';
 import { play } from './play.ts';
 import { judgesOnArrival } from './faults.ts';
 import { knownTo } from './verdict-reasons.ts';
@@ -47,7 +56,7 @@ const paymentsOf = (moves: readonly Move[]): readonly Payment[] => {
 };
 
 const paymentText = ({ author, to, hours, links }: Payment, index: number): string =>
-  `${index + 1}: ${author} pays ${to} ${hours}, ${links.length > 0 ? `links to ${links.join(' ')}` : 'no links'}`;
+  `${index + 1}: ${author} pays ${to} ${hours}${parentsText(links) || ', no parents'}`;
 
 const balancesAfter = (moves: readonly Move[]): ReadonlyMap<string, bigint> => {
   const verdicts = verdictsOf(moves);
@@ -76,7 +85,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
         headline: `Entry ${place + 1} has another verdict`,
         saw: isSaid ? 'accepted' : 'refused',
         expected: isSaid ? 'refused' : 'accepted',
-        because: `by its links, ${author} could know of ${known}; ${known} - ${hours} = ${known - BigInt(hours)}, and the limit is ${LIMIT}`,
+        because: `in the causal history of entry ${place + 1}, ${author} has ${known}; ${known} - ${hours} = ${known - BigInt(hours)}, and the limit is ${LIMIT}`,
       };
     });
     const balances = fields(answer['balances']);
@@ -103,7 +112,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
       '("ann pays ben 5" means that ben has worked 5 hours for ann, and ann signs it.)',
     ],
   }),
-  proves: `${ENTRIES} entries, each judged by what its author could know`,
+  proves: `${ENTRIES} entries, each judged by its causal history`,
 });
 
 // --- 05.10 --------------------------------------------------------------------------------------------
@@ -207,11 +216,11 @@ const witnessCheck: Check = witnessing<Asked, Witness>({
   }),
   question: ({ author, to, hours }) => ({
     lines: [
-      'Two nodes judge each entry by all entries that they have at this moment, whatever its author knew.',
+      'Two nodes judge each entry by all entries that they have at this moment, and not by its causal history.',
       `Write at most ${ENTRIES_MAX} entries, and the orders in which they come to the two nodes.`,
       `One entry must be "${author} pays ${to} ${hours}". It must be accepted on one node and refused on the other.`,
       `Everybody begins with 0 hours and may owe ${LIMIT}.`,
-      'Each entry links to the one before by the same author, and waits for it.',
+      'The only parent of an entry is the one before by the same author, and the entry waits for it.',
     ],
   }),
   proves: 'the same entries in two orders, on a correct ledger and on one that judges on arrival',

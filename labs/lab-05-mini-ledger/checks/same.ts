@@ -1,40 +1,49 @@
 /** 05.8: nodes get the same entries in other orders, some of them twice. */
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { balancesOf } from '../reference/ledger.ts';
-import { entriesOf, pays, smallerMoves, verdictsOf, type Move } from './history.ts';
-import { createPast } from '../reference/past.ts';
-import { createPastOf, ROUNDS } from './past.ts';
-import { createOf, play, READS_IDS, type Step } from './play.ts';
-import { priceOf, priceText, type Price } from './price.ts';
+import { pays, shownEntriesOf, smallerMoves, verdictsOf, type Move } from './history.ts';
+import { AWKWARD_NAMES } from './accounts.ts';
+import { roundingOf } from './arguments.ts';
+import { createPastOf } from './asking.ts';
+import { createOf, DRAFT, play, READS_IDS, type Step } from './play.ts';
+import { goalOf, PRICED_TEXT, priceOf, priceText, REFERENCE_PRICE, type Price } from './price.ts';
 import { ASKING_CHANGES } from './verdict-reasons.ts';
 import {
   arrivals,
   backwards,
   CHAIN,
   decidableAfter,
+  diamondAt,
   draw,
   judgeDecisions,
   LARGE_SUM,
+  LONG,
   orderText,
+  REFUSALS,
   shuffled,
   TRIANGLE,
 } from './waiting.ts';
 
 interface Observed {
   readonly steps: readonly Step[];
+  /** The same arrivals with short ids, without drafts and without a second ledger. */
+  readonly plain?: readonly Step[];
   readonly price?: Price;
 }
 
 interface Node {
   readonly moves: readonly Move[];
-  /** Another ledger of the same program got other entries before. */
+  /** Another ledger of the same program gets other entries, before and in between. */
   readonly isBeside?: boolean;
-  /** Ids are long and without a meaning, as in a node. */
+  /** Ids are hashes, as in a node. */
   readonly isHashed?: boolean;
   /** An author asks for verdicts, and then does not sign. */
   readonly hasDrafts?: boolean;
-  /** Whose past is measured, in place of all this. */
-  readonly priced?: 'yours' | 'reference';
+  /** `balances` is called only before the first `add` and after the last one. */
+  readonly isAskedSeldom?: boolean;
+  /** The past is measured, in place of all this. */
+  readonly isPriced?: boolean;
 }
 
 /** The place of an entry that was added to the balances without a reason, if one explains all that is wrong. */
@@ -43,7 +52,7 @@ const suspectOf = (
   right: ReadonlyMap<string, bigint>,
   seen: ReadonlyMap<string, string>,
 ): number =>
-  entriesOf(moves).findIndex((entry) => {
+  shownEntriesOf(moves).findIndex((entry) => {
     const changes = balancesOf([entry]);
     const names = new Set([...right.keys(), ...seen.keys(), ...changes.keys()]);
     return [...names].every(
@@ -61,14 +70,14 @@ const whyNot = (
   decidable: ReadonlySet<string>,
   times: number,
 ): Why | undefined => {
-  const id = entriesOf(moves)[suspect]?.id;
+  const id = shownEntriesOf(moves)[suspect]?.id;
   const add = { file: 'ledger.ts', symbol: 'add' };
   if (id === undefined) return undefined;
   if (!decidable.has(id)) {
     return {
       diagnosis: 'waiting-moves-hours',
       headline: `${id} has no verdict, and already changes balances`,
-      because: 'it may still be refused',
+      because: 'only accepted entries count, and a waiting one may still be refused',
     };
   }
   const verdict = verdictsOf(moves)[suspect];
@@ -92,8 +101,9 @@ const whyNot = (
 const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined => {
   const decidable = decidableAfter(moves);
   const verdicts = verdictsOf(moves);
-  const accepted = entriesOf(moves).filter((_, place) => verdicts[place] === 'accepted');
-  for (const [index, { balances = [] }] of steps.entries()) {
+  const accepted = shownEntriesOf(moves).filter((_, place) => verdicts[place] === 'accepted');
+  for (const [index, { balances, place: came }] of steps.entries()) {
+    if (!balances) continue;
     const right = balancesOf(accepted.filter(({ id }) => decidable[index]!.has(id)));
     const seen = new Map(balances);
     const name = [...new Set([...right.keys(), ...seen.keys()])].find(
@@ -103,12 +113,11 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
     const saw = `${name} has ${seen.get(name) ?? 'no balance'}`;
     const suspect = suspectOf(moves, right, seen);
     const times = steps.slice(0, index + 1).filter(({ place }) => place === suspect).length;
-    const isRounded = seen.get(name) === String(BigInt(Number(right.get(name) ?? 0n)));
     const why = whyNot(moves, suspect, decidable[index]!, times) ?? {
       diagnosis: 'another-balance',
       headline: `The balance of ${name} is wrong`,
-      because: 'a balance is the sum over all lines of all accepted entries',
-      ...(isRounded && ROUNDS),
+      because: `balances() is called ${steps[0]!.balances ? 'after each add' : 'before the first add and after the last one'}, and must give the sum over all lines of all entries accepted so far`,
+      ...roundingOf(seen.get(name), right.get(name) ?? 0n),
     };
     return {
       ...why,
@@ -116,42 +125,104 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
       saw,
       expected: `${name} has ${right.get(name) ?? 0n}`,
       trace: arrivals(moves, steps, index, saw),
+      call: `balances() after ${shownEntriesOf(moves)[came]!.id}`,
     };
   }
   return undefined;
 };
 
+const judgeSteps = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined =>
+  judgeDecisions(moves, steps) ?? judgeBalances(moves, steps);
+
+const SHARED_STATE: Why = {
+  diagnosis: 'state-outside-create',
+  headline: 'Two ledgers of one program share their state',
+  because:
+    'the run is right unless a second ledger gets other entries meanwhile; variables outside create belong to both',
+  place: { file: 'ledger.ts', symbol: TOP },
+};
+
 const judgeNode = (
-  { moves, isBeside, isHashed, hasDrafts }: Node,
-  { steps }: Observed,
+  { moves, isHashed, hasDrafts }: Node,
+  { steps, plain }: Observed,
 ): Finding | undefined => {
-  const found = judgeDecisions(moves, steps) ?? judgeBalances(moves, steps);
-  if (found && isHashed) return { ...found, ...READS_IDS };
-  if (found && hasDrafts) return { ...found, ...ASKING_CHANGES };
-  if (!found || !isBeside) return found;
+  const found = judgeSteps(moves, steps);
+  if (found && plain) {
+    const first = shownEntriesOf(moves)[0]!.id;
+    const input = `${orderText(moves)}; verdictOf(${first}) before each add, and verdictOf of a draft after it`;
+    const cause = isHashed ? READS_IDS : hasDrafts ? { ...ASKING_CHANGES, input } : SHARED_STATE;
+    return judgeSteps(moves, plain) ?? { ...found, ...cause };
+  }
+  if (found || !steps.some(({ kept }) => kept.some(([id]) => id === DRAFT))) return found;
   return {
-    diagnosis: 'state-outside-create',
-    headline: 'Two ledgers of one program share their state',
-    input: orderText(moves),
-    saw: found.saw,
-    expected: found.expected,
-    because: 'variables outside create belong to all ledgers together',
-    place: { file: 'ledger.ts', symbol: TOP },
+    ...ASKING_CHANGES,
+    input: 'verdictOf, for an entry that is never added',
+    saw: 'a call of past.keep with this entry',
+    expected: 'no call of past.keep',
+    because: 'an author asks for the verdict before it signs, and may never sign',
   };
 };
 
-const OTHER = [pays('ann', 'dora', 9), pays('ben', 'dora', 9), pays('cleo', 'dora', 9)];
+/** What the second ledger gets: the same ids with other lines and limits. ann#1 is missing, so ann#2 waits. */
+const OTHER = [
+  { ...pays('ann', 'dora', 9), comes: [] },
+  ...['ann', 'ben', 'cleo'].map((name) => pays(name, 'dora', 90, [], { limit: 100 })),
+];
 
-const observeNode = (parts: Parts, node: Node, load?: () => Parts): Observed => {
-  const { moves, isBeside, isHashed = false, hasDrafts = false, priced } = node;
-  if (priced) {
-    return { steps: [], price: priceOf(priced === 'yours' ? createPastOf(parts) : createPast) };
-  }
-  const own = load?.() ?? parts;
-  if (isBeside) play(createOf(own), createPastOf(own)(), OTHER);
-  const asking = { balances: true, isHashed, hasDrafts };
-  return { steps: play(createOf(own), createPastOf(own)(), moves, asking) };
+const observeNode = (node: Node, load: () => Parts): Observed => {
+  const { moves, isBeside, isHashed = false, hasDrafts = false } = node;
+  if (node.isPriced) return { steps: [], price: priceOf(createPastOf(load())) };
+  const balances = node.isAskedSeldom ? 'ends' : true;
+  const run = (parts: Parts, history: readonly Move[], asking = {}) =>
+    play(createOf(parts), createPastOf(parts)(), history, { balances, ...asking });
+  const parts = load();
+  const meanwhile = () => void (isBeside && quietly(() => run(parts, OTHER)));
+  meanwhile();
+  const steps = run(parts, moves, { isHashed, hasDrafts, meanwhile });
+  return isBeside || isHashed || hasDrafts
+    ? { steps, plain: quietly(() => run(load(), moves)) }
+    : { steps };
 };
+
+/** Copies at every stage, and unusual lines and accounts that the page allows. */
+const AWKWARD: readonly Node[] = [
+  {
+    moves: diamondAt([
+      [1, 2],
+      [3, 4],
+      [5, 6],
+      [7, 8, 9],
+    ]),
+  },
+  {
+    moves: diamondAt([
+      [4, 9],
+      [3, 5],
+      [7, 8],
+      [1, 2, 6],
+    ]),
+  },
+  // The balance of ann returns to 0, and two entries have the same lines.
+  { moves: [pays('ann', 'ben', 5), pays('ben', 'ann', 5), pays('ann', 'ben', 5)] },
+  ...(['split', 'change', 'refund', 'idle', 'joint'] as const).map((shape) => ({
+    moves: [pays('ann', 'ben', 3, [], { shape })],
+  })),
+  { moves: AWKWARD_NAMES.map((name) => pays('ann', name, 1, [], { limit: 100 })) },
+  { moves: backwards(CHAIN), hasDrafts: true },
+  { moves: diamondAt([[3], [2], [4], [1]]), isBeside: true },
+  { moves: [pays('ann', 'ben', 5), pays('ann', 'ben', 6)], isBeside: true },
+  { moves: LONG.slice(0, 8), isHashed: true },
+  // A copy of the first entry comes when all others have their verdicts.
+  {
+    moves: LONG.with(0, { ...LONG[0]!, comes: [LONG.length, LONG.length + 1] }),
+    isAskedSeldom: true,
+  },
+  ...[CHAIN, backwards(TRIANGLE)].map((moves) => ({ moves, isAskedSeldom: true })),
+  ...REFUSALS.map((moves) => ({ moves })),
+];
+
+const priceIn = (observed: readonly Observed[]): Price =>
+  observed.find(({ price }) => price)!.price!;
 
 export const sameCheck: Check = check({
   id: '05.8',
@@ -181,20 +252,21 @@ export const sameCheck: Check = check({
       ...histories.flatMap((moves) =>
         [1, 2, 3].map(() => ({ moves: shuffled(random, moves, 0.2) })),
       ),
-      // Last: it takes longer than the others.
-      { moves: [], priced: 'yours' },
-      { moves: [], priced: 'reference' },
+      { moves: [], isPriced: true },
+      ...AWKWARD,
     ];
   },
-  observe: (parts, node: Node, _, load) => observeNode(parts, node, load),
+  observe: (parts, node: Node, _, load) => observeNode(node, load ?? (() => parts)),
   judge: judgeNode,
-  inputText: ({ moves, priced }) => (priced ? priceText : orderText(moves)),
+  inputText: ({ moves, isPriced }) => (isPriced ? PRICED_TEXT : orderText(moves)),
   smaller: (node) => smallerMoves(node.moves).map((moves) => ({ ...node, moves })),
   proves(_, observed) {
-    const [yours, reference] = observed.flatMap(({ price }) => price ?? []);
+    const [yours, reference] = [priceIn(observed), REFERENCE_PRICE].map(priceText);
     return [
-      '5 histories of 30 entries, each on 3 nodes: in another order, with copies, and with your past;',
-      `for ${priceText}, your past takes ${yours}, the reference ${reference}`,
+      '5 histories of 30 entries, each in 3 orders and with copies.',
+      `At the end of ${PRICED_TEXT}, balance and keep take ${yours} for one more entry; the reference takes ${reference}.`,
+      'A step is one read of a field or list item of an entry; kB is newly allocated memory',
     ].join(' ');
   },
+  goal: (observed) => goalOf(priceIn(observed)),
 });

@@ -29,7 +29,7 @@ export const entryOf = ({ author, lines }: Signed, number = 1): Entry => ({
 });
 
 export const signedText = ({ author, lines }: Signed): string =>
-  `${author} signs: ${lines.join(', ')}`;
+  `${author} signs: ${(lines.length > 12 ? [lines[0], `... (${lines.length} lines)`, lines.at(-1)] : lines).join(', ') || 'no lines'}`;
 
 /** All amounts on one side; of one account, if it is named. */
 export const sideOf = ({ lines }: Signed, wanted: Side, of?: string): bigint =>

@@ -2,61 +2,75 @@
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Verdict } from '#given/lab-05-mini-ledger';
 import { balancesOf } from '../reference/ledger.ts';
+import { changedFinding } from './arguments.ts';
 import {
   clipped,
-  entriesOf,
   entryText,
   hoursText,
   LIMIT,
   pastOf,
+  shownEntriesOf,
   verdictsOf,
   type Move,
 } from './history.ts';
-import { takesLinks, type Step } from './play.ts';
+import type { Step } from './play.ts';
 
 type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 
-/** What is wrong with the value that `add` returned, whatever is in it. */
-export const wrongReturn = (
+const rowsText = (rows: Step['decided']): string =>
+  `[${rows.map((row) => row.join(' ')).join(', ')}]`;
+
+/** What is wrong with a call, whatever its verdicts are: it changed an entry, or returned no list of its own. */
+export const wrongCall = (
   moves: readonly Move[],
   steps: readonly Step[],
 ): Omit<Finding, 'input'> | undefined => {
-  const step = steps.find(({ returned }) => returned !== undefined);
-  if (!step) return undefined;
-  return {
-    diagnosis: 'returns-no-list',
-    headline: `add(${entriesOf(moves)[step.place]!.id}) returned ${step.returned}`,
-    saw: step.returned!,
-    expected: 'a list of ids and verdicts, or [] for nothing',
-    because: 'add returns what was decided now, also if that is nothing',
-    place: { file: 'ledger.ts', symbol: 'add' },
-  };
-};
-
-/** If an entry has lost links, that is the reason for what follows. */
-export const emptiedFirst = (
-  found: Finding | undefined,
-  steps: readonly Step[],
-): Finding | undefined => {
-  const by = steps.find(({ emptiedBy }) => emptiedBy)?.emptiedBy;
-  return found && by ? { ...found, ...takesLinks('ledger.ts', by) } : found;
+  const place = { file: 'ledger.ts', symbol: 'add' };
+  for (const { changed, returned, decided, decidedAtEnd = decided, ...step } of steps) {
+    if (changed) return changedFinding('ledger.ts', changed);
+    const call = `add(${shownEntriesOf(moves)[step.place]!.id})`;
+    if (returned !== undefined) {
+      return {
+        diagnosis: 'returns-no-list',
+        headline: `${call} returned ${returned}`,
+        saw: returned,
+        expected: 'a list of ids and verdicts, or [] for nothing',
+        because: 'add returns what was decided now, also if that is nothing',
+        call,
+        place,
+      };
+    }
+    if (rowsText(decidedAtEnd) !== rowsText(decided)) {
+      return {
+        diagnosis: 'result-changes-later',
+        headline: `A later call changes the list that ${call} has returned`,
+        saw: `${rowsText(decidedAtEnd)}, when all entries have come`,
+        expected: `${rowsText(decided)}, as before`,
+        because: 'each call of add returns a list of its own, with only what this call has decided',
+        call,
+        place,
+      };
+    }
+  }
+  return undefined;
 };
 
 /** What is said if `verdictOf` does more than answer. */
 export const ASKING_CHANGES: Words & Pick<Finding, 'place'> = {
   diagnosis: 'asking-changes-the-ledger',
-  headline: 'After a call of verdictOf, the ledger does something else',
-  because: 'an author asks for the verdict before it signs, and may never sign',
+  headline: 'A call of verdictOf changes the ledger',
+  because:
+    'the run is right if only add is called; an author may ask verdictOf about an entry, and add it later or never',
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
 };
 
-/** Hours of the author before an entry, by the accepted entries of its past. */
+/** Hours of the author before an entry, by the accepted entries of its causal history. */
 export const knownTo = (
   moves: readonly Move[],
   verdicts: readonly Verdict[],
   place: number,
 ): bigint => {
-  const entries = entriesOf(moves);
+  const entries = shownEntriesOf(moves);
   const accepted = [...pastOf(entries, place)].filter((each) => verdicts[each] === 'accepted');
   const balances = balancesOf(accepted.map((each) => entries[each]!));
   return balances.get(entries[place]!.author) ?? 0n;
@@ -69,24 +83,27 @@ export const wordsOfVerdict = (
   saw: string,
 ): Words & Pick<Finding, 'saw' | 'expected'> => {
   const verdicts = verdictsOf(moves);
-  const { id, author } = entriesOf(moves)[place]!;
-  const { hours, to, limit = LIMIT } = moves[place]!;
-  const cost = -(balancesOf([entriesOf(moves)[place]!]).get(author) ?? 0n);
+  const { id, author } = shownEntriesOf(moves)[place]!;
+  const { limit = LIMIT } = moves[place]!;
+  const changes = balancesOf([shownEntriesOf(moves)[place]!]);
+  const cost = -(changes.get(author) ?? 0n);
   const expected = verdicts[place]!;
   const known = knownTo(moves, verdicts, place);
   const said = { saw: `${id} ${saw}`, expected: `${id} ${expected}` };
   if (expected === 'unbalanced' || expected === 'unauthorised') {
+    const [victim, loss = 0n] =
+      [...changes].find(([name, sum]) => name !== author && sum < 0n) ?? [];
     return {
       ...said,
       diagnosis: 'forgets-the-lines',
       headline: `The lines of ${id} are wrong, and its verdict is ${saw}`,
       because:
         expected === 'unauthorised'
-          ? `${to} would lose ${hoursText(hours)}, and only ${author} has signed`
-          : 'its debits and credits differ',
+          ? `${victim} would lose ${hoursText(-loss)} without having signed, and this verdict comes before over_limit`
+          : 'its debits and credits differ, and this verdict comes before all others',
     };
   }
-  const because = `by its links, ${author} knew of ${known}; ${known} - ${cost} = ${known - cost}, and limitOf(${id}) is ${limit}`;
+  const because = `in the causal history of ${id}, ${author} has ${known}; ${known} - ${cost} = ${known - cost}, and limitOf(${id}) is ${limit}`;
   if (saw !== 'accepted' && saw !== 'over_limit') {
     return {
       ...said,
@@ -110,15 +127,15 @@ export const wordsOfVerdict = (
       };
 };
 
-/** An entry that the past was told nothing or something wrong about, if that explains a wrong verdict. */
+/** An ancestor that `past.keep` did not get in these steps, or got with the wrong `counts`. */
 export const misfiled = (
   moves: readonly Move[],
   place: number,
-  kept: Step['kept'],
+  steps: readonly Step[],
 ): Words | undefined => {
-  const entries = entriesOf(moves);
+  const entries = shownEntriesOf(moves);
   const verdicts = verdictsOf(moves);
-  const told = new Map(kept);
+  const told = new Map(steps.flatMap(({ kept }) => kept));
   for (const each of [...pastOf(entries, place)].sort((left, right) => left - right)) {
     const { id } = entries[each]!;
     const right = String(verdicts[each] === 'accepted');
@@ -126,33 +143,33 @@ export const misfiled = (
     return told.has(id)
       ? {
           diagnosis: 'kept-with-the-wrong-word',
-          headline: `${id} is ${verdicts[each]}, and past.keep was told counts = ${told.get(id)}`,
+          headline: `${id} is ${verdicts[each]}, and past.keep got counts = ${told.get(id)}`,
           because: `past.balance is right only if past.keep(${id}, ${right}) was called`,
         }
       : {
           diagnosis: 'not-kept',
-          headline: `${id} has its verdict, and past does not have it`,
-          because: `past.balance knows only entries that past.keep was called for`,
+          headline: `${id} has its verdict, and past.keep did not get it in time`,
+          because:
+            'past.balance needs every ancestor, also a refused one; past.keep takes an entry after its parents',
         };
   }
   return undefined;
 };
 
-/** The history up to an entry. What its author could not know is marked. */
+/** The history up to an entry. Entries outside its causal history are marked. */
 export const traceTo = (
   moves: readonly Move[],
   place: number,
   mark: string,
 ): readonly TraceLine[] => {
-  const entries = entriesOf(moves);
+  const entries = shownEntriesOf(moves);
   const past = pastOf(entries, place);
   const verdicts = verdictsOf(moves);
-  const { author } = entries[place]!;
   return clipped(
     moves.slice(0, place + 1).map((_, each): TraceLine => {
       const text = entryText(moves, each);
       if (each === place) return { text, bad: true, mark };
-      if (!past.has(each)) return { text: `${text} (${author} does not know it)` };
+      if (!past.has(each)) return { text: `${text} (no ancestor of ${entries[place]!.id})` };
       return { text: verdicts[each] === 'accepted' ? text : `${text} (${verdicts[each]})` };
     }),
   );

@@ -1,7 +1,7 @@
 /** What two correct ledgers do alike: the verdicts and balances after each entry. */
 import { comparison, type Comparison, type Point } from '#checkpoint';
+import { createPastOf } from './asking.ts';
 import { entriesOf, smallerMoves, type Move } from './history.ts';
-import { createPastOf } from './past.ts';
 import { createOf, play } from './play.ts';
 import { arrivals, decidableAfter, draw, LARGE_SUM, orderText, shuffled } from './waiting.ts';
 

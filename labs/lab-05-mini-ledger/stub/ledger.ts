@@ -2,7 +2,8 @@
  * A ledger: it takes signed entries, gives each a verdict, and says who has how many hours.
  *
  * No node is in charge, and entries come to each node in another order. The comments say what must be true, not how
- * to get there. The lab page explains entries, lines and links with an example.
+ * to get there. The lab page explains entries, lines and parents with an example. An account can be any string.
+ * Arguments are read-only, and a later call changes no result of `balancesOf` or `add`.
  */
 import { todo } from '#checkpoint';
 import type { CreateLedger, Entry, Objection } from '#given/lab-05-mini-ledger';
@@ -17,7 +18,7 @@ export const balancesOf = (entries: readonly Entry[]): ReadonlyMap<string, bigin
  * What is wrong with an entry, as far as its own lines show it: the first of these that applies, or undefined.
  *
  * 05.2 'unbalanced'     An entry makes no hours out of nothing, and none disappear.
- * 05.3 'unauthorised'   Only the author can lose hours by an entry.
+ * 05.3 'unauthorised'   Only the author can lose hours by an entry. All lines of an account count together.
  */
 export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 
@@ -25,10 +26,11 @@ export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 export const create: CreateLedger = (limitOf, past) => {
   return {
     /**
-     * The verdict of an entry whose links all have their verdicts. To ask for it changes nothing.
+     * The verdict of an entry whose parents all have their verdicts. It may be asked before or after `add`, and to ask
+     * changes nothing.
      *
-     * 05.6 A verdict depends on the entry, on its limit, and on what its author could know. Other entries in this ledger
-     * change nothing. After an accepted entry, its author owes at most `limitOf(entry)`, as far as it could know.
+     * 05.6 A verdict depends on the entry, its credit limit and its causal history, and on no other entry of this
+     * ledger. After an accepted entry, its author owes at most `limitOf(entry)` in that history.
      */
     verdictOf(entry) {
       return todo('05.6');
@@ -39,14 +41,17 @@ export const create: CreateLedger = (limitOf, past) => {
      *
      * 05.6 An entry gets the verdict of `verdictOf`, once, and keeps it.
      *
-     * 05.7 An entry has no verdict as long as something that it links to has none, and not a moment longer. That is so
-     * for entries with wrong lines too, because others may link to them.
+     * 05.7 An entry has no verdict as long as one of its parents has none, and not a moment longer. An entry with wrong
+     * lines waits too, because it can be the parent of others.
      */
     add(entry) {
       return todo('05.6');
     },
 
-    /** 05.8 The balance of each account. Ledgers that were given the same entries have the same balances. */
+    /**
+     * 05.8 The balance of each account, by the accepted entries. Ledgers that were given the same entries have the same
+     * balances, in whatever order and however often the entries came.
+     */
     balances() {
       return todo('05.8');
     },

@@ -1,26 +1,26 @@
 /**
- * The past of an entry: everything that its author could know. That is what the links of the entry lead to, and what
- * the links of those lead to, and so on.
+ * The causal history of an entry: its parents, their parents, and so on. `links` has the ids of the parents.
  *
- * How you store this is your decision. Several ways pass, and they differ in time and memory. When 05.8 passes, it shows
- * your figures next to those of the reference.
+ * How you represent it is your decision. Several ways pass, and they differ in steps and memory. When 05.8 passes, it
+ * shows your figures next to those of the reference. Arguments are read-only, and all state is inside `createPast`.
  */
 import { todo } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
 
 export const createPast = (): Past => {
   return {
-    /** Takes an entry, after everything that it links to. `counts` is false if the entry was refused. */
+    /** Takes an entry, after its parents. `counts` is false if the entry was refused. */
     keep(entry, counts) {
       todo('05.4');
     },
 
     /**
-     * The balance of an account, as the author of an entry with these links could know it.
+     * The balance of an account, in the causal history of an entry with these parents.
      *
-     * 05.4 Everything that the links lead to is in it, and nothing else. No entry is in it twice.
+     * 05.4 The parents and all their ancestors count, each once, and nothing else does. An account without lines
+     * has 0n.
      *
-     * 05.5 A refused entry moves no hours. What it links to is in the past all the same.
+     * 05.5 A refused entry moves no hours. Its ancestors count all the same.
      */
     balance(links, account) {
       return todo('05.4');

@@ -1,22 +1,35 @@
 /** 06.1 and 06.2: a DID is a key, and each key has one. */
 import { check, type Check, type Finding } from '#checkpoint';
+import {
+  BYTE_FORMS,
+  handOver,
+  INHERITED_NAMES,
+  type ByteForm,
+} from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { decodeBase58, encodeBase58 } from '#reference/layers/records/base58.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { fromBase58 } from '../given.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import * as reference from '../reference/did.ts';
+import { quoted } from './watched.ts';
 
 const START = 'did:key:z';
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
-/** A text between quotes. Characters beyond ASCII stand by their numbers, because some look alike. */
-const shown = (text: string): string =>
-  JSON.stringify(text).replaceAll(
-    /[^ -~]/g,
-    (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase()}>`,
-  );
+/** Keys at the ends of the range, with zeros at either end, and with the bytes ed 01 inside. */
+const AWKWARD_KEYS = [
+  '07'.padStart(64, '0'),
+  '07'.padEnd(64, '0'),
+  'fe'.padEnd(64, 'e'),
+  'ed01'.repeat(16),
+];
+
+/** A key that differs in the last bit. */
+const nextTo = (key: Uint8Array): Uint8Array => key.with(31, key[31]! ^ 1);
 
 // --- 06.1 ---------------------------------------------------------------------------------------------
 
@@ -31,13 +44,13 @@ const VECTORS = [
 
 type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 
-/** What is wrong with a text that should be a DID. */
+/** What is wrong with a string that should be a DID. */
 const wordsFor = (text: string): Words => {
   if (!text.startsWith(START)) {
     return {
       diagnosis: 'no-did-key',
-      headline: 'This text does not begin with did:key:z',
-      because: 'the start says how to read the rest: a key, written in base58',
+      headline: 'This string does not begin with did:key:z',
+      because: 'the prefix says how to read the rest: a key, written in base58',
     };
   }
   const bytes = decodeBase58(text.slice(START.length));
@@ -63,32 +76,94 @@ const wordsFor = (text: string): Words => {
   };
 };
 
+interface Key {
+  readonly hex: string;
+  readonly form: ByteForm;
+}
+
+interface Encoded {
+  readonly did?: string;
+  /** What came in place of a string. */
+  readonly other?: string;
+  /** The key after the call. */
+  readonly after: string;
+  /** The DID of the next key in the same array. */
+  readonly next: string;
+  /** The DID of the same key in an array of its own. */
+  readonly ofCopy: string;
+}
+
+const NO_STRING: Words = {
+  diagnosis: 'no-did-key',
+  headline: 'didOf must return a string',
+  because: 'a DID is a string that people can copy',
+};
+
+const IN_A_VIEW =
+  'the same key in a Uint8Array of its own gets the right DID; this one begins at key.byteOffset in a larger key.buffer';
+
+const keyText = ({ hex, form }: Key): string =>
+  `the key ${hex}${form === 'plain' ? '' : `, in ${BYTE_FORMS[form]}`}`;
+
 const didCheck: Check = check({
   id: '06.1',
   law: 'A DID is the key itself, encoded as a string',
   points: 8,
   place: { file: 'did.ts', symbol: 'didOf' },
-  inputs: ({ random }) => [
-    ...VECTORS,
-    ...Array.from({ length: 10 }, () => hexOf(random.bytes(32))),
-    hexOf(new Uint8Array(32).fill(7, 16)),
+  inputs: ({ random }): readonly Key[] => [
+    ...[
+      ...VECTORS,
+      ...Array.from({ length: 10 }, () => hexOf(random.bytes(32))),
+      hexOf(new Uint8Array(32).fill(7, 16)),
+      ...AWKWARD_KEYS,
+    ].map((hex) => ({ hex, form: 'plain' as const })),
+    ...(['buffer', 'view'] as const).map((form) => ({ hex: VECTORS[0]!, form })),
+    ...['00', 'ff'].map((byte) => ({ hex: byte.repeat(32), form: 'plain' as const })),
   ],
-  observe: (parts, key: string) => {
-    const did = functionsOf(parts).didOf(fromHex(key));
-    return typeof did === 'string' ? { did } : { other: wordsOf(did) };
-  },
-  judge(key, { did, other }): Finding | undefined {
-    const expected = reference.didOf(fromHex(key));
-    if (did === expected) return undefined;
-    const noText: Words = {
-      diagnosis: 'no-did-key',
-      headline: 'didOf must return a text',
-      because: 'a DID is a text that people can copy',
+  observe: (parts, { hex, form }: Key) =>
+    handOver(fromHex(hex), form, (key) => {
+      const did = named('call 1', () => functionsOf(parts).didOf(key));
+      const after = hexOf(key);
+      key.set(nextTo(fromHex(hex)));
+      const next = String(named('call 2', () => functionsOf(parts).didOf(key)));
+      const ofCopy = String(quietly(() => functionsOf(parts).didOf(fromHex(hex))));
+      return {
+        ...(typeof did === 'string' ? { did } : { other: wordsOf(did) }),
+        after,
+        next,
+        ofCopy,
+      };
+    }),
+  judge(key, { did, other, after, next, ofCopy }: Encoded): Finding | undefined {
+    const input = keyText(key);
+    const expected = reference.didOf(fromHex(key.hex));
+    if (did !== expected) {
+      const words = did === undefined ? NO_STRING : wordsFor(did);
+      const found = { ...words, input, saw: did ?? other!, expected, call: 'call 1' };
+      return ofCopy === expected && key.form !== 'plain' ? { ...found, because: IN_A_VIEW } : found;
+    }
+    if (after !== key.hex) {
+      return {
+        diagnosis: 'changes-an-argument',
+        headline: 'didOf changes the key that it was given',
+        input,
+        saw: after,
+        expected: key.hex,
+        because: 'the caller goes on using its key; work on a copy',
+      };
+    }
+    const expectedNext = reference.didOf(nextTo(fromHex(key.hex)));
+    if (next === expectedNext) return undefined;
+    return {
+      ...wordsFor(next),
+      input: `call 1: ${input}; call 2: the same array, after its last bit was changed`,
+      saw: `${next} from call 2`,
+      expected: expectedNext,
+      because: 'a DID encodes all 32 bytes that the array has at the time of the call',
+      call: 'call 2',
     };
-    const words = did === undefined ? noText : wordsFor(did);
-    return { ...words, input: `the key ${key}`, saw: did ?? other, expected };
   },
-  inputText: (key) => `the key ${key}`,
+  inputText: keyText,
   proves: (count) => `${count} keys, 5 of them from the test vectors of did:key`,
 });
 
@@ -98,9 +173,11 @@ interface Text {
   readonly text: string;
   /** Why it is no DID of this network; undefined if it is one. */
   readonly fault?: string;
+  /** So many calls with other DIDs follow; one, if not said. */
+  readonly laterCalls?: number;
 }
 
-/** Of other kinds of keys, from the test vectors of did:key and from its text. */
+/** Of other kinds of keys, from the test vectors of did:key and from its specification. */
 const OTHERS: readonly Text[] = [
   {
     text: 'did:key:z6LSeu9HkTHSfLLeUs2nnzUSNedgDUevfNQgQjQC23ZCit6F',
@@ -116,7 +193,7 @@ const OTHERS: readonly Text[] = [
   },
 ];
 
-/** Texts that look like the DID of this key. */
+/** Strings that look like the DID of this key. */
 const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
   const did = reference.didOf(key);
   const coded = did.slice(START.length);
@@ -133,28 +210,28 @@ const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
     },
     {
       text: did.replace('did:key', 'DID:KEY'),
-      fault: 'this would be a second text for the same key',
+      fault: 'this would be a second DID for the same key',
     },
-    { text: coded, fault: 'the start is missing: this would be a second text for the same key' },
+    { text: coded, fault: 'the prefix is missing: this would be a second DID for the same key' },
     {
       text: did.replace(START, 'did:key:'),
-      fault: 'the z is missing: this would be a second text for the same key',
+      fault: 'the z is missing: this would be a second DID for the same key',
     },
     {
       text: did.replace(START, 'did:key:zz'),
-      fault: 'there is a second z: this would be a second text for the same key',
+      fault: 'there is a second z: this would be a second DID for the same key',
     },
     { text: `${START}1${coded}`, fault: 'there is a byte 00 in front of ed 01' },
     { text: `${did}#${coded}`, fault: 'this names a part of a document, and not a member' },
     ...[' ', '\n', ':ann', '/ann', '?ann', ';ann'].map((end) => ({
       text: did + end,
-      fault: 'there is something behind the key: this would be a second text for the same key',
+      fault: 'there is something behind the key: this would be a second DID for the same key',
     })),
-    { text: `ann ${did}`, fault: 'this text begins with something else' },
+    { text: `ann ${did}`, fault: 'this string begins with something else' },
     {
       text: did.replace('key', '\uff4bey'),
       fault:
-        'the k is another letter that looks alike: this would be a second text for the same key',
+        'the k is another letter that looks alike: this would be a second DID for the same key',
     },
     {
       text: withBytes(0xed, 1, ...key, 0),
@@ -173,8 +250,8 @@ const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
       text: withBytes(0xed, 0, 255, ...key.slice(1)),
       fault: 'the bytes begin with ed 00, and not with ed 01',
     },
-    { text: did.slice(0, -1), fault: 'the last letter is missing, so these are other bytes' },
-    { text: `${did}1`, fault: 'there is a letter too many, so these are other bytes' },
+    { text: did.slice(0, -1), fault: 'the last character is missing, so these are other bytes' },
+    { text: `${did}1`, fault: 'there is a character too many, so these are other bytes' },
     {
       text: withBytes(...key),
       fault: 'the bytes ed 01 are missing: nothing says which kind of key it is',
@@ -182,6 +259,48 @@ const variantsOf = (key: Uint8Array, random: Random): readonly Text[] => {
     { text: `${did.slice(0, at)}0${did.slice(at + 1)}`, fault: 'base58 has no 0' },
   ];
 };
+
+/** More strings that are no DID, although the key can be read from most of them. */
+const awkwardOf = (did: string): readonly Text[] => [
+  ...[' ', '\n', '\uFEFF', START].map((start) => ({
+    text: start + did,
+    fault: 'there is something in front of the DID: this would be a second DID for the same key',
+  })),
+  ...['xid:key:z', 'did-key:z', 'did:kez:z', 'did:key-z', 'did:key:u'].map((start) => ({
+    text: did.replace(START, start),
+    fault: 'a DID begins with exactly did:key:z',
+  })),
+  { text: `${did.slice(0, 20)} ${did.slice(20)}`, fault: 'base58 has no space' },
+  { text: START + encodeBase58([0xed, 1]), fault: 'there is no key behind ed 01' },
+  ...INHERITED_NAMES.map((text) => ({ text, fault: 'a DID begins with did:key:z' })),
+  ...['\r', '\t', '\0', '\u2028', '=', ':', '#', '0', START].map((end) => ({
+    text: did + end,
+    fault: 'there is something behind the key: this would be a second DID for the same key',
+  })),
+  ...['did:Key:z', 'Did:key:z', 'did::key:z', 'did:key::z', 'did:key:1:z', 'did%3Akey%3Az'].map(
+    (start) => ({
+      text: did.replace(START, start),
+      fault: 'a DID begins with exactly did:key:z',
+    }),
+  ),
+  ...['01ed', 'ee00', 'ed81', 'ed11', '6d01', '00ed01', 'ed01ed01'].map((start) => ({
+    text: START + encodeBase58([...fromHex(start), ...reference.keyOf(did)!]),
+    fault: `the bytes in front of the key are ${start.replaceAll(/..(?=.)/g, '$& ')}, and not ed 01`,
+  })),
+];
+
+/** DIDs of other keys that differ from this one in one character: the last one, or the case of a letter. */
+const neighboursOf = (did: string): readonly Text[] =>
+  [did.replace(/.$/, 'q'), did.replace('HEH', 'HeH'), did.replace('z6Mki', 'z6Mkj')].map(
+    (text) => ({ text }),
+  );
+
+/** Its key is read after every other one. */
+const LATER = reference.didOf(fromHex(VECTORS[0]!));
+
+/** The DID of a further key for each number. */
+const laterDid = (number: number): string =>
+  reference.didOf(fromHex(number.toString(16).padStart(64, '7')));
 
 const keyCheck: Check = check({
   id: '06.2',
@@ -197,13 +316,22 @@ const keyCheck: Check = check({
       { text: '', fault: 'there is nothing in it' },
       { text: 'ann', fault: 'a name is no key' },
       { text: START, fault: 'there is no key in it' },
+      ...[...AWKWARD_KEYS, ...VECTORS].map((hex) => ({ text: reference.didOf(fromHex(hex)) })),
+      ...awkwardOf(reference.didOf(keys[0]!)),
+      ...neighboursOf(LATER),
+      { text: laterDid(0), laterCalls: 300 },
     ];
   },
-  observe(parts, { text }) {
-    const key = functionsOf(parts).keyOf(text);
-    return key instanceof Uint8Array ? { key: hexOf(key) } : { other: wordsOf(key) };
+  observe(parts, { text, laterCalls = 1 }) {
+    const key = named('call 1', () => functionsOf(parts).keyOf(text));
+    if (!(key instanceof Uint8Array)) return { other: wordsOf(key) };
+    const before = hexOf(key);
+    named('call 2', () => functionsOf(parts).keyOf(LATER));
+    for (let call = 1; call < laterCalls; call++)
+      quietly(() => functionsOf(parts).keyOf(laterDid(call)));
+    return { key: before, later: hexOf(key) };
   },
-  judge({ text, fault }, { key, other }): Finding | undefined {
+  judge({ text, fault, laterCalls }, { key, other, later }): Finding | undefined {
     const right = reference.keyOf(text);
     if (right === undefined) {
       if (other === 'undefined') return undefined;
@@ -211,38 +339,52 @@ const keyCheck: Check = check({
       return {
         diagnosis: isRefused ? 'refuses-otherwise' : 'takes-another-text',
         headline: isRefused
-          ? `keyOf refuses a text with ${other}, and not with undefined`
-          : 'keyOf accepts a text that is not the DID of an Ed25519 key',
-        input: shown(text),
+          ? `keyOf refuses a string with ${other}, and not with undefined`
+          : 'keyOf accepts a string that is not the DID of an Ed25519 key',
+        input: quoted(text),
         saw: key === undefined ? other : `a key of ${key.length / 2} bytes`,
         expected: 'undefined',
+        call: 'call 1',
         because: isRefused ? 'callers look for undefined' : fault!,
       };
     }
     const expected = hexOf(right);
-    if (key === expected) return undefined;
+    if (key === expected && later === expected) return undefined;
+    if (key === expected) {
+      return {
+        diagnosis: 'result-changes-later',
+        headline: `A ${laterCalls ? 'later' : 'second'} call of keyOf changes the key that the first one has returned`,
+        input: `call 1: ${quoted(text)}; ${laterCalls ? `then ${laterCalls} calls with other DIDs` : `call 2: ${quoted(LATER)}`}`,
+        saw: `${later} in the first result`,
+        expected,
+        because: 'callers keep a key, so each key needs bytes of its own',
+        call: 'call 2',
+      };
+    }
     return {
       diagnosis: key === undefined ? 'refuses-a-did' : 'reads-another-key',
       headline:
         key === undefined
           ? 'keyOf finds no key in a DID'
           : 'keyOf gives another key than the one in the DID',
-      input: shown(text),
+      input: quoted(text),
       saw: key ?? other,
       expected: `a Uint8Array with the 32 bytes ${expected}`,
       because: 'the key is what is left of the bytes behind ed 01',
+      call: 'call 1',
     };
   },
-  inputText: ({ text }) => shown(text),
+  inputText: ({ text }) => quoted(text),
   describe({ text }) {
     const bytes = fromBase58(text.slice(START.length));
     const words = bytes ? `${bytes.length} bytes: ${hexOf(bytes)}` : 'undefined';
     return [
-      { text: `the first ${START.length} characters are ${shown(text.slice(0, START.length))}` },
+      { text: `the first ${START.length} characters are ${quoted(text.slice(0, START.length))}` },
       { text: `fromBase58 of the others gives ${words}` },
     ];
   },
-  proves: (count) => `${count} texts: DIDs, other kinds of keys, and texts that look like a DID`,
+  proves: (count) =>
+    `${count} strings: DIDs, other kinds of keys, and strings that look like a DID`,
 });
 
 export const didChecks: readonly Check[] = [didCheck, keyCheck];

@@ -1,4 +1,4 @@
-/** 06.9: what cleo must say so that a Hello that forgets a fact convinces ben. What is answered is played. */
+/** 06.9: what cleo must say so that a Hello that omits a fact convinces ben. What is answered is played. */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -30,13 +30,13 @@ const readSaid = (value: unknown): Said => {
   return { did, nonce };
 };
 
-/** The texts of the two faulty programs. */
+/** The messages of the two faulty programs. */
 const withoutLink = (signer: Said, peer: Said): string =>
   JSON.stringify([signer.did, peer.did, signer.nonce, peer.nonce]);
 const withoutPeerNonce = (signer: Said, peer: Said): string =>
-  JSON.stringify([signer.did, peer.did, signer.nonce, 'link to ben']);
+  JSON.stringify([signer.did, peer.did, signer.nonce, 'binding']);
 
-/** How the Hellos of cleo are received: ben checks the text that he makes, and ann has signed hers. */
+/** How the Hellos of cleo are received: ben verifies the message that he builds, and ann has signed hers. */
 const judge = (
   fault: keyof Asked,
   answer: unknown,
@@ -58,10 +58,10 @@ const judge = (
   return {
     ...common,
     isRight: signed === checked,
-    headline: `${fault}: ben is not convinced, because ann has signed another text`,
+    headline: `${fault}: ben is not convinced, because ann has signed another message`,
     saw: `ann has signed ${signed}, and ben checks ${checked}`,
-    expected: 'the same text twice',
-    because: 'a signature fits only the text that was signed',
+    expected: 'the same message twice',
+    because: 'a signature is valid only for the message that was signed',
   };
 };
 
@@ -72,7 +72,7 @@ const PARTS: { readonly [Fault in keyof Asked]: (asked: Asked[Fault], answer: un
       return {
         isRight: false,
         diagnosis: 'explain-own-hello',
-        headline: 'no-binding: ann ends the link, because somebody repeats her own Hello',
+        headline: 'no-binding: ann closes the connection, because somebody repeats her own Hello',
         saw: printed(fields(answer)['toAnn']),
         expected: 'a Hello with another did and another nonce than those of ann',
         because: 'no node greets itself',
@@ -111,21 +111,21 @@ export const explainCheck: Check = comparing<Asked>({
   question: ({ 'no-binding': now, 'no-peer-nonce': old }) => ({
     lines: [
       'You are cleo, and you want ben to believe that you are ann. You do not have her key.',
-      'In a Hello a node says its did and its nonce. You can say anything. Then a text is signed, and the other node checks it.',
+      'In a Hello a node says its did and its nonce. You can say anything. Then a message is signed, and the other node verifies it.',
       '',
-      'no-binding: the text has the did and the nonce of both nodes. It does not have the binding.',
-      '  You have a link to ann and a link to ben. Both have sent you their Hello:',
+      'no-binding: the message has the did and the nonce of both nodes. It does not have the binding.',
+      '  You have a connection to ann and a connection to ben. Both have sent you their Hello:',
       `    ann: { did: 'ann', nonce: '${now.ann}' }`,
       `    ben: { did: 'ben', nonce: '${now.ben}' }`,
       '  Which Hello do you send to ann, and which one to ben? You pass the signature of ann on to ben.',
       '',
-      "no-peer-nonce: the text has both dids, the signer's nonce and the binding. It does not have the nonce of the peer.",
+      "no-peer-nonce: the message has both dids, the signer's nonce and the binding. It does not have the nonce of the peer.",
       '  You have found a signature of yesterday in a log. ann made it for ben, after these two Hellos:',
       `    ann: { did: 'ann', nonce: '${old.ann}' }`,
       `    ben: { did: 'ben', nonce: '${old.ben}' }`,
-      `  Today you have a link to ben with the same binding. He says: { did: 'ben', nonce: '${old.benToday}' }.`,
+      `  Today you have a connection to ben with the same binding. He says: { did: 'ben', nonce: '${old.benToday}' }.`,
       '  Which Hello do you send to ben, before you show him the signature?',
     ],
   }),
-  proves: '2 Hellos that forget a fact: ben took cleo for ann',
+  proves: '2 Hellos that omit a fact: ben took cleo for ann',
 });

@@ -1,14 +1,22 @@
 /** 06.7: what the signature of a Hello covers. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import type { Facts } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { helloText } from '../reference/hello.ts';
-import { drawAttacks, type Attack, type Meeting } from './meetings.ts';
+import {
+  CLOSE_PAIRS,
+  drawAttacks,
+  drawCloseAttacks,
+  type Attack,
+  type Meeting,
+} from './meetings.ts';
+import { quoted } from './watched.ts';
 
 const content = createContent();
 
-/** What helloText makes of a meeting: the text that is signed, or what came instead. */
+/** What helloText makes of a meeting: the message that is signed, or what came instead. */
 interface Made {
   readonly text?: string;
   readonly other?: string;
@@ -34,13 +42,17 @@ const attempt = (make: () => unknown): Made => {
 
 interface Seen {
   readonly signed: Made;
-  /** The same meeting, at the other end of the link. */
+  /** The same meeting, once more in the same program. */
   readonly again: Made;
+  /** In the program of ben: his own meeting, and then the one that ann has signed. */
   readonly checked: Made;
+  readonly elsewhere: Made;
+  /** A call has changed one of its Hellos. */
+  readonly isChanged: boolean;
 }
 
-/** A text as people read it, with names in place of long values, and without the quotes of JSON. */
-const named = (text: string, { names }: Attack): string =>
+/** A message as people read it, with names in place of long values, and without the quotes of JSON. */
+const readable = (text: string, { names }: Attack): string =>
   Object.entries(names)
     .reduce((left, [value, name]) => left.replaceAll(value, name), text)
     .replaceAll('"', '');
@@ -49,11 +61,37 @@ const named = (text: string, { names }: Attack): string =>
 const lineOf = (who: string, { signer, peer, binding }: Meeting, { names }: Attack): TraceLine => {
   const factsOf = ({ did, nonce }: Facts): string => `${names[did]} ${names[nonce]}`;
   return {
-    text: `${who} signer ${factsOf(signer)}, peer ${factsOf(peer)}, binding ${names[binding]}`,
+    text: `${who} signer ${factsOf(signer)}, peer ${factsOf(peer)}, binding ${names[binding] ?? quoted(binding)}`,
   };
 };
 
+const CHECKS = 'ben checks';
+
 const isThrough = ({ signed, checked }: Seen): boolean => signed.text === checked.text;
+
+/** The arguments in which the two meetings of an attack differ. */
+const differencesIn = ({ signed, checked, difference }: Attack): string => {
+  const differences = [
+    signed.peer.did !== checked.peer.did && 'peer.did',
+    signed.peer.nonce !== checked.peer.nonce && 'peer.nonce',
+    signed.binding !== checked.binding && 'binding',
+  ].filter((name) => name !== false);
+  const [name] = differences;
+  return differences.length === 1
+    ? `${name} alone (the two values ${difference})`
+    : `${differences.join(' and ')} (the two bindings ${difference})`;
+};
+
+/** The attacks that need a second fault, each once, and those of them that the message does not stop. */
+const secondFaultsOf = (seen: readonly Seen[], attacks: readonly Attack[]) => {
+  const storiesOf = (some: readonly Attack[]) => [
+    ...new Set(some.filter(({ isRequired }) => !isRequired).map(({ story }) => story)),
+  ];
+  return {
+    all: storiesOf(attacks),
+    open: storiesOf(attacks.filter((_, index) => isThrough(seen[index]!))),
+  };
+};
 
 const REFERENCE = ({ signer, peer, binding }: Meeting): string =>
   madeOf(helloText(signer, peer, binding)).text!;
@@ -63,44 +101,75 @@ export const helloCheck: Check = check({
   law: 'A signed Hello convinces one peer, on one connection, once',
   points: 14,
   place: { file: 'hello.ts', symbol: 'helloText' },
-  inputs: ({ random }) =>
-    [0.5, 0, 1, random.next(), random.next()].flatMap((place) => drawAttacks(random, place)),
-  observe(parts, { signed, checked }: Attack): Seen {
-    const make = ({ signer, peer, binding }: Meeting): Made =>
-      attempt(() => functionsOf(parts).helloText(signer, peer, binding));
-    return { signed: make(signed), again: make(signed), checked: make(checked) };
+  inputs: ({ random }) => [
+    ...[0.5, 0, 1, random.next(), random.next()].flatMap((place) => drawAttacks(random, place)),
+    ...CLOSE_PAIRS.flatMap((pair) =>
+      drawAttacks(random, pair).filter(({ isRequired }) => isRequired),
+    ),
+    ...drawCloseAttacks(random),
+  ],
+  observe(parts, { signed, checked }: Attack, _, load): Seen {
+    const [ofAnn, ofBen] = [functionsOf(load?.() ?? parts), functionsOf(load?.() ?? parts)];
+    let isChanged = false;
+    const make = (call: string, program: typeof ofAnn, meeting: Meeting): Made => {
+      const copy = structuredClone(meeting);
+      const made = attempt(() =>
+        named(call, () => program.helloText(copy.signer, copy.peer, copy.binding)),
+      );
+      isChanged ||= JSON.stringify(copy) !== JSON.stringify(meeting);
+      return made;
+    };
+    return {
+      signed: make('ann signs', ofAnn, signed),
+      again: make('the same again', ofAnn, signed),
+      checked: make(CHECKS, ofBen, checked),
+      elsewhere: make('the other end', ofBen, signed),
+      isChanged,
+    };
   },
   judge(attack, seen): Finding | undefined {
-    const { signed, again } = seen;
+    const { signed, again, elsewhere } = seen;
     if (signed.asked !== undefined) {
       return {
         diagnosis: 'asks-for-more',
         headline: 'helloText can use only its arguments',
         input: 'a meeting of ann with somebody',
         saw: `it ${signed.asked}`,
-        expected: 'a text made of signer, peer and binding',
+        expected: 'a message made of signer, peer and binding',
         because:
-          'the other end has another clock and other random numbers: it would make another text',
+          'the other end has another clock and other random numbers: it would build another message',
       };
     }
     if (signed.text === undefined) {
       return {
         diagnosis: 'no-text',
-        headline: 'helloText must return JSON: a text, a list or an object',
+        headline: 'helloText must return JSON: a string, a list or an object',
         input: 'a meeting of ann with somebody',
         saw: signed.other!,
         expected: 'a value that can be written as JSON',
-        because: 'the value is written as text, and this text is signed',
+        because: 'the canonical form of the value is signed',
       };
     }
-    if (signed.text !== again.text) {
+    if (seen.isChanged) {
+      return {
+        diagnosis: 'changes-an-argument',
+        headline: 'helloText changes a Hello that it was given',
+        input: 'a meeting of ann with somebody',
+        saw: 'other fields in signer or peer after the call',
+        expected: 'the same Hellos as before the call',
+        because: 'the node uses both Hellos again, for the signature of the other direction',
+      };
+    }
+    const other = [again, elsewhere].find(({ text }) => text !== signed.text);
+    if (other) {
       return {
         diagnosis: 'two-texts-for-one-meeting',
-        headline: 'The two ends of one link make different texts',
-        input: 'one meeting of ann with somebody; each of the two calls helloText',
-        saw: named(`${signed.text} and ${again.text ?? again.other}`, attack),
-        expected: 'the same text for the same arguments',
-        because: 'a signature fits only the text that was signed',
+        headline: 'The two ends of one connection build different messages',
+        input: `two calls of helloText with the same arguments${other === again ? '' : '; before the second, this node had another meeting'}`,
+        saw: readable(`${signed.text} and ${other.text ?? other.other}`, attack),
+        expected: 'the same message for the same arguments',
+        because:
+          'a signature is valid only for the signed message, so the message must not depend on earlier calls',
       };
     }
     if (!attack.isRequired || !isThrough(seen)) return undefined;
@@ -108,26 +177,32 @@ export const helloCheck: Check = check({
       diagnosis: 'convinces-another-peer',
       headline: 'ben believes that cleo is ann',
       input: attack.story,
-      saw: `ann signs, and ben checks: ${named(signed.text, attack)}`,
-      expected: 'two different texts',
-      because: 'nothing in the text tells the two meetings apart, so the signature fits both',
+      saw: `ann signs, and ben checks: ${readable(signed.text, attack)}`,
+      expected: 'two different messages',
+      because: `the meetings differ in ${differencesIn(attack)}, and the message does not, so the signature is valid for both`,
+      call: CHECKS,
       trace: [
         lineOf('ann signs:', attack.signed, attack),
-        { ...lineOf('ben checks:', attack.checked, attack), bad: true, mark: 'the same text' },
+        { ...lineOf('ben checks:', attack.checked, attack), bad: true, mark: 'the same message' },
       ],
     };
   },
   inputText: ({ story }) => story,
   proves(_, seen, attacks) {
-    const kinds = attacks.slice(0, new Set(attacks.map(({ story }) => story)).size);
-    const others = kinds.filter(({ isRequired }) => !isRequired);
-    const through = others.filter((attack) => isThrough(seen[attacks.indexOf(attack)]!));
-    const bytes = Buffer.byteLength(seen[0]!.signed.text!);
-    const example =
-      through.length === 0 ? '' : `. For example, this one gets through: ${through[0]!.story}`;
-    return (
-      `${kinds.length - others.length} attacks. Your text has ${bytes} bytes, the reference's ${REFERENCE(kinds[0]!.signed).length}. ` +
-      `If a nonce comes twice, or a link has no binding, yours stops ${others.length - through.length} of ${others.length} more attacks, the reference's ${others.length}${example}`
+    const required = new Set(
+      attacks.filter(({ isRequired }) => isRequired).map(({ story }) => story),
     );
+    const [yours, reference] = [seen[0]!.signed.text!, REFERENCE(attacks[0]!.signed)].map((text) =>
+      Buffer.byteLength(text),
+    );
+    return `${required.size} attacks by replay or from the middle fail. Each Hello hashes your message of ${yours} bytes; that of the reference has ${reference}`;
+  },
+  goal(seen, attacks) {
+    const { all, open } = secondFaultsOf(seen, attacks);
+    const example = open.length === 0 ? '' : `. One that is left: ${open[0]}`;
+    return {
+      isMet: open.length === 0,
+      text: `also stop the ${all.length} attacks that work only if the binding or the nonce fails; your message stops ${all.length - open.length}${example}`,
+    };
   },
 });

@@ -1,13 +1,13 @@
 /**
  * Meetings in which ann signs a Hello, and others in which cleo shows this signature to ben.
  *
- * ben is convinced if the text that he makes of his meeting is the text that ann has signed. Nothing else is needed to
- * judge an attack: neither keys nor signatures.
+ * ben is convinced if the message that he builds for his meeting is the message that ann has signed. Nothing else is
+ * needed to judge an attack: neither keys nor signatures.
  */
 import { encodeDid } from '#reference/layers/records/did.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Facts } from '../given.ts';
-import { drawHex } from './people.ts';
+import { drawHex } from '../people.ts';
 
 export interface Meeting {
   readonly signer: Facts;
@@ -21,8 +21,10 @@ export interface Attack {
   readonly signed: Meeting;
   /** ben checks here. */
   readonly checked: Meeting;
-  /** A text must stop these attacks. The others work only if something else is broken too. */
+  /** A message must stop these attacks. The others work only if something else is broken too. */
   readonly isRequired: boolean;
+  /** How the two nonces of the peer differ, and the two bindings. */
+  readonly difference: string;
   /** Values, and how people read them. */
   readonly names: { readonly [value: string]: string };
 }
@@ -31,22 +33,56 @@ const drawDid = (random: Random): string => encodeDid(random.bytes(32));
 
 const drawNonce = (random: Random): string => Buffer.from(random.bytes(16)).toString('base64url');
 
-/** Another value of the same form, which differs in one place: each letter counts. */
+/** Another value of the same form, which differs in one character. */
 const nearTo = (value: string, at: number, [one, other]: readonly [string, string]): string =>
   value.slice(0, at) + (value[at] === one ? other : one) + value.slice(at + 1);
+
+/** Two nonces of ben or two bindings, and how they differ. */
+export interface Pair {
+  readonly values: readonly [string, string];
+  readonly words: string;
+}
+
+const pairOf = (first: string, second: string, words: string): Pair => ({
+  values: [`${first}${'m'.repeat(18)}A`, `${second}${'m'.repeat(18)}A`],
+  words,
+});
+
+/** Pairs that a shortened, sorted or summed value confuses. Each has the form of a nonce. */
+export const CLOSE_PAIRS: readonly Pair[] = [
+  pairOf('abc', 'aBc', 'differ only in the case of a letter'),
+  pairOf('abc', 'acb', 'have the same characters in another order'),
+  pairOf('a-c', 'a_c', 'differ only in - and _'),
+  pairOf('--1', '--2', "both sort before ann's nonce"),
+  pairOf('zz1', 'zz2', "both sort after ann's nonce"),
+];
 
 /**
  * All attacks, with facts of their own.
  *
- * @param place From 0 to 1: where two nonces differ, and two bindings.
+ * @param difference How two nonces of ben differ, and two bindings: at which place from 0 to 1, or as this pair does.
  */
-export const drawAttacks = (random: Random, place: number): readonly Attack[] => {
+export const drawAttacks = (random: Random, difference: number | Pair): readonly Attack[] => {
   const [ann, ben, cleo] = [drawDid(random), drawDid(random), drawDid(random)];
   const [network, otherNetwork] = [drawHex(random), drawHex(random)];
-  const [nonceOfAnn, nonce, link] = [drawNonce(random), drawNonce(random), drawHex(random)];
-  const placeIn = (value: string): number => Math.floor(place * (value.length - 1));
-  const otherNonce = nearTo(nonce, placeIn(nonce), ['A', 'Q']);
-  const otherLink = nearTo(link, placeIn(link), ['0', '1']);
+  const [drawnOfAnn, drawnNonce, drawnLink] = [
+    drawNonce(random),
+    drawNonce(random),
+    drawHex(random),
+  ];
+  const isDrawn = typeof difference === 'number';
+  const pairFor = (
+    value: string,
+    letters: readonly [string, string],
+    end: string,
+  ): readonly string[] =>
+    isDrawn
+      ? [value, nearTo(value, Math.floor(difference * (value.length - 1)), letters)]
+      : difference.values.map((each) => each.replaceAll('m', end));
+  const [nonce = '', otherNonce = ''] = pairFor(drawnNonce, ['A', 'Q'], 'n');
+  const [link = '', otherLink = ''] = pairFor(drawnLink, ['0', '1'], 'b');
+  const nonceOfAnn = isDrawn ? drawnOfAnn : `M${drawnOfAnn.slice(1)}`;
+  const words = isDrawn ? 'differ in one character' : difference.words;
   const protocol = 'icn/gossip/1';
   const names = {
     [ann]: 'ann',
@@ -57,8 +93,8 @@ export const drawAttacks = (random: Random, place: number): readonly Attack[] =>
     [nonceOfAnn]: 'nonce-a',
     [nonce]: 'nonce-1',
     [otherNonce]: 'nonce-2',
-    [link]: 'link-1',
-    [otherLink]: 'link-2',
+    [link]: 'binding-1',
+    [otherLink]: 'binding-2',
   };
 
   /** A meeting of ann with somebody. */
@@ -81,6 +117,7 @@ export const drawAttacks = (random: Random, place: number): readonly Attack[] =>
     checked,
     isRequired,
     names,
+    difference: words,
   });
   const older = { protocol: 'icn/gossip/0' };
   const elsewhere = { network: otherNetwork };
@@ -101,40 +138,90 @@ export const drawAttacks = (random: Random, place: number): readonly Attack[] =>
       meeting(ben, nonce, otherLink),
     ),
     attack(
-      'ann wants to greet ben, but cleo is in the middle and passes everything on, also the name of ben',
+      'ann wants to greet ben, but cleo is in the middle and passes everything on, also the DID of ben',
       meeting(ben, nonce, link),
       meeting(ben, nonce, otherLink),
     ),
-    // From here on, a link has no binding, or ben uses a nonce twice.
+    // From here on, a connection has no binding, or ben uses a nonce twice.
     attack(
-      'no binding, cleo in the middle',
+      'if connections had no binding, cleo could show ben a signature that ann made for cleo',
       meeting(cleo, nonce, ''),
       meeting(ben, nonce, ''),
       false,
     ),
     attack(
-      'no binding, another network',
+      'if connections had no binding, a signature from another cooperative would convince ben',
       meeting(ben, nonce, '', elsewhere),
       meeting(ben, nonce, ''),
       false,
     ),
     attack(
-      'no binding, an older protocol',
+      'if connections had no binding, a signature from an older protocol would convince ben',
       meeting(ben, nonce, '', older),
       meeting(ben, nonce, ''),
       false,
     ),
     attack(
-      'a nonce twice, another network',
+      'if ben used a nonce twice, a signature from another cooperative would convince him',
       meeting(ben, nonce, link, elsewhere),
       meeting(ben, nonce, link),
       false,
     ),
     attack(
-      'a nonce twice, an older protocol',
+      'if ben used a nonce twice, a signature from an older protocol would convince him',
       meeting(ben, nonce, link, older),
       meeting(ben, nonce, link),
       false,
     ),
   ];
+};
+
+/** Bindings of other forms than the kit's. */
+const BINDINGS: readonly Pair[] = [
+  { values: ['a', 'b'], words: 'have one character each' },
+  { values: ['ab', 'ab0'], words: 'differ in a 0 at the end' },
+  { values: ['01', '1'], words: 'differ in a 0 at the beginning' },
+  { values: ['ab', 'ab='], words: 'differ in a = at the end' },
+  { values: ['ab', 'ab '], words: 'differ in a space at the end' },
+  { values: ['a:b|c', 'a|b:c'], words: 'differ only in : and |' },
+  ...['|', ':', ',', ' '].map((sign): Pair => ({
+    values: [`a${sign}b`, 'a_b'],
+    words: `differ in '${sign}' and '_'`,
+  })),
+  { values: ['a\u0161', 'a\u0261'], words: 'differ in a character above U+00FF' },
+  { values: ['e\u0301', '\u00E9'], words: 'are two ways to write one letter' },
+  {
+    values: [`${'a'.repeat(1_100)}0`, `${'a'.repeat(1_100)}1`],
+    words: 'have 1101 characters, and differ in the last one',
+  },
+];
+
+/** A replay and a man in the middle, with two values that differ at each position in turn, and with odd bindings. */
+export const drawCloseAttacks = (random: Random): readonly Attack[] => {
+  const [, replay, , middle] = drawAttacks(random, 0) as [Attack, Attack, Attack, Attack];
+  const { peer, binding } = replay.signed;
+  const pairsOf = (value: string, letters: readonly [string, string]): readonly Pair[] =>
+    Array.from(value, (_, at) => ({
+      values: [value, nearTo(value, at, letters)],
+      words: `differ in character ${at + 1} of ${value.length}`,
+    }));
+  const replays = pairsOf(peer.nonce, ['A', 'Q']).map(({ values: [, nonce], words }) => ({
+    ...replay,
+    checked: { ...replay.signed, peer: { ...peer, nonce } },
+    names: { ...replay.names, [nonce]: 'nonce-2' },
+    difference: words,
+  }));
+  const middles = [...pairsOf(binding, ['0', '1']), ...BINDINGS].map(
+    ({ values: [one, other], words }) => ({
+      ...middle,
+      signed: { ...middle.signed, binding: one },
+      checked: { ...middle.signed, binding: other },
+      names: {
+        ...middle.names,
+        ...(one.length > 20 && { [one]: 'binding-1', [other]: 'binding-2' }),
+      },
+      difference: words,
+    }),
+  );
+  return [...replays, ...middles];
 };

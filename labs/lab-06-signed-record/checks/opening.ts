@@ -1,21 +1,24 @@
 /** How `open` is tried on a record, and what is said of its verdict. */
-import { check, type Check, type Finding, TOP } from '#checkpoint';
+import { isDeepStrictEqual } from 'node:util';
+import { check, type Check, type Finding } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Verdict } from '../given.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
+import { recordText } from '../people.ts';
 import { tools } from '../tools.ts';
-import { recordText } from './people.ts';
+import { FIRST_CALL, judgeRepeated, repeat, type Repeated } from './repeating.ts';
 import { type Call, cut, linesOf, watch } from './watched.ts';
 
+/** A record as a peer sends it. */
 export interface Claim {
   readonly record: SignedRecord;
   /** What has happened to it. */
   readonly story: string;
   readonly expected: Verdict;
   readonly because: string;
-  /** Forged records that `open` gets before this one. */
-  readonly forged?: readonly SignedRecord[];
+  /** Of a forgery: the record that it was made of. */
+  readonly genuine?: SignedRecord;
 }
 
 /** What is said of a verdict, by the one that was expected. */
@@ -25,10 +28,7 @@ const WORDS: { readonly [expected in Verdict]: readonly [diagnosis: string, reco
   signature_invalid: ['believes-the-author', 'that its author did not sign'],
 };
 
-interface Opened {
-  readonly verdict: string;
-  /** Of a second call with the same record. */
-  readonly again: string;
+interface Opened extends Repeated {
   /** The record is another one after the call. */
   readonly isChanged: boolean;
   /** Of the first call. */
@@ -39,11 +39,13 @@ type Task = Pick<Check, 'law' | 'points' | 'after' | 'proves'> & {
   readonly id: '06.5' | '06.6';
   /** @param isFirst whether the records are the first ones of their author. */
   readonly draw: (random: Random, isFirst: boolean) => readonly Claim[];
+  /** Records with unusual fields, which come after the others. */
+  readonly more: (random: Random) => readonly Claim[];
   /** Whether this task is done for a record, given what was expected. */
-  readonly isRight: (verdict: string, expected: Verdict) => boolean;
+  readonly isRight: (verdict: string, expected: string) => boolean;
 };
 
-/** The text that was checked in place of the one that the author has signed. */
+/** The message that was verified in place of the one that the author has signed. */
 const otherText = ({ record }: Claim, calls: readonly Call[]): string | undefined => {
   const texts = calls.flatMap((call) =>
     call.tool === 'fits' && call.signature === record.signature ? [call.text] : [],
@@ -57,37 +59,57 @@ const becauseOf = (claim: Claim, calls: readonly Call[]): string => {
   const [signed, asked] = [recordText(claim.record.id), other].map((text) =>
     cut(JSON.stringify(text)),
   );
-  return `the author has signed the text ${signed}, and you asked about ${asked}`;
+  return `the author has signed the message ${signed}, and tools.fits was asked about ${asked}`;
 };
 
-/** What a variable outside the function has done: the record by itself gets the right verdict. */
-const remembers = (finding: Pick<Finding, 'input' | 'saw' | 'expected' | 'because'>): Finding => ({
-  diagnosis: 'remembers-a-record',
-  headline: 'The verdict of open depends on the records that came before',
-  place: { file: 'record.ts', symbol: TOP },
-  ...finding,
-});
+/** What `idOf` got, if that is not what the id covers. */
+const wrongFields = ({ record }: Claim, calls: readonly Call[]): string | undefined => {
+  const call = calls.find((each) => each.tool === 'idOf');
+  if (!call) return undefined;
+  const hashed = call.fields;
+  const covered = Object.keys(record).filter((field) => field !== 'id' && field !== 'signature');
+  const lacking = covered.filter((field) => !hashed.includes(field));
+  const surplus = hashed.filter((field) => !covered.includes(field));
+  if (lacking.length + surplus.length === 0) {
+    const { id: _, signature: __, ...content } = record;
+    return call.result === tools.idOf(content)
+      ? undefined
+      : 'the id covers the content exactly as it came, and tools.idOf got a changed copy of it';
+  }
+  const got =
+    lacking.length > 0 ? `did not get ${lacking.join(', ')}` : `also got ${surplus.join(', ')}`;
+  return `the id covers all fields of the record except id and signature, and tools.idOf ${got}`;
+};
 
-export const opening = ({ draw, isRight, ...task }: Task): Check =>
+/** Records with and without `previous`. */
+const ROUNDS = [false, true];
+
+export const opening = ({ draw, more, isRight, ...task }: Task): Check =>
   check({
     ...task,
     place: { file: 'record.ts', symbol: 'open' },
-    inputs: ({ random }) =>
-      Array.from({ length: 6 }, (_, index) => draw(random, index % 2 === 1)).flat(),
-    observe(parts, { record, forged = [] }: Claim): Opened {
+    inputs: ({ random }) => [
+      ...ROUNDS.flatMap((isFirst) => draw(random, isFirst)),
+      ...more(random),
+    ],
+    observe(parts, { record, genuine }: Claim, _, load): Opened {
+      const { open } = functionsOf(load?.() ?? parts);
       const watched = watch();
-      const judged = (claim: SignedRecord): string =>
-        wordsOf(functionsOf(parts).open(watched.tools, claim)).replaceAll('"', '');
-      forged.forEach(judged);
-      const skipped = watched.calls.length;
-      const before = tools.idOf(record);
-      const verdict = judged(record);
-      const calls = watched.calls.slice(skipped);
-      const isChanged = tools.idOf(record) !== before;
-      return { verdict, again: isChanged ? verdict : judged(record), isChanged, calls };
+      let first: Pick<Opened, 'calls' | 'isChanged'> | undefined;
+      const copy = {} as SignedRecord;
+      const ask = (given: SignedRecord): string => {
+        // A record and the one that it imitates are the same object in turn, so a cache by identity shows.
+        for (const field of Object.keys(copy)) Reflect.deleteProperty(copy, field);
+        Object.assign(copy, structuredClone(given));
+        const verdict = wordsOf(open(watched.tools, copy)).replaceAll('"', '');
+        first ??= { calls: [...watched.calls], isChanged: !isDeepStrictEqual(copy, given) };
+        return verdict;
+      };
+      return { ...repeat(ask, record, genuine), ...first! };
     },
-    judge(claim: Claim, { verdict, again, isChanged, calls }: Opened): Finding | undefined {
-      const { story, expected, because, forged } = claim;
+    judge(claim: Claim, observed: Opened): Finding | undefined {
+      const { story, expected } = claim;
+      const { first: verdict, isChanged, calls } = observed;
       if (isChanged) {
         return {
           diagnosis: 'changes-the-record',
@@ -99,15 +121,13 @@ export const opening = ({ draw, isRight, ...task }: Task): Check =>
         };
       }
       if (isRight(verdict, expected)) {
-        if (isRight(again, expected)) return undefined;
-        return remembers({
-          input: `${story}; open gets this record twice`,
-          saw: `${verdict}, then ${again}`,
-          expected: `${expected} both times`,
-          because: 'a node gets the same record from several peers, and it is as genuine each time',
+        const terms = { symbol: 'open', diagnosis: 'remembers-a-record', accepted: 'accepted' };
+        return judgeRepeated(observed, {
+          ...terms,
+          story: `${story} (all calls get one object, which is filled anew)`,
+          isSame: isRight,
         });
       }
-      if (forged) return remembers({ input: story, saw: verdict, expected, because });
       const [diagnosis, record] = WORDS[expected];
       const other = verdict === 'accepted' ? 'accepts' : `says ${verdict} about`;
       const does = expected === 'accepted' ? 'refuses' : other;
@@ -117,13 +137,15 @@ export const opening = ({ draw, isRight, ...task }: Task): Check =>
         input: story,
         saw: verdict,
         expected,
-        because: becauseOf(claim, calls),
+        because: wrongFields(claim, calls) ?? becauseOf(claim, calls),
+        call: FIRST_CALL,
+        trace: linesOf(calls, claim.record).slice(-4),
       };
     },
     inputText: ({ story }) => story,
-    describe: ({ record }, { calls, verdict }) => [
+    describe: ({ record }, { calls, first }) => [
       { text: `the record has the id ${cut(record.id) || '""'}` },
       ...linesOf(calls, record),
-      { text: `open returns ${verdict}` },
+      { text: `open returns ${first}` },
     ],
   });

@@ -1,10 +1,11 @@
 /** 06.5 and 06.6: an id is computed, and only the author signs. */
 import type { Check } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
-import type { SignedRecord } from '#contracts/records.ts';
+import type { Draft, SignedRecord } from '#contracts/records.ts';
+import type { Random } from '#reference/sim/random.ts';
 import { didOf } from '../reference/did.ts';
 import { type Claim, opening } from './opening.ts';
-import { drawDraft, drawHex, drawPeople, idOf, recordText, sealed, signed } from './people.ts';
+import { drawDraft, drawHex, drawPeople, idOf, recordText, sealed, signed } from '../people.ts';
 
 const HONEST = {
   expected: 'accepted',
@@ -17,6 +18,74 @@ const nounOf = (isFirst: boolean): string =>
 
 const ID_BECAUSE = 'the id is the hash of what ann wrote, and this is something else';
 
+/** Genuine records with further fields, with empty and falsy values, and of another kind. */
+const drawUnusual = (random: Random): readonly Claim[] => {
+  const people = drawPeople(random);
+  const draft = drawDraft(random, people);
+  const changes: { readonly [words: string]: Partial<Draft> } = {
+    'with the further field certificate': { certificate: drawHex(random) as RecordId },
+    'with parents: [] and timestamp: 0': { parents: [], timestamp: 0 },
+    'with spaces around its memo': { body: { ...draft.body, memo: ' Caf\u00E9 ' } },
+    'of the kind icn/note/1, without accounts and with the further field floor': {
+      kind: 'icn/note/1',
+      topic: 'garden:notes',
+      floor: 1,
+      body: { text: 'hello' },
+    },
+  };
+  const claims = Object.entries(changes).map(([words, change]) => ({
+    record: sealed({ ...draft, ...change }, people.ann),
+    story: `ann signed a record ${words}, and nobody has changed it`,
+    ...HONEST,
+  }));
+  const reversed = Object.fromEntries(Object.entries(sealed(draft, people.ann)).reverse());
+  const story = 'ann signed a record, and its fields come in another order: signature and id first';
+  return [...claims, { record: reversed as unknown as SignedRecord, story, ...HONEST }];
+};
+
+/** The same records, and each again with a signature that was made for another one. */
+const drawUnusualForgeries = (random: Random): readonly Claim[] => {
+  const claims = drawUnusual(random);
+  const forgeries = claims.map(({ record, story }, index): Claim => ({
+    record: { ...record, signature: claims.at(index - 1)!.record.signature },
+    story: `${story.replace(', and nobody has changed it', '')}; ben has put the signature of another record into it`,
+    expected: 'signature_invalid',
+    because: 'every record needs the signature of its author for its own id',
+    genuine: record,
+  }));
+  return [...claims, ...forgeries];
+};
+
+/** Changes that code which tidies a record before it hashes it does not notice. */
+const drawSubtle = (random: Random): readonly Claim[] => {
+  const people = drawPeople(random);
+  const draft = drawDraft(random, people);
+  const genuine = sealed(draft, people.ann);
+  const { body, parents } = draft;
+  const changes = {
+    'changed the kind': { kind: 'icn/note/1' },
+    'added the field floor: 0': { floor: 0 },
+    'repeated a parent': { parents: [parents[0], ...parents] },
+    'changed the order of the accounts': {
+      body: { ...body, accounts: body.accounts.toReversed() },
+    },
+    'added a field id to the body': { body: { ...body, id: genuine.id } },
+    'changed the timestamp and left the signature empty': { timestamp: 1, signature: '' },
+    'added the field certificate': { certificate: genuine.id },
+    'added the field signatures: []': { signatures: [] },
+    'added the field note: null to the body': { body: { ...body, note: null } },
+    'put a space behind the memo': { body: { ...body, memo: `${body.memo} ` } },
+    'written the topic in capital letters': { topic: draft.topic.toUpperCase() },
+  };
+  return Object.entries(changes).map(([deed, change]) => ({
+    record: { ...genuine, ...change } as SignedRecord,
+    story: `ann signed a record, and ben has ${deed}`,
+    expected: 'id_mismatch',
+    because: `${ID_BECAUSE}; the id is checked first`,
+    genuine,
+  }));
+};
+
 const idCheck = opening({
   id: '06.5',
   law: 'An id is computed, and never believed',
@@ -24,6 +93,7 @@ const idCheck = opening({
   // 06.6 judges the signature.
   isRight: (verdict, expected) => (verdict === 'id_mismatch') === (expected === 'id_mismatch'),
   proves: (count) => `${count} records: honest ones, and others with one changed field each`,
+  more: (random) => [...drawUnusual(random), ...drawSubtle(random)],
   draw(random, isFirst) {
     const people = drawPeople(random);
     const draft = drawDraft(random, people, isFirst);
@@ -35,6 +105,7 @@ const idCheck = opening({
       story: `ann signed ${noun}, and ben has ${action}`,
       expected: 'id_mismatch',
       because: ID_BECAUSE,
+      genuine: record,
     });
     const renamed = (action: string, id: string): Claim => ({
       record: {
@@ -75,15 +146,15 @@ const idCheck = opening({
         ...changed('put the id of another record in it', {
           id: idOf({ ...draft, sequence: draft.sequence + 1 }),
         }),
-        because: 'others would store and ask for this record under a wrong name',
+        because: 'others would store and ask for this record under a wrong id',
       },
       renamed(
-        'changed the last letter of the id',
+        'changed the last character of the id',
         record.id.slice(0, -1) + (record.id.endsWith('0') ? '1' : '0'),
       ),
       renamed('written the id in capital letters', record.id.toUpperCase()),
       renamed('left out the second half of the id', record.id.slice(0, 32)),
-      renamed('added a letter to the id', `${record.id}0`),
+      renamed('added a character to the id', `${record.id}0`),
       renamed('left the id empty', ''),
     ];
   },
@@ -96,6 +167,7 @@ const authorCheck = opening({
   after: ['06.3', '06.4', '06.5'],
   isRight: (verdict, expected) => verdict === expected,
   proves: (count) => `${count} records, signed by their author, by others, or for another purpose`,
+  more: drawUnusualForgeries,
   draw(random, isFirst) {
     const people = drawPeople(random);
     const { ann, ben } = people;
@@ -108,6 +180,7 @@ const authorCheck = opening({
       story,
       expected: 'signature_invalid',
       because,
+      genuine: record,
     });
     const dora = {
       ...draft,
@@ -124,11 +197,11 @@ const authorCheck = opening({
       },
       wrong(
         `ann is named as the author of ${noun}, and ben has signed it`,
-        'everybody can write the name of ann into a record',
+        'everybody can write the DID of ann into a record',
         signed(ben, recordText(record.id)),
       ),
       wrong(
-        `ann is named as the author of ${noun}, and its signature is an empty text`,
+        `ann is named as the author of ${noun}, and its signature is an empty string`,
         'everybody can leave out the signature',
         '',
       ),
@@ -139,24 +212,22 @@ const authorCheck = opening({
       ),
       wrong(
         'ann has signed the id without icn/v1/record: in front, for another program',
-        'without the purpose in front, a signature for something else can become one for a record',
+        'without domain separation, a signature for another purpose becomes one for a record',
         signed(ann, record.id),
       ),
       {
         record: { ...dora, id, signature: `AQ${'A'.repeat(84)}` },
-        story: 'dora is the author of a record, and her signature fits every text',
+        story: 'dora is the author of a record, and has a small-order key',
         expected: 'signature_invalid',
-        because: 'a signature that fits every text proves nothing (06.4)',
+        because: 'a signature that is valid for every message proves nothing (06.4)',
+        genuine: record,
       },
       {
-        record,
-        story: 'ben has sent two forged copies of a record of ann, and now the honest one comes',
-        expected: 'accepted',
-        because: 'if a forged record changed this verdict, everybody could silence ann',
-        forged: [
-          { ...record, timestamp: record.timestamp + 1 },
-          { ...record, signature: signed(ben, recordText(record.id)) },
-        ],
+        record: { ...record, timestamp: record.timestamp + 1 },
+        story: `ann signed ${noun}, and ben has changed the timestamp`,
+        expected: 'id_mismatch',
+        because: ID_BECAUSE,
+        genuine: record,
       },
     ];
   },

@@ -1,19 +1,25 @@
-/** 06.3: a signature fits one text of one author. */
-import { check, type Check, type Finding, TOP } from '#checkpoint';
+/** 06.3: a signature is valid for one message of one author. */
+import { check, type Check, type Finding } from '#checkpoint';
+import { AWKWARD_STRINGS, BEYOND } from '#labs/harness/checks/awkward.ts';
+import type { Signer } from '#contracts/records.ts';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf } from '../reference/did.ts';
-import { drawPeople, signed } from './people.ts';
-import { linesOf, watch } from './watched.ts';
+import { drawPeople, signed } from '../people.ts';
+import { FIRST_CALL, judgeRepeated, repeat } from './repeating.ts';
+import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
-interface Case {
+interface Signed {
   readonly author: string;
   readonly text: string;
   readonly signature: string;
+}
+
+interface Case extends Signed {
   /** Who is named as the author, and what has happened. */
   readonly story: string;
-  readonly isRight: boolean;
-  readonly because: string;
+  /** Of a forgery: why it must be refused, and what it was made of. */
+  readonly forged?: { readonly because: string; readonly genuine: Signed };
 }
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
@@ -36,9 +42,7 @@ const RFC_8032 = [
   author: didOf(fromHex(key)),
   text: Buffer.from(message, 'hex').toString('latin1'),
   signature: encodeSignature(fromHex(signature)),
-  story: `test ${index + 2} of RFC 8032, a text of ${message.length / 2} bytes`,
-  isRight: true,
-  because: 'this is an honest signature, and the text is the one that was signed',
+  story: `test ${index + 2} of RFC 8032, with the message ${message} in hex`,
 }));
 
 /** Changes of white space only. */
@@ -49,6 +53,67 @@ const SPACES: readonly (readonly [action: string, change: (text: string) => stri
   ['a line break behind it', (text) => `${text}\n`],
 ];
 
+/** The genuine signature of ann for a message, and a function that makes forgeries of it. */
+const signedBy = (ann: Signer, text: string) => {
+  const genuine = { author: ann.did, text, signature: signed(ann, text) };
+  const story = `ann signed ${quoted(text)}`;
+  const forge = (deed: string, because: string, change: Partial<Signed>): Case => ({
+    ...genuine,
+    ...change,
+    story: `${story}, and ${deed}`,
+    forged: { because, genuine },
+  });
+  return { honest: { ...genuine, story }, forge };
+};
+
+const ONE_MESSAGE =
+  'a signature is valid for the signed message, character by character, and for no other';
+const ONE_SIGNATURE = 'this is not the signature that ann has made';
+const NO_DID = 'this author is no DID, so there is no key';
+
+/** Messages with awkward characters or of great length, and forgeries that differ very little. */
+const awkwardOf = (ann: Signer): readonly Case[] => {
+  const { honest, forge } = signedBy(ann, 'ann owes ben 5 hours');
+  const { author, text, signature } = honest;
+  const long = signedBy(ann, `${text.padEnd(BEYOND.bits16, '.')}5`);
+  return [
+    signedBy(ann, ` Ann ${AWKWARD_STRINGS.join('')} owes e\u0301\n`).honest,
+    long.honest,
+    long.forge('the last character was changed', ONE_MESSAGE, {
+      text: `${long.honest.text.slice(0, -1)}9`,
+    }),
+    forge('the message is now in capitals', ONE_MESSAGE, { text: text.toUpperCase() }),
+    forge('the message is now ""', ONE_MESSAGE, { text: '' }),
+    forge('the first character of the signature was moved to the end of the message', ONE_MESSAGE, {
+      text: text + signature[0]!,
+      signature: signature.slice(1),
+    }),
+    ...[' ', '=='].map((end) =>
+      forge(`"${end}" was put behind the signature`, ONE_SIGNATURE, { signature: signature + end }),
+    ),
+    forge('her DID is given with did:web in place of did:key', NO_DID, {
+      author: author.replace('key', 'web'),
+    }),
+    forge('her DID is given with a space behind it', NO_DID, { author: `${author} ` }),
+    ...['', 'constructor'].map((name) =>
+      forge(`the author is given as "${name}"`, NO_DID, { author: name }),
+    ),
+    forge('the first character of the message was moved to the end of the DID', NO_DID, {
+      author: author + text[0]!,
+      text: text.slice(1),
+    }),
+    forge('the signature is now in small letters', ONE_SIGNATURE, {
+      signature: signature.toLowerCase(),
+    }),
+    forge('the last character of the signature is missing', ONE_SIGNATURE, {
+      signature: signature.slice(0, -1),
+    }),
+    forge('the words of the message are in another order', ONE_MESSAGE, {
+      text: 'ben owes ann 5 hours',
+    }),
+  ];
+};
+
 export const signatureCheck: Check = check({
   id: '06.3',
   law: 'A signature is valid for one message of one author',
@@ -56,89 +121,67 @@ export const signatureCheck: Check = check({
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.2'],
   inputs({ random }): readonly Case[] {
-    const drawn = Array.from({ length: 6 }, (_, index): readonly Case[] => {
+    const drawn = SPACES.map(([space, withSpace]): readonly Case[] => {
       const { ann, ben } = drawPeople(random);
-      const hours = 2 + random.integer(8);
-      const text = `ann owes ben ${hours} hours`;
-      const signature = signed(ann, text);
+      const { honest, forge } = signedBy(ann, `ann owes ben ${2 + random.integer(8)} hours`);
+      const { text, signature } = honest;
       const at = random.integer(85);
-      const letter = signature[at] === 'A' ? 'B' : 'A';
-      const [space, withSpace] = SPACES[index % SPACES.length]!;
-      const honest = { author: ann.did, text, signature };
-      const wrong = (story: string, because: string, change: Partial<Case>): Case => ({
-        ...honest,
-        story,
-        because,
-        isRight: false,
-        ...change,
-      });
+      const changed =
+        signature.slice(0, at) + (signature[at] === 'A' ? 'B' : 'A') + signature.slice(at + 1);
       return [
-        {
-          ...honest,
-          story: `ann signed "${text}"`,
-          isRight: true,
-          because: 'the signature fits her key and this text',
-        },
-        wrong(
-          `ann signed "${text}", and the text is now "${text}0"`,
-          'a signature is made for one text, and fits no other',
-          { text: `${text}0` },
-        ),
-        wrong(
-          `ann signed "${text}", and somebody has put ${space}`,
-          'a space is a letter like all others: this is another text',
-          { text: withSpace(text) },
-        ),
-        wrong(`ann signed "${text}", and ben is named as the author`, 'only the key of ann fits', {
+        honest,
+        forge(`the message is now "${text}0"`, ONE_MESSAGE, { text: `${text}0` }),
+        forge(`somebody has put ${space}`, ONE_MESSAGE, { text: withSpace(text) }),
+        forge('ben is given as the author', 'the signature is valid only with the key of ann', {
           author: ben.did,
         }),
-        wrong(
-          `ann signed "${text}", and one letter of the signature was changed`,
-          'the signature does not fit any more',
-          { signature: signature.slice(0, at) + letter + signature.slice(at + 1) },
-        ),
-        wrong(`ann signed "${text}", and the author is given as "ann"`, 'a name has no key', {
-          author: 'ann',
-        }),
-        wrong('the signature is an empty text', 'nobody has signed anything', { signature: '' }),
+        forge('one character of the signature was changed', ONE_SIGNATURE, { signature: changed }),
+        forge('the author is given as "ann"', NO_DID, { author: 'ann' }),
+        forge('the signature is now ""', ONE_SIGNATURE, { signature: '' }),
       ];
     });
-    return [...drawn[0]!, ...RFC_8032, ...drawn.slice(1).flat()];
+    return [
+      ...drawn[0]!,
+      ...RFC_8032,
+      ...drawn.slice(1).flat(),
+      ...awkwardOf(drawPeople(random).ann),
+    ];
   },
-  observe(parts, { author, text, signature }) {
+  observe(parts, given: Case, _, load) {
+    const { isSignedBy } = functionsOf(load?.() ?? parts);
     const { tools, calls } = watch();
-    const ask = () => wordsOf(functionsOf(parts).isSignedBy(tools, author, text, signature));
-    const saw = ask();
-    return { saw, calls: [...calls], again: ask() };
+    let firstCalls: readonly Call[] | undefined;
+    const ask = ({ author, text, signature }: Signed): string => {
+      const answer = wordsOf(isSignedBy(tools, author, text, signature));
+      firstCalls ??= [...calls];
+      return answer;
+    };
+    return { ...repeat(ask, given, given.forged?.genuine), calls: firstCalls! };
   },
-  judge({ story, isRight, because }, { saw, again }): Finding | undefined {
-    if (saw === String(isRight)) {
-      if (again === saw) return undefined;
-      return {
-        diagnosis: 'remembers-a-signature',
-        headline: 'isSignedBy gives another answer to the same question',
-        input: `${story}; isSignedBy is called twice`,
-        saw: `${saw}, then ${again}`,
-        expected: `${saw} both times`,
-        because: 'a node gets the same record from several peers, and it is as genuine each time',
-        place: { file: 'record.ts', symbol: TOP },
-      };
+  judge(given, observed): Finding | undefined {
+    const { story, forged } = given;
+    const { first, calls } = observed;
+    const said = { input: story, saw: first, expected: String(!forged), call: FIRST_CALL };
+    if (first === said.expected) {
+      const terms = { symbol: 'isSignedBy', diagnosis: 'remembers-a-signature', accepted: 'true' };
+      return judgeRepeated(observed, { ...terms, story, isSame: Object.is });
     }
+    if (!forged) return { ...said, ...refusal(given, calls) };
     return {
-      diagnosis: isRight ? 'refuses-a-signature' : 'takes-another-signature',
-      headline: isRight
-        ? 'isSignedBy refuses a signature of the author'
-        : 'isSignedBy accepts something that the author did not sign',
-      input: story,
-      saw,
-      expected: String(isRight),
-      because,
+      ...said,
+      diagnosis: 'takes-another-signature',
+      headline:
+        first === 'true'
+          ? 'isSignedBy accepts something that the author did not sign'
+          : 'isSignedBy must return true or false',
+      because: forged.because,
+      trace: linesOf(calls, given).slice(-4),
     };
   },
   inputText: ({ story }) => story,
-  describe: (given, { calls, saw }) => [
+  describe: (given, { calls, first }) => [
     ...linesOf(calls, given),
-    { text: `isSignedBy returns ${saw}` },
+    { text: `isSignedBy returns ${first}` },
   ],
-  proves: (count) => `${count} signatures, 2 of them from RFC 8032, honest and changed`,
+  proves: (count) => `${count} signatures, 2 of them from RFC 8032, genuine and forged`,
 });

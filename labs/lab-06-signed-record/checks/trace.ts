@@ -5,7 +5,7 @@ import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Deed, Verdict } from '../given.ts';
 import { open } from '../reference/record.ts';
 import { tools } from '../tools.ts';
-import { drawDraft, drawPeople, idOf, recordText, sealed, signed } from './people.ts';
+import { drawDraft, drawPeople, idOf, recordText, sealed, signed } from '../people.ts';
 
 const [HOURS, AUTHOR, ID, SIGNS] = [
   'changes the hours',

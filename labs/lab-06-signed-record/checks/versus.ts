@@ -3,7 +3,7 @@ import { comparison, type Comparison } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { tools } from '../tools.ts';
-import { drawDraft, drawPeople, recordText, sealed, signed } from './people.ts';
+import { drawDraft, drawPeople, recordText, sealed, signed } from '../people.ts';
 
 interface Sent {
   readonly record: SignedRecord;

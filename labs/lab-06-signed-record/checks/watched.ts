@@ -1,5 +1,5 @@
 /** The tools, with a list of what they were asked: a finding can name the wrong question, and a replay shows all. */
-import type { TraceLine } from '#checkpoint';
+import type { Finding, TraceLine } from '#checkpoint';
 import type { Tools } from '../given.ts';
 import { keyOf } from '../reference/did.ts';
 import { tools } from '../tools.ts';
@@ -17,6 +17,19 @@ export type Call =
 
 const hexOf = (bytes: Iterable<number>): string => Buffer.from([...bytes]).toString('hex');
 
+const KNOWN_MAX = 1_000;
+const known = new Map<string, boolean>();
+
+/** `tools.fits` takes milliseconds, and the checks ask the same question several times. */
+const fitsOnce: Tools['fits'] = (key, text, signature) => {
+  if (!(key instanceof Uint8Array)) return tools.fits(key, text, signature);
+  if (known.size > KNOWN_MAX) known.clear();
+  const question = JSON.stringify([hexOf(key), text, signature]);
+  const result = known.get(question) ?? tools.fits(key, text, signature);
+  known.set(question, result);
+  return result;
+};
+
 export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[] } => {
   const calls: Call[] = [];
   return {
@@ -28,7 +41,7 @@ export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[
         return result;
       },
       fits(key, text, signature) {
-        const result = tools.fits(key, text, signature);
+        const result = fitsOnce(key, text, signature);
         calls.push({ tool: 'fits', key: hexOf(key), text, signature, result });
         return result;
       },
@@ -36,9 +49,18 @@ export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[
   };
 };
 
-/** A text in which ids are cut in the middle: two ids can differ in the last letter only. */
+/** A string in which ids are cut in the middle: two ids can differ in the last character only. */
 export const cut = (text: string): string =>
   text.replaceAll(/([0-9a-f]{4})[0-9a-f]{24,}([0-9a-f]{4})/gi, '$1...$2');
+
+/** A message between quotes, and cut if it is long. Characters beyond ASCII are escaped, because some look alike. */
+export const quoted = (text: string): string =>
+  text.length > 200
+    ? `${quoted(text.slice(0, 20))}... (${text.length} characters)`
+    : JSON.stringify(text).replaceAll(
+        /[^ -~]/g,
+        (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase()}>`,
+      );
 
 interface Signed {
   readonly author: string;
@@ -53,6 +75,27 @@ export const linesOf = (calls: readonly Call[], { author, signature }: Signed): 
     }
     const key = call.key === hexOf(keyOf(author) ?? []) ? 'key of the author' : 'another key';
     const given = call.signature === signature ? 'signature' : 'another signature';
-    const text = cut(JSON.stringify(call.text));
+    const text = cut(quoted(call.text));
     return { text: `tools.fits(${key}, ${text}, ${given}) gives ${call.result}` };
   });
+
+/** What is said if `isSignedBy` refuses a genuine signature. A cause is named if the calls of `fits` show it. */
+export const refusal = (
+  given: Signed & { readonly text: string },
+  calls: readonly Call[],
+): Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'trace'> => {
+  const times = calls.filter(
+    (call) => call.tool === 'fits' && call.text === given.text && call.result,
+  ).length;
+  const because = [
+    'the author has signed exactly this message, and isSignedBy did not ask tools.fits about it with her key and signature',
+    'the signature is valid for this message and for no other one, so it must get true, whatever the message and the key look like',
+    'isSignedBy asked tools.fits twice about the signed message; a second message must differ from the first, whatever the first is',
+  ][Math.min(times, 2)]!;
+  return {
+    diagnosis: 'refuses-a-signature',
+    headline: 'isSignedBy refuses a genuine signature',
+    because,
+    trace: linesOf(calls, given).slice(-4),
+  };
+};

@@ -1,48 +1,78 @@
-/** 06.4: a signature that fits every text, and an honest one beside it. */
+/** 06.4: a signature that is valid for every message, and genuine ones beside it. */
 import { Point } from '@noble/ed25519';
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import type { Tools } from '../given.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
-import { didOf } from '../reference/did.ts';
-import { tools } from '../tools.ts';
-import { signed } from './people.ts';
+import { didOf, keyOf } from '../reference/did.ts';
+import { signed } from '../people.ts';
+import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
-/** One signature, and the texts that it fits. */
+/** One signature, and the messages that it is valid for: one if the author is honest, and else two. */
 interface Trial {
   readonly author: string;
   readonly signature: string;
   readonly texts: readonly string[];
-  /** The secret of an honest author. */
+  /** The secret of an honest author. She also signs each other message that `isSignedBy` asks `fits` about. */
   readonly seed?: string;
-}
-
-interface Answers {
-  readonly answers: readonly string[];
-  /** A genuine signature that was refused: its text. */
-  readonly refused?: string;
-}
-
-/**
- * The texts about which the learner's function asks. If it asks about the same one each time, it refuses an author who
- * signs this text.
- */
-const refusedBy = (parts: Parts, { author, signature, texts, seed }: Trial): string | undefined => {
-  if (seed === undefined) return undefined;
-  const asked = new Set<string>();
-  const fits: Tools['fits'] = (key, text, given) => {
-    asked.add(text);
-    return tools.fits(key, text, given);
+  /** dora also shows her signature for each other message that `isSignedBy` asks `fits` about. */
+  readonly isProbed?: boolean;
+  /** A call before these, and the same in words. */
+  readonly earlier?: {
+    readonly author: string;
+    readonly signature: string;
+    readonly words: string;
   };
-  functionsOf(parts).isSignedBy({ ...tools, fits }, author, texts[0]!, signature);
-  const signer = createSigner(fromHex(seed));
-  return [...asked].find(
-    (text) => functionsOf(parts).isSignedBy(tools, author, text, signed(signer, text)) !== true,
+}
+
+/** One call of `isSignedBy`. */
+interface Answer {
+  readonly text: string;
+  readonly signature: string;
+  readonly result: string;
+  readonly calls: readonly Call[];
+}
+
+const callOf = (text: string): string => `isSignedBy(${quoted(text)})`;
+
+/** So many of the messages that `isSignedBy` tries are signed in turn. */
+const TRIED_MAX = 4;
+
+const observe = (
+  parts: Parts,
+  { author, signature, texts, seed, isProbed, earlier }: Trial,
+): readonly Answer[] => {
+  const ask = (text: string, given: string, by = author): Answer => {
+    const { tools, calls } = watch();
+    const result = named(callOf(text), () => functionsOf(parts).isSignedBy(tools, by, text, given));
+    return { text, signature: given, result: wordsOf(result), calls };
+  };
+  if (earlier) ask(texts[0]!, earlier.signature, earlier.author);
+  const answers = texts.map((text) => ask(text, signature));
+  if (seed === undefined && !isProbed) return answers;
+  const signer = seed !== undefined && createSigner(fromHex(seed));
+  const tried = new Set(
+    answers[0]!.calls.flatMap((call) =>
+      call.tool === 'fits' && call.text !== texts[0] ? [call.text] : [],
+    ),
   );
+  return [
+    ...answers,
+    ...[...tried]
+      .slice(0, TRIED_MAX)
+      .map((text) => ask(text, signer ? signed(signer, text) : signature)),
+  ];
 };
+
+/** Messages that stay the same if one reverses, doubles, shortens or pads them, or changes their case. */
+const UNCHANGING = ['', '0', '00', '0'.repeat(2_000)];
+
+/** Secrets of honest keys that begin with 00 or 01, or end with 00 or 7f, as small-order keys do. */
+const LOOKING_WEAK = ['24', '36', 'd6', '68'].map((end) => end.padStart(64, '0'));
 
 /** The points whose order divides 8, in every encoding (RFC 8032, 5.1.3, and ZIP 215). */
 const SMALL_ORDER: readonly string[] = (() => {
@@ -56,8 +86,20 @@ const SMALL_ORDER: readonly string[] = (() => {
   );
 })();
 
-const trialText = ({ texts }: Trial): string =>
-  `one signature for ${texts.map((text) => JSON.stringify(text)).join(' and for ')}`;
+const trialText = ({ author, texts, earlier, seed }: Trial): string => {
+  const key =
+    seed && LOOKING_WEAK.includes(seed)
+      ? `, with the key ${Buffer.from(keyOf(author)!).toString('hex')}`
+      : '';
+  const story =
+    texts.length === 1
+      ? `ann signed ${quoted(texts[0]!)}${key}`
+      : `dora has a small-order key, and shows one signature for ${texts.map(quoted).join(' and then for ')}`;
+  return earlier ? `first ${earlier.words}; then ${story}` : story;
+};
+
+const smallKeyText = (key: Uint8Array): string =>
+  `dora's key is ${Buffer.from(key).toString('hex')}${key[31]! < 0x80 ? '' : '; its sign bit, the top bit of the last byte, is set'}`;
 
 /** The key of chapter 07, whose signature is as plain as the key. */
 const FIRST = '01'.padEnd(64, '0');
@@ -83,45 +125,83 @@ export const weakKeyCheck: Check = check({
     });
     const seed = random.bytes(32);
     const ann = createSigner(seed);
-    const text = 'ann owes ben 5 hours';
-    const honest = { author: ann.did, signature: signed(ann, text), texts: [text] };
+    const honest = ['ann owes ben 5 hours', ...UNCHANGING].map((text) => ({
+      author: ann.did,
+      signature: signed(ann, text),
+      texts: [text],
+      seed: Buffer.from(seed).toString('hex'),
+    }));
+    const [dora, genuine] = [forgeries[0]!, honest[0]!];
+    const { author, signature } = genuine;
     return [
       ...forgeries,
-      { ...honest, seed: Buffer.from(seed).toString('hex') },
-      { author: ann.did, signature: signed(ann, ''), texts: [''] },
+      ...honest,
+      { ...dora, texts: ['', '0'] },
+      {
+        ...dora,
+        earlier: { author: dora.author, signature, words: 'dora shows an invalid signature' },
+      },
+      { ...dora, isProbed: true },
+      {
+        ...dora,
+        texts: [genuine.texts[0]!, '0'.repeat(BEYOND.bits16)],
+        earlier: {
+          author,
+          signature,
+          words: 'ann shows her genuine signature for the first message',
+        },
+      },
+      {
+        ...genuine,
+        earlier: {
+          author: dora.author,
+          signature: dora.signature,
+          words: 'dora shows her signature for the same message, with a small-order key',
+        },
+      },
+      ...LOOKING_WEAK.map((secret) => {
+        const signer = createSigner(fromHex(secret));
+        return {
+          ...genuine,
+          author: signer.did,
+          signature: signed(signer, genuine.texts[0]!),
+          seed: secret,
+        };
+      }),
     ];
   },
-  observe(parts, trial: Trial): Answers {
-    const { author, signature, texts } = trial;
-    const answers = texts.map((text) =>
-      wordsOf(functionsOf(parts).isSignedBy(tools, author, text, signature)),
-    );
-    const refused = refusedBy(parts, trial);
-    return { answers, ...(refused !== undefined && { refused }) };
-  },
-  judge(trial, { answers, refused }): Finding | undefined {
-    const isHonest = trial.texts.length === 1;
-    if (refused === undefined && answers.every((each) => each === String(isHonest)))
-      return undefined;
-    if (isHonest) {
-      return {
-        diagnosis: 'refuses-a-signature',
-        headline: 'isSignedBy refuses a signature that fits one text only',
-        input: trialText(refused === undefined ? trial : { ...trial, texts: [refused] }),
-        saw: refused === undefined ? answers[0]! : 'false',
-        expected: 'true',
-        because: 'if you try another text, it must differ from the one that was signed',
-      };
-    }
+  observe: (parts, trial: Trial, _, load) => observe(load?.() ?? parts, trial),
+  judge(trial, answers): Finding | undefined {
+    const { author, texts } = trial;
+    const isHonest = texts.length === 1;
+    const wrong = answers.find(({ result }) => result !== String(isHonest));
+    if (!wrong) return undefined;
+    const { text, result, calls } = wrong;
+    const given = { ...wrong, author };
+    const said = {
+      saw: `${result} for ${quoted(text)}`,
+      expected: String(isHonest),
+      call: callOf(text),
+    };
+    const input =
+      trialText(trial) +
+      (texts.includes(text)
+        ? ''
+        : `; then ${isHonest ? 'she signed' : 'for'} ${quoted(text)}, which isSignedBy had tried with tools.fits`);
+    if (isHonest) return { ...said, ...refusal(given, calls), input };
+    const before = wrong === answers[0] ? '' : '; the call before was right';
     return {
+      ...said,
       diagnosis: 'fits-every-text',
-      headline: 'One signature fits two texts of dora',
-      input: trialText(trial),
-      saw: answers.join(' and '),
-      expected: 'false and false',
-      because: 'dora can show one text to ben, and another one to everybody else',
+      headline: 'isSignedBy does not refuse a signature that is valid for every message',
+      saw: said.saw + before,
+      input,
+      because:
+        'dora can show one message to ben, and another one to everybody else; there are several such keys and signatures',
+      trace: [{ text: smallKeyText(keyOf(author)!) }, ...linesOf(calls, given).slice(-4)],
     };
   },
   inputText: trialText,
-  proves: (count) => `${count - 2} keys with which one signature fits every text`,
+  proves: () =>
+    `${SMALL_ORDER.length} small-order keys, with which one signature is valid for every message`,
 });

@@ -5,13 +5,14 @@ import { create as createContent } from '#reference/layers/content/content.ts';
 import { create } from '#reference/layers/records/records.ts';
 import { decodeSignature } from '#reference/layers/records/signature.ts';
 import type { Tools, Verdict } from '../given.ts';
+import { bytesOf } from '../tools.ts';
 
 const content = createContent();
 const { verify } = create({ content, network: '' as NetworkId });
 
 export const isSignedBy = (_: Tools, author: string, text: string, signature: string): boolean => {
   const bytes = decodeSignature(signature);
-  return bytes !== undefined && verify(author as Did, Buffer.from(text, 'latin1'), bytes);
+  return bytes !== undefined && verify(author as Did, bytesOf(text), bytes);
 };
 
 export const open = (_: Tools, record: SignedRecord): Verdict => {

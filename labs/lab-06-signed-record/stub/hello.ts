@@ -1,21 +1,22 @@
 /**
- * The Hello: two nodes meet on a new link, and each proves that it owns its DID.
+ * The Hello: two nodes meet on a new connection, and each proves that it owns its DID.
  *
- * Both send the facts about themselves. Then each signs the text that `helloText` makes, and the other one makes the same
- * text and checks the signature.
+ * Both send the facts about themselves. Then each signs the message that `helloText` builds, and the other one builds
+ * the same message and verifies the signature.
  */
 import { todo } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Facts } from '#given/lab-06-signed-record';
 
 /**
- * 06.7 Everything that the signature of a Hello covers, as one JSON value: a text, a list or an object.
+ * 06.7 Everything that the signature of a Hello covers, as one JSON value: a string, a list or an object.
  *
- * `signer` has signed, and `peer` must be convinced. `binding` is a text that both ends of the link know. Links to two
- * nodes never have the same binding, but two links to one node may.
+ * `signer` has signed, and `peer` must be convinced. `binding` is the channel binding, a string that both ends know.
+ * Connections to two nodes never have the same binding, but two connections to one node may. Two nonces or bindings can
+ * differ in a single character. The message depends only on the arguments, which stay as they are.
  *
- * A signature convinces one peer, on one link, once. It does not help somebody who has recorded it earlier, and nobody
- * who passes it on at this moment. What you cover is your decision.
+ * A signature convinces one peer, on one connection, once. It helps neither in a replay attack nor a man in the middle.
+ * What you cover is your decision.
  */
 export const helloText = (signer: Facts, peer: Facts, binding: string): Json => {
   return todo('06.7');

@@ -2,16 +2,18 @@
  * Signed records: who wrote this, and is it what they wrote?
  *
  * The lab page shows a record, and lists the two tools. The comments say what must be true, not how to get there.
+ * No result depends on earlier calls.
  */
 import { todo } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Tools, Verdict } from '#given/lab-06-signed-record';
 
 /**
- * 06.3 and 06.4 Whether the author has signed this text.
+ * 06.3 and 06.4 Whether the author has signed this message, `text`.
  *
- * `true` means: the owner of this DID has signed this text, and not another one with the same signature. All arguments
- * come from somebody else. For every text, the answer is `true` or `false`.
+ * `true` means: the owner of this DID has signed this message, and not another one with the same signature. All
+ * arguments come from somebody else, and the answer is always `true` or `false`. An honest author can sign any message,
+ * also an empty one, and her signature gets `true`. Whether you examine the key or the signature is up to you.
  */
 export const isSignedBy = (
   tools: Tools,
@@ -25,8 +27,9 @@ export const isSignedBy = (
 /**
  * 06.5 and 06.6 The verdict about a record that a peer has sent.
  *
- * `id_mismatch`: the id does not belong to this content. It was computed before the record had an `id` and a `signature`.
- * `signature_invalid`: the id belongs to the content, but the author did not sign it. An author signs the text
+ * `id_mismatch`: the id does not belong to this content. It was computed before the record had an `id` and a
+ * `signature`.
+ * `signature_invalid`: the id belongs to the content, but the author did not sign it. An author signs the message
  * `icn/v1/record:`, followed directly by the id.
  *
  * A peer can change everything in a record, and compute everything that needs no secret. The record stays as it came.

@@ -1,8 +1,10 @@
-/** 07.1 to 07.3: vector clocks. */
+/** 07.1 to 07.3: version vectors. */
 import { check, type Check, type Finding, type Place } from '#checkpoint';
 import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { clockText } from '#labs/harness/gossip-world/describe-event.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
@@ -37,6 +39,10 @@ const at = (symbol: string): Place => ({ file: 'clock.ts', symbol });
 const count = (counters: Counters, author: string): number =>
   counters.find(([name]) => name === author)?.[1] ?? 0;
 
+const authorsOf = (...clocks: readonly Counters[]): readonly string[] => [
+  ...new Set(clocks.flat().map(([author]) => author)),
+];
+
 interface Two {
   readonly left: Counters;
   readonly right: Counters;
@@ -69,10 +75,69 @@ const PLAIN = [
   ['ann 10', 'ann 9'],
 ] as const;
 
-const drawTwo = (random: Random): readonly Two[] => [
-  ...PLAIN.map(([left, right]) => ({ left: counters(left), right: counters(right) })),
-  ...Array.from({ length: 25 }, () => ({ left: drawClock(random), right: drawClock(random) })),
+const LARGEST = Number.MAX_SAFE_INTEGER;
+const MANY = Array.from({ length: 19 }, (_, index) => `author${index + 1} 1`);
+
+/** Each of these pairs is tried in both orders. */
+const AWKWARD: readonly (readonly [string, string])[] = [
+  ['ann 2, ben 1, cleo 1', 'ann 2, ben 2, cleo 1'],
+  ['ann 1, ben 2, cleo 2', 'ann 2, ben 2, cleo 1'],
+  ['ann 2, ben 1', 'ann 1, cleo 1'],
+  ['ann 1, ben 1', 'ann 1, cleo 1'],
+  ['ann 3', 'ann 1, ben 1'],
+  ...Object.values(BEYOND).map((size) => ['ann 2', `ann ${size}`] as const),
+  [`ann ${BEYOND.bits32}`, `ann ${BEYOND.bits32 + 1}`],
+  ...[CONFUSABLE.prefix, CONFUSABLE.letterCase].map(
+    ([one, other]) => [`${one} 1`, `${other} 2`] as const,
+  ),
+  [[...MANY, 'ann 1'].join(', '), [...MANY, 'ann 2'].join(', ')],
+  // A difference of 1 beside the largest counter, and in it.
+  [`ann ${LARGEST}, ben 1, cleo ${LARGEST}`, `ann ${LARGEST}, ben 2, cleo ${LARGEST}`],
+  [`ann ${LARGEST - 1}`, `ann ${LARGEST}`],
+  // The side with more authors is behind, and two differences follow each other.
+  ['ann 1, ben 1, cleo 1', 'ben 2'],
+  ['ann 1, ben 2, cleo 1', 'ann 2, ben 1, cleo 2'],
+  ['ann 1, ben 1, cleo 1', 'cleo 2, ben 2, ann 2'],
 ];
+
+const twoOf = ([left, right]: readonly [string, string]): Two => ({
+  left: counters(left),
+  right: counters(right),
+});
+
+const drawTwo = (random: Random): readonly Two[] => [
+  ...PLAIN.map(twoOf),
+  ...Array.from({ length: 25 }, () => ({ left: drawClock(random), right: drawClock(random) })),
+  ...AWKWARD.flatMap(([one, other]) => [twoOf([one, other]), twoOf([other, one])]),
+];
+
+/** The same pair without one of its authors. */
+const smallerPairs = ({ left, right }: Two): readonly Two[] =>
+  authorsOf(left, right).map((author) => ({
+    left: left.filter(([name]) => name !== author),
+    right: right.filter(([name]) => name !== author),
+  }));
+
+/** The input of a second call, after which the result of the first one is read again. */
+const OTHER = counters('dora 7');
+
+/** A result must not be a Map that the next call writes to. */
+const judgeKept = (
+  symbol: string,
+  input: string,
+  first: unknown,
+  later: unknown,
+): Finding | undefined =>
+  text(first) === text(later)
+    ? undefined
+    : {
+        diagnosis: 'result-changes-later',
+        headline: `A result of ${symbol} changed when ${symbol} was called again`,
+        input: `${input}; then a call with ${text(OTHER)}`,
+        saw: `the first result is now ${text(later)}`,
+        expected: text(first),
+        because: 'the caller keeps each result, so two calls cannot write to the same Map',
+      };
 
 const inputOf = ({ left, right }: Two): string => `left ${text(left)}   right ${text(right)}`;
 
@@ -82,34 +147,39 @@ const judgeUnchanged = (symbol: string, before: string, after: string): Finding 
     ? undefined
     : {
         diagnosis: `${symbol === 'ofRecord' ? 'record' : symbol}-changes-its-input`,
-        headline: `${symbol} changed one of the clocks that it was given`,
+        headline: `${symbol} changed one of the vectors that it was given`,
         input: before,
         saw: after,
         expected: before,
-        because: 'the clock of a record must not move because somebody looked at it',
+        because: 'the caller still uses the vectors that it passes',
       };
 
 interface Merged {
   readonly merged: Counters | string;
+  /** The same result after another call. */
+  readonly later: Counters | string;
   /** The inputs after the call. */
   readonly after: Two;
 }
 
-const judgeMerge = (input: Two, { merged, after }: Merged): Finding | undefined => {
+const judgeMerge = (input: Two, { merged, later, after }: Merged): Finding | undefined => {
   const common = { input: inputOf(input), saw: text(merged) };
   if (typeof merged === 'string') {
     return {
       ...common,
       diagnosis: 'no-clock',
-      headline: 'merge must return a clock: a Map from author to counter',
+      headline: 'merge must return a version vector: a Map from author to counter',
       saw: merged,
       expected: 'a Map',
-      because: 'whoever merges keeps what is returned',
+      because: 'the caller keeps the result, because merge changes neither input',
     };
   }
-  const larger = AUTHORS.map(
-    (author) => [author, Math.max(count(input.left, author), count(input.right, author))] as const,
-  ).filter(([, number]) => number > 0);
+  const larger = authorsOf(input.left, input.right)
+    .map(
+      (author) =>
+        [author, Math.max(count(input.left, author), count(input.right, author))] as const,
+    )
+    .filter(([, number]) => number > 0);
   const expected = text(larger);
   const lost = larger.find(([author, number]) => count(merged, author) < number);
   if (lost) {
@@ -119,10 +189,10 @@ const judgeMerge = (input: Two, { merged, after }: Merged): Finding | undefined 
       ...common,
       diagnosis: forgotten ? 'merge-forgets-author' : 'merge-overwrites',
       headline: forgotten
-        ? `The merged clock has forgotten ${author}`
-        : `The merged clock is behind one of its inputs: ${author} was ${lost[1]}`,
+        ? `The merged vector has no counter for ${author}`
+        : `The merged vector is behind one of its inputs: ${author} was ${lost[1]}`,
       expected,
-      because: 'a merged clock is never behind either input, counter by counter',
+      because: 'a merged vector is never behind either input, counter by counter',
     };
   }
   const over = merged.find(([author, number]) => number > count(larger, author) || number === 0);
@@ -130,26 +200,31 @@ const judgeMerge = (input: Two, { merged, after }: Merged): Finding | undefined 
     return {
       ...common,
       diagnosis: 'merge-invents',
-      headline: 'The merged clock says more than its inputs together',
+      headline: 'The merged vector has a counter that neither input has',
       expected,
-      because: 'nobody has seen what neither side has seen; a counter of 0 is left out',
+      because: 'each counter is the larger one of the two inputs, and a counter of 0 is left out',
     };
   }
-  return judgeUnchanged('merge', inputOf(input), inputOf(after));
+  return (
+    judgeUnchanged('merge', inputOf(input), inputOf(after)) ??
+    judgeKept('merge', inputOf(input), merged, later)
+  );
 };
 
 const orderOf = ({ left, right }: Two): string => {
-  const ahead = AUTHORS.some((author) => count(left, author) > count(right, author));
-  const behind = AUTHORS.some((author) => count(left, author) < count(right, author));
+  const ahead = authorsOf(left, right).some((author) => count(left, author) > count(right, author));
+  const behind = authorsOf(left, right).some(
+    (author) => count(left, author) < count(right, author),
+  );
   if (ahead) return behind ? 'concurrent' : 'after';
   return behind ? 'before' : 'equal';
 };
 
 const BECAUSE: { readonly [order: string]: string } = {
-  equal: 'every counter is the same on both sides, and one that is not there is 0',
+  equal: 'every counter is the same on both sides, and an absent one means 0',
   before: 'no counter is larger on the left, and one is smaller',
   after: 'no counter is smaller on the left, and one is larger',
-  concurrent: 'each side has a counter that is larger: neither knew of the other',
+  concurrent: 'each side has a counter that is larger: each has an entry that the other lacks',
 };
 
 /** What a function gave, and the clocks that it was given, after the call. */
@@ -165,7 +240,7 @@ const judgeOrder = (input: Two, { order: saw, after }: Compared): Finding | unde
   return {
     diagnosis: known ? `${expected}-taken-for-${saw}` : 'no-order',
     headline: known
-      ? `compare says ${saw}; the clocks are ${expected}`
+      ? `compare says ${saw}; the vectors are ${expected}`
       : 'compare must say before, after, equal or concurrent',
     input: inputOf(input),
     saw: JSON.stringify(saw) ?? 'undefined',
@@ -198,58 +273,72 @@ const drawRecord = (random: Random): OneRecord => {
   return { author, sequence, links: sequence > 1 ? [seen(sequence - 1), ...parents] : parents };
 };
 
-const namesOf = (links: readonly Counters[]): string =>
-  links.length === 0 ? 'nothing' : `entries with the clocks ${links.map(text).join(' ')}`;
+const parentsText = (links: readonly Counters[]): string =>
+  links.length === 0 ? 'no parents' : `parents with the vectors ${links.map(text).join(' ')}`;
 
 const recordText = ({ author, sequence, links }: OneRecord): string =>
-  `${author}#${sequence}, which names ${namesOf(links)}`;
+  `${author}#${sequence}, which has ${parentsText(links)}`;
 
 interface Dated {
   readonly clock: Counters | string;
+  /** The same result after another call. */
+  readonly later: Counters | string;
   /** The links after the call. */
   readonly after: readonly Counters[];
 }
 
-const judgeRecord = (input: OneRecord, { clock: saw, after }: Dated): Finding | undefined => {
+const judgeRecord = (
+  input: OneRecord,
+  { clock: saw, later, after }: Dated,
+): Finding | undefined => {
   const clocks = [...input.links, [[input.author, input.sequence]] as Counters];
-  const expected = AUTHORS.map(
-    (author) => [author, Math.max(...clocks.map((clock) => count(clock, author)))] as const,
-  ).filter(([, number]) => number > 0);
+  const expected = authorsOf(...clocks)
+    .map((author) => [author, Math.max(...clocks.map((clock) => count(clock, author)))] as const)
+    .filter(([, number]) => number > 0);
   const right = typeof saw !== 'string' && text(saw) === text(expected);
-  if (right) return judgeUnchanged('ofRecord', namesOf(input.links), namesOf(after));
+  if (right) {
+    return (
+      judgeUnchanged('ofRecord', parentsText(input.links), parentsText(after)) ??
+      judgeKept('ofRecord', recordText(input), saw, later)
+    );
+  }
   const own = typeof saw === 'string' ? 0 : count(saw, input.author);
   const misses = own < input.sequence;
   return {
     diagnosis: misses ? 'record-leaves-itself-out' : 'record-forgets-its-past',
     headline: misses
-      ? `The clock of ${input.author}#${input.sequence} leaves out the entry itself`
-      : `The clock of ${input.author}#${input.sequence} is not what its author had seen`,
+      ? `The vector of ${input.author}#${input.sequence} leaves out the entry itself`
+      : `The vector of ${input.author}#${input.sequence} does not match its causal history`,
     input: recordText(input),
     saw: text(saw),
     expected: text(expected),
-    because: 'the clock of an entry covers everything in its past, and the entry itself',
+    because:
+      "the author's counter is the entry's number, and each other one is the largest among the parents",
   };
 };
 
 export const clockChecks: readonly Check[] = [
   check({
     id: '07.1',
-    law: 'A merged clock is never behind either input',
+    law: 'A merged vector is never behind either input',
     points: 4,
     place: at('merge'),
     inputs: ({ random }) => drawTwo(random),
     observe(parts, input: Two): Merged {
       const [left, right] = [toClock(input.left), toClock(input.right)];
-      const merged = seen(clocksOf(parts).merge(left, right));
-      return { merged, after: { left: [...left], right: [...right] } };
+      const result = clocksOf(parts).merge(left, right);
+      const merged = seen(result);
+      quietly(() => clocksOf(parts).merge(toClock(OTHER), toClock(OTHER)));
+      return { merged, later: seen(result), after: { left: [...left], right: [...right] } };
     },
     judge: judgeMerge,
     inputText: inputOf,
-    proves: (tried) => `${tried} pairs of clocks of up to 3 authors`,
+    smaller: smallerPairs,
+    proves: (tried) => `${tried} pairs of vectors of up to 20 authors`,
   }),
   check({
     id: '07.2',
-    law: 'Two clocks are equal, one is before the other, or they are concurrent',
+    law: 'Two vectors are equal, one is before the other, or they are concurrent',
     points: 5,
     place: at('compare'),
     inputs: ({ random }) => drawTwo(random),
@@ -260,11 +349,12 @@ export const clockChecks: readonly Check[] = [
     },
     judge: judgeOrder,
     inputText: inputOf,
-    proves: (tried) => `${tried} pairs of clocks, all four answers among them`,
+    smaller: smallerPairs,
+    proves: (tried) => `${tried} pairs of vectors, all four answers among them`,
   }),
   check({
     id: '07.3',
-    law: 'The clock of an entry covers its causal history, and the entry itself',
+    law: 'The vector of an entry covers its causal history, and the entry itself',
     points: 4,
     place: at('ofRecord'),
     inputs: ({ random }) => [
@@ -276,14 +366,28 @@ export const clockChecks: readonly Check[] = [
       record('ann', 2, 'ann 1', 'ann 2, ben 1'),
       record('ann', 11, 'ann 10, ben 10', 'ben 9'),
       ...Array.from({ length: 20 }, () => drawRecord(random)),
+      record('ann', 2, 'ann 1', 'ben 1', 'cleo 1'),
+      record('ann', 2, 'ann 1, ben 2', 'ben 3', 'ben 1, cleo 1'),
+      record('ann', 2, 'ann 1', ...MANY.slice(0, 16)),
+      record('ann', BEYOND.bits32, `ann ${BEYOND.bits32 - 1}, ben ${BEYOND.bits32}`, 'ben 2'),
+      record('ann', 1, 'ann 1, ben 1'),
+      record('ann', 2, 'ben 1', 'ann 1'),
+      record('ann', 2, 'ann 1, ben 2, cleo 1', 'ann 1, ben 1, cleo 2'),
     ],
     observe(parts, { author, sequence, links }: OneRecord): Dated {
       const clocks = links.map(toClock);
-      const clock = seen(clocksOf(parts).ofRecord(author as Did, sequence, clocks));
-      return { clock, after: clocks.map((each) => [...each]) };
+      const result = clocksOf(parts).ofRecord(author as Did, sequence, clocks);
+      const clock = seen(result);
+      quietly(() => clocksOf(parts).ofRecord('ann' as Did, 1, [toClock(OTHER)]));
+      return { clock, later: seen(result), after: clocks.map((each) => [...each]) };
     },
     judge: judgeRecord,
     inputText: recordText,
-    proves: (tried) => `${tried} entries that name up to 3 others`,
+    // The first parent stays: it is the entry before this one.
+    smaller: (input) =>
+      input.links
+        .slice(1)
+        .map((link) => ({ ...input, links: input.links.filter((each) => each !== link) })),
+    proves: (tried) => `${tried} entries with up to 17 parents`,
   }),
 ];

@@ -32,5 +32,5 @@ export const debugCheck: Check = debugging({
   story:
     'Each writes an entry of which both pushes are lost, and then two more, of which another node misses the first.',
   parts:
-    'clock: what is held; push: announcements; wait: entries above a hole; pull: digests and their answers',
+    'clock: the version vector; push: announcements; wait: entries with a missing parent; pull: digests and their answers',
 });

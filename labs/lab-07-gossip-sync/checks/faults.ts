@@ -52,7 +52,7 @@ const linksMissing = (claim: Json, { knowledge }: Gossip): boolean => {
 export const FAULTS = {
   'counts-over-holes': {
     part: 'clock',
-    does: 'asks for entries of an author only if a digest has a larger number than it has seen, and never by name. Its own digests are right',
+    does: 'asks for entries of an author only if a digest has a larger number than it has seen, and never by id. Its own digests are right',
     layers: { gossip: countsOverHoles },
   },
   'deaf-to-digests': {
@@ -81,7 +81,7 @@ export const FAULTS = {
   },
   'drops-what-waits': {
     part: 'wait',
-    does: 'drops an announced entry if something that it names is missing, and does not ask for what is missing',
+    does: 'drops an announced entry if one of its parents is missing, and does not ask for that parent',
     layers: {
       gossip: hearing((message, inner) =>
         message.type === 'announce'

@@ -13,6 +13,10 @@ import {
   pushes,
   storms,
 } from './schedules.ts';
+import { lateScenes, pullScenes } from './scenes/pulls.ts';
+import { fanOut, pushScenes } from './scenes/pushes.ts';
+import { withScenes } from './scenes/scene.ts';
+import { gapScenes, stormScenes } from './scenes/gaps.ts';
 
 const inWorlds = playingWith(adapter, places);
 
@@ -29,7 +33,7 @@ const notPushed = (finding: Finding): Finding => {
   return {
     ...finding,
     diagnosis: 'not-pushed',
-    because: 'a new entry is announced at once: by its author, and by whoever hears of it first',
+    because: 'a new entry is announced at once: by its author, and by each node that stores it',
   };
 };
 
@@ -38,43 +42,53 @@ const notGreeted = (finding: Finding): Finding => {
   return {
     ...finding,
     diagnosis: 'heals-in-silence',
-    because: 'a peer that joins is told at once what is held; the next digest may be 80 s away',
+    because: 'a peer that joins gets a digest at once; the next regular one may be 80 s away',
   };
 };
 
 export const gossipChecks: readonly Check[] = [
-  inWorlds({
-    id: '07.5',
-    law: 'A new entry is stored, delivered, announced; whoever lacked it passes it on',
-    points: 9,
-    place: at('settle'),
-    demands: { everywhere: true },
-    inputs: pushes,
-    sharpen: notPushed,
-    proves: (count) => `${count} schedules of pushes, copies among them, up to 3 nodes in a row`,
-  }),
-  inWorlds({
-    id: '07.6',
-    after: ['07.5'],
-    law: 'An entry waits for missing parents, which are requested until they come',
-    points: 9,
-    place: at('ask'),
-    demands: { everywhere: true },
-    inputs: holes,
-    isFair: lastPushArrives,
-    sharpen: notPushed,
-    proves: (count) => `${count} schedules with lost, late and doubled pushes, and lost questions`,
-  }),
-  inWorlds({
-    id: '07.7',
-    after: ['07.5'],
-    law: 'What a push lost, a digest finds and a pull brings',
-    points: 9,
-    place: at('compare'),
-    demands: { everywhere: true },
-    inputs: cuts,
-    proves: (count) => `${count} silent cuts between 2 nodes, with entries on both sides`,
-  }),
+  withScenes(
+    inWorlds({
+      id: '07.5',
+      law: 'A new entry is stored, delivered, announced; whoever lacked it passes it on',
+      points: 9,
+      place: at('settle'),
+      demands: { everywhere: true },
+      inputs: pushes,
+      sharpen: notPushed,
+      proves: (count) => `${count} schedules of pushes, copies among them, up to 3 nodes in a row`,
+    }),
+    pushScenes,
+    fanOut,
+  ),
+  withScenes(
+    inWorlds({
+      id: '07.6',
+      after: ['07.5'],
+      law: 'An entry waits for missing parents, which are requested until they come',
+      points: 9,
+      place: at('ask'),
+      demands: { everywhere: true },
+      inputs: holes,
+      isFair: lastPushArrives,
+      sharpen: notPushed,
+      proves: (count) => `${count} schedules with lost, late and doubled pushes, and lost requests`,
+    }),
+    gapScenes,
+  ),
+  withScenes(
+    inWorlds({
+      id: '07.7',
+      after: ['07.5'],
+      law: 'What a push lost, a digest finds and a pull brings',
+      points: 9,
+      place: at('compare'),
+      demands: { everywhere: true },
+      inputs: cuts,
+      proves: (count) => `${count} schedules with losses that no node notices, among up to 4 nodes`,
+    }),
+    pullScenes,
+  ),
   inWorlds({
     id: '07.8',
     after: ['07.5', '07.7'],
@@ -86,27 +100,34 @@ export const gossipChecks: readonly Check[] = [
     sharpen: notGreeted,
     proves: (count) => `${count} partitions of 2 and 3 nodes, each healed before a digest was due`,
   }),
-  inWorlds({
-    id: '07.9',
-    after: ['07.5', '07.6', '07.7', '07.8'],
-    law: 'Three nodes converge and come to rest, whatever the network did before',
-    points: 13,
-    place: at('giveUp'),
-    demands: { everywhere: true, quiet: true },
-    inputs: storms,
-    proves: (count) => `${count} schedules of 3 nodes: loss, copies, reordering, cuts, partitions`,
-    isPriced: true,
-  }),
-  inWorlds({
-    id: '07.10',
-    after: ['07.5', '07.7', '07.8'],
-    law: 'A node that joins late gets everything, however many answers that takes',
-    points: 6,
-    place: at('pulled'),
-    demands: { everywhere: true },
-    inputs: lateJoiners,
-    sharpen: notGreeted,
-    proves: (count) =>
-      `${count} late joiners, up to 16 entries behind: many short answers, or one in pieces`,
-  }),
+  withScenes(
+    inWorlds({
+      id: '07.9',
+      after: ['07.5', '07.6', '07.7', '07.8'],
+      law: 'Three nodes converge and come to rest, whatever the network did before',
+      points: 13,
+      place: at('giveUp'),
+      demands: { everywhere: true, quiet: true },
+      inputs: storms,
+      proves: (count) =>
+        `${count} schedules of 3 nodes: loss, copies, reordering, cuts, partitions`,
+      isPriced: true,
+    }),
+    stormScenes,
+  ),
+  withScenes(
+    inWorlds({
+      id: '07.10',
+      after: ['07.5', '07.7', '07.8'],
+      law: 'A node that joins late gets everything, however many answers that takes',
+      points: 6,
+      place: at('pulled'),
+      demands: { everywhere: true },
+      inputs: lateJoiners,
+      sharpen: notGreeted,
+      proves: (count) =>
+        `${count} late joiners, up to 16 entries behind: many short answers, or one in pieces`,
+    }),
+    lateScenes,
+  ),
 ];

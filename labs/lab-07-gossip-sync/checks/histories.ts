@@ -74,7 +74,7 @@ const WRONG: { readonly [why: string]: OddOne } = {
     previous: chain.at(-1)!,
     parents: [chain[0]!],
   }),
-  'names the one before it twice': (chain) => ({
+  'references the one before it twice': (chain) => ({
     sequence: chain.length + 1,
     previous: chain.at(-1)!,
     parents: [chain.at(-1)!],
@@ -123,6 +123,65 @@ const chainOfAnn = (length: number): readonly Plan[] =>
   }));
 const ANN = chainOfAnn(3);
 
+const planOf = (label: string, previous: number | null, parents: readonly number[] = []): Plan => {
+  const [, author, sequence] = /(\w+)#(\d+)/.exec(label)!;
+  return { label, author: author as Author, sequence: Number(sequence), previous, parents };
+};
+
+/** The first entries of ann, ben and cleo, at the places 0, 1 and 2. */
+const FIRSTS = AUTHORS.map((author) => planOf(`${author}#1`, null));
+
+/** Borders that a drawn history reaches only under some seeds. */
+const FIXED: readonly History[] = [
+  // One parent is missing: the first, the middle, the last. Then it comes.
+  ...[0, 1, 2].map((absent) => ({
+    plans: [...FIRSTS, planOf('ann#2', 0, [1, 2])],
+    offers: [3, ...[0, 1, 2].filter((index) => index !== absent), 3, absent, 3, 3],
+  })),
+  { plans: [...FIRSTS, planOf('ann#1b', null, [1])], offers: [3, 1, 3] },
+  // Both branches of a fork go on, and the shorter one comes last.
+  inOrder([
+    ...ANN,
+    planOf('ann#4', 2),
+    planOf('ann#2b', 0),
+    planOf('ann#3b', 4),
+    planOf('ann#5', 3),
+  ]),
+  // An entry with the number of the parent is there, but it is the other branch.
+  { plans: [...ANN, planOf('ann#2b', 0)], offers: [0, 3, 2, 1, 2] },
+  ...[
+    planOf('wrong ann#1 (follows another author)', 1),
+    planOf('wrong ann#1 (with its own author as a parent)', null, [0]),
+    planOf('wrong ann#2 (its own author among other parents)', 0, [1, 0, 2]),
+    planOf('wrong ann#2 (follows nothing, and has a parent)', null, [1]),
+  ].map((wrong) => inOrder([...FIRSTS, wrong, planOf('ann#2', 0)])),
+  inOrder([
+    ...ANN,
+    planOf('wrong ann#4 (follows ann#2)', 1),
+    planOf('wrong ann#2 (follows ann#3)', 2),
+  ]),
+  // Two parents by one author: the two branches of a fork. The log has one, and then the other.
+  ...[0, 3].map((first) => ({
+    plans: [...FIRSTS, planOf('ann#1b', null), planOf('ben#2', 1, [0, 3])],
+    offers: [4, 1, first, 4, 3 - first, 4],
+  })),
+  // A fork has three branches, and the last one does not fit.
+  inOrder([
+    ...ANN,
+    planOf('ann#2b', 0),
+    planOf('ann#2c', 0),
+    planOf('wrong ann#4 (follows ann#2b)', 3),
+  ]),
+  // Ids are sorted, so the parent by the own author comes first in some of these, and last in others.
+  inOrder([
+    ...FIRSTS,
+    ...['b', 'c', 'd', 'e'].map((name) => planOf(`ben#1${name}`, null)),
+    ...[3, 4, 5, 6].map((other) =>
+      planOf(`wrong ann#2 (own parent, case ${other - 2})`, 0, [0, other]),
+    ),
+  ]),
+];
+
 const fits = (plans: readonly Plan[], { author, sequence, previous, parents }: Plan): boolean => {
   const before = previous === null ? undefined : plans[previous]!;
   if (before && before.author !== author) return false;
@@ -163,4 +222,5 @@ export const drawHistories = (random: Random): readonly History[] => [
     const { plans, offers } = drawOffers(random, drawOdd(random, wrong, why));
     return { plans, offers: [plans.length - 1, ...offers] };
   }),
+  ...FIXED,
 ];

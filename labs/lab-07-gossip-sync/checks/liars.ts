@@ -1,4 +1,4 @@
-/** 07.11: what somebody says who lies. */
+/** 07.11: a Byzantine peer, whose lies must not keep correct nodes from converging. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
@@ -12,14 +12,16 @@ import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
+import { byzantineScenes } from './scenes/byzantine.ts';
+import { withScenes } from './scenes/scene.ts';
+import { scriptedScenes } from './scripts/scripts.ts';
 
 const MORE = 'a digest, then in each answer that there is more, and no entry';
-const ALTERED =
-  'an entry that names another one, and an altered copy of that one whenever ben asks for it';
+const ALTERED = 'an entry, and an altered copy of its parent whenever ben asks for that';
 
 /** mallory visits ben, who knows ann; each lie is told to ben. What she notes, she sends to whoever asks for it. */
 const LIES = {
-  'an entry of ann with another text under its old name': (world) => {
+  'an entry of ann with altered content under its old id': (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'ten' }, true);
     announce(world, { ...genuine, body: { accounts: [], memo: 'ten more' } });
   },
@@ -38,7 +40,7 @@ const LIES = {
       world.note('mallory', { sequence: 1, previous: null, topic: 'ledger:euros' }, true),
     );
   },
-  'an entry of somebody who may not publish here': (world) => {
+  'an entry by an author who may not publish here': (world) => {
     announce(world, world.note('outlaw', { sequence: 1, previous: null }, true));
   },
   'an entry that skips a number': (world) => {
@@ -57,13 +59,13 @@ const LIES = {
     world.play('write ann');
     announce(world, world.note('mallory', { sequence: 2, previous: id }, true));
   },
-  'twenty entries that rest on what nobody wrote': (world) => {
+  'twenty entries whose parents do not exist': (world) => {
     for (let index = 1; index <= 20; index++) {
       const draft = { sequence: 2, previous: inventedId(`mallory ${index}`), memo: `${index}` };
       announce(world, world.note('mallory', draft, true));
     }
   },
-  'a digest that claims more than there is': (world) => {
+  'a digest that shows more entries than there are': (world) => {
     digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 });
   },
   [MORE]: (world) => digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 }),
@@ -71,17 +73,17 @@ const LIES = {
     const first = world.note('mallory', { sequence: 1, previous: null }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
   },
-  'a digest of entries that it then does not send': (world) => {
+  'a digest of entries that she then does not send': (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     digest(world, { [signerOf('ann').did]: 1 });
   },
-  'a genuine entry beside one that is none': (world) => {
+  'a genuine entry beside the record null': (world) => {
     const genuine = world.note('mallory', { sequence: 1, previous: null });
     const records = [null, asJson(genuine)];
     world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
   },
-  'two entries under one number': (world) => {
+  'two entries with one number': (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
     announce(world, first);
     for (const memo of ['one', 'other']) {
@@ -96,15 +98,15 @@ const LIES = {
     const pulled = { type: 'pull-response', done: true, truncated: false } as const;
     world.inject('mallory', 'ben', { ...pulled, ...common, nonce: 'A'.repeat(22) });
   },
-  'that there is more of an answer for which nobody asked': (world) => {
+  'a truncated pull-response that nobody asked for': (world) => {
     const answer = { type: 'pull-response', topic: TOPIC, records: [], done: true } as const;
     world.inject('mallory', 'ben', { ...answer, truncated: true, nonce: 'A'.repeat(22) });
   },
-  'records that are none': (world) => {
+  'records that are no entries: null, 7, "ann#1", [], {}': (world) => {
     const records = [null, 7, 'ann#1', [], {}, { id: 'ann#1' }];
     world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
   },
-  'that it lacks everything': (world) => {
+  'a response that reports three invented ids as missing': (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     world.play('write ann');
@@ -118,12 +120,12 @@ const LIES = {
  * as often as ben asks for it.
  */
 const HOPELESS = {
-  'an entry that names one of somebody who may not publish here': (world) => {
+  'an entry whose parent is by an author who may not publish here': (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
     const draft = { sequence: 1, previous: null, parents: [refused.id] };
     announce(world, world.note('mallory', draft, true));
   },
-  'an entry that names one of another topic': (world) => {
+  'an entry whose parent belongs to another topic': (world) => {
     const topic = 'ledger:euros';
     const refused = world.note('mallory', { sequence: 1, previous: null, topic }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: refused.id }, true));
@@ -134,7 +136,7 @@ const HOPELESS = {
     const unfit = world.note('mallory', { sequence: 3, previous: first.id }, true);
     announce(world, world.note('mallory', { sequence: 4, previous: unfit.id }, true));
   },
-  'two entries, one after the other, above one of somebody who may not publish here': (world) => {
+  'two entries in a chain that depend on an author who may not publish here': (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
     const draft = { sequence: 1, previous: null, parents: [refused.id] };
     const first = world.note('mallory', draft, true);
@@ -148,7 +150,7 @@ type Lie = keyof typeof STORIES;
 /** Who runs the code under test. */
 const namesFor = (lie: Lie): readonly Name[] => (lie in HOPELESS ? ['ben'] : ['ann', 'ben']);
 
-/** Asked by name, mallory sends what she has of that, again and again; asked for a run, nothing. */
+/** mallory answers every request by id with the entries that she has, and every pull with none. */
 const answering =
   (noted: ReadonlyMap<RecordId, SignedRecord>, lie: Lie): Answer =>
   (message) => {
@@ -194,8 +196,8 @@ interface Told {
 
 const inputText = ({ lie }: Told): string =>
   lie in HOPELESS
-    ? `mallory tells ben: ${lie}. If ben asks for the entry that is missing, she sends it`
-    : `mallory tells ben: ${lie}. Afterwards ann and ben write, time passes, and mallory leaves`;
+    ? `mallory sends ben ${lie}. If ben asks for the entry that is missing, she sends it`
+    : `mallory sends ben ${lie}. Afterwards ann and ben write, time passes, and mallory leaves`;
 
 const judge = ({ lie }: Told, run: WorldRun): Finding | undefined => {
   const demands = { everywhere: true, waitingMax: WAITING_MAX };
@@ -205,49 +207,53 @@ const judge = ({ lie }: Told, run: WorldRun): Finding | undefined => {
 };
 
 export const liarChecks: readonly Check[] = [
-  check({
-    id: '07.11',
-    after: ['07.5', '07.6', '07.7', '07.8'],
-    law: 'A lie is at most a reason to ask: nothing forged enters, no clock moves',
-    points: 8,
-    place: { file: 'gossip.ts', symbol: 'settle' },
-    // The solution of the first release went on asking for what it had refused.
-    inputs: ({ isEarlier = false }) =>
-      (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),
-    observe(parts, { lie }: Told, others): WorldRun {
-      const layers = { ...others, ...adapter(parts) };
-      const world = createWorld({
-        names: namesFor(lie),
-        seed: lie,
-        settings: { waitingMax: WAITING_MAX },
-        layersOf: () => layers,
-      });
-      const noted = new Map<RecordId, SignedRecord>();
-      world.visit('mallory', 'ben', answering(noted, lie));
-      STORIES[lie]({
-        ...world,
-        note(...draft) {
-          const record = world.note(...draft);
-          noted.set(record.id, record);
-          return record;
-        },
-      });
-      if (lie in HOPELESS) {
-        // Long enough for code that asks a few times before it gives up.
-        if (world.play('wait 600')) world.play('wait 100');
+  withScenes(
+    check({
+      id: '07.11',
+      after: ['07.5', '07.6', '07.7', '07.8'],
+      law: 'A lie is at most a reason to ask: nothing forged enters, no counter rises',
+      points: 8,
+      place: { file: 'gossip.ts', symbol: 'settle' },
+      // The solution of the first release went on asking for what it had refused.
+      inputs: ({ isEarlier = false }) =>
+        (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),
+      observe(parts, { lie }: Told, others): WorldRun {
+        const layers = { ...others, ...adapter(parts) };
+        const world = createWorld({
+          names: namesFor(lie),
+          seed: lie,
+          settings: { waitingMax: WAITING_MAX },
+          layersOf: () => layers,
+        });
+        const noted = new Map<RecordId, SignedRecord>();
+        world.visit('mallory', 'ben', answering(noted, lie));
+        STORIES[lie]({
+          ...world,
+          note(...draft) {
+            const record = world.note(...draft);
+            noted.set(record.id, record);
+            return record;
+          },
+        });
+        if (lie in HOPELESS) {
+          // Long enough for code that asks a few times before it gives up.
+          if (world.play('wait 600')) world.play('wait 100');
+          return world.run();
+        }
+        for (const step of ['write ann', 'write ben', 'part ann ben', 'meet ann ben', 'wait 200']) {
+          if (!world.play(step)) return world.run();
+        }
+        // Whom a node asks again is its decision: it may ask mallory alone, as long as she is there.
+        world.leave('mallory', 'ben');
+        world.play('wait 100');
         return world.run();
-      }
-      for (const step of ['write ann', 'write ben', 'part ann ben', 'meet ann ben', 'wait 200']) {
-        if (!world.play(step)) return world.run();
-      }
-      // Whom a node asks again is its decision: it may ask mallory alone, as long as she is there.
-      world.leave('mallory', 'ben');
-      world.play('wait 100');
-      return world.run();
-    },
-    judge,
-    inputText,
-    describe: (_, run) => linesOf(run.events),
-    proves: (tried) => `${tried} lies: forged, altered, out of turn, invented, silent, without end`,
-  }),
+      },
+      judge,
+      inputText,
+      describe: (_, run) => linesOf(run.events),
+      proves: (tried) =>
+        `${tried} lies: forged, altered, out of turn, invented, silent, without end`,
+    }),
+    [...byzantineScenes, ...scriptedScenes],
+  ),
 ];

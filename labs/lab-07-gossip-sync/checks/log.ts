@@ -1,4 +1,4 @@
-/** 07.4: what is held of a topic, and `add`, the only way for an entry to enter. */
+/** 07.4: the log of a topic, and `add`, the only way for an entry to enter. */
 import {
   check,
   type Check,
@@ -11,6 +11,7 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import {
@@ -27,20 +28,20 @@ const SLIPS = {
   'changes-the-entry': {
     headline: 'changed the entry that it was given',
     expected: 'the entry as it was',
-    because: 'an entry is signed: with one more name in it, it is another that nobody signed',
+    because: 'an entry is signed: after any change, its signature no longer fits',
   },
   'missing-no-list': {
-    headline: 'must give a list of ids',
+    headline: 'must return a list of ids',
     expected: 'a list, [] if nothing is missing',
     because: 'gossip asks for what is on this list',
   },
   'add-no-answer': {
-    headline: 'must give true or false',
-    expected: 'true if the entry is held now and was not before, otherwise false',
-    because: 'gossip stores and passes on the entries for which add gives true',
+    headline: 'must return true or false',
+    expected: 'true if the log has the entry now and did not have it before, otherwise false',
+    because: 'gossip stores and passes on the entries for which add returns true',
   },
   'clock-no-map': {
-    headline: 'must give a Map from author to counter',
+    headline: 'must return a Map from author to counter',
     expected: 'a Map',
     because: 'a digest is made of it',
   },
@@ -89,23 +90,24 @@ const judgeOffer = (
     return {
       diagnosis: twice ? 'missing-twice' : 'missing-is-wrong',
       headline: twice
-        ? `The log names what ${plan.label} lacks more than once`
-        : `The log does not say what ${plan.label} lacks`,
+        ? `missing returns a parent of ${plan.label} more than once`
+        : `missing does not return the missing parents of ${plan.label}`,
       saw: `missing: ${listText(answer.missing)}`,
       expected: listText(lacks),
-      because: 'what an entry names and the log does not hold is asked for, each once',
+      because:
+        'gossip requests exactly the parents that the log lacks, `previous` included, each once',
       place: at('missing'),
     };
   }
   const enters = after.has(index) && !held.has(index);
   if (answer.added !== enters) {
     const why = held.has(index)
-      ? 'it is held already'
+      ? 'the log has it already'
       : lacks.length > 0
-        ? `it rests on ${listText(lacks)}, which is not here`
+        ? `it depends on ${listText(lacks)}, which the log lacks`
         : isRival(plans, held, plan)
-          ? `it follows what it names; that ${plan.author} signed two with number ${plan.sequence} is for lab 09`
-          : 'it is the next of its chain, and nothing it names is missing';
+          ? `it fits its parents, and the log keeps both branches of a fork`
+          : 'it is the next of its chain, and none of its parents is missing';
     const unfit = !enters && !held.has(index) && lacks.length === 0;
     return {
       diagnosis: enters
@@ -115,11 +117,11 @@ const judgeOffer = (
           : held.has(index)
             ? 'takes-twice'
             : 'takes-over-a-hole',
-      headline: enters ? `The log refused ${plan.label}` : `The log took ${plan.label}`,
-      saw: `add gives ${answer.added}`,
+      headline: enters ? `The log refused ${plan.label}` : `The log added ${plan.label}`,
+      saw: `add returns ${answer.added}`,
       expected: String(enters),
       because: unfit
-        ? 'a chain is numbered 1, 2, 3 by one author, each naming the one before; parents are by others'
+        ? '`previous` is by the same author and has the number before, or is null for number 1; all `parents` are by others'
         : why,
       place: at('add'),
     };
@@ -130,24 +132,24 @@ const judgeOffer = (
     return {
       diagnosis: over ? 'clock-over-a-hole' : 'clock-behind',
       headline: over
-        ? `After ${plan.label} the clock claims more than is held`
-        : `After ${plan.label} the clock says less than is held`,
+        ? `After ${plan.label} the version vector counts more than the log has`
+        : `After ${plan.label} the version vector counts less than the log has`,
       saw: clockText(answer.clock),
       expected: clockText(clock),
       because: [...after].some((each) => isRival(plans, after, plans[each]!))
-        ? 'a counter is the number up to which all are held; two entries with one number count once'
-        : 'a counter of 5 says that 1 to 5 are all held, and no more than that',
+        ? 'a counter is the highest number in the log; two entries with one number count once'
+        : 'a counter of 5 says that 1 to 5 are all in the log, and no later one',
       place: at('clock'),
     };
   }
   if (answer.count === after.size && answer.held.join() === labels(after).join()) return undefined;
   return {
     diagnosis: 'held-is-wrong',
-    headline: `After ${plan.label} the log holds something else than it took`,
-    saw: `${JSON.stringify(answer.count)} held: ${listText(answer.held)}`,
+    headline: `After ${plan.label} the log has other entries than add accepted`,
+    saw: `${JSON.stringify(answer.count)} in the log: ${listText(answer.held)}`,
     expected: `${after.size}: ${listText(labels(after))}`,
-    because: 'has and count answer for what add has taken',
-    place: at('has'),
+    because: 'the log has exactly the entries for which add returned true',
+    place: at('add'),
   };
 };
 
@@ -164,6 +166,10 @@ const fieldsText = ({ plans, offers }: History): string => {
   });
   return `offered in this order: ${texts.join(', ')}`;
 };
+
+/** The name of the calls for one offer, in front of what they print. */
+const callText = ({ plans, offers }: History, place: number): string =>
+  `offer ${place + 1}, ${plans[offers[place]!]!.label}`;
 
 const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding | undefined => {
   const { plans, offers } = history;
@@ -184,20 +190,28 @@ const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding |
         saw,
         trace: [...trace.slice(-7), { text, bad: true }],
         place: at(by),
+        call: callText(history, place),
       };
     }
     const found = judgeOffer(history, index, held, after, answer);
     const plan = plans[index]!;
-    const named = linksOf(plan);
+    const links = linksOf(plan);
     const names =
-      named.length > 0 ? `, which names ${listText(named.map((each) => plans[each]!.label))}` : '';
+      links.length > 0
+        ? `, which references ${listText(links.map((each) => plans[each]!.label))}`
+        : '';
     trace.push({
-      text: `offered ${plan.label}${names}: ${answer.added ? 'taken' : 'not taken'}, clock ${clockText(answer.clock)}`,
+      text: `offered ${plan.label}${names}: ${answer.added ? 'added' : 'refused'}, vector ${clockText(answer.clock)}`,
       ...(found && { bad: true }),
     });
     held = after;
     if (found) {
-      return { ...found, input: inputOf(history), trace: trace.slice(-8) };
+      return {
+        ...found,
+        input: inputOf(history),
+        trace: trace.slice(-8),
+        call: callText(history, place),
+      };
     }
   }
   return undefined;
@@ -225,7 +239,8 @@ const withRecords = (plans: readonly Plan[]): SignedRecord[] => {
 };
 
 /** Offers one entry after the other; after a slip nothing more is asked. */
-const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer | Slip)[] => {
+const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] => {
+  const { plans, offers } = history;
   const { create } = parts['log'] as { create: CreateTopicLog };
   const log = create(TOPIC);
   const records = withRecords(plans);
@@ -236,7 +251,7 @@ const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer 
     const text = JSON.stringify(record);
     const change = (by: Slip['by']): Slip | undefined => {
       const links = [record.previous, ...record.parents].filter((id) => id !== null).map(labelOf);
-      const saw = `afterwards it names ${listText(links)}`;
+      const saw = `afterwards it references ${listText(links)}`;
       return JSON.stringify(record) === text ? undefined : { slip: 'changes-the-entry', by, saw };
     };
     const missing: unknown = log.missing(record);
@@ -261,8 +276,8 @@ const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer 
   };
 
   const answers: (Answer | Slip)[] = [];
-  for (const index of offers) {
-    const answer = offer(records[index]!);
+  for (const [place, index] of offers.entries()) {
+    const answer = named(callText(history, place), () => offer(records[index]!));
     answers.push(answer);
     if ('slip' in answer) break;
   }
@@ -272,7 +287,7 @@ const observeLog = (parts: Parts, { plans, offers }: History): readonly (Answer 
 export const logChecks: readonly Check[] = [
   check({
     id: '07.4',
-    law: 'An entry enters only after its parents; a gap does not advance the clock',
+    law: 'An entry enters only after its parents; a gap does not advance the vector',
     points: 7,
     place: at('add'),
     inputs: ({ random }) => drawHistories(random),

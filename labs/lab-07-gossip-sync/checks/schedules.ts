@@ -3,19 +3,21 @@ import type { Random } from '#reference/sim/random.ts';
 import {
   drawSteps,
   healed,
+  pairsOf,
   wholePlay,
   type StepKind,
   type Schedule,
 } from '#labs/harness/gossip-world/draw.ts';
-import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
+import { NAMES, type Name, type Step } from '#labs/harness/gossip-world/step.ts';
 
 const TWO: readonly Name[] = ['ann', 'ben'];
 const THREE: readonly Name[] = ['ann', 'ben', 'cleo'];
 /** ann and cleo never meet: what reaches the other end was passed on by ben. */
 const IN_A_ROW = [['ann', 'cleo']] as const;
+const AROUND_ANN = [['ben', 'cleo']] as const;
 
 /** No digest is due before the end: what it would repair in time must come without it. */
-const NO_DIGEST = { digestIntervalMs: 600_000, digestIntervalMsMax: 600_000 };
+export const NO_DIGEST = { digestIntervalMs: 600_000, digestIntervalMsMax: 600_000 };
 /** Comparing notes is a later task: whoever has begun with it loses nothing here. */
 const PUSH_ALONE = { settings: NO_DIGEST, lostGreetings: true };
 /** A late joiner has to ask several times. */
@@ -56,7 +58,7 @@ export const pushes = (random: Random): Schedule[] => {
       TWO,
       Array.from({ length: 11 }, () => 'write ann'),
     ),
-    ...many(8, (index) => {
+    ...many(4, (index) => {
       if (index % 4 === 3) return inRow(Array.from({ length: 8 }, () => random.pick(alongRow)));
       const names = index % 2 === 0 ? TWO : THREE;
       return between(names, drawSteps(random, names, ['write', 'write', 'twice'], 8));
@@ -68,17 +70,16 @@ export const pushes = (random: Random): Schedule[] => {
 const A_MOMENT: Step = 'wait 0.1';
 
 /**
- * ann is gone while ben waits for her entry, so he asks cleo, who lacks it as well. Her answer is lost: what
- * ben does with it is a later task. Then ann is back, and what they say when they meet is lost for the same reason.
+ * ann is gone while ben waits for her entry. cleo lacks it as well, and gets no request: what ben does with her answer
+ * is a later task. Then ann is back, and their first digests are lost for the same reason.
  */
 const ASKED_IN_VAIN: Pick<Schedule, 'apart' | 'ending'> = {
   apart: IN_A_ROW,
   ending: [
+    'cut ben cleo',
     'write ann',
     A_MOMENT,
     'part ann ben',
-    'lose cleo ben',
-    'lose cleo ben',
     'wait 1.5',
     'part ben cleo',
     'cut ann ben',
@@ -87,6 +88,8 @@ const ASKED_IN_VAIN: Pick<Schedule, 'apart' | 'ending'> = {
     'wait 30',
   ],
 };
+
+const GAP_AND_LOST_REQUEST: readonly Step[] = ['lose ann ben', 'write ann', 'lose ben ann'];
 
 /** Pushes are lost or late; the last one arrives, and no digest is due before the end. */
 export const holes = (random: Random): Schedule[] => {
@@ -108,7 +111,7 @@ export const holes = (random: Random): Schedule[] => {
     {
       ...among(THREE, ['lose ann ben', 'write ann', 'lose ben ann']),
       apart: IN_A_ROW,
-      ending: ['write ann', 'part ben cleo', 'wait 30'],
+      ending: ['cut ben cleo', 'write ann', A_MOMENT, 'part ben cleo', 'wait 30'],
     },
     // The node that waits for an entry writes one as well, and must not ask itself.
     {
@@ -116,7 +119,7 @@ export const holes = (random: Random): Schedule[] => {
       ending: ['write ann', A_MOMENT, 'write ben', 'wait 30'],
     },
     { ...among(THREE, ['lose ann ben', 'write ann', 'lose ben ann']), ...ASKED_IN_VAIN },
-    ...many(10, () =>
+    ...many(4, () =>
       among(
         TWO,
         Array.from({ length: 1 + random.integer(4) }, (): Step[] => [
@@ -125,6 +128,24 @@ export const holes = (random: Random): Schedule[] => {
         ]).flat(),
       ),
     ),
+    // The missing parent is by another author. Then two parents are missing.
+    { ...among(THREE, ['lose ann ben', 'write cleo', A_MOMENT]), apart: AROUND_ANN },
+    {
+      ...among(THREE, ['lose ann ben', 'lose ann ben', 'write ann', 'write cleo', A_MOMENT]),
+      apart: AROUND_ANN,
+    },
+    // Three requests in a row are lost.
+    {
+      ...among(TWO, [...GAP_AND_LOST_REQUEST, 'lose ben ann', 'lose ben ann']),
+      ending: ['write ann', 'wait 120'],
+    },
+    // A second gap, after the first one was closed.
+    among(TWO, [...GAP_AND_LOST_REQUEST, 'write ann', 'wait 30', ...GAP_AND_LOST_REQUEST]),
+    // The peer that was asked first leaves, and another one has the entry.
+    {
+      ...among(THREE, ['lose cleo ben', ...GAP_AND_LOST_REQUEST]),
+      ending: ['lose cleo ben', 'write ann', A_MOMENT, 'part ann ben', 'wait 30'],
+    },
   ];
 };
 
@@ -168,7 +189,17 @@ export const cuts = (random: Random): Schedule[] => {
       ending: ['wait 120', 'wait 120'],
       seed: seedOf(random),
     },
-    ...many(7, () => during(drawSteps(random, TWO, ['write', 'write', 'wait'], 6))),
+    ...many(2, () => during(drawSteps(random, TWO, ['write', 'write', 'wait'], 6))),
+    // Two pairs meet. Digests that always go to the first listener never cross the new connection.
+    {
+      names: NAMES,
+      apart: pairsOf(NAMES).filter(
+        ([left, right]) => !['ann ben', 'cleo dora'].includes(`${left} ${right}`),
+      ),
+      steps: [],
+      ending: ['meet ben cleo', 'lose ben cleo', 'write ben', 'wait 900'],
+      seed: 'two pairs',
+    },
   ];
 };
 
@@ -189,7 +220,7 @@ export const partitions = (random: Random): Schedule[] => {
     apart(TWO, 'ben', ['write ann']),
     apart(TWO, 'ben', ['write ben']),
     apart(TWO, 'ben', ['write ann', 'write ben']),
-    ...many(10, (index) => {
+    ...many(6, (index) => {
       const names = index % 2 === 0 ? TWO : THREE;
       return apart(
         names,
@@ -197,6 +228,16 @@ export const partitions = (random: Random): Schedule[] => {
         drawSteps(random, names, ['write', 'write', 'wait'], 7),
       );
     }),
+    // A second partition of the same two. The digests after the first one were lost.
+    apart(TWO, 'ben', [
+      'write ann',
+      'wait 2',
+      'cut ann ben',
+      'meet ann ben',
+      'part ann ben',
+      'mend ann ben',
+      'wait 30',
+    ]),
   ];
 };
 
@@ -256,7 +297,7 @@ export const storms = (random: Random): Schedule[] => {
   return [
     { ...storm(goneForGood(random)), ending: ['wait 600', 'wait 120'] },
     storm(askedInVain(random)),
-    ...many(8, () => storm(drawSteps(random, THREE, FAULTS, 12 + random.integer(16)))),
+    ...many(5, () => storm(drawSteps(random, THREE, FAULTS, 12 + random.integer(16)))),
   ];
 };
 

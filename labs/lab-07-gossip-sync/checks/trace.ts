@@ -64,10 +64,10 @@ const clockPart = (node: Name, clock: unknown, right: Counters): Part => {
   return {
     isRight: saw === clockText(right),
     diagnosis: 'trace-clock-wrong',
-    headline: `The clock of ${node} at the end is another one`,
+    headline: `${node} ends with another version vector`,
     saw: `${node} ${saw}`,
     expected: `another number for ${wrong ?? 'its authors'}`,
-    because: 'a node holds what was written in its part of the network, and what a meeting brought',
+    because: 'a node stores the entries of all nodes that it has been able to reach',
   };
 };
 
@@ -89,17 +89,16 @@ export const traceCheck: Check = comparing({
         diagnosis: 'trace-order-wrong',
         headline: `${left} and ${right} are in another order`,
         saw: printed(order),
-        expected: 'the order of their clocks: before, after or concurrent',
-        because:
-          'an entry is before another if the author of the other had seen it, at first or second hand',
+        expected: 'their causal order: before, after or concurrent',
+        because: 'an entry is before another if the author of the other stored it when writing',
       },
     ];
   },
   question: ({ steps, left, right }) => ({
     lines: [
-      'ann, ben and cleo are linked. Then, one after the other:',
+      'ann, ben and cleo are connected. Then, one after the other:',
       ...steps.map((step) => `  ${step}`),
-      'What are the three clocks at the end?',
+      'What are the three version vectors at the end?',
       `And is ${left} before ${right}, after it, or are they concurrent?`,
     ],
   }),

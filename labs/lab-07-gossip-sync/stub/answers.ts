@@ -8,7 +8,7 @@ import { todo } from '#checkpoint';
 import type { Debug, Explain, Trace } from '#given/lab-07-gossip-sync';
 
 /**
- * 07.12 The three clocks at the end of the schedule, and the order of two entries, such as
+ * 07.12 The three vectors at the end of the schedule, and the order of two entries, such as
  * `{ clocks: { ann: { ann: 2, ben: 1 }, ben: { ben: 1 }, cleo: {} }, order: 'concurrent' }`.
  */
 export const trace: Trace = () => todo('07.12');

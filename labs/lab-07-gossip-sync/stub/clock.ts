@@ -1,13 +1,13 @@
 /**
- * Vector clocks. A vector clock has one counter per author: how many entries of this author are known.
+ * Version vectors, `clock` in the code. A vector has one counter per author: how many of her entries are stored.
  *
- * A clock is a `ReadonlyMap` from author to counter. An absent counter means 0. No function here changes a
- * clock that it is given.
+ * A vector is a `ReadonlyMap` from author to counter. An absent counter means 0, and no vector contains a 0. A counter
+ * can be any safe integer. No function here changes an argument, or a result that it has returned before.
  */
 import { todo } from '#checkpoint';
 import type { VectorClocks } from '#contracts/clock.ts';
 
-/** 07.1 Two nodes have told each other everything. This is the clock that both have afterwards. */
+/** 07.1 Two nodes have exchanged all their entries. This is the vector that both have afterwards. */
 export const merge: VectorClocks['merge'] = (left, right) => {
   const merged = new Map(left);
   todo('07.1');
@@ -15,17 +15,18 @@ export const merge: VectorClocks['merge'] = (left, right) => {
 };
 
 /**
- * 07.2 Who knows more.
+ * 07.2 The causal order of two vectors.
  *
- *   'equal'        both know the same
- *   'before'       the right side knows everything that the left side knows, and more
- *   'after'        the left side knows everything that the right side knows, and more
- *   'concurrent'   each side knows something that the other does not know
+ *   'equal'        both count the same entries
+ *   'before'       the right side has every entry of the left side, and more
+ *   'after'        the left side has every entry of the right side, and more
+ *   'concurrent'   each side has an entry that the other lacks
  */
 export const compare: VectorClocks['compare'] = (left, right) => todo('07.2');
 
 /**
- * 07.3 The clock of one entry: everything that its author knew at the moment after writing it.
- * `links` are the clocks of the entries that it names. The first entry of a topic names nothing.
+ * 07.3 The vector of one entry, which covers its causal history and the entry itself. `links` are the vectors of its
+ * parents; the first entry of a topic has none. After a fork, a parent can count `sequence` entries of `author`
+ * already. In the checks, none counts more.
  */
 export const ofRecord: VectorClocks['ofRecord'] = (author, sequence, links) => todo('07.3');

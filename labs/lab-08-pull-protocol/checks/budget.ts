@@ -1,21 +1,40 @@
 /** 08.7: how much of a long answer fits into one message. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { check, type Check, type Finding } from '#checkpoint';
+import type { Entry } from '#given/lab-08-pull-protocol';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
+import { remembers, sideEffectOf, watch } from './side-effects.ts';
+
+const EARLIER = {
+  budget: 'the same list, and a budget of 10 bytes',
+  list: 'the same budget and the same list, which had only its first entry then',
+  sizes: 'the same budget, and another list of as many entries',
+} as const;
 
 /** A chain of one author. */
 export interface Chain {
   readonly sizes: readonly number[];
   readonly bytesMax: number;
+  /** No entry has a parent. */
+  readonly isLoose?: boolean;
+  /** What was different in a call before this one. */
+  readonly earlier?: keyof typeof EARLIER;
 }
 
-export const chainText = ({ sizes, bytesMax }: Chain): string =>
-  `${counted(sizes.length, 'entry', 'entries')} of ${sizes.join(', ') || 'no'} bytes; the budget is ${bytesMax} bytes`;
+const LISTED_MAX = 8;
 
-export const chainOf = ({ sizes }: Chain) =>
+const listText = (items: readonly (string | number)[]): string =>
+  (items.length > LISTED_MAX ? [...items.slice(0, 3), '...', items.at(-1)] : items).join(', ');
+
+export const chainText = ({ sizes, bytesMax, isLoose, earlier }: Chain): string =>
+  `${counted(sizes.length, 'entry', 'entries')} of ${listText(sizes) || 'no'} bytes${isLoose ? ', without parents' : ''}; the budget is ${bytesMax} bytes${earlier ? `; the call before had ${EARLIER[earlier]}` : ''}`;
+
+export const chainOf = ({ sizes, isLoose }: Chain) =>
   sizes.map((bytes, place) => {
-    return { id: `ann#${place + 1}`, links: place === 0 ? [] : [`ann#${place}`], bytes };
+    return { id: `ann#${place + 1}`, links: place === 0 || isLoose ? [] : [`ann#${place}`], bytes };
   });
 
 export const drawSizes = (random: Random): Chain => ({
@@ -36,34 +55,70 @@ const rightCount = ({ sizes, bytesMax }: Chain): number => {
 type Why = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 
 const whyWrong = ({ sizes, bytesMax }: Chain, sent: readonly number[], right: number): Why => {
+  const bytesOf = (count: number): number =>
+    sizes.slice(0, count).reduce((sum, size) => sum + size, 0);
   if (sent.length === 0) {
     return {
       diagnosis: 'sends-nothing',
       headline: 'The answer is empty, and there is something to send',
       because:
-        'the peer would ask again and get the same answer; so an entry above the budget is sent by itself',
+        'the peer would ask again and get the same answer, so the first entry is always sent',
     };
   }
   if (sent.some((place, index) => place !== index)) {
     return {
       diagnosis: 'leaves-a-gap',
-      headline: 'The answer leaves out an entry that a later one needs',
-      because: 'the peer cannot store an entry without the ones before it',
+      headline: 'The answer is not a beginning of the list',
+      because:
+        'an answer has the entries in the order of the list, and ends before the first one that does not fit',
     };
   }
   if (sent.length > right) {
-    const bytes = sizes.slice(0, sent.length).reduce((sum, size) => sum + size, 0);
     return {
       diagnosis: 'above-the-budget',
-      headline: `The answer has ${bytes} bytes, and the budget is ${bytesMax}`,
-      because: 'the peer has room for its budget, and not for one entry more',
+      headline: `The answer has ${bytesOf(sent.length)} bytes, and the budget is ${bytesMax}`,
+      because: 'only a first entry may be above the budget, and then it is sent alone',
     };
   }
   return {
     diagnosis: 'ends-too-early',
     headline: 'The answer ends, although the next entry would fit',
-    because: 'each answer that is too short costs the peer one more question',
+    because: `with the next entry the answer has ${bytesOf(sent.length + 1)} bytes, and it may have up to ${bytesMax}`,
   };
+};
+
+const AWKWARD: readonly Chain[] = [
+  { sizes: [40, 41], bytesMax: 80 },
+  { sizes: [40, 37, 3, 3], bytesMax: 80 },
+  { sizes: [50, 3], bytesMax: 50 },
+  { sizes: [90], bytesMax: 50 },
+  { sizes: [90, 90], bytesMax: 50 },
+  { sizes: [10, 10], bytesMax: 0 },
+  { sizes: [], bytesMax: 0 },
+  { sizes: [30, 90, 20], bytesMax: 60, isLoose: true },
+  { sizes: [30, 20, 10], bytesMax: 50, isLoose: true },
+  { sizes: [BEYOND.bits16, BEYOND.bits16, 10], bytesMax: 2 * BEYOND.bits16 },
+  { sizes: [10, 10], bytesMax: BEYOND.bits32 },
+  { sizes: Array.from({ length: 1_100 }, () => 10), bytesMax: 10_999 },
+  { sizes: [20 * BEYOND.bits16, 10], bytesMax: BEYOND.bits32 },
+  { sizes: [10, 10, 10, 90], bytesMax: 50 },
+  { sizes: [50, 50], bytesMax: 50 },
+  { sizes: [51, 2], bytesMax: 50 },
+  { sizes: [10, 10, 10], bytesMax: 30 },
+  ...(['budget', 'list', 'sizes'] as const).map((earlier) => ({
+    sizes: [10, 10, 10],
+    bytesMax: 30,
+    earlier,
+  })),
+];
+
+/** The first half of the chain, and the chain without one of its first entries. */
+const smaller = (chain: Chain): readonly Chain[] => {
+  const { sizes, earlier } = chain;
+  if (earlier) return [];
+  const fewer = sizes.slice(0, LISTED_MAX).map((_, index) => sizes.toSpliced(index, 1));
+  const lists = [sizes.slice(0, sizes.length >> 1), ...(sizes.length > LISTED_MAX ? [] : fewer)];
+  return lists.map((each) => ({ ...chain, sizes: each }));
 };
 
 export const budgetCheck: Check = check({
@@ -79,31 +134,50 @@ export const budgetCheck: Check = check({
     { sizes: [], bytesMax: 50 },
     { sizes: [10, 10], bytesMax: 500 },
     ...Array.from({ length: 20 }, () => drawSizes(random)),
+    ...AWKWARD,
   ],
-  observe: (parts, chain: Chain): readonly string[] =>
-    functionsOf(parts)
-      .portion(chainOf(chain), chain.bytesMax)
-      .map(({ id }) => id),
-  judge(chain, ids): Finding | undefined {
-    const places = ids.map((id) => Number(id.slice(4)) - 1);
-    const right = rightCount(chain);
-    const isRight = places.length === right && places.every((place, index) => place === index);
-    if (isRight) return undefined;
+  observe(parts, chain: Chain) {
+    const { portion } = functionsOf(parts);
     const entries = chainOf(chain);
+    const { bytesMax, earlier } = chain;
+    if (earlier) {
+      const later = earlier === 'list' ? entries.splice(1) : [];
+      const list =
+        earlier === 'sizes'
+          ? entries.map(({ id }) => ({ id: `${id}b`, links: [], bytes: 90 }))
+          : entries;
+      named('portion, before', () => portion(list, earlier === 'budget' ? 10 : bytesMax));
+      entries.push(...later);
+    }
+    const textOf = ({ id, links, bytes }: Entry): string => `${id} ${String(links)} ${bytes}`;
+    const intact = new Set(entries.map(textOf));
+    return watch({
+      given: [entries],
+      call: () => named('portion', () => portion(entries, bytesMax)),
+      copy: (sent) =>
+        sent.map((entry) =>
+          intact.has(textOf(entry)) ? entry.id : `${entry.id} with other links or bytes`,
+        ),
+      callAgain: () => portion([{ id: 'zoe#1', links: [], bytes: 10 }], 10),
+    });
+  },
+  judge(chain, { result: ids, sideEffect }): Finding | undefined {
+    const input = chainText(chain);
+    if (sideEffect) return sideEffectOf('portion', sideEffect, input);
+    const all = chainOf(chain).map(({ id }) => id);
+    const right = all.slice(0, rightCount(chain));
+    if (ids.join() === right.join()) return undefined;
+    const sent = ids.map((id) => all.indexOf(id));
     return {
-      ...whyWrong(chain, places, right),
-      input: chainText(chain),
-      saw: ids.join(', ') || 'nothing',
-      expected:
-        entries
-          .slice(0, right)
-          .map(({ id }) => id)
-          .join(', ') || 'nothing',
-      trace: entries.map(({ id, bytes }): TraceLine => {
-        return { text: `${id}: ${bytes} bytes, ${ids.includes(id) ? 'sent' : 'not sent'}` };
-      }),
+      ...whyWrong(chain, sent, right.length),
+      ...(chain.earlier && remembers('portion')),
+      input,
+      call: 'portion',
+      saw: listText(ids) || 'nothing',
+      expected: listText(right) || 'nothing',
     };
   },
+  smaller,
   inputText: chainText,
   proves: (count) => `${count} answers, some with an entry above the budget`,
 });

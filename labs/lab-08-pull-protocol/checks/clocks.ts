@@ -1,13 +1,18 @@
-/** 08.1: what a claimed clock shows to be missing. */
+/** 08.1: the ranges that the version vector of a peer shows to be missing. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Clock, Run } from '#given/lab-08-pull-protocol';
+import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
+import { remembers, sideEffectOf, watch } from './side-effects.ts';
 
-/** Your clock, and the one that a peer claims. */
+/** Your version vector, and that of a peer. */
 export interface Pair {
   readonly held: Clock;
   readonly claimed: Clock;
+  /** In a call before this one, the same object was this vector, and had lower counters. */
+  readonly earlier?: 'held' | 'claimed';
 }
 
 const AUTHORS = ['ann', 'ben', 'cleo', 'dora'] as const;
@@ -22,18 +27,23 @@ export const drawPair = (random: Random): Pair => ({
   claimed: drawClock(random),
 });
 
-const clockText = (clock: Clock): string =>
-  Object.entries(clock)
-    .map(([author, count]) => `${author} ${count}`)
-    .join(', ') || 'nothing';
+const LISTED_MAX = 5;
 
-export const pairText = ({ held, claimed }: Pair): string =>
-  `you have ${clockText(held)}; the peer claims ${clockText(claimed)}`;
+const listText = (items: readonly string[]): string =>
+  items.length > LISTED_MAX
+    ? `${items[0]} and ${items.length - 1} more`
+    : items.join(', ') || 'nothing';
+
+export const clockText = (clock: Clock): string =>
+  listText(Object.entries(clock).map(([author, count]) => `${author} ${count}`));
+
+export const pairText = ({ held, claimed, earlier }: Pair): string =>
+  `you have ${clockText(held)}; the peer has ${clockText(claimed)}${earlier ? `; the call before had the same two objects, and the counters of ${earlier} were 1` : ''}`;
 
 export const runsText = (runs: readonly Run[]): string =>
-  runs.map(({ author, from, to }) => `${author} ${from}..${to}`).join(', ') || 'nothing';
+  listText(runs.map(({ author, from, to }) => `${author} ${from}..${to}`));
 
-/** The one run of each author that is missing. */
+/** The one range of each author that is missing. */
 const right = ({ held, claimed }: Pair): readonly Run[] =>
   Object.entries(claimed)
     .filter(([author, to]) => to > (held[author] ?? 0))
@@ -44,6 +54,13 @@ type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | undefined => {
   for (const { author, from, to } of runs) {
     const [mine, theirs] = [held[author] ?? 0, claimed[author] ?? 0];
+    if (from < 1) {
+      return {
+        diagnosis: 'asks-for-no-entry',
+        headline: `You ask for ${author} ${from}, and there is no such entry`,
+        because: 'the entries of an author have the numbers 1, 2, 3 and so on',
+      };
+    }
     if (from <= mine) {
       return {
         diagnosis: 'asks-for-what-it-has',
@@ -54,14 +71,14 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
     if (to > theirs) {
       return {
         diagnosis: 'asks-beyond-the-claim',
-        headline: `You ask for ${author} ${to}, and the peer does not claim to have it`,
-        because: `the peer claims ${theirs === 0 ? 'no entries' : `only 1 to ${theirs}`} of ${author}`,
+        headline: `You ask for ${author} ${to}, and the peer does not have it`,
+        because: `the peer has ${theirs === 0 ? 'no entries' : `only 1 to ${theirs}`} of ${author}`,
       };
     }
     if (from > to) {
       return {
         diagnosis: 'asks-for-no-entry',
-        headline: `The run ${author} ${from}..${to} contains no entry`,
+        headline: `The range ${author} ${from}..${to} contains no entry`,
         because: 'a peer has something for you only if its counter is higher than yours',
       };
     }
@@ -69,24 +86,80 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
   const isAsked = (author: string, number: number): boolean =>
     runs.some((run) => run.author === author && run.from <= number && number <= run.to);
   for (const { author, from, to } of right({ held, claimed })) {
-    for (let number = from; number <= to; number++) {
-      if (isAsked(author, number)) continue;
-      return {
-        diagnosis: 'leaves-a-run-out',
-        headline: `You do not ask for ${author} ${number}, and you lack it`,
-        because: `the peer claims ${to} entries of ${author}, and you have ${from - 1}`,
-      };
-    }
+    const ends = runs.filter((run) => run.author === author).map((run) => run.to);
+    const number = [from, ...ends.map((end) => end + 1)].find(
+      (each) => each <= to && !isAsked(author, each),
+    );
+    if (number === undefined) continue;
+    return {
+      diagnosis: 'leaves-a-run-out',
+      headline: `You do not ask for ${author} ${number}, and you lack it`,
+      because: `the peer has ${to} entries of ${author}, and you have ${from - 1}`,
+    };
   }
   const of = (author: string) => runs.filter((run) => run.author === author).length;
   const several = runs.find(({ author }) => of(author) > 1);
   return (
     several && {
       diagnosis: 'several-runs',
-      headline: `You ask for entries of ${several.author} in ${of(several.author)} runs, and one is enough`,
-      because: 'a run costs the same for one entry and for a million',
+      headline: `You ask for entries of ${several.author} in ${of(several.author)} ranges, and one is enough`,
+      because: 'a range costs the same for one entry and for a million',
     }
   );
+};
+
+/** A request has room for so many ranges. */
+const AUTHORS_MAX = 256;
+
+const crowd = (counter: number): Clock =>
+  Object.fromEntries(
+    Array.from({ length: AUTHORS_MAX }, (_, index) => [`author${index}`, counter]),
+  );
+
+const AWKWARD: readonly Pair[] = [
+  { held: {}, claimed: {} },
+  { held: { ann: 4 }, claimed: { ann: 5 } },
+  { held: {}, claimed: { ann: 1 } },
+  { held: { ann: 0 }, claimed: { ann: 1, ben: 0 } },
+  { held: { ann: 9 }, claimed: { ann: 10 } },
+  // The sums are equal, the authors come in another order, and the first one is not behind.
+  { held: { ben: 1, ann: 3 }, claimed: { ann: 1, ben: 3 } },
+  { held: { ann: 2, ben: 2 }, claimed: { ann: 4, ben: 4 } },
+  ...[CONFUSABLE.prefix, CONFUSABLE.letterCase].flatMap(([one, other]) => [
+    { held: { [one]: 5 }, claimed: { [one]: 6, [other]: 3 } },
+    { held: { [other]: 5 }, claimed: { [one]: 3, [other]: 6 } },
+  ]),
+  { held: { 'did:key:z6MkA': 2 }, claimed: { 'did:key:z6MkA': 3, 'did:key:z6MkB': 1 } },
+  { held: { ann: 1 }, claimed: { ann: BEYOND.bits16 + 1 } },
+  ...[BEYOND.bits16, BEYOND.bits31, BEYOND.bits32].map((ann) => ({
+    held: { ann },
+    claimed: { ann: ann + 2 },
+  })),
+  { held: crowd(1), claimed: crowd(2) },
+  { held: {}, claimed: { ann: 100_000 } },
+  { held: { ann: BEYOND.bits32 }, claimed: { ann: 5 } },
+  { held: { ann: 10 }, claimed: { ann: 9, ben: 1 } },
+  { held: { ann: 2, ben: 2, cleo: 2 }, claimed: { ann: 2, dora: 1 } },
+  { held: { ann: 2, ben: 2, cleo: 2 }, claimed: { ann: 3, ben: 2, cleo: 3 } },
+  { held: { ann: 4 }, claimed: { ann: 7 }, earlier: 'held' },
+  { held: { ann: 4 }, claimed: { ann: 7 }, earlier: 'claimed' },
+];
+
+/** The pair with one half of its authors, and with the other one; then without each of a few. */
+const smaller = ({ held, claimed, earlier }: Pair): readonly Pair[] => {
+  if (earlier) return [];
+  const authors = Object.keys({ ...held, ...claimed });
+  const half = authors.length >> 1;
+  const dropped = [
+    authors.slice(half),
+    authors.slice(0, half),
+    ...(authors.length > LISTED_MAX ? [] : authors.map((one) => [one])),
+  ];
+  return dropped.map((gone) => {
+    const without = (clock: Clock) =>
+      Object.fromEntries(Object.entries(clock).filter(([author]) => !gone.includes(author)));
+    return { held: without(held), claimed: without(claimed) };
+  });
 };
 
 export const clockCheck: Check = check({
@@ -101,14 +174,40 @@ export const clockCheck: Check = check({
     { held: { ann: 2 }, claimed: {} },
     { held: { ann: 3 }, claimed: { ann: 3 } },
     ...Array.from({ length: 25 }, () => drawPair(random)),
+    ...AWKWARD,
   ],
-  observe: (parts, { held, claimed }: Pair) => functionsOf(parts).lacking(held, claimed),
-  judge(pair, runs): Finding | undefined {
+  observe(parts, pair: Pair) {
+    const { lacking } = functionsOf(parts);
+    const { held, claimed, earlier } = pair;
+    if (earlier) {
+      const counters = { ...pair[earlier] };
+      for (const author of Object.keys(counters)) Object.assign(pair[earlier], { [author]: 1 });
+      named('lacking, before', () => lacking(held, claimed));
+      Object.assign(pair[earlier], counters);
+    }
+    return watch({
+      given: [held, claimed],
+      call: () => named('lacking', () => lacking(held, claimed)),
+      copy: (runs) => runs.map(({ author, from, to }) => ({ author, from, to })),
+      callAgain: () => lacking({}, { zoe: 1 }),
+    });
+  },
+  judge(pair, { result: runs, sideEffect }): Finding | undefined {
+    if (sideEffect) return sideEffectOf('lacking', sideEffect, pairText(pair));
     const mistake = mistakeIn(pair, runs);
     if (!mistake) return undefined;
     const expected = runsText(right(pair));
-    return { ...mistake, input: pairText(pair), saw: runsText(runs), expected };
+    const cause = pair.earlier && remembers('lacking');
+    return {
+      ...mistake,
+      ...cause,
+      input: pairText(pair),
+      saw: runsText(runs),
+      expected,
+      call: 'lacking',
+    };
   },
+  smaller,
   inputText: pairText,
-  proves: (count) => `${count} pairs of clocks`,
+  proves: (count) => `${count} pairs of version vectors`,
 });

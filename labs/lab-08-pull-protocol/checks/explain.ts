@@ -14,7 +14,7 @@ interface Witness {
   readonly lacks: Name;
 }
 
-/** Places from the lowest up, each once. */
+/** Positions from the lowest up, each once. */
 const inOrder = (places: readonly number[]): number[] =>
   [...new Set(places)].sort((left, right) => left - right);
 
@@ -39,7 +39,7 @@ const drawPlaces = (own: Random): Places => {
   return Object.fromEntries(NAMES.map((name) => [name, draw()])) as unknown as Places;
 };
 
-/** Some logs of two entries are right, and not many. No two entries have the same places. */
+/** Some logs of two entries are right, and not many. No two entries have the same positions. */
 const drawTables = (own: Random): Tables => {
   for (;;) {
     const tables = { first: drawPlaces(own), second: drawPlaces(own) };
@@ -75,7 +75,7 @@ const play = ({ first, second }: Tables, witness: Witness, fault?: string) => {
     const hides = isHidden(places, witness);
     const salt = isFirst ? 'first' : 'second';
     events.push({
-      text: `round ${round}, ${salt} salt: bits ${set.join(' ') || 'none'} are 1; ${witness.lacks} has ${places[witness.lacks].join(' ')}: ${hides ? 'hidden' : 'it comes'}`,
+      text: `round ${round}, ${salt} salt: bits ${set.join(' ') || 'none'} are 1; ${witness.lacks} has ${places[witness.lacks].join(' ')}: ${hides ? 'a false positive' : 'it comes'}`,
     });
     if (!hides) return { harms: [], outcome: `${witness.lacks} comes in round ${round}`, events };
   }
@@ -100,8 +100,8 @@ const harming = witnessing<Tables, Witness>({
   wish: () => ({ text: 'an entry that never comes', isMet: () => true }),
   question: ({ first, second }) => ({
     lines: [
-      'Six authors have forks, so the clock of your node is equal to that of its peer. Only a filter can help.',
-      `Here is one entry of each fork. A filter has ${BITS} bits, and each entry has 2 places in it:`,
+      'Six authors have forks, so the version vector of your node is equal to that of its peer. Only a filter can help.',
+      `Here is one entry of each fork. A filter has ${BITS} bits, and each entry has 2 positions in it:`,
       '  first salt | second salt | entry',
       ...NAMES.map((name) => {
         const places = [first, second].map((table) => table[name].join(' and '));
@@ -117,13 +117,23 @@ const harming = witnessing<Tables, Witness>({
 
 export const explainCheck: Check = {
   ...harming,
+  inputText: () => 'the positions of six entries, with two salts',
   judge(tables, answer) {
     const finding = harming.judge(tables, answer);
+    if (finding?.diagnosis === 'witness-too-strong') {
+      return {
+        ...finding,
+        headline: 'This entry is a false positive with both salts',
+        expected: 'the entry comes when the node uses the second salt',
+        because:
+          'your answer must show that a new salt helps, so one bit of the entry must be 0 with the second salt',
+      };
+    }
     if (finding?.diagnosis !== 'witness-too-weak') return finding;
     return {
       ...finding,
       headline: 'This entry comes, although each filter has the first salt',
-      because: 'one of its places is 0 in the filter, so the peer sees that it is missing',
+      because: 'one of its bits is 0 in the filter, so the peer sees that it is missing',
     };
   },
 };

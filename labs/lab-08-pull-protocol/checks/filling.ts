@@ -1,198 +1,223 @@
-/** 08.3 and 08.4: the ids in a filter, and those that only seem to be in it. */
-import { check, type Check, type Finding } from '#checkpoint';
-import { places } from '#given/lab-08-pull-protocol';
-import { has, shape } from '../reference/filter.ts';
+/** 08.3: the bits that `fill` sets, and what `has` reads from them. */
+import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { places, saltOf, type Filter, type Shape } from '#given/lab-08-pull-protocol';
+import { named } from '#labs/harness/checks/calling.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
-import { drawIds, drawSalt, filterOf, short, thousands } from './ids.ts';
+import { shape as referenceShape } from '../reference/filter.ts';
+import { countedIds, drawSalt, filterOf, idsText, positionText, shapeText, short } from './ids.ts';
+import {
+  judgeLookups,
+  lookups,
+  lookupsText,
+  observeLookups,
+  wrongLookup,
+  type Lookups,
+} from './lookups.ts';
+import { remembers, sideEffectOf, watch, type Watched } from './side-effects.ts';
+
+const EARLIER = {
+  salt: 'the same list of ids and another salt',
+  id: 'the same salt, and one id in the middle was another one',
+  length: 'the same salt and the same list, which has got one more id since',
+  first: 'the same salt and the same list, which had only its first id then',
+  empty: 'the same salt and the same list, which was empty then',
+} as const;
 
 interface Ids {
-  readonly seed: string;
+  /** The ids are drawn with it too. */
+  readonly salt: string;
   readonly count: number;
+  /** What was different in a call before this one. */
+  readonly earlier?: keyof typeof EARLIER;
+  /** All ids begin with the same 16 digits, and end with the same 32. */
+  readonly areAlike?: boolean;
 }
 
-const idsText = ({ count }: Ids): string =>
-  `a filter of ${thousands(count)} ${count === 1 ? 'id' : 'ids'}`;
+const fillText = ({ count, earlier, areAlike }: Ids): string =>
+  `a filter of ${idsText(count)}${areAlike ? ' that differ only in the middle' : ''}${earlier ? `; the call before had ${EARLIER[earlier]}` : ''}`;
 
-/** So many ids that even the largest filter hides some others. */
-const MANY = 8_000;
+/** As many as 08.8 ever gives to `fill`, so that a wrong bit shows here first. */
+const FILLED_MAX = 9_000;
 /** Ids that are not in the filter. */
 const OTHERS = 200;
+/** A filter for `has` has the size for all ids, and at most so many of them. */
+const LOOKED_UP_MAX = 1_100;
+const OTHER_SALT = saltOf('another call');
 
-interface Seen {
-  /** Of the learner's filter: its size, ids with a place that is 0, and bits that are 1 for nothing. */
-  readonly bytes: number;
-  readonly bits: number;
-  readonly lost: number;
-  readonly setForNothing: number;
-  /** Of `has`, with a right filter: the first id about which it is wrong. */
-  readonly denies?: string;
-  readonly believes?: string;
-}
+const alike = (id: string): string => id.slice(0, 16).padStart(32, '0').padEnd(64, '0');
 
-const bitsIn = (bytes: Uint8Array): number => {
-  let count = 0;
-  for (const byte of bytes) for (let rest = byte; rest > 0; rest >>= 1) count += rest & 1;
-  return count;
-};
+const isSet = ({ data }: Filter, position: number): boolean =>
+  ((data[position >> 3] ?? 0) & (1 << (position & 7))) !== 0;
 
-const judgeFill = ({ bytes, bits, lost, setForNothing }: Seen, count: number) => {
-  if (bytes !== bits / 8) {
+const bitsText = (byte = 0): string => byte.toString(2).padStart(8, '0');
+
+/** What is wrong with a filter of these ids, which should have the size that `shape` gave. */
+const wrongFilter = (filter: Filter, ids: readonly string[], size: Shape): Finding | undefined => {
+  const { bits, data } = filter;
+  if (shapeText(filter) !== shapeText(size)) {
+    return {
+      diagnosis: 'other-shape',
+      headline: `The filter does not have the size that shape gives for ${idsText(ids.length)}`,
+      saw: shapeText(filter),
+      expected: shapeText(size),
+      because: 'shape says how large a filter for so many ids is, and how many hashes it has',
+    };
+  }
+  if (data.length !== bits / 8) {
     return {
       diagnosis: 'other-length',
-      headline: `The data of the filter has ${bytes} bytes for ${bits} bits`,
-      saw: `${bytes} bytes`,
+      headline: `The data of the filter has ${data.length} bytes for ${bits} bits`,
+      saw: `${data.length} bytes`,
       expected: `${bits / 8} bytes`,
       because: 'a byte has 8 bits, and peers refuse a filter of another length',
     };
   }
-  if (lost > 0) {
+  const right = filterOf(ids, filter, filter.salt);
+  if (right.data.every((byte, index) => byte === data[index])) return undefined;
+  const byteText = (each: Filter, position: number): string =>
+    `byte ${position >> 3} is ${bitsText(each.data[position >> 3])}`;
+  for (const [index, id] of ids.entries()) {
+    const own = places(filter, id);
+    const zeros = own.filter((position) => !isSet(filter, position));
+    const [zero] = zeros;
+    if (zero === undefined) continue;
     return {
       diagnosis: 'place-not-set',
-      headline: 'A peer finds that ids are missing which you have put in',
-      saw: `ids with a 0 at one of their places: ${thousands(lost)} of ${thousands(count)}`,
-      expected: 'a 1 at each place of each id',
-      // A filter of one id was right before.
+      headline: `The filter has a false negative: id ${index + 1} of ${ids.length} has a bit that is 0`,
+      saw: `0 at ${zeros.length} of the id's positions ${own.join(' ')}; ${byteText(filter, zero)}`,
+      expected: `1 at ${positionText(zero)}: ${byteText(right, zero)}`,
       because:
-        count > 1
-          ? 'the peer looks for each id; if ids share a place, its bit is 1, however many they are'
-          : 'the peer looks at all places of an id; bit 9 is the second lowest bit of byte 1',
+        'a peer calls places with the salt, bits and hashes of your filter, and needs a 1 at each position',
     };
   }
+  const extra = Array.from({ length: bits }).findIndex(
+    (_, at) => isSet(filter, at) && !isSet(right, at),
+  );
   return {
     diagnosis: 'place-set-for-nothing',
-    headline: 'The filter has a 1 at places that belong to none of your ids',
-    saw: `${setForNothing} bits are 1 without a reason`,
-    expected: 'a 0 at each place that no id has',
-    because: 'the peer takes an id for one that you have if all its places are 1',
+    headline: 'The filter has a 1 at a position that belongs to none of its ids',
+    saw: `1 at ${positionText(extra)}: ${byteText(filter, extra)}`,
+    expected: byteText(right, extra),
+    because: 'each needless 1 makes false positives more likely',
   };
 };
 
-const judgeHas = ({ denies, believes }: Seen) =>
-  denies === undefined
-    ? {
-        diagnosis: 'believes-too-much',
-        headline: 'has says that an id is in the filter, although one of its places is 0',
-        saw: `true for the id ${short(believes!)}`,
-        expected: 'false',
-        because: 'each id that was put in has a 1 at all its places',
-      }
-    : {
-        diagnosis: 'denies-an-id',
-        headline: 'has denies an id that was put in',
-        saw: `false for the id ${short(denies)}`,
-        expected: 'true',
-        because: 'all places of this id are 1 in the filter',
-      };
+/** The filter is too large to send to the grader, so it is judged where it is made. */
+const observeFill = (
+  parts: Parts,
+  asked: Ids,
+  ids: string[],
+  others: readonly string[],
+): Finding | undefined => {
+  const { fill, shape } = functionsOf(parts);
+  const { salt, count, earlier } = asked;
+  const before = (list: readonly string[], its: string) =>
+    named('fill, before', () => fill(list, its));
+  if (earlier === 'salt') before(ids, OTHER_SALT);
+  if (earlier === 'id') before(ids.with(count >> 1, others[0]!), salt);
+  if (earlier === 'length' || earlier === 'first' || earlier === 'empty') {
+    const later = ids.splice({ length: -1, first: 1, empty: 0 }[earlier]);
+    before(ids, salt);
+    ids.push(...later);
+  }
+  const { result, sideEffect } = watch({
+    given: [ids],
+    call: () => named('fill', () => fill(ids, salt)),
+    copy: ({ salt: its, bits, hashes, data }): Filter => ({
+      salt: its,
+      bits,
+      hashes,
+      data: new Uint8Array(data),
+    }),
+    callAgain: () => fill(ids, OTHER_SALT),
+  });
+  const input = fillText(asked);
+  if (sideEffect) return { ...sideEffectOf('fill', sideEffect, input), call: 'fill' };
+  // An empty filter may have the size of one for a single id.
+  const sizes = named('shape', () => [shape(count), shape(count || 1)]);
+  const size = sizes.find((each) => shapeText(each) === shapeText(result)) ?? sizes[0]!;
+  const finding = wrongFilter(result, ids, size);
+  return finding && { ...finding, ...(earlier && remembers('fill')), input, call: 'fill' };
+};
 
-const fillingCheck: Check = check({
+/** Looks up many ids in a correct filter, up to the first wrong answer. */
+const observeHas = (
+  parts: Parts,
+  { salt, count }: Ids,
+  ids: readonly string[],
+  others: readonly string[],
+): Finding | undefined => {
+  const { has } = functionsOf(parts);
+  const filter = filterOf(ids, referenceShape(count), salt);
+  const given = { ...filter, data: filter.data.slice() };
+  for (const [index, id] of [...ids, ...others].entries()) {
+    const zero =
+      index < ids.length ? undefined : places(filter, id).find((at) => !isSet(filter, at));
+    const call = `has(${short(id)})`;
+    if (named(call, () => has(given, id)) === (zero === undefined)) continue;
+    const after = index === 0 ? '' : `, after ${counted(index, 'lookup')} of other ids in it`;
+    const input = `the id ${short(id)} and a peer's filter of ${shapeText(filter)}${after}`;
+    return { ...wrongLookup(places(filter, id), zero), input, call };
+  }
+  return undefined;
+};
+
+type Seen = Watched<boolean> | { readonly finding?: Finding | undefined };
+
+export const fillingCheck: Check = check({
   id: '08.3',
   law: 'A filter has no false negatives, and few false positives',
   points: 14,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.2'],
-  inputs: ({ random }): readonly Ids[] =>
-    [1, 0, 10, 100, 1_000, random.integer(500), random.integer(2_000), MANY].map((count) => {
-      return { seed: drawSalt(random), count };
-    }),
-  observe(parts, { seed, count }: Ids): Seen {
-    const { fill, has: isIn } = functionsOf(parts);
-    const random = createRandom(seed);
-    const [ids, others, salt] = [drawIds(random, count), drawIds(random, OTHERS), drawSalt(random)];
-    const filter = fill([...ids], salt);
-    const expected = filterOf(ids, filter, filter.salt).data;
-    const data = filter.data;
-    const isZero = (place: number) => ((data[place >> 3] ?? 0) & (1 << (place & 7))) === 0;
-    const given = filterOf(ids, shape(count), salt);
-    const denies = ids.find((id) => !isIn(given, id));
-    const believes = others.find((id) => isIn(given, id) && !has(given, id));
+  inputs: ({ random }): readonly (Ids | Lookups)[] => [
+    ...[1, 0, 10, 100, 1_000, random.integer(500), random.integer(2_000), FILLED_MAX].map(
+      (count) => {
+        return { salt: drawSalt(random), count };
+      },
+    ),
+    ...[2, 8, 9, 257].map((count) => ({ salt: saltOf(`${count} ids`), count })),
+    ...(['salt', 'id', 'length'] as const).map((earlier) => ({
+      salt: saltOf(earlier),
+      count: 7,
+      earlier,
+    })),
+    ...lookups(),
+    { salt: saltOf('alike'), count: 2, areAlike: true },
+    ...(['first', 'empty'] as const).map((earlier) => ({
+      salt: saltOf(earlier),
+      count: 100,
+      earlier,
+    })),
+  ],
+  observe(parts, asked: Ids | Lookups): Seen {
+    if ('lookup' in asked) return observeLookups(parts, asked);
+    const random = createRandom(asked.salt);
+    // Each function gets ids of its own, so that neither finds them in a cache of the other.
+    const draw = (count: number) => {
+      const others = countedIds(random, OTHERS);
+      const ids = countedIds(random, count);
+      return [asked.areAlike ? ids.map(alike) : ids, others] as const;
+    };
     return {
-      bytes: data.length,
-      bits: filter.bits,
-      lost: ids.filter((id) => places(filter, id).some(isZero)).length,
-      setForNothing: bitsIn(data.map((byte, index) => byte & ~(expected[index] ?? 0))),
-      ...(denies !== undefined && { denies }),
-      ...(believes !== undefined && { believes }),
+      finding:
+        observeFill(parts, asked, ...draw(asked.count)) ??
+        observeHas(parts, asked, ...draw(Math.min(asked.count, LOOKED_UP_MAX))),
     };
   },
-  judge(ids, seen): Finding | undefined {
-    const { bytes, bits, lost, setForNothing, denies, believes } = seen;
-    const input = idsText(ids);
-    if (bytes !== bits / 8 || lost + setForNothing > 0) {
-      return { ...judgeFill(seen, ids.count), input };
-    }
-    if (denies === undefined && believes === undefined) return undefined;
-    return { ...judgeHas(seen), input, place: { file: 'filter.ts', symbol: 'has' } };
+  judge(asked, seen): Finding | undefined {
+    if ('result' in seen) return judgeLookups(asked as Lookups, seen);
+    return seen.finding;
   },
-  inputText: idsText,
-  proves: (count) => `${count} filters, bit by bit`,
+  smaller(asked) {
+    if ('lookup' in asked || asked.earlier) return [];
+    return [1, 2, 3, 5, 10, 100]
+      .filter((count) => count < asked.count)
+      .map((count) => ({ ...asked, count }));
+  },
+  inputText: (asked) => ('lookup' in asked ? lookupsText(asked) : fillText(asked)),
+  proves: () =>
+    `filters of 0 to ${idsText(FILLED_MAX)}, bit by bit, and lookups in filters of peers`,
 });
-
-const CANDIDATES = 1_000;
-const TOO_MANY = 700;
-/** Ids that the first filter hides and that are looked up in the next ones. */
-const HIDDEN_MAX = 10;
-const SALTS = 30;
-
-interface Hidden {
-  /** The one that was given to `fill`, and the one in its filter. */
-  readonly salts: readonly [given: string, used: string];
-  readonly hidden: number;
-  /** An id that each filter hides. */
-  readonly always?: string;
-}
-
-const saltCheck: Check = check({
-  id: '08.4',
-  law: 'A new salt gives other false positives',
-  points: 8,
-  place: { file: 'filter.ts', symbol: 'fill' },
-  after: ['08.3'],
-  inputs: ({ random }): readonly Ids[] => [{ seed: drawSalt(random), count: MANY }],
-  observe(parts, { seed, count }: Ids): Hidden {
-    const { fill } = functionsOf(parts);
-    const random = createRandom(seed);
-    const [ids, others] = [drawIds(random, count), drawIds(random, CANDIDATES)];
-    const salt = drawSalt(random);
-    const first = fill([...ids], salt);
-    const all = others.filter((id) => has(first, id));
-    // Such a filter is too small, and no salt can help: that is the subject of 08.8.
-    const hidden = all.length > TOO_MANY ? [] : all.slice(0, HIDDEN_MAX);
-    let left = hidden;
-    for (let tried = 1; tried < SALTS && left.length > 0; tried++) {
-      const filter = fill([...ids], drawSalt(random));
-      left = left.filter((id) => has(filter, id));
-    }
-    return {
-      salts: [salt, first.salt],
-      hidden: hidden.length,
-      ...(left[0] !== undefined && { always: left[0] }),
-    };
-  },
-  judge(ids, { salts: [given, used], always }): Finding | undefined {
-    if (always === undefined && used === given) return undefined;
-    if (always === undefined) {
-      return {
-        diagnosis: 'another-salt',
-        headline: 'The filter has another salt than the one that fill gets',
-        input: `${idsText(ids)}, with the salt ${given}`,
-        saw: `the salt ${used.slice(0, 40) || 'without letters'}`,
-        expected: `the salt ${given}`,
-        because: 'a shorter salt comes again soon, and then the same entries are hidden again',
-      };
-    }
-    return {
-      diagnosis: 'salt-changes-nothing',
-      headline: `An entry that you lack is hidden by ${SALTS} of ${SALTS} filters`,
-      input: `${SALTS} filters of the same ${thousands(ids.count)} ids, each with its own salt`,
-      saw: `each of them seems to have the id ${short(always)}`,
-      expected: 'another salt shows that this id is missing',
-      because: 'a peer never sends what your filter seems to have, so you would never get it',
-    };
-  },
-  inputText: idsText,
-  proves: (_, [seen]) =>
-    `${seen!.hidden} ids that a filter hid; filters with other salts showed all of them`,
-});
-
-export const fillingChecks: readonly Check[] = [fillingCheck, saltCheck];

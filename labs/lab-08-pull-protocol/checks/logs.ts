@@ -1,5 +1,6 @@
 /** A log, and a peer that has a part of it and asks with a filter. */
-import type { Entry, Filter, Shape } from '#given/lab-08-pull-protocol';
+import { createHash } from 'node:crypto';
+import { saltOf, type Entry, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 import type { Random } from '#reference/sim/random.ts';
 import { has } from '../reference/filter.ts';
 import { drawIds, drawSalt, filterOf } from './ids.ts';
@@ -15,16 +16,20 @@ export interface Item {
 }
 
 export interface Asked {
-  /** Causes first. */
+  /** Parents come first. */
   readonly items: readonly Item[];
-  /** What only the peer has. */
+  /** Further ids in the filter. An entry that the peer lacks is a false positive if its id is among them. */
   readonly others: readonly string[];
   readonly shape: Shape;
   readonly salt: string;
 }
 
+/** A longer log is only halved, because each try takes time. */
+const SINGLY_MAX = 25;
+
 const AUTHORS = ['ann', 'ben', 'cleo'];
-const BYTES = 600;
+/** Sizes of entries, in bytes. They say nothing about the order. */
+const SIZES = [600, 900, 200, 300];
 
 /** A chain of one author, of which the peer has the beginning. */
 export const drawChain = (random: Random, length: number, held: number): readonly Item[] => {
@@ -35,7 +40,7 @@ export const drawChain = (random: Random, length: number, held: number): readonl
   });
 };
 
-/** Three authors who name each other's entries. The peer has all that its entries name. */
+/** Three authors who depend on each other's entries. The peer has the parents of all its entries. */
 export const drawLog = (random: Random, length: number): readonly Item[] => {
   const chains = new Map<string, Item[]>(AUTHORS.map((author) => [author, []]));
   return drawIds(random, length).map((id) => {
@@ -51,7 +56,7 @@ export const drawLog = (random: Random, length: number): readonly Item[] => {
   });
 };
 
-/** An entry that names one of each author. The peer lacks one of these, so it lacks this entry too. */
+/** An entry with a parent of each author. The peer lacks one of these, so it lacks this entry too. */
 export const drawJoint = (random: Random, lacked: number): readonly Item[] => {
   const links = drawIds(random, AUTHORS.length);
   const causes = links.map((id, place): Item => {
@@ -60,7 +65,7 @@ export const drawJoint = (random: Random, lacked: number): readonly Item[] => {
   return [...causes, { name: 'ann#2', id: drawIds(random, 1)[0]!, links, isHeld: false }];
 };
 
-/** Two authors in turn. Each names the last entry of both, so very many ways lead down from the end. */
+/** Two authors in turn. Each entry depends on the last one of both, so very many paths lead down from the end. */
 export const drawLadder = (random: Random, length: number): readonly Item[] => {
   const ids = drawIds(random, length);
   return ids.map((id, place) => {
@@ -69,14 +74,55 @@ export const drawLadder = (random: Random, length: number): readonly Item[] => {
   });
 };
 
+/** An entry by hand. A `hidden` one is missing, and a false positive. */
+export type Row = readonly [
+  name: string,
+  state: 'held' | 'missing' | 'hidden',
+  ...parents: string[],
+];
+
+/** A log by hand, with ids that no log with another `title` has. Its large filter has no false positive by chance. */
+export const askedOf = (title: string, rows: readonly Row[]): Asked => {
+  const idIn = (name: string): string =>
+    createHash('sha256').update(`${title} ${name}`).digest('hex');
+  return {
+    items: rows.map(([name, state, ...parents]) => {
+      return { name, id: idIn(name), links: parents.map(idIn), isHeld: state === 'held' };
+    }),
+    others: rows.filter(([, state]) => state === 'hidden').map(([name]) => idIn(name)),
+    shape: { bits: rows.length > SINGLY_MAX ? 65_536 : 2_048, hashes: 4 },
+    salt: saltOf(title),
+  };
+};
+
+/** The log without a half of its entries, or without one. The filter stays as it is. */
+export const smallerLogs = (asked: Asked): readonly Asked[] => {
+  const { items, others } = asked;
+  const half = items.length >> 1;
+  const single = items.length > SINGLY_MAX ? [] : items.map((item) => [item]);
+  return [items.slice(half), items.slice(0, half), ...single.toReversed()].map((dropped) => {
+    const gone = new Set(dropped.map(({ id }) => id));
+    const kept = items.filter(({ id }) => !gone.has(id));
+    return {
+      ...asked,
+      items: kept.map((item) => ({ ...item, links: item.links.filter((id) => !gone.has(id)) })),
+      others: [...others, ...dropped.filter(({ isHeld }) => isHeld).map(({ id }) => id)],
+    };
+  });
+};
+
 /** The filter of the peer. */
 export const filterIn = ({ items, others, shape, salt }: Asked): Filter =>
   filterOf([...items.filter(({ isHeld }) => isHeld).map(({ id }) => id), ...others], shape, salt);
 
 export const entriesIn = ({ items }: Asked): readonly Entry[] =>
-  items.map(({ id, links }) => ({ id, links, bytes: BYTES }));
+  items.map(({ id, links }, index) => ({
+    id,
+    links: [...links],
+    bytes: SIZES[index % SIZES.length]!,
+  }));
 
-/** Ids that the peer lacks, and that its filter hides. */
+/** Ids that the peer lacks, and that are false positives of its filter. */
 export const hiddenIn = (asked: Asked): ReadonlySet<string> => {
   const filter = filterIn(asked);
   return new Set(
@@ -84,7 +130,7 @@ export const hiddenIn = (asked: Asked): ReadonlySet<string> => {
   );
 };
 
-/** Ids that the filter shows to be missing, and all that rests on them. */
+/** Ids that the filter shows to be missing, and their descendants. */
 export const missingIn = (asked: Asked): ReadonlySet<string> => {
   const hidden = hiddenIn(asked);
   const missing = new Set<string>();
@@ -95,7 +141,7 @@ export const missingIn = (asked: Asked): ReadonlySet<string> => {
   return missing;
 };
 
-/** A hidden entry rests on another hidden one, so its links do not show that it is missing. */
+/** The missing parents of a false positive are false positives too, so the filter denies none of them. */
 export const hasDeepHole = (asked: Asked): boolean => {
   const [missing, hidden] = [missingIn(asked), hiddenIn(asked)];
   return asked.items.some(({ id, links }) => {

@@ -9,7 +9,7 @@ import * as filter from '../reference/filter.ts';
 import * as pull from '../reference/pull.ts';
 import { bestHashes, drawIds, drawSalt, filterOf, sizeText, thousands } from './ids.ts';
 
-/** Authors have signed two entries with one number, so your node has one branch, and the peer has the other. */
+/** Authors have equivocated, so your node has one branch, and the peer has the other. */
 interface Scene {
   readonly chains: number;
   /** Entries of each chain that both have. */
@@ -32,22 +32,23 @@ interface Seen {
   readonly rounds: number;
   readonly bytes: number;
   readonly longest: readonly Round[];
+  /** The limits are kept if the reference takes the place of this function. */
+  readonly atFault?: 'unseen' | 'portion';
 }
 
 const ROUNDS_MAX = 10;
 /** A run that is not at its end by then is given up. */
-const PATIENCE = 20;
+const ROUNDS_PLAYED_MAX = 20;
 /** The same for everybody, so that all see the same prices. They are close to the means of 60 runs. */
 const SEED = 'k';
 const SCENES: readonly Scene[] = [
   { chains: 20, shared: 10, forked: 20, branch: 5, runs: 10 },
-  // So many branches that each filter hides some.
+  // So many branches that each filter has some false positives.
   { chains: 1_000, shared: 7, forked: 1_000, branch: 1, runs: 1 },
   { chains: 40, shared: 50, forked: 40, branch: 25, runs: 10 },
-  { chains: 40, shared: 75, forked: 1, branch: 10, runs: 10 },
 ];
-/** So many scenes, the last ones, have a price that a pass shows. */
-const PRICED = 2;
+/** The scene whose price a pass shows. */
+const PRICED = SCENES.at(-1)!;
 /** An id in a list of what is missing. */
 const ID_BYTES = 32;
 const ENTRY_BYTES = 600;
@@ -56,8 +57,11 @@ const ANSWER_BYTES_MAX = 1_048_576;
 const missingIn = ({ forked, branch }: Scene): number => forked * branch;
 const heldIn = (scene: Scene): number => scene.chains * scene.shared + missingIn(scene);
 /** A filter is cheaper than a list only if a good part is missing. */
-const bytesMaxOf = (scene: Scene): number | undefined =>
-  4 * missingIn(scene) > heldIn(scene) ? ID_BYTES * missingIn(scene) : undefined;
+const bytesMaxOf = (scene: Scene): number =>
+  4 * missingIn(scene) > heldIn(scene) ? ID_BYTES * missingIn(scene) : Number.POSITIVE_INFINITY;
+
+const keepsLimits = (scene: Scene, { rounds, bytes, longest }: Seen): boolean =>
+  longest.at(-1)?.missing === 0 && rounds <= ROUNDS_MAX && bytes < bytesMaxOf(scene);
 
 const chainOf = (ids: readonly string[], after?: string): readonly Entry[] =>
   ids.map((id, place) => {
@@ -91,15 +95,15 @@ const playOnce = (
   const stored = new Set(held);
   const rounds: Round[] = [];
   let missing = lacked;
-  while (missing > 0 && rounds.length < PATIENCE) {
-    const question = fill([...stored], drawSalt(random));
+  while (missing > 0 && rounds.length < ROUNDS_PLAYED_MAX) {
+    const request = fill([...stored], drawSalt(random));
     const before = missing;
-    for (const { id, links } of portion(unseen(log, question), ANSWER_BYTES_MAX)) {
+    for (const { id, links } of portion(unseen(log, request), ANSWER_BYTES_MAX)) {
       if (stored.has(id) || !links.every((link) => stored.has(link))) continue;
       stored.add(id);
       missing -= 1;
     }
-    const bytes = Buffer.byteLength(JSON.stringify(inMessage(question, stored.size)));
+    const bytes = Buffer.byteLength(JSON.stringify(inMessage(request, stored.size)));
     rounds.push({ bytes, stored: before - missing, missing });
   }
   return rounds;
@@ -110,7 +114,7 @@ const play = (functions: Used, scene: Scene): Seen => {
   const logs = drawLogs(createRandom(SEED), scene);
   let [rounds, bytes, runs] = [0, 0, 0];
   let longest: readonly Round[] = [];
-  while (runs < scene.runs && longest.length < PATIENCE) {
+  while (runs < scene.runs && longest.length < ROUNDS_PLAYED_MAX) {
     const run = playOnce(functions, createRandom(`${SEED} ${runs}`), logs);
     runs += 1;
     rounds += run.length;
@@ -121,10 +125,10 @@ const play = (functions: Used, scene: Scene): Seen => {
 };
 
 const sceneText = (scene: Scene): string =>
-  `you have ${thousands(heldIn(scene))} entries and lack ${thousands(missingIn(scene))}; clocks are equal`;
+  `you have ${thousands(heldIn(scene))} entries and lack ${thousands(missingIn(scene))}; the version vectors are equal`;
 
 const priceText = ({ rounds, bytes }: Seen): string =>
-  `${rounds.toFixed(1)} rounds, ${sizeText(bytes)}`;
+  `${rounds.toFixed(1)} rounds, and ${sizeText(bytes)} of filters in all`;
 
 /** After so many rounds without a new entry, it is not by chance. */
 const STUCK = 10;
@@ -134,7 +138,7 @@ const TRACE_MAX = 6;
 
 const traceOf = (rounds: readonly Round[]): readonly TraceLine[] => {
   const lines = rounds.map(({ bytes, stored, missing }, index): TraceLine => {
-    const text = `round ${index + 1}: ${sizeText(bytes)} asked, ${thousands(stored)} stored, ${thousands(missing)} still missing`;
+    const text = `round ${index + 1}: a filter of ${sizeText(bytes)}, ${thousands(stored)} entries stored, ${thousands(missing)} still missing`;
     return { text };
   });
   return lines.length <= TRACE_MAX ? lines : [...lines.slice(0, TRACE_MAX - 1), lines.at(-1)!];
@@ -150,45 +154,37 @@ const fillWith =
     return filterOf(ids, { bits, hashes: bestHashes(bits, ids.length) }, salt);
   };
 
-const lineOf = (name: string, seen: readonly Seen[]): string =>
-  `${name}: ${seen.slice(-PRICED).map(priceText).join('; and ')}`;
+/** A line of the table, narrow enough for a terminal of 40 columns. */
+const rowOf = (name: string, rounds: string, kB: string): string =>
+  name.padEnd(12) + rounds.padStart(7) + kB.padStart(6);
 
-const priceOf = (name: string, functions: Used): string =>
-  lineOf(
-    name,
-    SCENES.slice(-PRICED).map((scene) => play(functions, scene)),
-  );
+const lineOf = (name: string, { rounds, bytes }: Pick<Seen, 'rounds' | 'bytes'>): string =>
+  rowOf(name, rounds.toFixed(1), (bytes / 1_000).toFixed(1));
 
 /** Plays the answers that a pass shows next to the learner's. */
 export const playOthers = (): readonly string[] => [
-  priceOf('reference', { ...filter, ...pull }),
-  ...OTHERS.map((bits) => priceOf(`${bits} bits for each id`, { ...pull, fill: fillWith(bits) })),
+  lineOf('reference', play({ ...filter, ...pull }, PRICED)),
+  ...OTHERS.map((bits) =>
+    lineOf(`${bits} bits/id`, play({ ...pull, fill: fillWith(bits) }, PRICED)),
+  ),
 ];
 
 /** The result of `playOthers`, which is the same for everybody and takes longer than all checks. A test compares them. */
 export const PRICES_OF_OTHERS: readonly string[] = [
-  'reference: 1.2 rounds, 6.6 kB; and 1.0 rounds, 5.5 kB',
-  '2 bits for each id: 4.3 rounds, 6.2 kB; and 1.2 rounds, 1.7 kB',
-  '4 bits for each id: 2.4 rounds, 6.7 kB; and 1.0 rounds, 2.8 kB',
-  '16 bits for each id: 1.0 rounds, 11.0 kB; and 1.0 rounds, 11.0 kB',
+  'reference       1.2   6.6',
+  '2 bits/id       4.3   6.2',
+  '4 bits/id       2.4   6.7',
+  '16 bits/id      1.0  11.0',
 ];
 
-const limitOf = (scene: Scene): string => {
-  const bytesMax = bytesMaxOf(scene);
-  return `${ROUNDS_MAX} rounds${bytesMax === undefined ? '' : `, ${sizeText(bytesMax)}`}`;
-};
-
-/** The price of each answer, a line for each. */
-const pricesText = (yours: readonly Seen[]): string => {
-  const scenes = SCENES.slice(-PRICED);
-  const missing = scenes.map((scene) => thousands(missingIn(scene)));
-  return [
-    `the price of ${missing.join(' missing entries; and of ')}`,
+const pricesText = (yours: Seen): string =>
+  [
+    `a node has ${thousands(heldIn(PRICED))} entries and lacks ${thousands(missingIn(PRICED))}. In each round it sends one filter and gets one answer. Until nothing is missing, it needs so many rounds, and so many kB for all its filters together (means of ${PRICED.runs} runs):`,
+    rowOf('filter size', 'rounds', 'kB'),
     lineOf('yours', yours),
     ...PRICES_OF_OTHERS,
-    `limit: ${scenes.map(limitOf).join('; and ')}`,
+    lineOf('the limit', { rounds: ROUNDS_MAX, bytes: bytesMaxOf(PRICED) }),
   ].join('\n');
-};
 
 export const roundsCheck: Check = check({
   id: '08.8',
@@ -197,11 +193,31 @@ export const roundsCheck: Check = check({
   place: { file: 'filter.ts', symbol: 'shape' },
   after: ['08.3', '08.4', '08.6', '08.7'],
   inputs: () => SCENES,
-  observe: (parts, scene: Scene) => play(functionsOf(parts), scene),
+  observe(parts, scene: Scene): Seen {
+    const own = functionsOf(parts);
+    const seen = play(own, scene);
+    if (keepsLimits(scene, seen)) return seen;
+    const right = { ...pull };
+    const atFault = (['unseen', 'portion'] as const).find((name) =>
+      keepsLimits(scene, play({ ...own, [name]: right[name] }, scene)),
+    );
+    return { ...seen, ...(atFault && { atFault }) };
+  },
   judge(scene, seen): Finding | undefined {
-    const { rounds, bytes, longest } = seen;
+    if (keepsLimits(scene, seen)) return undefined;
+    const { rounds, bytes, longest, atFault } = seen;
     const common = { input: sceneText(scene), saw: priceText(seen), trace: traceOf(longest) };
     const { missing = 0 } = longest.at(-1) ?? {};
+    if (atFault) {
+      return {
+        diagnosis: 'answers-too-short',
+        headline: `Your ${atFault} does not send all that it could from a large log`,
+        ...common,
+        expected: `at most ${ROUNDS_MAX} rounds, and less than ${ID_BYTES} bytes for each missing entry`,
+        because: `with the ${atFault} of the reference, your filters keep the limits`,
+        place: { file: 'pull.ts', symbol: atFault },
+      };
+    }
     if (
       missing > 0 &&
       2 * longest[0]!.stored > missingIn(scene) &&
@@ -211,8 +227,8 @@ export const roundsCheck: Check = check({
         diagnosis: 'same-entries-hidden',
         headline: `After ${longest.length} rounds, the same ${missing} entries are still missing`,
         ...common,
-        expected: 'another filter shows what one filter hides',
-        because: 'with another salt, each id has other places',
+        expected: 'a new filter has other false positives',
+        because: 'with another salt, each id has other positions',
         place: { file: 'filter.ts', symbol: 'fill' },
       };
     }
@@ -225,19 +241,18 @@ export const roundsCheck: Check = check({
             : `It takes ${rounds.toFixed(1)} rounds to get ${thousands(missingIn(scene))} missing entries`,
         ...common,
         expected: `at most ${ROUNDS_MAX} rounds`,
-        because: 'a filter with few bits for each id hides many of the missing entries',
+        because:
+          'a filter with few bits for each id has many false positives, and these entries do not come',
       };
     }
-    const bytesMax = bytesMaxOf(scene);
-    if (bytesMax === undefined || bytes < bytesMax) return undefined;
     return {
       diagnosis: 'dearer-than-a-list',
       headline: `Your filters take ${sizeText(bytes)} for ${thousands(missingIn(scene))} missing entries`,
       ...common,
-      expected: `less than ${sizeText(bytesMax)}`,
+      expected: `less than ${sizeText(bytesMaxOf(scene))}`,
       because: `an id has ${ID_BYTES} bytes, so a list of the missing ids would be as cheap`,
     };
   },
   inputText: sceneText,
-  proves: (_, seen) => pricesText(seen),
+  proves: (_, seen) => pricesText(seen.at(-1)!),
 });

@@ -1,40 +1,40 @@
 /** 08.5 and 08.6: the entries that an answer must have, and their order. */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
-import type { Entry } from '#given/lab-08-pull-protocol';
+import { entryOf, saltOf, type Entry } from '#given/lab-08-pull-protocol';
+import { BYTE_FORMS, handOver } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
-import { short, thousands } from './ids.ts';
+import { filterOf, short, thousands } from './ids.ts';
 import {
-  askedWith,
-  drawChain,
-  drawJoint,
-  drawLadder,
-  drawLog,
   entriesIn,
   filterIn,
-  hasDeepHole,
   hiddenIn,
   missingIn,
+  smallerLogs,
   type Asked,
   type Item,
 } from './logs.ts';
+import { EARLIER, plainRequests, requestsWithFalsePositives, type Request } from './requests.ts';
+import { remembers, sideEffectOf, watch, type Watched } from './side-effects.ts';
 
-interface Seen {
-  /** Ids. */
-  readonly sent: readonly string[];
-  /** It was stopped, because it looked at links too often. */
-  readonly isEndless: boolean;
-}
+/** An entry of the answer: its id, and whether its other fields are as in the log. */
+type Sent = readonly [id: string, isIntact: boolean];
 
-/** Many times what a slow way through the longest log takes. */
+/** `endless`: the call was stopped, because it read `links` too often. */
+type Seen = Watched<readonly Sent[]> | 'endless';
+
+/** Many times what a slow way through a log of `COUNTED_MAX` entries takes. Longer logs have no such limit. */
 const LOOKS_MAX = 300_000;
+const COUNTED_MAX = 60;
+const [ANOTHER, ANOTHER_SALT] = [entryOf('zoe#1', [], 1), saltOf('another call')];
 const ENDLESS = new Error('unseen looks at links too often');
 
-/** A log that cannot be changed, and that counts the looks at its links. */
-const watched = (log: readonly Entry[]): readonly Entry[] => {
+/** A log that counts how often `links` is read. */
+const counting = (log: readonly Entry[]): Entry[] => {
+  if (log.length > COUNTED_MAX) return [...log];
   let looks = 0;
-  const entries = log.map(({ id, links, bytes }): Entry => {
+  return log.map(({ id, links, bytes }): Entry => {
     return {
       id,
       bytes,
@@ -45,23 +45,42 @@ const watched = (log: readonly Entry[]): readonly Entry[] => {
       },
     };
   });
-  return Object.freeze(entries);
 };
 
 /** Calls `unseen`, and stops it if it looks at the same entries without end. */
-const observe = (parts: Parts, asked: Asked): Seen => {
+const observe = (parts: Parts, asked: Request): Seen => {
+  const { unseen } = functionsOf(parts);
+  const [log, made] = [counting(entriesIn(asked)), filterIn(asked)];
+  const filter = handOver(made.data, asked.form ?? 'plain', (data) => ({ ...made, data }));
+  const empty = filterOf([], asked.shape, asked.salt);
+  const restOf = ({ links, bytes }: Entry): string => JSON.stringify([links, bytes]);
+  const rests = new Map(entriesIn(asked).map((entry) => [entry.id, restOf(entry)]));
+  const { earlier } = asked;
+  if (earlier) {
+    const later = log.splice({ filter: log.length, full: log.length, log: -1, empty: 0 }[earlier]);
+    const full = { ...empty, data: empty.data.map(() => 0xff) };
+    named('unseen, before', () =>
+      unseen(log, { filter: empty, full, log: filter, empty: filter }[earlier]),
+    );
+    log.push(...later);
+  }
   try {
-    const entries = functionsOf(parts).unseen(watched(entriesIn(asked)), filterIn(asked));
-    return { sent: entries.map(({ id }) => id), isEndless: false };
+    return watch({
+      given: [log, filter],
+      call: () => named('unseen', () => unseen(log, filter)),
+      copy: (sent) => sent.map((entry): Sent => [entry.id, restOf(entry) === rests.get(entry.id)]),
+      callAgain: () => unseen([ANOTHER], { ...empty, salt: ANOTHER_SALT }),
+    });
   } catch (error) {
     if (error !== ENDLESS) throw error;
-    return { sent: [], isEndless: true };
+    return 'endless';
   }
 };
 
-const askedText = ({ items }: Asked): string => {
+const askedText = ({ items, earlier, form }: Request): string => {
   const held = items.filter(({ isHeld }) => isHeld).length;
-  return `you have ${counted(items.length, 'entry', 'entries')}; the peer has ${held} of them, and sends its filter`;
+  const before = earlier ? `; the call before had ${EARLIER[earlier]}` : '';
+  return `you have ${counted(items.length, 'entry', 'entries')}; the peer has ${held} of them, and sends its filter${form ? `, whose data is ${BYTE_FORMS[form]}` : ''}${before}`;
 };
 
 type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'because'> & {
@@ -72,19 +91,20 @@ type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'be
 /** An entry that is sent before one that it needs, if there is one. */
 const tooEarly = ({ items }: Asked, sent: readonly string[]): Mistake | undefined => {
   const itemOf = new Map(items.map((item) => [item.id, item]));
+  const placeOf = new Map(sent.map((id, place) => [id, place]));
   for (const [place, id] of sent.entries()) {
     const item = itemOf.get(id)!;
     const cause = item.links
       .map((link) => itemOf.get(link)!)
-      .find((each) => !each.isHeld && sent.indexOf(each.id) > place);
+      .find((each) => !each.isHeld && (placeOf.get(each.id) ?? -1) > place);
     if (!cause) continue;
     return {
       item,
       diagnosis: 'effect-before-cause',
-      headline: `You send ${item.name} before ${cause.name}, which it needs`,
+      headline: `You send ${item.name} before its parent ${cause.name}`,
       saw: `${item.name}, and later ${cause.name}`,
       expected: `${cause.name} before ${item.name}`,
-      because: 'a node can store an entry only if it has all that the entry names',
+      because: 'a node can store an entry only if it has all parents of the entry',
     };
   }
   return undefined;
@@ -94,7 +114,8 @@ const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined =
   const { items } = asked;
   const missing = missingIn(asked);
   const hidden = hiddenIn(asked);
-  const held = items.find(({ id, isHeld }) => isHeld && sent.includes(id));
+  const isSent = new Set(sent);
+  const held = items.find(({ id, isHeld }) => isHeld && isSent.has(id));
   if (held) {
     return {
       item: held,
@@ -102,10 +123,12 @@ const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined =
       headline: `You send ${held.name}, and the peer has it already`,
       saw: `${held.name} is in the answer`,
       expected: 'only entries that the peer lacks',
-      because: 'a filter never denies an id that was put in, so what it has can be left out',
+      because:
+        'the filter has this entry and all its ancestors, so nothing shows that it is missing',
     };
   }
-  const twice = items.find(({ id }) => sent.indexOf(id) !== sent.lastIndexOf(id));
+  const twice =
+    isSent.size < sent.length && items.find(({ id }) => sent.indexOf(id) !== sent.lastIndexOf(id));
   if (twice) {
     return {
       item: twice,
@@ -116,16 +139,16 @@ const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined =
       because: 'each copy costs bytes and brings nothing',
     };
   }
-  const left = items.find(({ id }) => missing.has(id) && !sent.includes(id));
+  const left = items.find(({ id }) => missing.has(id) && !isSent.has(id));
   if (!left) return tooEarly(asked, sent);
   if (!hidden.has(left.id)) {
     return {
       item: left,
       diagnosis: 'leaves-an-entry-out',
       headline: `The peer lacks ${left.name}, and you do not send it`,
-      saw: `${left.name} is not in the answer`,
+      saw: `${left.name} is not in the answer, which has ${counted(sent.length, 'entry', 'entries')}`,
       expected: 'every entry that the filter shows to be missing',
-      because: 'a filter never denies an id that was put in, so the peer surely lacks this one',
+      because: 'the filter does not have this id, and a filter has no false negatives',
     };
   }
   const cause = items.find(({ id }) => left.links.includes(id) && missing.has(id))!;
@@ -134,98 +157,88 @@ const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined =
     item: left,
     diagnosis: 'leaves-a-hole',
     headline: above
-      ? `You send ${above.name} without ${left.name}, which it needs`
+      ? `You send ${above.name} without its parent ${left.name}`
       : `The peer lacks ${left.name}, and you do not send it`,
-    saw: `${left.name} is not in the answer, because the filter seems to have it`,
+    saw: `${left.name} is not in the answer; it is a false positive of the filter`,
     expected: `${left.name} is sent after ${cause.name}`,
-    because: `${left.name} names ${cause.name}: a node that lacks ${cause.name} cannot have ${left.name}`,
+    because: `${cause.name} is a parent of ${left.name}: a node that lacks ${cause.name} cannot have ${left.name}`,
   };
 };
 
-/** Lines around an entry: what it names, itself, and what names it. */
+/** Lines around an entry: its parents, itself, and its children. */
 const LINES_MAX = 7;
 
 const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly TraceLine[] => {
+  const { items } = asked;
   const hidden = hiddenIn(asked);
-  const near = asked.items.filter(
-    ({ id, links }) => id === about.id || about.links.includes(id) || links.includes(about.id),
+  const near = items.filter(
+    ({ id, links }) =>
+      items.length <= LINES_MAX ||
+      id === about.id ||
+      about.links.includes(id) ||
+      links.includes(about.id),
   );
-  return near.slice(0, LINES_MAX).map(({ name, id, isHeld }): TraceLine => {
-    const place = sent.indexOf(id);
+  const first = Math.max(0, near.indexOf(about) + 1 - LINES_MAX);
+  return near.slice(first, first + LINES_MAX).map(({ name, id, links, isHeld }): TraceLine => {
+    const index = sent.indexOf(id);
+    const parents = links.map((link) => items.find((item) => item.id === link)!.name);
+    const after = parents.length > 3 ? `${parents.length} parents` : parents.join(' ');
     const state = isHeld
       ? 'the peer has it'
-      : `the peer lacks it${hidden.has(id) ? ', the filter hides it' : ''}`;
-    const text = `${name}: ${state}; ${place < 0 ? 'not sent' : `place ${place + 1} in the answer`}`;
+      : hidden.has(id)
+        ? 'missing, a false positive'
+        : 'missing';
+    const text = `${name}${after && ` (after ${after})`}: ${state}; ${index < 0 ? 'not sent' : `sent as number ${index + 1}`}`;
     return { text, ...(id === about.id && { bad: true, mark: 'here' }) };
   });
 };
 
-const judge = (asked: Asked, { sent, isEndless }: Seen): Finding | undefined => {
-  if (isEndless) {
-    return {
-      diagnosis: 'looks-again-and-again',
-      headline: 'You look at the same entries again and again',
-      input: askedText(asked),
-      saw: `more than ${thousands(LOOKS_MAX)} looks at the links of ${asked.items.length} entries`,
-      expected: 'a few looks at each entry',
-      because:
-        'very many ways lead from a new entry to an old one; remember what you know of each entry',
-    };
-  }
-  const known = new Set(asked.items.map(({ id }) => id));
-  const strange = sent.find((id) => !known.has(id));
+const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Finding | undefined => {
+  const [strange] = answer.find(([, isIntact]) => !isIntact) ?? [];
   if (strange !== undefined) {
+    const item = asked.items.find(({ id }) => id === strange);
     return {
       diagnosis: 'sends-something-else',
       headline: 'The answer has an entry that is not in the log',
-      input: askedText(asked),
-      saw: `an entry with the id ${short(strange)}`,
-      expected: 'entries of the log',
+      saw: item
+        ? `${item.name} with other links or bytes`
+        : `an entry with the id ${short(strange)}`,
+      expected: 'entries of the log, with all their fields',
       because: 'an answer can only contain what you have',
     };
   }
+  const sent = answer.map(([id]) => id);
   const mistake = mistakeIn(asked, sent);
   if (!mistake) return undefined;
   const { item, ...finding } = mistake;
-  return { ...finding, input: askedText(asked), trace: traceOf(asked, sent, item) };
+  return { ...finding, trace: traceOf(asked, sent, item) };
+};
+
+const judge = (asked: Request, seen: Seen): Finding | undefined => {
+  const [input, call] = [askedText(asked), 'unseen'];
+  if (seen === 'endless') {
+    return {
+      diagnosis: 'looks-again-and-again',
+      headline: 'You look at the same entries again and again',
+      input,
+      saw: `links is read more than ${thousands(LOOKS_MAX)} times`,
+      expected: 'a few looks at each entry',
+      because:
+        'very many paths lead from an entry to an ancestor; remember what you know of each entry',
+    };
+  }
+  if (seen.sideEffect) return { ...sideEffectOf(call, seen.sideEffect, input), call };
+  const finding = wrongAnswer(asked, seen.result);
+  return finding && { ...finding, ...(asked.earlier && remembers(call)), input, call };
 };
 
 const common = {
   place: { file: 'pull.ts', symbol: 'unseen' },
   observe,
   judge,
+  smaller: (asked: Request) => (asked.earlier ? [] : smallerLogs(asked)),
   inputText: askedText,
 } as const;
-
-/** It hides next to nothing. */
-const LARGE = { bits: 1_024, hashes: 8 };
-/** It hides some entries of each log. */
-const SMALL = { bits: 64, hashes: 2 };
-
-const isPlain = (asked: Asked): boolean => hiddenIn(asked).size === 0;
-
-/** An entry that surely is missing, because another one is, is hidden. */
-const hasHole = (asked: Asked): boolean => {
-  const missing = missingIn(asked);
-  return [...hiddenIn(asked)].some((id) => missing.has(id));
-};
-
-/** Only the last entry is hidden. */
-const hidesLast = (asked: Asked): boolean => {
-  const hidden = hiddenIn(asked);
-  return hidden.size === 1 && hidden.has(asked.items.at(-1)!.id);
-};
-
-/** A log of which the peer lacks a good part, also an entry that rests on another missing one. */
-const drawWanted = (random: Random, length: number): readonly Item[] => {
-  for (;;) {
-    const items = drawLog(random, length);
-    const missing = items.filter(({ isHeld }) => !isHeld);
-    const ids = new Set(missing.map(({ id }) => id));
-    const hasPair = missing.some(({ links }) => links.some((link) => ids.has(link)));
-    if (hasPair && 4 * ids.size >= length && 4 * ids.size <= 3 * length) return items;
-  }
-};
 
 const missingCheck: Check = check({
   ...common,
@@ -233,13 +246,7 @@ const missingCheck: Check = check({
   law: 'An answer has what the peer lacks, and parents come first',
   points: 12,
   after: ['08.3'],
-  inputs: ({ random }): readonly Asked[] =>
-    [
-      drawChain(random, 3, 1),
-      drawChain(random, 3, 0),
-      drawChain(random, 3, 3),
-      ...[6, 10, 20, 40, 40].map((length) => drawWanted(random, length)),
-    ].map((items) => askedWith(random, items, LARGE, isPlain)),
+  inputs: ({ random }) => plainRequests(random),
   proves: (count) => `${count} logs, and a peer with a part of each`,
 });
 
@@ -249,22 +256,8 @@ const holeCheck: Check = check({
   law: 'If an entry is missing, all its descendants are missing too',
   points: 12,
   after: ['08.5'],
-  inputs({ random }): readonly Asked[] {
-    const logs = [10, 20, 30].map((length) => drawWanted(random, length));
-    return [
-      askedWith(random, drawChain(random, 6, 2), SMALL, hasHole),
-      askedWith(random, drawChain(random, 7, 2), { ...SMALL, hashes: 1 }, hasDeepHole),
-      ...[0, 1, 2].map((lacked) =>
-        askedWith(random, drawJoint(random, lacked), { ...SMALL, hashes: 1 }, hidesLast),
-      ),
-      askedWith(random, drawLadder(random, 60), LARGE, isPlain),
-      ...logs.map((items) => askedWith(random, items, SMALL, hasHole)),
-    ];
-  },
-  proves: (count, _, all) => {
-    const hidden = all.reduce((sum, asked) => sum + hiddenIn(asked).size, 0);
-    return `${count} filters that hide ${hidden} missing entries`;
-  },
+  inputs: ({ random }) => requestsWithFalsePositives(random),
+  proves: (count) => `${count} logs, with false positives among the descendants of missing entries`,
 });
 
 export const sendingChecks: readonly Check[] = [missingCheck, holeCheck];

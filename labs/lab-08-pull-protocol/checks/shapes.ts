@@ -1,36 +1,73 @@
-/** 08.2: sizes that peers accept, and the number of places that fits each size. */
+/** 08.2: sizes that peers accept, and the number of hashes that fits each size. */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
-import { counted } from '#labs/harness/context/layout.ts';
+import { around } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { functionsOf } from '../parts.ts';
-import { bestHashes, HASHES, thousands, wrongShare } from './ids.ts';
+import { bestHashes, falsePositiveRate, HASHES, idsText, shapeText, thousands } from './ids.ts';
+import { sideEffectOf, watch, type SideEffect } from './side-effects.ts';
 
 const BITS_MIN = 64;
-/** So much more often than necessary may a filter be wrong: the best number of hashes, rounded down, is right too. */
-const SLACK = 1.18;
-/** A filter that is wrong less often is never wrong in practice. */
-const NEVER = 5e-4;
+/** A rate may be so many times the lowest one. That allows the best number of hashes, rounded up or down. */
+const TOLERANCE = 1.18;
+/** Every rate up to this one passes. */
+const RATE_NEGLIGIBLE = 5e-4;
+const COUNT_MAX = 1_000_000;
 
-/** JSON has no Infinity. */
+/** Stands for the counts of `sweep`. */
+const SWEEP = -1;
+
+/** All small counts, large ones in steps of 1 %, and those around each power of two. So no verdict needs luck. */
+const sweep = (): readonly number[] => {
+  const counts: number[] = [];
+  for (let count = 0; count < COUNT_MAX; count += 1 + Math.floor(count / 100)) counts.push(count);
+  for (let power = 128; power < COUNT_MAX; power *= 2) counts.push(...around(power));
+  return [...counts, COUNT_MAX].sort((left, right) => left - right);
+};
+
+/** The numbers are strings, because JSON has no Infinity. */
 interface Seen {
+  readonly count: number;
   readonly bits: string;
   readonly hashes: string;
+  readonly sideEffect?: SideEffect | undefined;
 }
 
-const MISSING = 100_000;
-const hiddenText = (share: number): string => thousands(Math.round(MISSING * share));
+const percent = (rate: number): string => `${Number((100 * rate).toPrecision(3))} %`;
 
-const idsText = (count: number): string => `${thousands(count)} ${count === 1 ? 'id' : 'ids'}`;
-
-const judgeSize = ({ bits }: Shape): Pick<Finding, 'diagnosis' | 'headline'> | undefined => {
-  if (!Number.isInteger(Math.log2(bits))) {
-    return { diagnosis: 'no-power-of-two', headline: `Peers refuse a filter of ${bits} bits` };
+/** What is wrong with this shape for so many ids. */
+export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | undefined => {
+  const { bits } = shape;
+  const isPower = Number.isInteger(Math.log2(bits));
+  if (!isPower || bits < BITS_MIN || bits > FILTER_BITS_MAX) {
+    return {
+      diagnosis: isPower ? 'no-size-of-a-filter' : 'no-power-of-two',
+      headline: `Peers refuse a filter of ${thousands(bits)} bits`,
+      expected: `a power of two from ${BITS_MIN} to ${thousands(FILTER_BITS_MAX)}`,
+      because: 'peers use the lowest bits of a hash as the position, and limit their own work',
+    };
   }
-  if (bits >= BITS_MIN && bits <= FILTER_BITS_MAX) return undefined;
+  if (!HASHES.includes(shape.hashes)) {
+    return {
+      diagnosis: 'no-number-of-hashes',
+      headline: `Peers refuse a filter with ${shape.hashes} hashes`,
+      expected: `a whole number of hashes from 1 to ${FILTER_HASHES_MAX}`,
+      because: 'each id needs at least one position, and each position costs time',
+    };
+  }
+  const hashes = bestHashes(bits, count);
+  const [rate, best] = [
+    falsePositiveRate(shape, count),
+    falsePositiveRate({ bits, hashes }, count),
+  ];
+  if (rate <= Math.max(RATE_NEGLIGIBLE, TOLERANCE * best)) return undefined;
+  const exact = ((bits / count) * Math.LN2).toFixed(1);
   return {
-    diagnosis: 'no-size-of-a-filter',
-    headline: `Peers refuse a filter of ${thousands(bits)} bits`,
+    diagnosis: hashes > shape.hashes ? 'too-few-hashes' : 'too-many-hashes',
+    headline: `This filter has ${percent(rate)} false positives; the best of its size has ${percent(best)}`,
+    expected: `about ${hashes} as the number of hashes`,
+    because: `the rate is lowest near k = (m/n) * ln 2, and for m = ${thousands(bits)} and n = ${thousands(count)} that is ${exact}`,
   };
 };
 
@@ -41,51 +78,32 @@ export const shapeCheck: Check = check({
   place: { file: 'filter.ts', symbol: 'shape' },
   inputs: ({ random }): readonly number[] => {
     const drawn = Array.from({ length: 20 }, () => random.integer(2 ** (4 + random.integer(12))));
-    return [100, 1_000, 0, 1, 3, 12, 140, 150, 3_000, 8_192, 20_000, 100_000, ...drawn];
+    return [100, 1_000, 0, 1, 3, 12, 140, 150, 3_000, 8_192, 20_000, 100_000, ...drawn, SWEEP];
   },
-  observe(parts, count: number): Seen {
-    const { bits, hashes } = functionsOf(parts).shape(count);
-    return { bits: String(bits), hashes: String(hashes) };
+  observe(parts, asked: number): Seen {
+    const { shape } = functionsOf(parts);
+    const shapeOf = (count: number): Shape => named(`shape(${count})`, () => shape(count));
+    const count =
+      asked === SWEEP
+        ? (sweep().find((each) => wrongShape(shapeOf(each), each)) ?? COUNT_MAX)
+        : asked;
+    const { result, sideEffect } = watch({
+      given: [],
+      call: () => shapeOf(count),
+      copy: ({ bits, hashes }) => ({ bits: String(bits), hashes: String(hashes) }),
+      callAgain: () => shape(count + 1_000),
+    });
+    return { count, ...result, sideEffect };
   },
-  judge(count, seen): Finding | undefined {
-    const shape = { bits: Number(seen.bits), hashes: Number(seen.hashes) };
-    const common = {
-      input: idsText(count),
-      saw: `${Number.isInteger(shape.bits) ? thousands(shape.bits) : seen.bits} bits, ${counted(shape.hashes, 'hash', 'hashes')}`,
-    };
-    const size = judgeSize(shape);
-    if (size) {
-      return {
-        ...size,
-        ...common,
-        expected: `a power of two from ${BITS_MIN} to ${thousands(FILTER_BITS_MAX)}`,
-        because: 'peers use the lowest bits of a hash as the place, and limit their own work',
-      };
-    }
-    if (!HASHES.includes(shape.hashes)) {
-      return {
-        diagnosis: 'no-number-of-hashes',
-        headline: `Peers refuse a filter with ${seen.hashes} hashes`,
-        ...common,
-        expected: `a whole number of hashes from 1 to ${FILTER_HASHES_MAX}`,
-        because: 'each id needs at least one place, and each place costs time',
-      };
-    }
-    const share = wrongShare(shape, count);
-    const hashes = bestHashes(shape.bits, count);
-    const best = wrongShare({ ...shape, hashes }, count);
-    if (share <= Math.max(NEVER, SLACK * best)) return undefined;
-    const isMore = hashes > shape.hashes;
-    return {
-      diagnosis: isMore ? 'too-few-hashes' : 'too-many-hashes',
-      headline: `This filter hides ${hiddenText(share)} of ${thousands(MISSING)} missing ids; the best of its size hides ${hiddenText(best)}`,
-      ...common,
-      expected: `${isMore ? 'more' : 'fewer'} hashes for this size`,
-      because: isMore
-        ? 'a filter is best when half of its bits are 1; here fewer are, and ids can share a place'
-        : 'each place sets a bit, and when almost all bits are set, every id seems to be there',
-    };
+  judge(_, { count, bits, hashes, sideEffect }): Finding | undefined {
+    const shape = { bits: Number(bits), hashes: Number(hashes) };
+    const wrong = wrongShape(shape, count);
+    if (!wrong) return sideEffect && sideEffectOf('shape', sideEffect, idsText(count));
+    return { ...wrong, input: idsText(count), saw: shapeText(shape), call: `shape(${count})` };
   },
-  inputText: idsText,
-  proves: (count) => `${count} sizes of a log`,
+  inputText: (count) =>
+    count === SWEEP
+      ? `counts from 0 to ${thousands(COUNT_MAX)}, one after the other`
+      : idsText(count),
+  proves: () => `sizes for 0 to ${idsText(COUNT_MAX)}`,
 });

@@ -1,10 +1,10 @@
 /** 08.9: what a node asks for after a digest. */
 import type { Check } from '#checkpoint';
-import type { Clock, Digest } from '#given/lab-08-pull-protocol';
+import type { Digest } from '#given/lab-08-pull-protocol';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { lacking } from '../reference/clocks.ts';
-import { runsText } from './clocks.ts';
+import { clockText, runsText } from './clocks.ts';
 
 const LETTERS = ['a', 'b', 'c', 'd', 'e'];
 
@@ -12,7 +12,7 @@ type Asked = { readonly [letter: string]: Digest };
 
 const FINGERPRINTS = ['7c1f', '91ab', '4e70', 'b2c9'];
 
-/** How far the claims are from what is held: of ann, of ben. */
+/** How far the counters of the peer are from yours: of ann, of ben. */
 const KINDS: readonly {
   readonly ann: readonly number[];
   readonly ben: readonly number[];
@@ -52,11 +52,6 @@ const whyOf = (right: string): string => {
     : 'a node asks for what it lacks: from the entry after its last one, to the last one of the peer';
 };
 
-const clockText = (clock: Clock): string =>
-  Object.entries(clock)
-    .map(([author, count]) => `${author} ${count}`)
-    .join(', ');
-
 export const traceCheck: Check = comparing<Asked>({
   id: '08.9',
   verb: 'trace',
@@ -81,7 +76,7 @@ export const traceCheck: Check = comparing<Asked>({
     }),
   question: (asked) => ({
     lines: [
-      'Your node gets five digests. Each has the clock of a peer, and a fingerprint of the last entry of each chain.',
+      'Your node gets five digests. Each has the version vector of a peer, and a fingerprint of the last entry of each chain.',
       ...LETTERS.flatMap((letter) => {
         const { held, claimed, fingerprints } = asked[letter]!;
         return [
@@ -89,7 +84,7 @@ export const traceCheck: Check = comparing<Asked>({
           `     digest: ${clockText(claimed)}, fingerprint ${fingerprints[1]}`,
         ];
       }),
-      "What does your node ask for after each? 'nothing', 'filter' (it sends its filter), or a run such as 'ann 2..5'.",
+      "What does your node ask for after each? 'nothing', 'filter' (it sends its filter), or a range such as 'ann 2..5'.",
     ],
   }),
   proves: 'five digests, drawn for you',

@@ -1,4 +1,4 @@
-/** What two correct pull protocols do alike: runs, the ids in a given filter, and answers. The size of a filter may differ. */
+/** What two correct pull protocols do alike: ranges, the ids in a given filter, and answers. The size of a filter may differ. */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
@@ -26,7 +26,7 @@ const draw = (random: Random): Meeting => ({
   chain: drawSizes(random),
 });
 
-/** A filter that hides two entries in a row. */
+/** A filter with two false positives in a row. */
 const drawDeep = (random: Random): Meeting => ({
   ...draw(random),
   asked: askedWith(random, drawChain(random, 7, 2), { bits: 64, hashes: 1 }, hasDeepHole),
@@ -51,7 +51,7 @@ export const versus: Comparison = comparison<Meeting>({
     );
     return {
       points: [
-        { at: pairText(pair), shows: { runs: runsText(runs) } },
+        { at: pairText(pair), shows: { ranges: runsText(runs) } },
         { at: 'a filter of the peer', shows: { has: namesOf(known) } },
         { at: 'the answer to this filter', shows: { unseen: namesOf(sent) } },
         { at: chainText(chain), shows: { portion: listText(first) } },

@@ -1,5 +1,5 @@
 /**
- * Answers: two questions about clocks and filters. You need no code of this lab to answer them.
+ * Answers: two questions about version vectors and Bloom filters. You need no code of this lab to answer them.
  *
  * `npm run lab 08 case` shows the questions. They are drawn for you. An answer is a value as in the examples below, or a
  * function that returns it.

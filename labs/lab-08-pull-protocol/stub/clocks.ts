@@ -1,16 +1,18 @@
 /**
- * Clocks: what a peer claims to have.
+ * Version vectors: what a peer says that it has.
  *
- * A peer sends its clock, a counter for each author. This costs one number for each author, however long the logs are.
+ * The digest of a peer has its version vector (`Clock`): one counter for each author, however long the log is.
+ * In all files of this lab, a function changes neither its arguments nor a result that it has returned before.
  */
 import { todo } from '#checkpoint';
 import type { Clock, Run } from '#given/lab-08-pull-protocol';
 
 /**
- * 08.1 The entries that a peer claims to have and that you lack, as runs.
+ * 08.1 The entries that the peer has (`claimed`) and that you lack (`held` is your own vector), as ranges.
  *
- * The entries of an author have the numbers 1, 2, 3 and so on, and a node has all of them up to its counter. An author that
- * is not in a clock has the counter 0.
+ * The entries of an author have the numbers 1, 2, 3 and so on, and a node has all of them up to its counter. An author
+ * that is not in a vector has the counter 0. There is at most one range for each author, and none is empty. Their order
+ * is free.
  */
 export const lacking = (held: Clock, claimed: Clock): readonly Run[] => {
   return todo('08.1');

@@ -1,34 +1,41 @@
 /**
- * Filters: all your ids in a few bits each.
+ * Bloom filters: all your ids in a few bits each.
  *
- * If clocks are equal and the logs still differ, you send a filter of your ids. The peer sends what is not in it. A filter
- * can seem to have an id that was never put in. Then this entry does not come.
+ * If two version vectors are equal and the logs still differ, you send a filter of your ids. The peer sends what is not
+ * in it. A false positive is an id that the filter seems to have although it was never put in. That entry does not come.
  */
 import { todo } from '#checkpoint';
 import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 
 /**
- * 08.2 and 08.8 How large a filter for so many ids is, and how many places each id has in it.
+ * 08.2 and 08.8 The size m (`bits`) and the number of hashes k of a filter for n ids. `count` is n: 0 to 1 000 000.
  *
- * Peers refuse a filter if its bits are not a power of two from 64 to 65 536, or if it has less than 1 or more than 16
- * hashes. A larger filter costs more bytes in each question. A smaller one hides more, so it costs more questions. The size
- * is your decision. For the size that you choose, the filter hides as little as possible.
+ * Peers accept only a power of two from 64 to 65 536 as m, and a whole number from 1 to 16 as k. Within that, m is your
+ * decision: a larger filter costs bytes, and a smaller one costs rounds. The lab page has the limits of 08.8.
+ *
+ * For your m, k gives the lowest false-positive rate. The chapter has the formula for the best k under "Bloom Filters",
+ * and you may round it up or down. The exact tolerance: a rate passes if it is at most 1.18 times the lowest one that a
+ * k from 1 to 16 gives, or at most 0.05 %.
  */
 export const shape = (count: number): Shape => {
   return todo('08.2');
 };
 
 /**
- * 08.3 and 08.4 The filter of these ids.
+ * 08.3 and 08.4 The filter of these ids, with the shape for their number.
  *
- * A bit is 1 if it is a place of one of the ids, and 0 if it is not. An id that one filter hides is not hidden for ever:
- * each filter gets a new salt.
+ * A bit is 1 if it is at a position of one of the ids, and 0 if it is not. The filter has the salt that it is given, so
+ * that a false positive does not last for ever.
  */
 export const fill = (ids: readonly string[], salt: string): Filter => {
   return todo('08.3');
 };
 
-/** 08.3 Whether a filter seems to have this id. It never denies an id that was put in. */
+/**
+ * 08.3 Whether the bits at all positions of this id are 1. There is no false negative.
+ *
+ * The filter may come from a peer, with any shape that peers accept.
+ */
 export const has = (filter: Filter, id: string): boolean => {
   return todo('08.3');
 };

@@ -1,15 +1,18 @@
 /**
  * Answers: a peer has sent its filter, and you have a log.
  *
- * A node can store an entry only if it has everything that the entry names.
+ * A node can store an entry only if it has all parents of the entry (`links`).
  */
 import { todo } from '#checkpoint';
 import type { Entry, Filter } from '#given/lab-08-pull-protocol';
 
 /**
- * 08.5 and 08.6 The entries of your log that the peer lacks, each after the ones that it names. The log has this order too.
+ * 08.5 and 08.6 The entries of your log that the peer certainly lacks, each once, in topological order: parents first.
+ * The log is in such an order too, and has the parents of all its entries.
  *
- * The filter can hide an entry that the peer lacks. It never denies one that the peer has.
+ * An entry that the peer lacks can be a false positive of its filter. The filter has no false negatives.
+ *
+ * Very many paths can lead from an entry to an ancestor. In a log of 60 entries, reading `links` 300 000 times fails.
  */
 export const unseen = (log: readonly Entry[], filter: Filter): readonly Entry[] => {
   return todo('08.5');
@@ -18,8 +21,8 @@ export const unseen = (log: readonly Entry[], filter: Filter): readonly Entry[] 
 /**
  * 08.7 The entries that one answer contains, from the front of the list. The peer asks again for the rest.
  *
- * Together they have at most `bytesMax` bytes. The answer ends before the first entry that does not fit. Each answer brings
- * the peer forward, also if an entry is larger than the whole budget.
+ * Together they have at most `bytesMax` bytes. The answer ends before the first entry that does not fit. There is one
+ * exception, so that each answer brings the peer forward: a first entry above the budget is sent alone.
  */
 export const portion = (entries: readonly Entry[], bytesMax: number): readonly Entry[] => {
   return todo('08.7');

@@ -1,4 +1,4 @@
-/** 09.10: nodes for which the first rival counts do not agree. What is answered is played. */
+/** 09.10: nodes for which the first entry to arrive wins do not agree. What is answered is played. */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
@@ -92,7 +92,7 @@ const witnessCheck: Check = witnessing<Split, readonly string[]>({
   }),
   question: (asked) => ({
     lines: [
-      'mallory has signed two rivals, a and b. There are three nodes: ann, ben and cleo. On each, the rival counts that came first.',
+      'mallory has signed two conflicting entries, a and b. There are three nodes: ann, ben and cleo. On each, the entry that came first counts.',
       `Write at most ${STEPS_MAX} steps. At the end, all three nodes must have both entries.`,
       `But only ${asked.node} counts ${asked.entry}. The two others count ${asked.entry === 'a' ? 'b' : 'a'}.`,
       `${conditionsOf(asked)}.`,
@@ -106,6 +106,7 @@ const witnessCheck: Check = witnessing<Split, readonly string[]>({
 /** The same check. If a node lacks an entry, it says so: this is no fault of the rule. */
 export const explainCheck: Check = {
   ...witnessCheck,
+  inputText: (asked) => conditionsOf(asked as Split),
   judge(input, answer) {
     const found = witnessCheck.judge(input, answer);
     if (found?.diagnosis === 'witness-no-step') {

@@ -1,17 +1,24 @@
-/** 09.1: which entries are rivals. */
+/** 09.1: which entries conflict. */
 import { check, type Check } from '#checkpoint';
-import { families, type Entry } from '../given.ts';
+import { families, signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
-  drawHistory,
-  historyText,
-  linesOf,
-  signs,
-  smallerHistories,
-  withoutLetters,
-} from './histories.ts';
+  asHistories,
+  callEarlier,
+  changesTheList,
+  disguised,
+  hashed,
+  HISTORIES,
+  inHashes,
+  inputText,
+  remembers,
+  smallerOf,
+  type History,
+} from './counting.ts';
+import { drawHistory, linesOf, namesText } from './histories.ts';
+import { LARGE, SMALL_HISTORIES, TWO_CALLS, WIDE } from './small-histories.ts';
 
-/** Each fork as a text, with the ids in order. */
+/** Each fork as a string, with the ids in order. */
 type Forks = readonly string[];
 
 const textOf = (ids: readonly string[]): string => ids.toSorted().join(' ');
@@ -21,50 +28,78 @@ const forksOf = (entries: readonly Entry[]): Forks =>
     .filter(({ length }) => length > 1)
     .map((family) => textOf(family.map(({ id }) => id)));
 
-const said = (forks: Forks): string =>
-  forks.length === 0 ? 'no fork' : forks.map((fork) => `(${fork})`).join(' ');
+const shortened = (fork: string): string =>
+  fork.length > 40 ? `${fork.split(' ')[0]} ... (${fork.split(' ').length} ids)` : fork;
 
-const HISTORIES = 12;
+const said = (forks: Forks): string =>
+  forks.length > 4
+    ? `${forks.length} forks`
+    : forks.map((fork) => `(${shortened(fork)})`).join(' ') || 'no fork';
 
 export const forkCheck: Check = check({
   id: '09.1',
   law: 'Two entries of one author after the same entry are a fork',
   points: 4,
   place: { file: 'forks.ts', symbol: 'forksIn' },
-  inputs: ({ random }): readonly (readonly Entry[])[] => [
-    [signs('ann#1'), signs('ann#2a', 'ann#1'), signs('ann#2b', 'ann#1')],
-    [signs('ann#1a'), signs('ann#1b')],
-    [signs('ann#1'), signs('ben#1'), signs('cleo#1')],
-    [signs('ann#1'), signs('ann#2', 'ann#1'), signs('ann#3', 'ann#2')],
-    ...Array.from({ length: HISTORIES }, () => random.shuffle(drawHistory(random, 25))),
-    [signs('ben#1a'), signs('ben#1b'), signs('ben#1c')],
+  inputs: ({ random }): readonly History[] => [
+    ...asHistories(
+      [signs('ann#1'), signs('ann#2a', 'ann#1'), signs('ann#2b', 'ann#1')],
+      [signs('ann#1a'), signs('ann#1b')],
+      [signs('ann#1'), signs('ben#1'), signs('cleo#1')],
+      [signs('ann#1'), signs('ann#2', 'ann#1'), signs('ann#3', 'ann#2')],
+      ...Array.from({ length: HISTORIES }, () => random.shuffle(drawHistory(random, 25))),
+      [signs('ben#1a'), signs('ben#1b'), signs('ben#1c')],
+      ...SMALL_HISTORIES,
+      WIDE,
+    ),
+    ...asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed),
+    ...asHistories(...new Set(TWO_CALLS.map(({ entries }) => entries))),
+    ...TWO_CALLS,
+    ...asHistories(...LARGE),
   ],
-  observe(parts, entries): Forks | null {
-    const forks = functionsOf(parts).forksIn(entries);
-    return Array.isArray(forks) ? forks.map((fork) => textOf(idsIn(fork) ?? [])) : null;
+  observe(parts, history: History): Forks | 'list-changed' | null {
+    const { list, nameOf } = disguised(history);
+    callEarlier(history, list, functionsOf(parts).forksIn);
+    const before = JSON.stringify(list);
+    const forks = functionsOf(parts).forksIn(list);
+    if (JSON.stringify(list) !== before) return 'list-changed';
+    return Array.isArray(forks)
+      ? forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? []))
+      : null;
   },
-  judge(entries, found) {
+  judge(history, found) {
+    const { entries } = history;
+    const input = namesText(entries);
+    if (found === 'list-changed') return { ...changesTheList('forksIn'), input };
     const right = forksOf(entries);
-    const [missing] = right.filter((fork) => !found?.includes(fork));
-    const [extra] = (found ?? []).filter((fork, place, all) =>
-      right.includes(fork) ? all.indexOf(fork) !== place : true,
+    const missing = right.find((fork) => !found?.includes(fork));
+    const extra = found?.find(
+      (fork, index) => !right.includes(fork) || found.indexOf(fork) !== index,
     );
     if (found && missing === undefined && extra === undefined) return undefined;
-    const wrong = (missing ?? extra ?? '').split(' ');
-    const marked = entries.findLast(({ id }) => wrong.includes(id))?.id ?? '';
-    return {
+    const fork = missing ?? extra ?? '';
+    const marked = entries.findLast(({ id }) => fork.split(' ').includes(id))?.id ?? '';
+    const headline = right.includes(fork)
+      ? 'forksIn returns a fork twice'
+      : 'These entries are no fork';
+    const finding = {
       ...(missing === undefined
-        ? { diagnosis: 'fork-invented', headline: `These are no fork: ${extra}` }
-        : { diagnosis: 'fork-overlooked', headline: `forksIn does not find the fork ${missing}` }),
-      input: entries.map(({ id }) => id).join(', '),
+        ? { diagnosis: 'fork-invented', headline: `${headline}: (${shortened(fork)})` }
+        : {
+            diagnosis: 'fork-overlooked',
+            headline: `forksIn does not find the fork ${shortened(fork)}`,
+          }),
+      input,
       saw: found ? said(found) : 'no list',
       expected: said(right),
       because:
-        'rivals have the same author, and come after the same entry or are all first entries',
-      trace: entries.length <= 8 ? linesOf(entries, marked, 'look here') : [],
+        'a fork is one list of all entries with the same author and the same previous, which can be null',
+      trace: linesOf(entries, marked, 'look here'),
     };
+    if (history.earlier) return { ...finding, ...remembers('forksIn', history) };
+    return inHashes(finding, history, 'forksIn');
   },
-  inputText: historyText,
-  smaller: (entries) => smallerHistories(entries).map(withoutLetters),
-  proves: (count) => `${count} histories with forks of two and more rivals, and without a fork`,
+  inputText,
+  smaller: smallerOf,
+  proves: (count) => `${count} histories with forks of two and more branches, and without a fork`,
 });

@@ -1,14 +1,7 @@
 /** Histories with forks, and what is true of them whatever a rule says. */
 import type { TraceLine } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { families, type Entry } from '../given.ts';
-
-/** An entry by hand; its author is in its id. */
-export const signs = (
-  id: string,
-  previous: string | null = null,
-  parents: readonly string[] = [],
-): Entry => ({ id, author: id.split('#')[0]!, previous, parents });
+import { families, signs, type Entry } from '../given.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
@@ -20,8 +13,8 @@ interface Move {
 }
 
 /**
- * Names each move: `ann#3`. Rivals have the same number, and a letter each. Letters say nothing about the order, and only
- * rivals have one.
+ * Names each move: `ann#3`. Conflicting entries have the same number, and a letter each. Letters say nothing about the
+ * order, and no other entry has one.
  */
 const named = (random: Random, moves: readonly Move[]): readonly Entry[] => {
   const names = new Map<Move, string>();
@@ -69,7 +62,7 @@ const drawMoves = (random: Random, count: number): readonly Move[] => {
   return moves;
 };
 
-/** Ids of the entries that are rivals in a fork. */
+/** Ids of the conflicting entries. */
 export const rivalsIn = (entries: readonly Entry[]): ReadonlySet<string> =>
   new Set(
     families(entries)
@@ -77,78 +70,134 @@ export const rivalsIn = (entries: readonly Entry[]): ReadonlySet<string> =>
       .flatMap((family) => family.map(({ id }) => id)),
   );
 
-/** For each entry: the rival that it comes after in its chain, if there is one. */
-export const afterRival = (entries: readonly Entry[]): ReadonlyMap<string, string> => {
-  const rivals = rivalsIn(entries);
+/** For each entry: the conflicting entry that it comes after in its chain, if there is one. */
+export const afterRival = (
+  entries: readonly Entry[],
+  rivals = rivalsIn(entries),
+): ReadonlyMap<string, string> => {
   const previousOf = new Map(entries.map(({ id, previous }) => [id, previous]));
-  const found = new Map<string, string>();
-  for (const { id, previous } of entries) {
-    let before = previous;
-    while (before !== null && !rivals.has(before)) before = previousOf.get(before) ?? null;
-    if (before !== null) found.set(id, before);
-  }
-  return found;
+  const found = new Map<string, string | undefined>();
+  const rivalBefore = (id: string): string | undefined => {
+    const previous = previousOf.get(id) ?? null;
+    if (previous === null || rivals.has(previous)) return previous ?? undefined;
+    if (!found.has(previous)) found.set(previous, rivalBefore(previous));
+    return found.get(previous);
+  };
+  return new Map(
+    entries.flatMap(({ id }) => {
+      const rival = rivalBefore(id);
+      return rival === undefined ? [] : [[id, rival] as const];
+    }),
+  );
 };
 
-/** Entries that no fork of their author touches. They are also those that count if no rival does. */
+/** Entries that no fork of their author touches. They are also those that count if no conflicting entry does. */
 export const untouched = (entries: readonly Entry[]): ReadonlySet<string> => {
-  const [rivals, after] = [rivalsIn(entries), afterRival(entries)];
+  const rivals = rivalsIn(entries);
+  const after = afterRival(entries, rivals);
   return new Set(entries.map(({ id }) => id).filter((id) => !rivals.has(id) && !after.has(id)));
 };
 
-/** Entries that count if the rival with the smallest id does. */
+/** Entries that count if the conflicting entry with the smallest id does. */
 export const smallest = (entries: readonly Entry[]): ReadonlySet<string> => {
   const after = afterRival(entries);
   const first = families(entries).map((family) => family.map(({ id }) => id).sort()[0]!);
   return new Set(first.filter((id) => !after.has(id)));
 };
 
-/** Each entry comes after all that it names. An author goes on after a fork, and somebody else has seen a rival. */
+/** Entries that count if all conflicting entries do. */
+export const notAfterRival = (entries: readonly Entry[]): ReadonlySet<string> => {
+  const after = afterRival(entries);
+  return new Set(entries.map(({ id }) => id).filter((id) => !after.has(id)));
+};
+
+/** Each entry comes after all that it references. An author goes on after a fork, and somebody else depends on it. */
 export const drawHistory = (random: Random, count: number): readonly Entry[] => {
   for (;;) {
     const entries = named(random, drawMoves(random, count));
-    const [rivals, clean] = [rivalsIn(entries), untouched(entries)];
+    const rivals = rivalsIn(entries);
+    const after = afterRival(entries, rivals);
     const isSeen = entries.some(
-      ({ id, parents }) => clean.has(id) && parents.some((parent) => rivals.has(parent)),
+      ({ id, parents }) =>
+        !rivals.has(id) && !after.has(id) && parents.some((parent) => rivals.has(parent)),
     );
-    if (isSeen && afterRival(entries).size > 0) return entries;
+    if (isSeen && after.size > 0) return entries;
   }
 };
 
-/** Takes the letter from entries whose rivals are gone. */
+/** Takes the letter from entries that no longer conflict. */
 export const withoutLetters = (entries: readonly Entry[]): readonly Entry[] => {
   const rivals = rivalsIn(entries);
   const nameOf = (id: string): string => (rivals.has(id) ? id : id.replace(/[a-z]$/, ''));
   return entries.map((entry) => renamed(entry, nameOf));
 };
 
-/** Without one of the entries that no other one names. */
-export const smallerHistories = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
-  const cited = new Set(entries.flatMap(({ previous, parents }) => [previous, ...parents]));
-  const last = entries.filter(({ id }) => !cited.has(id));
-  const without = last.map((gone) => entries.filter((entry) => entry !== gone));
-  const unseeing = entries.flatMap((entry, place) =>
-    entry.parents.length > 0 ? [entries.with(place, { ...entry, parents: [] })] : [],
-  );
-  return [...without, ...unseeing].filter(({ length }) => length > 0);
+/** The history without these entries and those that follow them in their chains. */
+const without = (
+  entries: readonly Entry[],
+  isGone: (entry: Entry) => boolean,
+): readonly Entry[] => {
+  const byId = new Map(entries.map((entry) => [entry.id, entry]));
+  const isKept = (id: string | null): boolean =>
+    id === null || (!isGone(byId.get(id)!) && isKept(byId.get(id)!.previous));
+  return entries
+    .filter(({ id }) => isKept(id))
+    .map((entry) => ({ ...entry, parents: entry.parents.filter(isKept) }));
 };
 
-/** `ann#2a after ann#1, has seen ben#1`. */
+/** So many entries of a long history are tried as the place to cut it. */
+const CUTS_MAX = 25;
+
+/** Parts of a history, the smallest first: without an author, without the end of a chain, without parents. */
+export const smallerHistories = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
+  const authors = [...new Set(entries.slice(0, CUTS_MAX).map(({ author }) => author))];
+  const cuts = entries.filter((_, index) => index % Math.ceil(entries.length / CUTS_MAX) === 0);
+  const parts = [
+    ...authors.map((gone) => without(entries, ({ author }) => author === gone)),
+    ...cuts.map((gone) => without(entries, (entry) => entry === gone)),
+  ].toSorted((left, right) => left.length - right.length);
+  const unseeing = entries.flatMap((entry, index) =>
+    entry.parents.length > 0 ? [entries.with(index, { ...entry, parents: [] })] : [],
+  );
+  return [...parts, ...unseeing].filter(({ length }) => length > 0);
+};
+
+/** All orders of a few entries. */
+export const ordersOf = (entries: readonly Entry[]): readonly (readonly Entry[])[] =>
+  entries.length < 2
+    ? [entries]
+    : entries.flatMap((first) =>
+        ordersOf(entries.filter((entry) => entry !== first)).map((rest) => [first, ...rest]),
+      );
+
+const LISTED_MAX = 8;
+
+/** `ann#1, ann#2`; of a long list only its ends. */
+export const namesText = (entries: readonly Pick<Entry, 'id'>[]): string => {
+  const ids = entries.map(({ id }) => id);
+  if (ids.length <= LISTED_MAX) return ids.join(', ') || 'no entries';
+  return `${ids.slice(0, 3).join(', ')} ... ${ids.at(-1)} (${ids.length} entries)`;
+};
+
+/** `ann#2a comes after ann#1, depends on ben#1`. */
 export const entryText = ({ id, previous, parents }: Entry): string =>
   [
     previous === null ? `${id} is a first entry` : `${id} comes after ${previous}`,
-    ...(parents.length > 0 ? [`has seen ${parents.join(' ')}`] : []),
+    ...(parents.length > 0 ? [`depends on ${parents.join(' ')}`] : []),
   ].join(', ');
 
-export const historyText = (entries: readonly Entry[]): string => entries.map(entryText).join('; ');
+export const historyText = (entries: readonly Entry[]): string =>
+  (entries.length <= LISTED_MAX && entries.map(entryText).join('; ')) || namesText(entries);
 
-/** A line for each entry; one of them is marked. */
+/** A line for each entry, or for those up to the marked one. */
 export const linesOf = (
   entries: readonly Entry[],
   marked: string,
   mark: string,
-): readonly TraceLine[] =>
-  entries.map((entry) => ({
+): readonly TraceLine[] => {
+  const first = Math.max(0, entries.findIndex(({ id }) => id === marked) + 1 - LISTED_MAX);
+  return entries.slice(first, first + LISTED_MAX).map((entry) => ({
     text: entryText(entry),
     ...(entry.id === marked && { bad: true, mark }),
   }));
+};

@@ -1,24 +1,108 @@
 /** How a check of the inbox is made: plays are tried, and the first list that is wrong is explained. */
 import { check, TOP, type Check, type Finding, type Place } from '#checkpoint';
+import { counted } from '#labs/harness/context/layout.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import type { Random } from '#reference/sim/random.ts';
 import {
+  callOf,
+  CHANGED,
+  firstWrong,
+  limitsText,
   linesUpTo,
   listText,
   playInbox,
   playText,
-  rightLists,
+  rightAfter,
   smallerPlays,
-  TTL_DAYS,
   type Lists,
   type Play,
 } from './inbox-play.ts';
 
-type Why = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'>;
+export type Why = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'>;
 
 const placeOf = (symbol: string): Place => ({ file: 'inbox.ts', symbol });
-const ADD = placeOf('add');
+export const ADD = placeOf('add');
 export const LIST = placeOf('list');
-export const SAVE = placeOf('save');
+const SAVE = placeOf('save');
+
+/** A play up to its first wrong list. */
+export interface Wrong {
+  readonly play: Play;
+  readonly list: readonly string[];
+  readonly right: readonly string[];
+  /** An item that should be in the list and is not, and one for which it is the other way round. */
+  readonly lost: string | undefined;
+  readonly extra: string | undefined;
+}
+
+/** To find a cause, a play is repeated without it. */
+const WITHOUT = {
+  beside: ({ beside: _, ...play }: Play): Play => play,
+  saves: (play: Play): Play => ({
+    ...play,
+    steps: play.steps.map((step) => ({ ...step, saves: false })),
+  }),
+  restarts: (play: Play): Play => ({
+    ...play,
+    steps: play.steps.map((step) => ({ ...step, restarts: false })),
+  }),
+};
+
+type Cause = keyof typeof WITHOUT;
+
+interface Seen {
+  readonly lists: Lists;
+  /** Without this, the lists are right. */
+  readonly cause?: Cause | undefined;
+}
+
+/** What is wrong whatever the check is about. */
+const whyAtAll = ({ play: { itemsMax }, list }: Wrong): Why | undefined => {
+  if (list.includes(CHANGED)) {
+    return {
+      diagnosis: 'item-changed',
+      headline: 'The list has an item that did not come like this',
+      because: 'list returns each item with the key, id and claim that add got',
+      place: LIST,
+    };
+  }
+  if (list.length <= itemsMax) return undefined;
+  return {
+    diagnosis: 'fuller-than-its-limit',
+    headline: `The inbox has room for ${counted(itemsMax, 'item')}, and holds ${list.length}`,
+    because: 'every peer can send records, so a list without a limit fills the memory',
+    place: ADD,
+  };
+};
+
+/** What the cause changes about an explanation. */
+const whyBy = (cause: Cause, { diagnosis }: Why): Partial<Why> => {
+  if (cause === 'beside') {
+    return {
+      diagnosis: 'state-outside-create',
+      headline: 'Two inboxes of one program share their state',
+      because:
+        'alone, this inbox is right; variables outside createInbox belong to all inboxes together',
+      place: placeOf(TOP),
+    };
+  }
+  if (cause === 'saves') {
+    return {
+      diagnosis: 'save-changes-the-inbox',
+      headline: 'A call of save changes the inbox',
+      because: 'without this call the list is right, and the node calls save after each change',
+      place: SAVE,
+    };
+  }
+  const because =
+    'without the restart the list is right: look at what save returns as JSON, and what createInbox makes of it';
+  const renamed: { readonly [name: string]: string } = {
+    'leaves-too-early': 'lost-by-a-restart',
+    'other-order': 'restart-forgets-the-order',
+    'wrong-item-left': 'restart-forgets-the-order',
+  };
+  return { diagnosis: renamed[diagnosis] ?? diagnosis, because, place: SAVE };
+};
 
 interface Inboxes {
   readonly id: '09.6' | '09.7' | '09.8';
@@ -26,53 +110,53 @@ interface Inboxes {
   readonly points: number;
   readonly after?: readonly string[];
   readonly inputs: (random: Random) => readonly Play[];
-  /** The order in the list is not judged. */
-  readonly isAnyOrder?: boolean;
-  readonly why: (
-    play: Play,
-    right: readonly string[],
-    list: readonly string[],
-    last: number,
-  ) => Why;
+  readonly why: (wrong: Wrong) => Why;
   readonly proves: string;
 }
 
-export const inboxCheck = ({
-  id,
-  inputs,
-  isAnyOrder = false,
-  why,
-  proves,
-  ...rest
-}: Inboxes): Check =>
+export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check =>
   check({
     ...rest,
     id,
     place: id === '09.7' ? LIST : ADD,
     inputs: ({ random }) => inputs(random),
-    observe: (parts, play: Play, _, load): Lists => playInbox(load?.() ?? parts, play),
-    judge(play, lists) {
-      const right = rightLists(play);
-      const textOf = (list: readonly string[] | null | undefined): string =>
-        listText(isAnyOrder && list ? list.toSorted() : list);
-      const last = right.findIndex((list, place) => textOf(list) !== textOf(lists[place]));
+    observe(parts, play: Play, _, load): Seen {
+      const listsOf = (each: Play): Lists => playInbox(load?.() ?? parts, each);
+      const lists = listsOf(play);
+      const last = firstWrong(play, lists);
+      if (last < 0) return { lists };
+      const cause = (['beside', 'saves', 'restarts'] as const).find((name) => {
+        const plain = WITHOUT[name]({ ...play, steps: play.steps.slice(0, last + 1) });
+        return (
+          firstWrong(
+            plain,
+            quietly(() => listsOf(plain)),
+          ) < 0
+        );
+      });
+      return { lists, cause };
+    },
+    judge(play, { lists, cause }) {
+      const last = firstWrong(play, lists);
       if (last < 0) return undefined;
-      const found = {
-        input: `an inbox with room for ${play.itemsMax}; an item stays for ${TTL_DAYS} days`,
-        saw: `the list: ${listText(lists[last])}`,
-        expected: `the list: ${listText(right[last])}`,
-        trace: linesUpTo(play, lists, last),
+      const [list, right] = [lists[last] ?? [], rightAfter(play)[last]!.list];
+      const wrong = {
+        play: { ...play, steps: play.steps.slice(0, last + 1) },
+        list,
+        right,
+        lost: right.find((letter) => !list.includes(letter)),
+        extra: list.find((letter) => !right.includes(letter)),
       };
-      if (play.isBeside) {
-        return {
-          ...found,
-          diagnosis: 'state-outside-create',
-          headline: 'Two inboxes of one program share their items',
-          because: 'variables outside createInbox belong to all inboxes together',
-          place: { file: 'inbox.ts', symbol: TOP },
-        };
-      }
-      return { ...found, ...why(play, right[last]!, lists[last] ?? [], last) };
+      const explained = whyAtAll(wrong) ?? why(wrong);
+      return {
+        ...explained,
+        ...(cause && whyBy(cause, explained)),
+        input: limitsText(play),
+        saw: `the list: ${listText(lists[last])}`,
+        expected: `the list: ${listText(right)}`,
+        trace: linesUpTo(play, lists, last),
+        call: callOf(last),
+      };
     },
     inputText: playText,
     smaller: smallerPlays,

@@ -1,106 +1,203 @@
 /** An inbox is played: items come, time passes, the node is restarted. A plain model says what the list must be. */
 import type { Parts, TraceLine } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
-import type { Item } from '../given.ts';
+import { WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { counted } from '#labs/harness/context/layout.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { DAY_MS, itemOf, type Item } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 
-const DAY_MS = 86_400_000;
-/** The clock shows this at the beginning. */
-const BEGIN_MS = 1_750_000_000_000;
 export const TTL_DAYS = 7;
 
 export interface Step {
-  /** What the clock shows, in days since the beginning. */
+  /** What the clock shows: so many days since the beginning, and `ms` more. */
   readonly day: number;
-  /** The claim that comes, by a letter. */
+  readonly ms?: number;
+  /** The record that comes, by a letter. */
   readonly adds?: string;
-  /** The id that this claim gives itself; by default one that no other claim has. */
+  /** The id that this record states; by default one that no other record has. */
   readonly id?: string;
+  /** The record itself; by default an object. */
+  readonly claim?: Json;
   readonly restarts?: boolean;
+  /** `save` is called, and the node goes on without a restart. */
+  readonly saves?: boolean;
+  /** `list` is not called after this step. */
+  readonly isUnseen?: boolean;
 }
 
 export interface Play {
   readonly itemsMax: number;
+  /** Seven days, if not said. */
+  readonly ttlMs?: number;
   readonly steps: readonly Step[];
-  /** Another inbox of the same program has got items before. */
-  readonly isBeside?: boolean;
+  /** The clock begins at 0, and not at a time of these years. */
+  readonly isFromZero?: boolean;
+  /** Keys have 64 digits, of which only the last ones differ. */
+  readonly hasLongKeys?: boolean;
+  /** Another inbox of the same program, with other limits, gets an item: before this one is made, or before each step. */
+  readonly beside?: 'before' | 'between';
 }
 
-/** The letters in the list after each step; null for a list that is none. */
+/** The letters in the list after each step; null where there is no list. */
 export type Lists = readonly (readonly string[] | null)[];
 
-const itemOf = ({ adds: key = '', id = `id-${key}` }: Step): Item => ({
-  key,
-  id,
-  claim: { id, memo: `claim ${key}` },
-});
+/** In a list, in place of an item that did not come like this. */
+export const CHANGED = '(a changed item)';
 
-export const playInbox = (parts: Parts, { itemsMax, steps, isBeside }: Play): Lists => {
+export const timeOf = ({ day, ms = 0 }: Step): number => day * DAY_MS + ms;
+export const ttlOf = ({ ttlMs = TTL_DAYS * DAY_MS }: Play): number => ttlMs;
+
+export const timeText = ({ day, ms = 0 }: Step): string =>
+  `day ${day}${ms === 0 ? '' : ` ${ms < 0 ? '-' : '+'} ${Math.abs(ms)} ms`}`;
+
+/** The name under which the calls of a step print. */
+export const callOf = (index: number): string => `step ${index + 1}`;
+
+const textOf = (item: Partial<Item> | undefined): string =>
+  JSON.stringify([item?.key, item?.id, item?.claim]);
+
+export const playInbox = (parts: Parts, play: Play): Lists => {
+  const { itemsMax, steps, beside, isFromZero, hasLongKeys } = play;
   const { createInbox } = functionsOf(parts);
-  const limits = { itemsMax, ttlMs: TTL_DAYS * DAY_MS };
-  if (isBeside) createInbox(limits).add(BEGIN_MS, itemOf({ day: 0, adds: 'z' }));
+  const beginMs = isFromZero ? 0 : WALL_CLOCK_MS;
+  const limits = { itemsMax, ttlMs: ttlOf(play) };
+  const useAnother = () =>
+    quietly(() => createInbox({ itemsMax: 1, ttlMs: DAY_MS }).add(beginMs, itemOf('z')));
+  if (beside === 'before') useAnother();
   let inbox = createInbox(limits);
-  const items = new Map<string, string>();
-  return steps.map((step) => {
-    const now = BEGIN_MS + step.day * DAY_MS;
-    if (step.restarts) {
-      // The file on the disk holds JSON.
-      const saved = JSON.parse(JSON.stringify(inbox.save()) ?? 'null') as Json;
-      inbox = createInbox(limits, saved);
-    }
+  const letters = new Map<string, string>();
+  const playStep = (step: Step): Lists[number] => {
+    const now = beginMs + timeOf(step);
+    if (beside === 'between') useAnother();
+    if (step.saves) inbox.save();
+    // The file on the disk holds JSON.
+    if (step.restarts)
+      inbox = createInbox(limits, JSON.parse(JSON.stringify(inbox.save()) ?? 'null') as Json);
     if (step.adds !== undefined) {
-      const item = itemOf(step);
-      items.set(item.key, JSON.stringify(item.claim));
+      const key = hasLongKeys ? step.adds.padStart(64, 'f') : step.adds;
+      const item = {
+        ...itemOf(key, step.id),
+        ...(step.claim !== undefined && { claim: step.claim }),
+      };
+      letters.set(textOf(item), step.adds);
       inbox.add(now, item);
     }
-    const list: unknown = inbox.list(now);
-    if (!Array.isArray(list)) return null;
-    return (list as Partial<Item>[]).map((item) =>
-      items.get(String(item?.key)) === JSON.stringify(item?.claim)
-        ? String(item?.key)
-        : 'something else',
-    );
+    const list: unknown = step.isUnseen ? null : inbox.list(now);
+    return Array.isArray(list)
+      ? list.map((item: Partial<Item>) => letters.get(textOf(item)) ?? CHANGED)
+      : null;
+  };
+  return steps.map((step, index) => named(callOf(index), () => playStep(step)));
+};
+
+/** The model after a step. */
+export interface Right {
+  /** The newest first; empty if `list` is not called. */
+  readonly list: readonly string[];
+  /** The record of this step had an item already. */
+  readonly isCopy: boolean;
+  /** The latest time at which an item has expired so far. */
+  readonly expiredMs: number;
+}
+
+export const rightAfter = (play: Play): readonly Right[] => {
+  /** When each item expires, the oldest first. */
+  const ends = new Map<string, number>();
+  let expiredMs = Number.NEGATIVE_INFINITY;
+  return play.steps.map((step) => {
+    const { adds, isUnseen } = step;
+    const now = timeOf(step);
+    ends.forEach((endMs, letter) => {
+      if (now < endMs) return;
+      expiredMs = Math.max(expiredMs, endMs);
+      ends.delete(letter);
+    });
+    const isCopy = adds !== undefined && ends.has(adds);
+    if (adds !== undefined && !isCopy) ends.set(adds, now + ttlOf(play));
+    if (ends.size > play.itemsMax) ends.delete(ends.keys().next().value!);
+    return { list: isUnseen ? [] : [...ends.keys()].reverse(), isCopy, expiredMs };
   });
 };
 
-/** The letters that must be in the list after each step, the newest first. */
-export const rightLists = ({ itemsMax, steps }: Play): readonly (readonly string[])[] => {
-  let items: readonly { readonly letter: string; readonly day: number }[] = [];
-  return steps.map(({ day, adds }) => {
-    items = items.filter((item) => day < item.day + TTL_DAYS);
-    if (adds !== undefined && !items.some(({ letter }) => letter === adds)) {
-      items = [{ letter: adds, day }, ...items].slice(0, itemsMax);
-    }
-    return items.map(({ letter }) => letter);
-  });
+/** The index of the first step after which the list is wrong, or -1. */
+export const firstWrong = (play: Play, lists: Lists): number =>
+  rightAfter(play).findIndex(
+    ({ list }, index) => !play.steps[index]!.isUnseen && list.join() !== lists[index]?.join(),
+  );
+
+const claimText = (claim: Json): string => {
+  const text = JSON.stringify(claim).replaceAll('\u2028', '\\u2028');
+  return text.length > 60 ? `${text.slice(0, 20)}... (${text.length} characters)` : text;
 };
 
-const deedOf = ({ adds, id, restarts }: Step): string =>
-  [
+const stepText = (step: Step): string => {
+  const { adds, id, claim, restarts, saves } = step;
+  const withId = id === undefined ? '' : ` with the id ${JSON.stringify(id)}`;
+  const withClaim = claim === undefined ? '' : `, its claim is ${claimText(claim)}`;
+  const deeds = [
+    ...(saves ? ['save is called'] : []),
     ...(restarts ? ['the node restarts'] : []),
-    ...(adds === undefined
-      ? []
-      : [`claim ${adds} comes${id === undefined ? '' : ` with the id ${id}`}`]),
-  ].join(', and ') || 'nothing comes';
+    ...(adds === undefined ? [] : [`record ${adds} comes${withId}${withClaim}`]),
+  ];
+  return `${timeText(step)}: ${deeds.join(', and ') || 'nothing comes'}`;
+};
 
-export const listText = (list: readonly string[] | null | undefined): string =>
-  list ? list.join(' ') || 'empty' : 'no list';
+export const listText = (list: readonly string[] | null | undefined): string => {
+  if (!list) return 'no list';
+  return list.length > 15
+    ? `${list[0]} to ${list.at(-1)}, ${list.length} items`
+    : list.join(' ') || 'empty';
+};
 
 /** The last steps up to one, with the list after each. */
 export const linesUpTo = ({ steps }: Play, lists: Lists, last: number): readonly TraceLine[] =>
   steps
     .slice(0, last + 1)
-    .map((step, place) => ({
-      text: `day ${step.day}: ${deedOf(step)}; list: ${listText(lists[place])}`,
-      ...(place === last && { bad: true, mark: 'wrong' }),
+    .map((step, index) => ({
+      text: `${stepText(step)}; ${step.isUnseen ? 'list is not called' : `list: ${listText(lists[index])}`}`,
+      ...(index === last && { bad: true, mark: 'wrong' }),
     }))
     .slice(-8);
 
-export const playText = ({ itemsMax, steps }: Play): string =>
-  `room for ${itemsMax}; ${steps.map((step) => `day ${step.day}: ${deedOf(step)}`).join('; ')}`;
+export const limitsText = (play: Play): string => {
+  const { itemsMax, isFromZero, hasLongKeys, beside } = play;
+  const days = ttlOf(play) / DAY_MS;
+  return [
+    `itemsMax is ${itemsMax}, and ttlMs is ${Number.isInteger(days) ? counted(days, 'day') : ttlOf(play)}`,
+    ...(isFromZero ? ['on day 0, now is 0'] : []),
+    ...(hasLongKeys ? ['the keys have 64 digits, and differ in the last one'] : []),
+    ...(beside
+      ? [
+          `another inbox with other limits is made and gets an item before ${beside === 'before' ? 'this one' : 'each step'}`,
+        ]
+      : []),
+  ].join('; ');
+};
 
-/** Without one of the steps. */
-export const smallerPlays = (play: Play): readonly Play[] =>
-  play.steps.length < 2
+/** A longer play is not spelled out, and is only halved in the search for a smaller one. */
+const SHORT_MAX = 40;
+
+export const playText = (play: Play): string =>
+  `${limitsText(play)}; ${play.steps.length > SHORT_MAX ? `${play.steps.length} steps` : play.steps.map(stepText).join('; ')}`;
+
+/** The clock never goes back to a time at which an expired item was there: the page leaves open whether it returns. */
+export const isSettled = (play: Play): boolean =>
+  rightAfter(play).every(({ expiredMs }, index) => timeOf(play.steps[index]!) >= expiredMs);
+
+/** Without a half of the steps, without one, or without the restart or the call of `save` in one. */
+export const smallerPlays = (play: Play): readonly Play[] => {
+  const { steps } = play;
+  const half = steps.length >> 1;
+  const some = steps.length > SHORT_MAX ? [] : steps;
+  const fewer = some.map((_, index) => steps.toSpliced(index, 1));
+  const plainer = some.flatMap(({ restarts, saves, ...step }, index) =>
+    restarts || saves ? [steps.with(index, step)] : [],
+  );
+  return half === 0
     ? []
-    : play.steps.map((_, place) => ({ ...play, steps: play.steps.toSpliced(place, 1) }));
+    : [steps.slice(0, half), steps.slice(half), ...fewer, ...plainer]
+        .map((each) => ({ ...play, steps: each }))
+        .filter(isSettled);
+};

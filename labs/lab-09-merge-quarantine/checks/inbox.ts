@@ -1,19 +1,73 @@
 /** 09.6 to 09.8: an inbox that is full, one that gets old, and one with forgeries. */
 import type { Check } from '#checkpoint';
+import type { Json } from '#contracts/identifiers.ts';
+import { BEYOND, EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { inboxCheck, LIST, SAVE } from './inbox-check.ts';
-import { TTL_DAYS, type Play, type Step } from './inbox-play.ts';
+import { DAY_MS } from '../given.ts';
+import { ADD, inboxCheck, LIST, type Why, type Wrong } from './inbox-check.ts';
+import { mixedPlays } from './inbox-mixed.ts';
+import {
+  rightAfter,
+  timeOf,
+  timeText,
+  TTL_DAYS,
+  ttlOf,
+  type Play,
+  type Step,
+} from './inbox-play.ts';
 
-const LETTERS = Array.from('abcdefghijklmnopqrstuvwxy');
+const LETTERS = 'abcdefghijklmnopqrstuvwxy';
+
+/** A record for each letter. */
+const adding = (letters: string, dayOf: (index: number) => number = () => 0): readonly Step[] =>
+  Array.from(letters, (adds, index) => ({ day: dayOf(index), adds }));
+
+/** The same steps, with a call of `list` only after the last one. An operator does not look all the time. */
+const unseen = (steps: readonly Step[]): readonly Step[] =>
+  steps.map((step, index) => ({ ...step, isUnseen: index < steps.length - 1 }));
+
+const wasSetBack = ({ steps }: Play): boolean =>
+  steps.slice(1).some((step, index) => timeOf(step) < timeOf(steps[index]!));
 
 // --- 09.6 ---------------------------------------------------------------------------------------------
 
-const adding = (count: number, dayOf: (place: number) => number): readonly Step[] =>
-  LETTERS.slice(0, count).map((adds, place) => ({ day: dayOf(place), adds }));
+const EMPTY_RECORDS = EMPTY_VALUES.map((claim, index): Step => ({
+  day: 0,
+  adds: LETTERS[index]!,
+  claim,
+}));
+/** Records that look like a saved state or like JSON, or that a copy by hand spoils. */
+const ODD_RECORDS = [
+  'null',
+  '{"a":1}',
+  'a\nb\u2028,|',
+  [[1], null, 0.5],
+  { at: 1, item: null, key: 'a' },
+  JSON.parse('{"__proto__":{"a":1}}') as Json,
+  '.'.repeat(BEYOND.bits16),
+].map((claim, index): Step => ({ day: 0, adds: LETTERS[index]!, claim }));
 
-/** Whether the clock was set back up to this step. */
-const wasSetBack = (steps: readonly Step[], last: number): boolean =>
-  steps.slice(1, last + 1).some(({ day }, place) => day < steps[place]!.day);
+const many = (length: number): readonly Step[] =>
+  Array.from({ length }, (_, index) => ({ day: 0, adds: `r${index + 1}` }));
+
+const whyFull = ({ lost, extra }: Wrong): Why =>
+  lost === undefined && extra === undefined
+    ? {
+        diagnosis: 'other-order',
+        headline: 'The list does not have the items from the newest to the oldest',
+        because: 'the item that came last is the first in the list, whatever its key or its time',
+        place: LIST,
+      }
+    : {
+        diagnosis: 'wrong-item-left',
+        headline:
+          lost === undefined
+            ? `Item ${extra} should have left the inbox`
+            : `Item ${lost} is not in the inbox`,
+        because:
+          'each record gets an item; only if there is no room, the item that came first leaves',
+        place: ADD,
+      };
 
 const fullCheck = inboxCheck({
   id: '09.6',
@@ -22,59 +76,118 @@ const fullCheck = inboxCheck({
   inputs(random) {
     const itemsMax = 3 + random.integer(4);
     return [
-      { itemsMax: 3, steps: adding(2, () => 0) },
-      { itemsMax: 2, steps: adding(3, () => 0) },
-      { itemsMax: 3, steps: adding(2, () => 0), isBeside: true },
+      { itemsMax: 3, steps: adding('ab') },
+      { itemsMax: 2, steps: adding('abc') },
+      { itemsMax: 3, steps: adding('ab'), beside: 'before' },
       // The clock is set back after each item.
-      { itemsMax: 2, steps: adding(4, (place) => 4 - place) },
-      { itemsMax, steps: adding(3 * itemsMax, (place) => place / 8) },
+      { itemsMax: 2, steps: adding('abcd', (index) => 4 - index) },
+      { itemsMax, steps: adding(LETTERS.slice(0, 3 * itemsMax), (index) => index / 8) },
+      { itemsMax: 1, steps: [{ day: 0 }, ...adding('abc')] },
+      { itemsMax: 3, steps: adding('cadbe') },
+      { itemsMax: 2, steps: unseen(adding('abcde')) },
+      { itemsMax: 3, steps: adding('ab'), beside: 'between' },
+      { itemsMax: 3, steps: adding('ab'), isFromZero: true },
+      { itemsMax: 6, steps: EMPTY_RECORDS },
+      { itemsMax: BEYOND.bits8, steps: unseen(many(BEYOND.bits8 + 1)) },
+      { itemsMax: 7, steps: unseen(ODD_RECORDS) },
     ];
   },
-  why({ itemsMax, steps }, right, list, last) {
-    if (list.length > itemsMax) {
-      return {
-        diagnosis: 'fuller-than-its-limit',
-        headline: `The inbox has room for ${itemsMax} items, and holds ${list.length}`,
-        because: 'everybody can send claims, so a list without a limit fills the memory',
-      };
-    }
-    if (wasSetBack(steps, last)) {
-      return {
-        diagnosis: 'clock-decides',
-        headline: 'After the clock was set back, the wrong item is taken for the oldest',
-        because: 'the item that came first is the oldest, whatever the clock showed',
-      };
-    }
-    const isSame = right.toSorted().join() === list.toSorted().join();
+  why(wrong) {
+    if (!wasSetBack(wrong.play)) return whyFull(wrong);
     return {
-      diagnosis: isSame ? 'other-order' : 'wrong-item-left',
-      headline: isSame
-        ? 'The newest item is not the first in the list'
-        : 'The wrong items are in the inbox',
-      because: isSame
-        ? 'an operator looks at the newest items first'
-        : 'if there is no room, the item that came first leaves, and no other one',
-      ...(isSame && { place: LIST }),
+      diagnosis: 'clock-decides',
+      headline: 'After the clock was set back, the wrong item is taken for the oldest',
+      because: 'the item that came first is the oldest, whatever the clock showed',
     };
   },
-  proves: 'three times as many items as there is room for, and a clock that was set back',
+  proves: 'more items than there is room for, two inboxes at once, and a clock that was set back',
 });
 
 // --- 09.7 ---------------------------------------------------------------------------------------------
 
-/** Whether something happens exactly at the end of an item. Programs may differ there. */
+/** Whether something happens exactly at the end of an item. That is left to the plays by hand. */
 const isAtTheEnd = (steps: readonly Step[]): boolean =>
   steps.some(({ day }) => steps.some((other) => other.day === day + TTL_DAYS));
 
 const drawLife = (random: Random): Play => {
   for (;;) {
     let day = 0;
-    const steps = LETTERS.slice(0, 12).map((adds): Step => {
+    const steps = Array.from(LETTERS.slice(0, 12), (adds): Step => {
       day += 1 + random.integer(4);
       return { day, adds, ...(random.next() < 0.4 && { restarts: true }) };
     });
     if (!isAtTheEnd(steps)) return { itemsMax: 3, steps };
   }
+};
+
+/** An item comes at `ms`, and is there until the last millisecond of its days. */
+const lifeOf = (days: number, ms = 0, between: readonly Step[] = []): readonly Step[] => [
+  { day: 0, ms, adds: 'a' },
+  ...between,
+  { day: days, ms: ms - 1 },
+  { day: days, ms },
+];
+
+const RESTART: Step = { day: 1, restarts: true };
+/** b came after a, and expires before it. */
+const B_EXPIRES_FIRST: readonly Step[] = [
+  { day: 10, adds: 'a' },
+  { day: 2, adds: 'b' },
+];
+
+const AWKWARD_LIVES: readonly Play[] = [
+  ...[TTL_DAYS, 1, 60].map((days) => ({ itemsMax: 3, ttlMs: days * DAY_MS, steps: lifeOf(days) })),
+  { itemsMax: 3, steps: lifeOf(TTL_DAYS, 999, [RESTART, RESTART]) },
+  { itemsMax: 3, ttlMs: 60 * DAY_MS, steps: lifeOf(60, 0, [RESTART]) },
+  { itemsMax: 3, steps: lifeOf(TTL_DAYS, 0, [RESTART]), isFromZero: true },
+  { itemsMax: 3, steps: lifeOf(TTL_DAYS), beside: 'between' },
+  { itemsMax: 3, steps: [{ day: 20, adds: 'a' }, { day: 0 }] },
+  // Several items expire at once.
+  { itemsMax: 4, steps: [...adding('abc'), { day: 1, adds: 'd' }, { day: 7.5 }] },
+  { itemsMax: 2, steps: unseen([...B_EXPIRES_FIRST, { day: 9, adds: 'c' }]) },
+  { itemsMax: 3, steps: [RESTART, ...adding('ab', () => 1), { day: 1, saves: true }] },
+  { itemsMax: 3, steps: [...B_EXPIRES_FIRST, { day: 3, restarts: true }, { day: 9.5 }] },
+  { itemsMax: 3, steps: unseen([...adding('cab'), RESTART, RESTART, { day: 1, adds: 'd' }]) },
+  { itemsMax: 6, steps: unseen([...EMPTY_RECORDS, RESTART]) },
+  { itemsMax: BEYOND.bits8, steps: unseen([...many(BEYOND.bits8 + 1), RESTART]) },
+  { itemsMax: 7, steps: unseen([...ODD_RECORDS, RESTART]) },
+  { itemsMax: 2, steps: [...adding('abcd'), { day: 0, adds: 'e', restarts: true }] },
+  {
+    itemsMax: 1,
+    ttlMs: 1,
+    steps: [
+      { day: 0, adds: 'a' },
+      { day: 0, ms: 1 },
+    ],
+  },
+  { itemsMax: 120, steps: unseen([...many(120), { day: 7 }]) },
+];
+
+const whyOld = (wrong: Wrong): Why => {
+  const { play, lost, extra } = wrong;
+  const now = play.steps.at(-1)!;
+  const cameAt = (letter: string | undefined) => play.steps.find(({ adds }) => adds === letter)!;
+  const hasExpired = (step: Step): boolean => timeOf(now) >= timeOf(step) + ttlOf(play);
+  const because =
+    'an item is in the list as long as now is less than ttlMs after the now of its add';
+  if (extra !== undefined && hasExpired(cameAt(extra))) {
+    return {
+      diagnosis: 'stays-too-long',
+      headline: `Item ${extra} came on ${timeText(cameAt(extra))}, and is still there on ${timeText(now)}`,
+      because,
+    };
+  }
+  if (lost === undefined || extra !== undefined) return whyFull(wrong);
+  const later = play.steps.slice(play.steps.indexOf(cameAt(lost)));
+  if (now.adds !== undefined && later.some((step) => step.adds !== undefined && hasExpired(step))) {
+    return {
+      diagnosis: 'expired-item-takes-room',
+      headline: `Item ${lost} has left when ${now.adds} came, although there was room`,
+      because: 'another item had expired by then, and an expired item takes no room',
+      place: ADD,
+    };
+  }
+  return { diagnosis: 'leaves-too-early', headline: `Item ${lost} has left too early`, because };
 };
 
 const ageCheck = inboxCheck({
@@ -84,126 +197,131 @@ const ageCheck = inboxCheck({
   after: ['09.6'],
   inputs: (random) => [
     { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, { day: 6.5 }, { day: 7.5 }] },
-    {
-      itemsMax: 3,
-      steps: [
-        { day: 0, adds: 'a' },
-        { day: 1, restarts: true },
-      ],
-    },
-    {
-      itemsMax: 3,
-      steps: [{ day: 0, adds: 'a' }, { day: 5, restarts: true }, { day: 7.5 }],
-    },
+    { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, RESTART] },
+    { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, { day: 5, restarts: true }, { day: 7.5 }] },
     // The clock is set back.
     { itemsMax: 3, steps: [{ day: 3, adds: 'a' }, { day: 0 }, { day: 9.5 }, { day: 10.5 }] },
-    { itemsMax: 3, steps: [{ day: 10, adds: 'a' }, { day: 2, adds: 'b' }, { day: 9.5 }] },
+    { itemsMax: 3, steps: [...B_EXPIRES_FIRST, { day: 9.5 }] },
     {
       itemsMax: 2,
-      steps: [...adding(2, (place) => place), { day: 2, adds: 'c', restarts: true }],
+      steps: [...adding('ab', (index) => index), { day: 2, adds: 'c', restarts: true }],
     },
-    ...Array.from({ length: 12 }, () => drawLife(random)),
+    ...Array.from({ length: 3 }, () => drawLife(random)),
+    ...AWKWARD_LIVES,
+    ...mixedPlays(false),
   ],
-  why({ steps }, right, list, last) {
-    const old = list.find((letter) => !right.includes(letter));
-    const lost = right.find((letter) => !list.includes(letter));
-    const wasRestarted = steps.slice(0, last + 1).some(({ restarts }) => restarts);
-    const since = wasRestarted
-      ? 'a restart changes nothing about the time at which an item came'
-      : wasSetBack(steps, last)
-        ? `the clock was set back, and an item leaves when now is ${TTL_DAYS} days later than at add`
-        : '';
-    if (old !== undefined) {
-      const came = steps.findLast(({ adds }) => adds === old)?.day ?? 0;
-      const isOld = steps[last]!.day >= came + TTL_DAYS;
-      return {
-        diagnosis: isOld ? 'stays-too-long' : 'restart-forgets-the-order',
-        headline: isOld
-          ? `Item ${old} came on day ${came}, and is still there on day ${steps[last]!.day}`
-          : `Item ${old} is still there, and newer ones have taken its room`,
-        because: isOld
-          ? since || `an item stays for ${TTL_DAYS} days`
-          : 'the item that came first leaves first, also after a restart',
-      };
-    }
-    if (lost === undefined) {
-      return {
-        diagnosis: 'restart-forgets-the-order',
-        headline: 'After the restart, the items are in another order',
-        because: 'the newest item is the first in the list, also after a restart',
-        place: SAVE,
-      };
-    }
-    return {
-      diagnosis: wasRestarted ? 'lost-by-a-restart' : 'leaves-too-early',
-      headline: `Item ${lost} has left too early`,
-      because: since || `an item stays for ${TTL_DAYS} days, if there is room`,
-      ...(wasRestarted && { place: SAVE }),
-    };
-  },
-  proves: '12 inboxes with 12 items each, restarted several times, and a clock that was set back',
+  why: whyOld,
+  proves: 'items up to their last millisecond, with restarts, and with a clock that was set back',
 });
 
 // --- 09.8 ---------------------------------------------------------------------------------------------
+
+const whyAgain = ({ play, list, lost, extra }: Wrong): Why => {
+  if (new Set(list).size < list.length) {
+    return {
+      diagnosis: 'same-claim-twice',
+      headline: 'The same record is in the inbox twice',
+      because:
+        'several peers send the same record, and a record whose key is there changes nothing',
+    };
+  }
+  const { steps } = play;
+  const again = steps.findLastIndex(
+    ({ adds }, index) =>
+      adds !== undefined && steps.findIndex((step) => step.adds === adds) < index,
+  );
+  if (again < 0) {
+    const isForged = steps.some(
+      ({ id }, index) => id !== undefined && steps.findIndex((step) => step.id === id) < index,
+    );
+    return {
+      diagnosis: 'forgery-replaces',
+      headline: isForged
+        ? 'Two records with one id came, and only one of them is in the inbox'
+        : `Record ${lost ?? extra} has a key of its own, and is not treated as an item of its own`,
+      because:
+        'a forger can write any id into a record, so only the whole key tells two records apart',
+    };
+  }
+  const { adds } = steps[again]!;
+  if (!rightAfter(play)[again]!.isCopy) {
+    return {
+      diagnosis: 'kept-out-for-ever',
+      headline: `Record ${adds} comes again after its item has left, and is not treated as a new one`,
+      because:
+        'a record whose item has expired or was pushed out gets a new item: the newest, with a new time',
+    };
+  }
+  const isPushedOut =
+    again === steps.length - 1 && lost !== undefined && lost !== adds && extra === undefined;
+  return isPushedOut
+    ? {
+        diagnosis: 'copy-pushes-out',
+        headline: `Record ${adds} came again, and another item had to leave for it`,
+        because: 'a copy needs no room, else a forger could empty the inbox with one record',
+      }
+    : {
+        diagnosis: 'copy-renews',
+        headline: `Record ${adds} came again while its item was there, and that changed the inbox`,
+        because:
+          'a copy changes neither the time nor the position of an item, else a forger could keep it for ever',
+      };
+};
+
+const AWKWARD_COPIES: readonly Play[] = [
+  { itemsMax: 4, steps: adding('aba') },
+  { itemsMax: 2, steps: adding('abca') },
+  { itemsMax: 2, steps: [...adding('abc'), { ...RESTART, adds: 'a' }] },
+  { itemsMax: 4, steps: [{ day: 0, adds: 'a' }, { day: 7, ms: -1, adds: 'a' }, { day: 7 }] },
+  { itemsMax: 4, steps: [...adding('aa', (index) => 7 * index), { day: 13 }] },
+  { itemsMax: 4, steps: unseen(adding('aba', (index) => 4 * index)) },
+  { itemsMax: 4, steps: [...adding('aa', (index) => 3 - 3 * index), { day: 8 }] },
+  { itemsMax: 4, steps: [...B_EXPIRES_FIRST, { day: 9.5, adds: 'b' }, { day: 12 }] },
+  { itemsMax: 4, steps: [...adding('aa', (index) => index), { day: 7 }], isFromZero: true },
+  { itemsMax: 4, steps: adding('abab'), hasLongKeys: true },
+  {
+    itemsMax: 4,
+    steps: [
+      { day: 0, adds: 'a' },
+      { day: 0, adds: 'b', id: 'a' },
+      { day: 0, adds: 'c', id: 'd' },
+      ...adding('d'),
+    ],
+  },
+  ...['', ...INHERITED_NAMES].map((id) => ({
+    itemsMax: 4,
+    steps: [...adding('ab').map((step) => ({ ...step, id })), RESTART],
+  })),
+  { itemsMax: 6, steps: unseen([...EMPTY_RECORDS, ...EMPTY_RECORDS.toReversed()]) },
+  { itemsMax: BEYOND.bits8, steps: unseen([...many(BEYOND.bits8 + 1), { day: 0, adds: 'r2' }]) },
+];
 
 const forgeryCheck = inboxCheck({
   id: '09.8',
   law: 'A forgery never replaces the true entry with the same id',
   points: 8,
   after: ['09.6', '09.7'],
-  isAnyOrder: true,
   inputs(random) {
     const id = `${random.pick(['ann', 'ben', 'cleo'])}#${1 + random.integer(9)}`;
-    const both = [
+    const [a, b] = [
       { day: 0, adds: 'a', id },
       { day: 1, adds: 'b', id },
     ];
     return [
-      { itemsMax: 4, steps: both },
-      { itemsMax: 4, steps: [...both, { day: 2, restarts: true }] },
-      { itemsMax: 4, steps: [both[0]!, { ...both[0]!, day: 1 }] },
-      { itemsMax: 2, steps: [...both, { ...both[1]!, day: 2 }] },
-      { itemsMax: 4, steps: [both[0]!, { ...both[0]!, day: 3 }, { day: 8 }] },
-      { itemsMax: 2, steps: [...both, { ...both[0]!, day: 2 }, { day: 3, adds: 'c' }] },
-      { itemsMax: 4, steps: [both[0]!, { day: 2, restarts: true }, { ...both[0]!, day: 3 }] },
-      { itemsMax: 4, steps: [both[0]!, { ...both[0]!, day: 8 }] },
+      { itemsMax: 4, steps: [a, b] },
+      { itemsMax: 4, steps: [a, b, { day: 2, restarts: true }] },
+      { itemsMax: 4, steps: [a, { ...a, day: 1 }] },
+      { itemsMax: 2, steps: [a, b, { ...b, day: 2 }] },
+      { itemsMax: 4, steps: [a, { ...a, day: 3 }, { day: 8 }] },
+      { itemsMax: 2, steps: [a, b, { ...a, day: 2 }, { day: 3, adds: 'c' }] },
+      { itemsMax: 4, steps: [a, { day: 2, restarts: true }, { ...a, day: 3 }] },
+      { itemsMax: 4, steps: [a, { ...a, day: 8 }] },
+      ...AWKWARD_COPIES,
+      ...mixedPlays(true),
     ];
   },
-  why({ steps }, right, list, last) {
-    if (new Set(list).size < list.length) {
-      return {
-        diagnosis: 'same-claim-twice',
-        headline: 'The same claim is in the inbox twice',
-        because: 'several peers send the same claim, and it is still one claim',
-      };
-    }
-    if (list.some((letter) => !right.includes(letter))) {
-      return {
-        diagnosis: 'copy-renews',
-        headline: 'A claim came again, and its item is treated like a new one',
-        because: 'a copy changes nothing, else a forger could keep an item there for ever',
-      };
-    }
-    const isAgain = list.length === 0;
-    const { adds } = steps[last]!;
-    if (!isAgain && steps.slice(0, last).some((step) => step.adds === adds)) {
-      return {
-        diagnosis: 'copy-pushes-out',
-        headline: 'A claim came again, and another item had to leave for it',
-        because: 'a copy needs no room, else a forger could empty the inbox with one claim',
-      };
-    }
-    return {
-      diagnosis: isAgain ? 'kept-out-for-ever' : 'forgery-replaces',
-      headline: isAgain
-        ? 'A claim comes again after its item has left, and gets no new item'
-        : 'Two claims with one id came, and only one of them is in the inbox',
-      because: isAgain
-        ? 'somebody still sends it, and the operator should see that'
-        : 'everybody can write any id into a claim, and could push out the true entry',
-    };
-  },
-  proves: 'two claims with one id, copies in a full inbox, and a claim that comes again later',
+  why: whyAgain,
+  proves: 'two records with one id, copies in a full inbox, and a record that comes again later',
 });
 
 export const inboxChecks: readonly Check[] = [fullCheck, ageCheck, forgeryCheck];

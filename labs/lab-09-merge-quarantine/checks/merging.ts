@@ -1,23 +1,34 @@
 /** 09.5: the report about each batch of a delivery, however it is cut. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
 import type { Random } from '#reference/sim/random.ts';
-import type { Entry, Report, Rule } from '../given.ts';
+import { signs, type Entry, type Report, type Rule } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
+import { changesTheList, disguised, inHashes } from './counting.ts';
 import {
   drawHistory,
-  signs,
+  namesText,
+  notAfterRival,
   smallerHistories,
   smallest,
   untouched,
   withoutLetters,
 } from './histories.ts';
+import { LARGE, LONG } from './small-histories.ts';
 
 /** Rules that a learner might choose. They come with the check, so that it does not depend on the learner's own. */
-const RULES = { 'the smallest id counts': smallest, 'no rival counts': untouched } as const;
+const RULES = {
+  'the smallest id counts': smallest,
+  'no conflicting entry counts': untouched,
+  'all conflicting entries count': notAfterRival,
+} as const;
 
 interface Delivery {
   readonly rule: keyof typeof RULES;
   readonly batches: readonly (readonly Entry[])[];
+  readonly isHashed?: boolean;
+  /** `held` is the same array for all batches, as in a node. */
+  readonly isGrowing?: boolean;
 }
 
 const LISTS = ['accepted', 'quarantined', 'duplicates', 'displaced'] as const;
@@ -28,6 +39,7 @@ interface Observed {
   readonly report: Reported;
   /** An entry that the rule got twice in one call. */
   readonly twice: string | null;
+  readonly isListChanged: boolean;
 }
 
 /** What the node has before this batch. */
@@ -108,21 +120,41 @@ const judgeDisplaced = (id: string, right: Reported, found: Reported): Finding |
       };
 };
 
+/** An id that a list has twice, or that has no reason to be in it. */
+const judgeRest = (right: Reported, found: Reported): Finding | undefined => {
+  for (const list of LISTS) {
+    const id = found[list].find(
+      (each, index) => !right[list].includes(each) || found[list].indexOf(each) < index,
+    );
+    if (id === undefined) continue;
+    return {
+      diagnosis: 'one-id-too-many',
+      headline: right[list].includes(id)
+        ? `${id} is in ${list} twice`
+        : `${id.slice(0, 20)} is in ${list}, and did not come in this batch`,
+      saw: `${list}: ${found[list].join(', ')}`,
+      expected: `${list}: ${right[list].join(', ') || 'empty'}`,
+      because: 'a list has each id once, and only displaced is about entries outside the batch',
+    };
+  }
+  return undefined;
+};
+
 /** With two copies of an entry, a rule sees a fork where none is. That explains whatever is wrong in the report. */
 const judgeCopies = (id: string): Finding => ({
   diagnosis: 'entry-twice',
-  headline: `merge gives ${id} to standing twice, so the copies look like rivals`,
+  headline: `merge gives ${id} to standing twice, so the copies look like a fork`,
   saw: `standing gets ${id} and ${id}`,
   expected: 'standing gets each entry once',
   because: 'an entry that comes again is still one entry',
 });
 
 const textOf = ({ rule, batches }: Delivery): string =>
-  `${rule}; batches: ${batches.map((batch) => batch.map(({ id }) => id).join(' ')).join(' | ')}`;
+  `${rule}; batches: ${batches.map((batch) => namesText(batch)).join(' | ')}`;
 
 const linesUpTo = ({ batches }: Delivery, place: number): readonly TraceLine[] =>
   batches.slice(0, place + 1).map((batch, index) => ({
-    text: `batch ${index + 1}: ${batch.map(({ id, previous }) => (previous === null ? id : `${id} after ${previous}`)).join(', ')}`,
+    text: `batch ${index + 1}: ${namesText(batch.map(({ id, previous }) => ({ id: previous === null ? id : `${id} after ${previous}` })))}`,
     ...(index === place && { bad: true, mark: 'its report is wrong' }),
   }));
 
@@ -156,6 +188,38 @@ const smallerDeliveries = (delivery: Delivery): readonly Delivery[] => {
 const DELIVERIES = 12;
 const FORK = [signs('ann#1'), signs('ann#2b', 'ann#1'), signs('ann#2a', 'ann#1')] as const;
 
+const [FIRST, B, A] = FORK;
+const AFTER_B = [signs('ann#3', 'ann#2b'), signs('ann#4', 'ann#3')];
+
+const AWKWARD_BATCHES: readonly Delivery['batches'][] = [
+  [[], [FIRST], [], [FIRST]],
+  // A duplicate is displaced by its own batch; later it is a duplicate that does not count.
+  [
+    [FIRST, B],
+    [B, A],
+    [B, A],
+  ],
+  // A whole branch is displaced; later more comes that never counts.
+  [[FIRST, B, ...AFTER_B], [A], [signs('ann#2c', 'ann#1')], [signs('ann#5', 'ann#4')]],
+  [
+    [FIRST, A],
+    [...AFTER_B.toReversed(), B],
+  ],
+  // One id is the beginning of another.
+  [[signs('ann#10')], [signs('ben#1'), signs('ann#1', 'ann#10')], [signs('ben#10', 'ben#1')]],
+  // More entries begin to count than stop, and none that is new is of the last one's author.
+  [
+    [FIRST, B, AFTER_B[0]!],
+    [A, signs('ben#1'), signs('ben#2', 'ben#1', ['ann#2b', 'ann#1']), signs('cleo#1')],
+  ],
+  // Two authors lose entries by one batch, in which a third one signs a fork.
+  [
+    [FIRST, B, signs('ben#1b'), signs('ben#2', 'ben#1b')],
+    [signs('ben#1a'), signs('cleo#1b'), A, signs('cleo#1a')],
+    [],
+  ],
+];
+
 export const mergeCheck: Check = check({
   id: '09.5',
   law: 'A report has each entry of its batch once, and each displaced entry',
@@ -166,43 +230,87 @@ export const mergeCheck: Check = check({
     { rule: 'the smallest id counts', batches: [[FORK[0]], [FORK[0], signs('ann#2', 'ann#1')]] },
     { rule: 'the smallest id counts', batches: [[...FORK]] },
     { rule: 'the smallest id counts', batches: [[FORK[0], FORK[1]], [FORK[2]]] },
-    { rule: 'no rival counts', batches: [[FORK[0], FORK[2]], [FORK[1]]] },
+    { rule: 'no conflicting entry counts', batches: [[FORK[0], FORK[2]], [FORK[1]]] },
     ...Array.from({ length: DELIVERIES }, (_, index) =>
-      drawDelivery(random, index % 2 === 0 ? 'the smallest id counts' : 'no rival counts'),
+      drawDelivery(
+        random,
+        index % 2 === 0 ? 'the smallest id counts' : 'no conflicting entry counts',
+      ),
     ),
+    ...(Object.keys(RULES) as Delivery['rule'][]).flatMap((rule) =>
+      AWKWARD_BATCHES.map((batches) => ({ rule, batches })),
+    ),
+    { rule: 'no conflicting entry counts', batches: AWKWARD_BATCHES[2]!, isHashed: true },
+    {
+      rule: 'no conflicting entry counts',
+      batches: [LONG[0]!.slice(0, -1), [...LONG[0]!.slice(0, -1), signs('ann#1b')]],
+    },
+    { rule: 'the smallest id counts', batches: [LARGE[2]!.slice(0, 160)] },
+    ...AWKWARD_BATCHES.slice(0, 3).map((batches) => ({
+      rule: 'the smallest id counts' as const,
+      batches,
+      isGrowing: true,
+    })),
   ],
   observe(parts, delivery): readonly Observed[] {
+    const growing: Entry[] = [];
+    let twice: string | null;
+    const rule: Rule = (entries) => {
+      const ids = new Set<string>();
+      for (const { id } of entries) {
+        if (ids.has(id)) twice ??= id;
+        ids.add(id);
+      }
+      return RULES[delivery.rule](entries);
+    };
     return delivery.batches.map((batch, place) => {
-      const held = [...heldBefore(delivery, place)];
-      let twice: string | null = null;
-      const rule: Rule = (entries) => {
-        const ids = entries.map(({ id }) => id);
-        twice ??= ids.find((id, index) => ids.indexOf(id) !== index) ?? null;
-        return RULES[delivery.rule](entries);
+      const before = heldBefore(delivery, place);
+      const { list, nameOf } = disguised({ ...delivery, entries: [...before, ...batch] });
+      const held = delivery.isGrowing ? growing : [];
+      held.push(...list.slice(held.length, before.length));
+      const given = [held, list.slice(before.length)] as const;
+      const text = JSON.stringify(given);
+      twice = null;
+      const report = named(`batch ${place + 1}`, () =>
+        functionsOf(parts).merge(...given, rule),
+      ) as Report;
+      const listed = LISTS.map((name) => [name, idsIn(report?.[name])?.map(nameOf) ?? []]);
+      return {
+        report: Object.fromEntries(listed) as Reported,
+        twice,
+        isListChanged: JSON.stringify(given) !== text,
       };
-      const report = functionsOf(parts).merge(held, [...batch], rule) as Report;
-      const listed = LISTS.map((list) => [list, idsIn(report?.[list]) ?? []]);
-      return { report: Object.fromEntries(listed) as Reported, twice };
     });
   },
   judge(delivery, observed) {
     for (const [place, batch] of delivery.batches.entries()) {
       const held = heldBefore(delivery, place);
       const right = rightReport(held, batch, RULES[delivery.rule]);
-      const { report, twice } = observed[place]!;
+      const { report, twice, isListChanged } = observed[place]!;
       const findings = [
         ...batch.map(({ id }) => judgeFate(id, right, report)),
         ...[...held, ...batch].map(({ id }) => judgeDisplaced(id, right, report)),
       ];
-      const wrong = findings.find((each) => each !== undefined);
+      const wrong = isListChanged
+        ? changesTheList('merge')
+        : (findings.find((each) => each !== undefined) ?? judgeRest(right, report));
       if (!wrong) continue;
-      const finding = twice === null ? wrong : judgeCopies(twice);
-      return { ...finding, input: delivery.rule, trace: linesUpTo(delivery, place) };
+      const finding = twice === null || isListChanged ? wrong : judgeCopies(twice);
+      const shown = {
+        input: `the rule that merge gets: ${delivery.rule}${delivery.isGrowing ? '; held is the same array in each call, and has grown in between' : ''}`,
+        trace: linesUpTo(delivery, place),
+        call: `batch ${place + 1}`,
+      };
+      return inHashes(
+        { ...finding, ...shown },
+        { ...delivery, entries: [...held, ...batch] },
+        'merge',
+      );
     }
     return undefined;
   },
   inputText: textOf,
   smaller: smallerDeliveries,
   proves: () =>
-    `${DELIVERIES} histories of 15 entries, cut into batches, with copies and by 2 rules`,
+    `${DELIVERIES} histories of 15 entries, cut into batches, with copies and by ${Object.keys(RULES).length} rules`,
 });

@@ -1,7 +1,8 @@
 /** 09.2: the entries that count depend on the set of entries, and not on the order in which they came. */
-import { check, type Check } from '#checkpoint';
+import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createRandom } from '#reference/sim/random.ts';
-import type { Entry } from '../given.ts';
+import { signs, type Entry } from '../given.ts';
 import {
   asHistories,
   countingIn,
@@ -9,34 +10,133 @@ import {
   ENTRIES,
   HISTORIES,
   inHashes,
+  inputText,
   mistaken,
-  SAME_END,
+  remembers,
   smallerOf,
   type Counting,
   type History,
 } from './counting.ts';
-import { historyText, rivalsIn, signs } from './histories.ts';
+import { historyText, namesText, ordersOf, rivalsIn } from './histories.ts';
+import { FORK, LARGE, LONG, SMALL_HISTORIES, TWINS, TWO_CALLS, WIDE } from './small-histories.ts';
 
-/** All orders of a few entries; some orders of many. */
-const ordersOf = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
-  if (entries.length > 5) {
-    const random = createRandom('orders');
-    return [entries, ...Array.from({ length: 4 }, () => random.shuffle(entries))];
-  }
-  if (entries.length < 2) return [entries];
-  return entries.flatMap((first) =>
-    ordersOf(entries.filter((entry) => entry !== first)).map((rest) => [first, ...rest]),
+/** Up to so many entries, all orders are tried. */
+const ALL_ORDERS_MAX = 5;
+/** Up to so many entries, each order has a node of its own, which calls `standing` after each entry that comes. */
+const GROWING_MAX = 3;
+
+const triedOrders = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
+  if (entries.length <= ALL_ORDERS_MAX) return ordersOf(entries);
+  const random = createRandom('orders');
+  const shuffled = Array.from({ length: entries.length > ENTRIES + 1 ? 0 : 3 }, () =>
+    random.shuffle(entries),
   );
+  return [entries, entries.toReversed(), ...shuffled];
 };
 
-/** Whether it has everything that its entries name. */
+/** Whether the list has everything that its entries reference. */
 const isWhole = (held: readonly Entry[]): boolean => {
   const ids = new Set<string | null>([null, ...held.map(({ id }) => id)]);
   return held.every(({ previous, parents }) => [previous, ...parents].every((id) => ids.has(id)));
 };
 
-const orderLine = (node: string, order: readonly Entry[], id: string, counts: boolean): string =>
-  `${node} gets ${order.map((entry) => entry.id).join(', ')}: ${id} ${counts ? 'counts' : 'does not count'}`;
+const isTopological = (order: readonly Entry[]): boolean =>
+  order.every((_, index) => isWhole(order.slice(0, index + 1)));
+
+const isAlike = (answers: readonly Counting[]): boolean => new Set(answers.map(String)).size <= 1;
+
+interface Seen {
+  /** One for each order, up to the first that differs. */
+  readonly answers: readonly Counting[];
+  /** What the mistake needs to show itself: earlier calls, or an order that is not topological. */
+  readonly needs?: 'calls' | 'disorder';
+}
+
+/** The orders of a history are the calls of ann, and of ben, who gets the entries in another order each time. */
+const callOf = (index: number): string => (index === 0 ? 'ann' : 'ben');
+
+const observe = (parts: Parts, history: History, _: unknown, load?: () => Parts): Seen => {
+  if (history.earlier) {
+    const alone = countingIn(load?.() ?? parts, { entries: history.entries }, callOf(0));
+    return { answers: [alone, countingIn(load?.() ?? parts, history, callOf(1))] };
+  }
+  const orders = triedOrders(history.entries);
+  const isGrowing = load !== undefined && history.entries.length <= GROWING_MAX;
+  const ask = (node: Parts, entries: readonly Entry[], call: string) =>
+    countingIn(node, { ...history, entries }, call);
+  const answers: Counting[] = [];
+  for (const [index, order] of orders.entries()) {
+    const node = isGrowing ? load() : parts;
+    const earlier = isGrowing ? order.map((__, end) => order.slice(0, end)).filter(isWhole) : [];
+    for (const held of earlier) ask(node, held, `${callOf(index)}, earlier`);
+    answers.push(ask(node, order, callOf(index)));
+    if (String(answers.at(-1)) !== String(answers[0])) break;
+  }
+  if (isAlike(answers) || history.entries.length > ALL_ORDERS_MAX) return { answers };
+  const alone = (some: typeof orders) =>
+    quietly(() => some.map((order) => ask(load?.() ?? parts, order, '')));
+  if (isAlike(alone([orders[0]!, orders[answers.length - 1]!]))) return { answers, needs: 'calls' };
+  return isAlike(alone(orders.filter(isTopological)))
+    ? { answers, needs: 'disorder' }
+    : { answers };
+};
+
+const REASONS = {
+  calls:
+    'standing was also called before, with earlier entries; without those calls both agree, so it remembers something',
+  disorder:
+    'only orders go wrong in which an entry comes before its previous or a parent, and a list can have such an order',
+  other: 'entries come to each node in another order, and nobody can say which order is true',
+};
+
+const judge = (history: History, { answers, needs }: Seen): Finding | undefined => {
+  const { entries } = history;
+  const mistake = answers.find((each) => typeof each === 'string');
+  if (mistake) return mistaken(mistake, history);
+  const [first, last] = [answers[0], answers.at(-1)] as [readonly string[], readonly string[]];
+  const input = historyText(entries);
+  const missing = entries.find(({ id }) => !first.includes(id));
+  if (missing && rivalsIn(entries).size === 0) {
+    return {
+      diagnosis: 'lost-without-a-fork',
+      headline: `${missing.id} does not count, and nobody has signed a fork`,
+      input,
+      saw: `these count: ${namesText(first.map((id) => ({ id })))}`,
+      expected: 'all entries count',
+      because: 'without a fork there is nothing to decide',
+      call: callOf(0),
+    };
+  }
+  const id = entries.find((entry) => first.includes(entry.id) !== last.includes(entry.id))?.id;
+  if (history.earlier && !isAlike(answers)) {
+    const [saw, expected] = [last, first].map(
+      (ids) => `these count: ${namesText(ids.map((each) => ({ id: each })))}`,
+    );
+    return {
+      ...remembers('standing', history),
+      saw: saw!,
+      expected: `${expected}, as without the first call`,
+      call: callOf(1),
+    };
+  }
+  if (id === undefined) return undefined;
+  const orders = triedOrders(entries);
+  const lineOf = (index: number): string =>
+    `${callOf(index)} gets ${namesText(orders[index]!)}: ${id} ${answers[index]!.includes(id) ? 'counts' : 'does not count'}`;
+  return {
+    diagnosis: 'order-decides',
+    headline: 'Two nodes have the same entries, and count different ones',
+    input,
+    saw: `${id} counts on the node of ${first.includes(id) ? 'ann' : 'ben'} only`,
+    expected: 'the same entries count on both',
+    because: REASONS[needs ?? 'other'],
+    trace: [
+      { text: lineOf(0) },
+      { text: lineOf(answers.length - 1), bad: true, mark: 'another answer' },
+    ],
+    call: callOf(1),
+  };
+};
 
 export const orderCheck: Check = check({
   id: '09.2',
@@ -46,8 +146,8 @@ export const orderCheck: Check = check({
   inputs: ({ random }): readonly History[] => [
     ...asHistories(
       [signs('ann#1'), signs('ann#2', 'ann#1'), signs('ben#1', null, ['ann#1'])],
-      [signs('ann#1a'), signs('ann#1b')],
-      [signs('ann#1a'), signs('ann#1b'), signs('ann#1c')],
+      FORK,
+      [...FORK, signs('ann#1c')],
       [
         signs('ann#1'),
         signs('ann#2a', 'ann#1'),
@@ -56,65 +156,30 @@ export const orderCheck: Check = check({
         signs('ben#1', null, ['ann#2a']),
       ],
     ),
-    SAME_END,
+    // All hashes begin and end alike.
+    { entries: [signs('ann#1b'), signs('ann#1c')], isHashed: true },
     ...drawHistories(random),
+    ...asHistories(
+      [],
+      [...FORK, signs('ann#2', 'ann#1a')],
+      ...SMALL_HISTORIES.filter(({ length }) => length === 4),
+      WIDE,
+      LONG[1]!,
+    ),
+    ...TWINS.map((twins) => ({ entries: FORK, twins })),
+    { entries: [signs('ann#1')], isFollowed: true },
+    { entries: FORK, isFollowed: true },
+    ...TWO_CALLS,
+    ...asHistories(...LARGE.slice(1)),
   ],
-  observe(parts, history, _, load): readonly Counting[] {
-    const { entries } = history;
-    return ordersOf(entries).map((order) => {
-      if (entries.length > 3 || !load) return countingIn(parts, { ...history, entries: order });
-      // A node of its own, which is asked again after each entry that comes.
-      const own = load();
-      for (const end of order.keys()) {
-        const held = order.slice(0, end);
-        if (isWhole(held)) countingIn(own, { ...history, entries: held });
-      }
-      return countingIn(own, { ...history, entries: order });
-    });
+  observe,
+  judge(history, seen) {
+    const finding = judge(history, seen);
+    const isAboutIds = seen.answers.every((each) => typeof each !== 'string');
+    return finding && isAboutIds ? inHashes(finding, history) : finding;
   },
-  judge(history, answers) {
-    const { entries } = history;
-    const mistake = answers.find((each) => typeof each === 'string');
-    if (mistake) return mistaken(mistake, history);
-    const all = answers as readonly (readonly string[])[];
-    const first = all[0]!;
-    const missing = entries.find(({ id }) => !first.includes(id));
-    if (missing && rivalsIn(entries).size === 0) {
-      const finding = {
-        diagnosis: 'lost-without-a-fork',
-        headline: `${missing.id} does not count, and nobody has signed a fork`,
-        input: historyText(entries),
-        saw: `${first.join(', ') || 'nothing'} counts`,
-        expected: 'all entries count',
-        because: 'without a fork there is nothing to decide',
-      };
-      return inHashes(finding, history);
-    }
-    const other = all.findIndex((each) => each.join() !== first.join());
-    if (other < 0) return undefined;
-    const differs = entries.find(({ id }) => first.includes(id) !== all[other]!.includes(id))!;
-    const orders = ordersOf(entries);
-    const [counts, also] = [first, all[other]!].map((each) => each.includes(differs.id));
-    const finding = {
-      diagnosis: 'order-decides',
-      headline: 'Two nodes have the same entries, and count different ones',
-      input: historyText(entries),
-      saw: `${differs.id} counts on the node of ${counts ? 'ann' : 'ben'} only`,
-      expected: 'the same entries count on both',
-      because: 'entries come to each node in another order, and nobody can say which order is true',
-      trace: [
-        { text: orderLine('ann', orders[0]!, differs.id, counts!) },
-        {
-          text: orderLine('ben', orders[other]!, differs.id, also!),
-          bad: true,
-          mark: 'another answer',
-        },
-      ],
-    };
-    return inHashes(finding, history);
-  },
-  inputText: ({ entries }) => historyText(entries),
-  smaller: smallerOf,
+  inputText: (history) => `${history.earlier ? '' : 'in several orders: '}${inputText(history)}`,
+  smaller: (history) => (history.twins ? [] : smallerOf(history)),
   proves: () =>
-    `all 120 orders of 5 entries, and ${HISTORIES} histories of ${ENTRIES} entries in 5 orders each`,
+    `all orders of up to ${ALL_ORDERS_MAX} entries, and ${HISTORIES} histories of ${ENTRIES} entries in 5 orders each`,
 });

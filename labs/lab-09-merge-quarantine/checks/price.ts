@@ -1,12 +1,11 @@
 /**
- * What a rule costs. A liar has a limit of 10 hours. He has signed 50 entries after the same entry, and pays somebody else
- * 10 hours with each. They come to a node one by one, in several orders. The worst one is shown, and not judged.
+ * What a rule costs. mallory has a limit of 10 hours. She has signed 50 conflicting entries, and pays somebody else 10
+ * hours with each. They come to a node one by one, in several orders. The worst one is shown, and gives no points.
  */
+import type { Goal } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
-import { counted } from '#labs/harness/context/layout.ts';
-import type { Entry, Rule } from '../given.ts';
+import { signs, type Entry, type Rule } from '../given.ts';
 import { createLedger, recordsOf } from '../reference/ledger.ts';
-import { signs } from './histories.ts';
 
 const RIVALS = 50;
 const HOURS = 10;
@@ -14,8 +13,11 @@ const HOURS = 10;
 export interface Price {
   /** Payments that counted, and then did not any more. */
   readonly takenBack: number;
-  /** Hours that the liar owes at the end. */
+  /** Hours that mallory owes at the end, and the most at any time. */
   readonly owed: number;
+  readonly owedMax: number;
+  /** Payments that count while the node has only two of them. */
+  readonly ofTwo: number;
 }
 
 /** Takes one entry more, and gives the ids that count now. */
@@ -44,29 +46,44 @@ export const priceOf = (createNode: () => Node): Price => {
   const ids = Array.from({ length: RIVALS }, (_, index) => `mallory#1-${index + 10}`);
   const random = createRandom('price');
   const orders = [ids, ids.toReversed(), random.shuffle(ids), random.shuffle(ids)];
-  let worst: Price = { takenBack: 0, owed: 0 };
-  for (const order of orders) {
+  const prices = orders.map((order): Price => {
     const node = createNode();
-    let takenBack = 0;
-    let counted: readonly string[] = [];
-    for (const id of order) {
-      const now = new Set(node(signs(id)));
-      takenBack += counted.filter((each) => !now.has(each)).length;
-      counted = [...now];
-    }
-    const owed = counted.length * HOURS;
-    worst = {
-      takenBack: Math.max(worst.takenBack, takenBack),
-      owed: Math.max(worst.owed, owed),
+    const counting = order.map((id) => node(signs(id)));
+    const lost = counting
+      .slice(1)
+      .flatMap((now, index) => counting[index]!.filter((id) => !now.includes(id)));
+    const owed = counting.map(({ length }) => length * HOURS);
+    return {
+      takenBack: lost.length,
+      owed: owed.at(-1)!,
+      owedMax: Math.max(...owed),
+      ofTwo: counting[1]!.length,
     };
-  }
-  return worst;
+  });
+  const all = (name: keyof Price): readonly number[] => prices.map((price) => price[name]);
+  return {
+    takenBack: Math.max(...all('takenBack')),
+    owed: Math.max(...all('owed')),
+    owedMax: Math.max(...all('owedMax')),
+    ofTwo: Math.min(...all('ofTwo')),
+  };
 };
 
+/** The price of `referenceNode`, which is the same for everybody. A test compares them. */
+export const REFERENCE_PRICE: Price = { takenBack: 49, owed: 10, owedMax: 10, ofTwo: 1 };
+
 /** Both prices in words. */
-export const priceText = (yours: Price, reference: Price): string =>
+export const priceText = (yours: Price): string =>
   [
-    `if a liar with a limit of ${HOURS} h signs ${RIVALS} rivals of ${HOURS} h,`,
-    `your rule takes back up to ${counted(yours.takenBack, 'payment')}, and the liar owes ${yours.owed} h at the end;`,
-    `the reference takes back ${reference.takenBack}, and the liar owes ${reference.owed} h`,
+    `mallory may owe ${HOURS} h, and signs ${RIVALS} conflicting payments of ${HOURS} h.`,
+    `With your rule, a node counts up to ${yours.takenBack} of them and takes them back later, and she owes ${yours.owed} h at the end.`,
+    `With the reference: ${REFERENCE_PRICE.takenBack}, and ${REFERENCE_PRICE.owed} h`,
   ].join(' ');
+
+const TAKEN_BACK_MAX = 2;
+
+/** None of the three plain rules meets it: one counts, none counts, all count. */
+export const goalOf = ({ takenBack, owedMax, ofTwo }: Price): Goal => ({
+  isMet: ofTwo === 1 && takenBack <= TAKEN_BACK_MAX && owedMax <= HOURS,
+  text: `of 2 conflicting payments, exactly 1 counts (yours: ${ofTwo}); of ${RIVALS}, at most ${TAKEN_BACK_MAX} are taken back (yours: ${takenBack}), and mallory never owes more than ${HOURS} h (yours: ${owedMax} h)`,
+});

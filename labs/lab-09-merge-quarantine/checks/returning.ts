@@ -1,14 +1,14 @@
-/** 09.4: an entry that has stopped counting never counts again. Here two rivals take turns at being ahead. */
+/** 09.4: an entry that has stopped counting never counts again. Here conflicting entries take turns at being ahead. */
 import type { Finding } from '#checkpoint';
-import type { Entry } from '../given.ts';
-import { entryText, signs } from './histories.ts';
+import { createRandom } from '#reference/sim/random.ts';
+import { signs, type Entry } from '../given.ts';
+import { drawHistory, entryText, namesText, ordersOf, renamed } from './histories.ts';
+import { FORK, WIDE } from './small-histories.ts';
 
-const RIVALS = [signs('ann#1a'), signs('ann#1b')] as const;
-
-/** The longer branch changes three times; so does the rival that more people have seen. */
-export const CHANGING: readonly (readonly Entry[])[] = [
+/** The longer branch changes three times; so does the entry that more people depend on. */
+const IN_TURNS: readonly (readonly Entry[])[] = [
   [
-    ...RIVALS,
+    ...FORK,
     signs('ann#2', 'ann#1b'),
     signs('ann#3', 'ann#1a'),
     signs('ann#4', 'ann#3'),
@@ -16,7 +16,7 @@ export const CHANGING: readonly (readonly Entry[])[] = [
     signs('ann#6', 'ann#5'),
   ],
   [
-    ...RIVALS,
+    ...FORK,
     signs('ben#1', null, ['ann#1b']),
     signs('cleo#1', null, ['ann#1a']),
     signs('dora#1', null, ['ann#1a']),
@@ -24,6 +24,32 @@ export const CHANGING: readonly (readonly Entry[])[] = [
     signs('fay#1', null, ['ann#1b']),
   ],
 ];
+
+const MIRROR: { readonly [id: string]: string } = { 'ann#1a': 'ann#1b', 'ann#1b': 'ann#1a' };
+
+/** Those, then the same with the branches exchanged, then forks that get more branches and further forks. */
+export const CHANGING: readonly (readonly Entry[])[] = [
+  ...IN_TURNS,
+  ...IN_TURNS.map((entries) => entries.map((entry) => renamed(entry, (id) => MIRROR[id] ?? id))),
+  ...ordersOf(WIDE.slice(0, 4)),
+  WIDE.slice(0, 8),
+  ...FORK.map(({ id }) => [
+    ...FORK,
+    signs('ann#2a', id),
+    signs('ann#2b', id),
+    signs('ben#1a'),
+    signs('ben#1b'),
+  ]),
+];
+
+/** Longer histories, the same for every seed: mixed ones, and a fork that gets 50 branches in no order. */
+export const drawGrowing = (): readonly (readonly Entry[])[] => {
+  const random = createRandom('growing');
+  const rivals = Array.from({ length: 50 }, (_, index) => signs(`ann#1-${index + 10}a`));
+  return [drawHistory(random, 20), drawHistory(random, 20), random.shuffle(rivals)];
+};
+
+const LINES_MAX = 8;
 
 /** `countings` has the ids that count after each entry. */
 export const judgeReturn = (
@@ -42,14 +68,18 @@ export const judgeReturn = (
       return {
         diagnosis: 'counts-again',
         headline: `${id} had stopped counting, and counts again`,
-        input: entries.map((entry) => entry.id).join(', '),
+        input: namesText(entries),
         saw: `${id} counts again after ${entries[place]!.id} came`,
         expected: `${id} never counts again`,
-        because: 'else a liar can give and take the same hours as often as she likes',
-        trace: entries.slice(0, place + 1).map((entry, index) => {
-          const mark = marks.get(index);
-          return { text: entryText(entry), ...(mark !== undefined && { bad: true, mark }) };
-        }),
+        because: 'else a Byzantine author can give and take the same hours as often as she likes',
+        call: `after ${entries[place]!.id}`,
+        trace: entries
+          .slice(0, place + 1)
+          .map((entry, index) => {
+            const mark = marks.get(index);
+            return { text: entryText(entry), ...(mark !== undefined && { bad: true, mark }) };
+          })
+          .filter(({ bad }, index) => bad || index > place + 1 - LINES_MAX),
       };
     }
     const before = countings[place - 1] ?? [];

@@ -1,6 +1,6 @@
-/** 09.3 and 09.4: which entries count. Which of the rivals do is the decision of the learner. */
+/** 09.3 and 09.4: which entries count. Which of the conflicting entries do is the decision of the learner. */
 import { check, type Check } from '#checkpoint';
-import type { Entry, Rule } from '../given.ts';
+import { signs, type Entry, type Rule } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import {
   asHistories,
@@ -8,20 +8,26 @@ import {
   drawHistories,
   ENTRIES,
   HISTORIES,
+  hashed,
   inHashes,
+  inputText,
   mistaken,
   smallerOf,
   type Counting,
   type History,
 } from './counting.ts';
-import { afterRival, historyText, linesOf, rivalsIn, signs, untouched } from './histories.ts';
-import { CHANGING, judgeReturn } from './returning.ts';
-import { nodeBy, priceOf, priceText, referenceNode, type Price } from './price.ts';
+import { afterRival, linesOf, namesText, rivalsIn, untouched } from './histories.ts';
+import { CHANGING, drawGrowing, judgeReturn } from './returning.ts';
+import { goalOf, nodeBy, priceOf, priceText, type Price } from './price.ts';
+import { LARGE, LONG, SMALL_HISTORIES } from './small-histories.ts';
 
 const PLACE = { file: 'forks.ts', symbol: 'standing' } as const;
 
 const authorOf = (entries: readonly Entry[], id: string): string =>
   entries.find((entry) => entry.id === id)!.author;
+
+const BY_HAND = asHistories(...SMALL_HISTORIES, ...LONG);
+const BY_HAND_HASHED = asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed);
 
 const costCheck: Check = check({
   id: '09.3',
@@ -36,16 +42,19 @@ const costCheck: Check = check({
       [signs('ann#1a'), signs('ann#1b'), signs('ben#1', null, ['ann#1b'])],
     ),
     ...drawHistories(random),
+    ...BY_HAND,
+    ...BY_HAND_HASHED,
+    ...asHistories(LARGE[0]!, LARGE[2]!),
   ],
-  observe: countingIn,
+  observe: (parts, history: History) => countingIn(parts, history),
   judge(history, counting) {
     if (typeof counting === 'string') return mistaken(counting, history);
     const { entries } = history;
     const lost = [...untouched(entries)].find((id) => !counting.includes(id));
     if (lost === undefined) return undefined;
-    const liars = new Set([...rivalsIn(entries)].map((id) => authorOf(entries, id)));
+    const forkers = new Set([...rivalsIn(entries)].map((id) => authorOf(entries, id)));
     const author = authorOf(entries, lost);
-    const isOwn = liars.has(author);
+    const isOwn = forkers.has(author);
     const [fork] = [...rivalsIn(entries)].filter(
       (id) => !isOwn || authorOf(entries, id) === author,
     );
@@ -59,27 +68,27 @@ const costCheck: Check = check({
             diagnosis: 'others-lose',
             headline: `${author} has signed no fork, and loses ${lost}`,
           }),
-      input: entries.map(({ id: each }) => each).join(', '),
+      input: namesText(entries),
       saw: `${lost} does not count`,
       expected: `${lost} counts`,
       because: isOwn
-        ? 'others were paid with it, long before anybody signed twice'
+        ? 'others were paid with it, before its author equivocated'
         : `the fork is one of ${authorOf(entries, fork ?? lost)}: ${author} could not know of it, or prevent it`,
       trace: linesOf(entries, lost, 'lost'),
     };
     return inHashes(finding, history);
   },
-  inputText: ({ entries }) => historyText(entries),
+  inputText,
   smaller: smallerOf,
   proves: () =>
-    `${HISTORIES} histories of ${ENTRIES} entries, in which others have seen the rivals`,
+    `${HISTORIES} histories of ${ENTRIES} entries, in which others depend on conflicting entries`,
 });
 
 interface Asked extends History {
   /** `standing` is asked again after each entry that comes. */
   readonly isGrowing?: boolean;
-  /** Whose price is measured, in place of all this. */
-  readonly priced?: 'yours' | 'reference';
+  /** The price of the rule is measured, in place of all this. */
+  readonly isPriced?: boolean;
 }
 
 interface Answered {
@@ -100,18 +109,26 @@ const stopCheck: Check = check({
     ),
     ...drawHistories(random),
     ...asHistories(...CHANGING).map((each) => ({ ...each, isGrowing: true })),
-    { entries: [], priced: 'yours' },
-    { entries: [], priced: 'reference' },
+    ...BY_HAND,
+    ...BY_HAND_HASHED,
+    ...asHistories(...LARGE),
+    ...asHistories(...drawGrowing()).map((each) => ({ ...each, isGrowing: true })),
+    { entries: [], isPriced: true },
   ],
-  observe(parts, { priced, isGrowing, ...history }: Asked): Answered {
-    if (priced) {
+  observe(parts, { isPriced, isGrowing, ...history }: Asked): Answered {
+    if (isPriced) {
       const own = functionsOf(parts).standing as Rule;
-      const price = priceOf(priced === 'yours' ? () => nodeBy(own) : referenceNode);
+      const price = priceOf(() => nodeBy(own));
       return { countings: [[]], price };
     }
     const { entries } = history;
     const lists = isGrowing ? entries.map((_, place) => entries.slice(0, place + 1)) : [entries];
-    return { countings: lists.map((each) => countingIn(parts, { ...history, entries: each })) };
+    const callOf = (list: readonly Entry[]) => (isGrowing ? `after ${list.at(-1)!.id}` : undefined);
+    return {
+      countings: lists.map((each) =>
+        countingIn(parts, { ...history, entries: each }, callOf(each)),
+      ),
+    };
   },
   judge(history, { countings }) {
     const mistake = countings.find((each) => typeof each === 'string');
@@ -126,20 +143,19 @@ const stopCheck: Check = check({
     const finding = {
       diagnosis: 'goes-on-after-a-fork',
       headline: `${id} counts, and ${author} had signed a fork before it`,
-      input: entries.map(({ id: each }) => each).join(', '),
+      input: namesText(entries),
       saw: `${id} counts`,
       expected: `${id} does not count`,
-      because: `it comes after ${after.get(id)!}, and another node may have built on a rival of that entry`,
+      because: `previous leads from ${id} to the conflicting entry ${after.get(id)!}, and nothing after such an entry counts`,
       trace: linesOf(entries, id, 'counts'),
     };
     return inHashes(finding, history);
   },
-  inputText: ({ entries }) => historyText(entries),
+  inputText,
   smaller: smallerOf,
-  proves(_, answers) {
-    const [yours, reference] = answers.flatMap(({ price }) => price ?? []);
-    return `${HISTORIES} histories in which both branches go on; ${priceText(yours!, reference!)}`;
-  },
+  proves: (_, answers) =>
+    `${HISTORIES} histories in which both branches go on. The price: ${priceText(answers.at(-1)!.price!)}`,
+  goal: (answers) => goalOf(answers.at(-1)!.price!),
 });
 
 export const standingChecks: readonly Check[] = [costCheck, stopCheck];

@@ -66,7 +66,7 @@ const MOMENTS = [
     words: 'after they have met',
     has: () => true,
     because:
-      'one of two rivals counts, and nothing that mallory signed after them; a fork costs ben and cleo no entry of their own',
+      'one of two conflicting entries counts, and nothing that mallory signed after them; a fork costs ben and cleo no entry of their own',
   },
 ] as const;
 
@@ -99,7 +99,7 @@ export const traceCheck: Check = comparing<readonly Payment[]>({
     lines: [
       'mallory has signed two entries after the same entry. She shows one to ben, and the other one to cleo:',
       ...payments.map((payment) => `  ${textOf(payment)}`),
-      'Then the two nodes meet, and both have all entries. The rival with the first letter in the alphabet counts, and the other one does not.',
+      'Then the two nodes meet, and both have all entries. The conflicting entry with the first letter in the alphabet counts, and the other one does not.',
       'Everybody begins with 0 hours and may owe any number of hours.',
       'Which balances do mallory, ben and cleo have on each of the two nodes before, and on both after they have met?',
       '("ben pays cleo 5" means that cleo has worked 5 hours for ben, and ben signs it.)',

@@ -1,22 +1,22 @@
 /**
- * The inbox of an operator: entries that do not count, and claims that somebody has forged. An operator looks at them and
- * decides what to do. Everybody can send claims, so the inbox needs limits.
+ * The quarantine: an inbox with entries that do not count, and with forged records. An operator looks at them and
+ * decides what to do. Every peer can send records, so the inbox needs limits.
  */
 import { todo } from '#checkpoint';
 import type { CreateInbox, Item } from '#given/lab-09-merge-quarantine';
 
-/** What `save` returns: JSON, so no `Map`, no `Set` and no `undefined`. Change this type to what you need. */
+/** What `save` returns: JSON, so no `Map`, `Set` or `undefined`. Items alone are not enough: change this type. */
 type Saved = readonly Item[];
 
-/** `limits`: at most `itemsMax` items, each for `ttlMs`. After a restart, they are the same. */
+/** `limits`: at most `itemsMax` items (1 or more), each for `ttlMs`. After a restart, they are the same. */
 export const createInbox: CreateInbox<Saved> = (limits, saved) => {
   return {
     /**
      * 09.6 There are never more items than `itemsMax`. If there is no room, the item that came first leaves. The clock can
      * be set back, and this changes nothing about which item came first.
      *
-     * 09.8 Two different claims are two items. If a claim comes again while its item is there, nothing changes. If it comes
-     * again after its item has left, it gets a new item.
+     * 09.8 Two different records are two items. If a record comes again while its item is there, nothing changes. If it
+     * comes again after its item has left, it gets a new item.
      */
     add(now, item) {
       todo('09.6');
@@ -25,13 +25,14 @@ export const createInbox: CreateInbox<Saved> = (limits, saved) => {
     /**
      * 09.6 The items, the newest first.
      *
-     * 09.7 An item leaves when `now` is `ttlMs` later than it was at `add`. A restart in between changes nothing.
+     * 09.7 An item leaves when `now` is `ttlMs` later than it was at `add`, to the millisecond. From then on it takes no
+     * room, whether or not `list` was called. A restart in between changes nothing.
      */
     list(now) {
       return todo('09.6');
     },
 
-    /** 09.7 All that the inbox must know after a restart, as JSON. */
+    /** 09.7 All that the inbox must know after a restart, as JSON. The call changes nothing. */
     save() {
       return todo('09.7');
     },

@@ -8,9 +8,9 @@ import type { Entry, Report, Rule } from '#given/lab-09-merge-quarantine';
  * 09.5 What became of a batch. `held` are the entries that the node had before. `standing` says which entries count.
  *
  * Each entry of the batch is in exactly one of `accepted`, `quarantined` and `duplicates`. An operator who reads only
- * these reports knows of every entry that counted once and does not count any more.
+ * these reports knows of every entry that counted once and does not count any more. No list has another id, or one twice.
  *
- * No entry is twice in a batch.
+ * No entry is twice in a batch. A batch can be empty. `merge` does not change its arguments.
  */
 export const merge = (held: readonly Entry[], batch: readonly Entry[], standing: Rule): Report => {
   return todo('09.5');

@@ -1,7 +1,10 @@
 /** Saves on the simulated disk, and what `load` finds after a power cut at any moment. */
 import type { Parts, TraceLine } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
+import { clueOn, type Clue } from './clues.ts';
 import { shown } from './states.ts';
 
 /** A copy of the learner's code that shares no variable with others: a program that was started again. */
@@ -9,9 +12,9 @@ export type Start = () => Parts;
 
 /** What `load` gave on one disk. */
 export interface Recovery {
-  /** The text; missing if there was none. */
+  /** The string; missing if there was none. */
   readonly text?: string;
-  /** What came in place of a text: `undefined`, `TypeError: ...` */
+  /** What came in place of a string: `undefined`, `TypeError: ...` */
   readonly other?: string;
   /** The steps of the save that came before the power cut. */
   readonly steps: readonly string[];
@@ -19,24 +22,66 @@ export interface Recovery {
   readonly files: readonly string[];
   /** The content of a file is not what was written. */
   readonly isDamaged: boolean;
+  readonly clue?: Clue;
 }
 
 /** Whether an error is for the runner: a stub, or a name that no lab has. */
 export const isOurs = (error: unknown): boolean =>
   error instanceof Error && (error.name === 'Unfinished' || error.name === 'Forbidden');
 
-/** What `load` gives on a disk, without the circumstances. */
-export const loadFrom = (
-  parts: Parts,
-  image: DiskImage,
-): { readonly text?: string; readonly other?: string } => {
+type Loaded = Pick<Recovery, 'text' | 'other'>;
+
+const tryLoad = (load: () => unknown): Loaded => {
   try {
-    const text = functionsOf(parts).load(createDisk({ image }));
+    const text = load();
     return typeof text === 'string' ? { text } : { other: wordsOf(text) };
   } catch (error) {
     if (isOurs(error)) throw error;
     return { other: String(error) };
   }
+};
+
+/** What `load` gives on a disk. It runs on thousands of disks, so what it prints is kept only if `isHeard`. */
+export const loadFrom = (parts: Parts, image: DiskImage, isHeard = false): Loaded => {
+  const load = () => functionsOf(parts).load(createDisk({ image }));
+  return tryLoad(() => (isHeard ? named('load', load) : quietly(load)));
+};
+
+/** A decision tree of what `load` did: the file that it read next, and a branch for each content; or its result. */
+interface Reads {
+  name?: string;
+  readonly next: Map<string | undefined, Reads>;
+  result?: Loaded;
+}
+
+const readsOf = new WeakMap<Parts, Reads>();
+
+const contentOf = ({ names, contents }: DiskImage, name: string): string | undefined => {
+  const bytes = contents.get(names.get(`/${name}`)!);
+  return bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
+};
+
+/** As `loadFrom`. Most disks differ only in files that `load` does not read, and it runs on one of them. */
+const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
+  const root = readsOf.get(reader) ?? { next: new Map() };
+  readsOf.set(reader, root);
+  let known: Reads | undefined = root;
+  while (known?.name !== undefined) known = known.next.get(contentOf(image, known.name));
+  if (known?.result) return known.result;
+
+  const disk = createDisk({ image });
+  const result = tryLoad(() => quietly(() => functionsOf(reader).load(disk)));
+  // What a load does that changes the disk can depend on more than its reads.
+  if (!disk.calls.every((call) => call.startsWith('read '))) return result;
+  let node: Reads = root;
+  for (const call of disk.calls) {
+    node.name ??= call.slice('read '.length);
+    const content = contentOf(image, node.name);
+    if (!node.next.has(content)) node.next.set(content, { next: new Map() });
+    node = node.next.get(content)!;
+  }
+  node.result = result;
+  return result;
 };
 
 const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
@@ -78,34 +123,52 @@ const filesOf = (
   return { files: files.length > 0 ? files.sort() : ['no file'], isDamaged };
 };
 
-/**
- * What `load` finds after a power cut at these moments, once for each different answer. The first disk that gives it
- * is one on which every file is whole, if there is one. `from` is the number of steps before this save, and `reader`
- * a copy of the code that has saved nothing.
- */
-export const recoveriesAfterCuts = (
-  reader: Parts,
-  disk: SimulatedDisk,
-  from: number,
-  moments: readonly number[],
-  damaged: ReadonlySet<number> = new Set(),
-): readonly Recovery[] => {
-  const before = disk.image(from);
-  const seen = new Map<string, Recovery>();
+interface Cuts {
+  /** A copy of the code that has saved nothing. */
+  readonly reader: Parts;
+  readonly disk: SimulatedDisk;
+  /** The number of steps before this save. */
+  readonly from?: number;
+  /** The power is cut after each step of the save except the last, or after the save. */
+  readonly when: 'during' | 'after';
+  /** What `load` may give; `undefined` stands for no state. */
+  readonly allowed: readonly (string | undefined)[];
+  /** Files that an earlier save has left damaged. */
+  readonly damaged?: ReadonlySet<number> | undefined;
+}
+
+/** The earliest power cut after which `load` is wrong. If it can, it shows a disk on which every file is intact. */
+export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
+  const { reader, disk, from = 0, when, allowed, damaged = new Set() } = cuts;
+  const isWrong = (image: DiskImage): boolean => {
+    const { text, other = 'undefined' } = recoverFrom(reader, image);
+    return other !== 'undefined' || !allowed.includes(text);
+  };
+  const end = disk.steps.length;
+  const moments =
+    when === 'after' ? [end] : Array.from({ length: end - from }, (_, index) => from + index);
   for (const moment of moments) {
+    const images = disk.cut(moment).filter(isWrong);
+    if (images.length === 0) continue;
     const lengthOf = (file: number) => disk.lengthOf(file, moment);
-    const past: Past = { before, written: disk.image(moment), lengthOf, damaged };
+    const past: Past = { before: disk.image(from), written: disk.image(moment), lengthOf, damaged };
+    const image = images.find((each) => !filesOf(each, past).isDamaged) ?? images[0]!;
+    const isFirstSave = past.before.names.size === 0;
+    const clue = quietly(() => clueOn(reader, image, allowed, lengthOf, isFirstSave));
     const steps = disk.steps.slice(from, moment);
-    const disks = disk.cut(moment).map((image) => ({ image, ...filesOf(image, past) }));
-    disks.sort((left, right) => Number(left.isDamaged) - Number(right.isDamaged));
-    for (const { image, ...files } of disks) {
-      const found = loadFrom(reader, image);
-      const key = JSON.stringify(found);
-      if (!seen.has(key)) seen.set(key, { ...found, ...files, steps });
-    }
+    return {
+      ...loadFrom(reader, image, true),
+      ...filesOf(image, past),
+      steps,
+      ...(clue && { clue }),
+    };
   }
-  return [...seen.values()];
+  return undefined;
 };
+
+/** Saves under a name, which stands in front of what the save prints. */
+export const saveAs = (name: string, parts: Parts, disk: SimulatedDisk, state: string): unknown =>
+  named(name, () => functionsOf(parts).save(disk, state));
 
 /** The disk as it is when it has had time to write everything. */
 export const settled = (disk: SimulatedDisk): SimulatedDisk => createDisk({ image: disk.image() });
@@ -126,5 +189,7 @@ export const traceOf = (
 export const foundWords = (
   { text, other }: Recovery,
   names: { readonly [text: string]: string },
-): string =>
-  text === undefined ? `load gives ${other}` : `load gives ${names[text] ?? shown(text)}`;
+): string => {
+  if (text === undefined) return `load gives ${other}`;
+  return `load gives ${Object.hasOwn(names, text) ? names[text] : shown(text)}`;
+};

@@ -1,19 +1,19 @@
 /** 10.5 and 10.6: saves that did not come to their end, and what becomes of the save after them. */
 import type { Finding, Parts, TraceLine } from '#checkpoint';
 import type { SimulatedDisk } from '../disk.ts';
-import { functionsOf } from '../parts.ts';
 import {
   foundWords,
   isOurs,
   loadFrom,
-  recoveriesAfterCuts,
+  findWrongRecovery,
+  saveAs,
   traceOf,
   type Recovery,
 } from './cuts.ts';
 
-/** A next save that broke a law. */
+/** A next save that broke a property. */
 export interface NextSave {
-  /** What `load` found before it; missing if there was no text. */
+  /** What `load` found before it; missing if there was no string. */
   readonly text?: string;
   /** `save` threw this. */
   readonly threw?: string;
@@ -31,12 +31,12 @@ interface Situation {
   readonly disk: SimulatedDisk;
   readonly state: string;
   /** What a power cut during this save may leave, besides the state. By default, it is what `load` gives before. */
-  readonly olders?: readonly string[];
+  readonly olders?: readonly (string | undefined)[];
   /** Files that were damaged before. */
   readonly damaged?: ReadonlySet<number>;
 }
 
-/** Saves a state, and cuts the power after each step. `undefined`: every law held. */
+/** Saves a state, and cuts the power after each step. `undefined`: every property held. */
 export const saveNext = ({
   started,
   reader,
@@ -48,21 +48,15 @@ export const saveNext = ({
   const { text } = loadFrom(started, disk.image());
   const found = text === undefined ? {} : { text };
   try {
-    functionsOf(started).save(disk, state);
+    saveAs('next save', started, disk, state);
   } catch (error) {
     if (isOurs(error)) throw error;
     return { ...found, threw: String(error) };
   }
-  const end = disk.steps.length;
-  const after = recoveriesAfterCuts(reader, disk, 0, [end], damaged).find(
-    (recovery) => recovery.text !== state,
-  );
+  const after = findWrongRecovery({ reader, disk, when: 'after', allowed: [state], damaged });
   if (after) return { ...found, wrong: after, hasReturned: true };
-  const moments = Array.from({ length: end }, (_, moment) => moment);
-  const allowed: readonly (string | undefined)[] = [state, ...(olders ?? [text])];
-  const during = recoveriesAfterCuts(reader, disk, 0, moments, damaged).find(
-    (recovery) => !allowed.includes(recovery.text),
-  );
+  const allowed = [state, ...(olders ?? [text])];
+  const during = findWrongRecovery({ reader, disk, when: 'during', allowed, damaged });
   return during && { ...found, wrong: during };
 };
 
@@ -77,15 +71,19 @@ export const shownNext = (
   names: { readonly [text: string]: string },
   saves: readonly (readonly string[])[],
   between: string,
-): Pick<Finding, 'saw' | 'trace'> => {
-  const found = text === undefined ? 'no state' : (names[text] ?? 'another text');
+): Pick<Finding, 'saw' | 'trace' | 'call'> => {
+  const found = text === undefined ? 'no state' : (names[text] ?? 'another string');
   const first: readonly TraceLine[] = saves.flatMap((steps, index) => [
     ...(steps.length > 0 ? [{ text: steps.join(', ') }] : []),
     { text: index < saves.length - 1 ? between : `${between}; load gives ${found}` },
   ]);
-  if (!wrong) return { saw: threw!, trace: first };
+  if (!wrong) return { saw: threw!, trace: first, call: 'next save' };
   const saw = foundWords(wrong, names);
   const isIdle = hasReturned && wrong.steps.length === 0;
   const idle = isIdle ? [{ text: 'save again: it writes and syncs nothing' }] : [];
-  return { saw, trace: [...first, ...idle, ...traceOf(wrong, saw, STEPS_SHOWN_MAX)] };
+  return {
+    saw,
+    call: 'next save',
+    trace: [...first, ...idle, ...traceOf(wrong, saw, STEPS_SHOWN_MAX)],
+  };
 };

@@ -1,4 +1,5 @@
-/** The price of a way to save, counted and not timed: syncs, and how many states are left if the newest is damaged. */
+/** The price of a way to save, counted and not timed: fsyncs, and how many states are left if the newest is damaged. */
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 import { loadFrom, settled, type Start } from './cuts.ts';
@@ -25,7 +26,7 @@ export const priceOf = (start: Start): Price => {
   let syncs = 0;
   for (const state of STATES) {
     disk = settled(disk);
-    functionsOf(parts).save(disk, state);
+    quietly(() => functionsOf(parts).save(disk, state));
     syncs = disk.steps.filter((step) => step.startsWith('sync')).length;
   }
   let image = disk.image();

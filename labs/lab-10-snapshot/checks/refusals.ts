@@ -1,11 +1,12 @@
 /** 10.5: the disk refuses a call of one save, or of several in a row, and the state is saved again. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
-import { functionsOf } from '../parts.ts';
+import { tailCause } from './clues.ts';
 import {
   foundWords,
   isOurs,
-  recoveriesAfterCuts,
+  findWrongRecovery,
+  saveAs,
   traceOf,
   type Recovery,
   type Start,
@@ -14,8 +15,11 @@ import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save
 import { drawState } from './states.ts';
 
 interface States {
-  readonly old: string;
+  /** Without it, the refused save is the first on this disk. */
+  readonly old?: string;
   readonly state: string;
+  /** What is saved after the refused save. By default, it is the same state again. */
+  readonly next?: string;
   /** So many saves in a row are refused. */
   readonly refusedMax: number;
 }
@@ -26,8 +30,9 @@ interface Refusal {
   readonly call: string;
   /** `save` returned, and did not throw. */
   readonly hasReturned: boolean;
-  readonly recoveries: readonly Recovery[];
-  /** The same state is saved once more, and this breaks a law. */
+  /** What `load` gives after a power cut, if that is wrong. */
+  readonly wrong?: Recovery | undefined;
+  /** There is one more save, and this breaks a property. */
   readonly next?: NextTry;
 }
 
@@ -41,7 +46,7 @@ interface NextTry extends NextSave {
 /** Whether `save` returns. */
 const hasSaved = (started: Parts, disk: SimulatedDisk, state: string): boolean => {
   try {
-    functionsOf(started).save(disk, state);
+    saveAs('refused save', started, disk, state);
     return true;
   } catch (error) {
     if (isOurs(error)) throw error;
@@ -49,13 +54,23 @@ const hasSaved = (started: Parts, disk: SimulatedDisk, state: string): boolean =
   }
 };
 
-const judgeNext = (next: NextTry, names: { readonly [text: string]: string }): Finding => {
+const firstText = ({ old }: States): string => (old === undefined ? ' in the first save' : '');
+
+const namesOf = ({ old, state, next }: States) => ({
+  ...(next !== undefined && { [next]: 'the next state' }),
+  ...(old !== undefined && { [old]: 'the old state' }),
+  [state]: 'the new state',
+});
+
+const judgeNext = (next: NextTry, states: States): Finding => {
+  const names = namesOf(states);
+  const again = states.next === undefined ? 'the same state' : names[states.next];
   const { threw, hasReturned, isRestarted, calls, saves } = next;
   const isOne = calls.length === 1;
   const refused = calls.map((call) => `"${call}"`).join(', then ');
   const between = isRestarted ? 'save throws, and the program is started again' : 'save throws';
   const common = {
-    input: `the disk refuses ${refused}${isOne ? ' once' : ''}, and then the same state is saved again`,
+    input: `the disk refuses ${refused}${isOne ? ' once' : ''}${firstText(states)}, and then ${again} is saved`,
     ...shownNext(next, names, saves, between),
   };
   if (threw !== undefined) {
@@ -64,18 +79,20 @@ const judgeNext = (next: NextTry, names: { readonly [text: string]: string }): F
       diagnosis: 'second-try-throws',
       headline: 'The disk has refused one call, and the next save throws too',
       expected: 'the next save works',
-      because: 'a save that has failed can leave some names, and not the others',
+      because:
+        'the disk works again, and the next save must cope with the files and variables that a failed save leaves',
     };
   }
   const because =
-    'a refused call leaves files that are half-written or only in memory, and the next save meets them';
+    'a refused call can leave a file torn or only in the page cache, so the next save cannot rely on it';
   return hasReturned
     ? {
         ...common,
         diagnosis: 'second-try-saves-nothing',
         headline: 'After a refused call, the next save returns, and its state is not durable',
-        expected: 'load gives the new state',
+        expected: `load gives ${names[states.next ?? states.state]}`,
         because,
+        ...tailCause(next.wrong?.clue),
       }
     : {
         ...common,
@@ -97,24 +114,26 @@ const halfWrittenBy = (disk: SimulatedDisk, call: string): ReadonlySet<number> =
 interface Program extends States {
   readonly started: Parts;
   readonly start: Start;
+  /** A copy of the code that has saved nothing. */
+  readonly reader: Parts;
 }
 
-/** The caller saves the same state again: in the same program, or after a new start. */
+/** The caller saves again: in the same program, or after a new start. */
 const saveOnceMore = (
   disks: readonly SimulatedDisk[],
   failing: number,
-  { started, start, old, state }: Program,
+  { started, start, reader, old, state, next: nextState = state }: Program,
 ): NextTry | undefined => {
   const calls = disks.map((disk) => disk.calls[failing]!);
   const damaged = new Set(disks.flatMap((disk, index) => [...halfWrittenBy(disk, calls[index]!)]));
   for (const isRestarted of [false, true]) {
     const next = saveNext({
       started: isRestarted ? start() : started,
-      reader: start(),
+      reader,
       disk: disks.at(-1)!.handOver(),
       damaged,
-      state,
-      olders: [old],
+      state: nextState,
+      olders: [old, state],
     });
     if (next) return { ...next, isRestarted, calls, saves: disks.map(({ steps }) => steps) };
   }
@@ -138,27 +157,37 @@ export const refusalCheck: Check = check({
   points: 14,
   place: { file: 'store.ts', symbol: 'save' },
   after: ['10.1'],
-  inputs: ({ random }): readonly States[] =>
-    [2, 1, 4].map((size, index) => ({
+  inputs: ({ random }): readonly States[] => [
+    ...[2, 1].map((size, index) => ({
       old: drawState(random, 2),
       state: drawState(random, size),
       refusedMax: index === 0 ? INTERRUPTED_MAX : 1,
     })),
-  observe(parts, { old, state, refusedMax }, _others, load): readonly Refusal[] {
-    const start: Start = load ?? (() => parts);
-    const before = createDisk();
-    functionsOf(start()).save(before, old);
-    const image = before.image();
-    const reader = start();
-    const states = { start, old, state, refusedMax };
+    { state: 'ann 5, ben 12', refusedMax: 1 },
+    { old: 'ann 4', state: 'ann 5', next: 'ann 4', refusedMax: 1 },
+  ],
+  observe(reader, input, _others, load): readonly Refusal[] {
+    const { old, state, refusedMax } = input;
+    const start: Start = load ?? (() => reader);
+    /** A program that has saved the old state, and its disk. */
+    const afterOldSave = () => {
+      const [started, disk] = [start(), createDisk()];
+      if (old !== undefined) saveAs('old save', started, disk, old);
+      return { started, image: disk.image() };
+    };
+    const { image } = afterOldSave();
+    const states = { ...input, start, reader };
     const refusals: Refusal[] = [];
     for (let failing = 0; ; failing++) {
       const disk = createDisk({ image, failing });
-      const started = start();
+      // Only a program that has saved the old state itself can remember it.
+      const started = input.next === undefined ? start() : afterOldSave().started;
       const hasReturned = hasSaved(started, disk, state);
       const call = disk.calls[failing];
       if (call === undefined) return refusals;
-      const recoveries = recoveriesAfterCuts(reader, disk, 0, [disk.steps.length]);
+      const allowed = hasReturned ? [state] : [state, old];
+      const wrong = findWrongRecovery({ reader, disk, when: 'after', allowed });
+      if (wrong) return [...refusals, { call, hasReturned, wrong }];
       // Before the first step, nothing is left behind: many programs read their files then.
       const next =
         hasReturned || disk.steps.length === 0
@@ -167,17 +196,20 @@ export const refusalCheck: Check = check({
             (refusedMax > 1
               ? saveInVain(image, failing, { ...states, started: start() })
               : undefined));
-      refusals.push({ call, hasReturned, recoveries, ...(next && { next }) });
+      refusals.push({ call, hasReturned, ...(next && { next }) });
+      if (next) return refusals;
     }
   },
-  judge({ old, state }, refusals): Finding | undefined {
-    const names = { [old]: 'the old state', [state]: 'the new state' };
-    for (const { call, hasReturned, recoveries, next } of refusals) {
-      const wrong = recoveries.find(({ text }) => text !== state && (hasReturned || text !== old));
-      if (!wrong && next) return judgeNext(next, names);
+  judge(states, refusals): Finding | undefined {
+    for (const { call, hasReturned, wrong, next } of refusals) {
+      if (next) return judgeNext(next, states);
       if (!wrong) continue;
-      const found = foundWords(wrong, names);
-      const common = { input: `the disk refuses "${call}" once`, trace: traceOf(wrong, found) };
+      const found = foundWords(wrong, namesOf(states));
+      const common = {
+        input: `the disk refuses "${call}" once${firstText(states)}`,
+        call: 'refused save',
+        trace: traceOf(wrong, found),
+      };
       return hasReturned
         ? {
             ...common,
@@ -185,9 +217,10 @@ export const refusalCheck: Check = check({
             headline: 'The disk has refused a call, and save returns as if the state were saved',
             saw: `save returned; after a power cut, ${found}`,
             expected: 'save throws',
-            because: call.startsWith('sync ')
-              ? 'after a failed sync, nobody knows what is on the disk, and a second sync does not change that'
-              : 'a node goes on in the belief that its state is durable',
+            because:
+              call.startsWith('sync ') && call !== 'sync folder'
+                ? 'after a failed fsync the file can contain anything, even if a later fsync succeeds'
+                : 'a node goes on in the belief that its state is durable',
           }
         : {
             ...common,
@@ -202,5 +235,5 @@ export const refusalCheck: Check = check({
   },
   inputText: () => 'a save on a disk that refuses one call',
   proves: (_, seen) =>
-    `${seen.flat().length} refused calls: a full disk, a failed sync, a failed rename`,
+    `${seen.flat().length} refused calls: a full disk, a failed fsync, a failed rename`,
 });

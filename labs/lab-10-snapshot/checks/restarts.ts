@@ -1,16 +1,16 @@
 /** 10.6: a power cut or SIGKILL in the middle of a save, or several in a row, then a new start, and another save. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
-import { functionsOf } from '../parts.ts';
-import { settled, type Start } from './cuts.ts';
+import { tailCause } from './clues.ts';
+import { saveAs, settled, type Start } from './cuts.ts';
 import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save.ts';
-import { drawState } from './states.ts';
+import { AWKWARD_STATE, drawState } from './states.ts';
 
 interface States {
   /** Saved before the old state, if anything was. No power cut may bring it back. */
   readonly older?: string;
-  /** The last save that returned. */
-  readonly old: string;
+  /** The last save that returned, if one did. */
+  readonly old?: string;
   /** This save is interrupted. */
   readonly cut: string;
   readonly next: string;
@@ -41,15 +41,9 @@ const damagedOn = (image: DiskImage, disk: SimulatedDisk, moment: number): Reado
 };
 
 /** If it is not `save` that is at fault: `load` chose an older state, or `unseal` refused a whole file. */
-const faultOf = ({ text, wrong, isKilled }: Bad, old: string): Partial<Finding> => {
-  if (!wrong || isKilled) return {};
-  if (wrong.text === old && text !== old) return { place: { file: 'store.ts', symbol: 'load' } };
-  if (wrong.isDamaged || !wrong.files.some((file) => file.includes('new content'))) return {};
-  return {
-    because:
-      'the file was longer before, so old bytes follow the new state: unseal can leave them out, or save can avoid them',
-    place: { file: 'bytes.ts', symbol: 'unseal' },
-  };
+const faultOf = ({ text, wrong, isKilled }: Bad, old?: string): Partial<Finding> => {
+  const isOlderChosen = !isKilled && old !== undefined && wrong?.text === old && text !== old;
+  return isOlderChosen ? { place: { file: 'store.ts', symbol: 'load' } } : tailCause(wrong?.clue);
 };
 
 export const restartCheck: Check = check({
@@ -58,8 +52,8 @@ export const restartCheck: Check = check({
   points: 12,
   place: { file: 'store.ts', symbol: 'save' },
   after: ['10.1'],
-  inputs: ({ random }): readonly States[] =>
-    [
+  inputs: ({ random }): readonly States[] => [
+    ...[
       [2, 8, 1],
       [1, 1, 4],
       [3, 4, 1],
@@ -71,22 +65,24 @@ export const restartCheck: Check = check({
       next: drawState(random, next!),
       killedMax: index === 0 ? INTERRUPTED_MAX : 1,
     })),
+    // The very first save is interrupted, and the rest of its file follows a much shorter state.
+    { cut: `${AWKWARD_STATE}${'\u{1F426}'.repeat(20)}`, next: '\u00E9', killedMax: 1 },
+  ],
   observe(
-    parts,
+    reader,
     { older, old, cut, next: state, killedMax },
     _others,
     load,
   ): { readonly tried: number; readonly bad?: Bad } {
-    const start: Start = load ?? (() => parts);
+    const start: Start = load ?? (() => reader);
     let first = createDisk();
     if (older !== undefined) {
-      functionsOf(start()).save(first, older);
+      saveAs('older save', start(), first, older);
       first = settled(first);
     }
-    functionsOf(start()).save(first, old);
+    if (old !== undefined) saveAs('old save', start(), first, old);
     const disk = createDisk({ image: first.image() });
-    functionsOf(start()).save(disk, cut);
-    const reader = start();
+    saveAs('interrupted save', start(), disk, cut);
     const seen = new Set<string>();
     for (let moment = 0; moment <= disk.steps.length; moment++) {
       for (const image of disk.cut(moment)) {
@@ -105,7 +101,7 @@ export const restartCheck: Check = check({
       const saves: (readonly string[])[] = [];
       let killed = disk;
       while (saves.length < killedMax) {
-        if (saves.length > 0) functionsOf(start()).save(killed, cut);
+        if (saves.length > 0) saveAs('interrupted save', start(), killed, cut);
         saves.push(killed.steps.slice(0, moment));
         killed = killed.handOver(moment);
         tried += 1;
@@ -120,7 +116,7 @@ export const restartCheck: Check = check({
     if (!bad) return undefined;
     const names = {
       ...(older !== undefined && { [older]: 'an older state' }),
-      [old]: 'the old state',
+      ...(old !== undefined && { [old]: 'the old state' }),
       [cut]: 'the state of the interrupted save',
       [next]: 'the next state',
     };
@@ -128,7 +124,7 @@ export const restartCheck: Check = check({
     const event = bad.isKilled ? 'SIGKILL' : 'a power cut';
     const between = bad.isKilled ? 'SIGKILL, and a new start' : 'power cut, and a new start';
     const common = {
-      input: `${event} in the middle of ${length === 1 ? 'a save' : `${length} saves in a row`}, and then another save`,
+      input: `${event} in the middle of ${length === 1 ? (old === undefined ? 'the first save' : 'a save') : `${length} saves in a row`}, and then another save`,
       ...shownNext(bad, names, bad.saves, between),
     };
     if (bad.threw !== undefined) {
@@ -141,7 +137,7 @@ export const restartCheck: Check = check({
       };
     }
     const because = bad.isKilled
-      ? 'the killed program has left changes in memory: load finds them, and a power cut can still lose them'
+      ? 'the killed program has left changes in the page cache: load finds them, and a power cut can still lose them'
       : 'the power cut has left files, and the next save meets them';
     return bad.hasReturned
       ? {

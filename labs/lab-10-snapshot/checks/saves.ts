@@ -1,26 +1,31 @@
 /** 10.3 and 10.4: one save, and a power cut during it or after it. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createDisk } from '../disk.ts';
-import { functionsOf } from '../parts.ts';
 import * as bytes from '../reference/bytes.ts';
 import * as store from '../reference/store.ts';
+import { causeOf, tailCause } from './clues.ts';
 import {
+  findWrongRecovery,
   foundWords,
-  recoveriesAfterCuts,
+  loadFrom,
+  saveAs,
   settled,
   traceOf,
   type Recovery,
   type Start,
 } from './cuts.ts';
 import { priceOf, type Price } from './price.ts';
-import { drawState } from './states.ts';
+import { AWKWARD_STATE, drawState, shorter, shown, textOf, type State } from './states.ts';
 
 /** States that are saved one after the other. The power is cut around the last save. */
 interface Saves {
-  readonly states: readonly string[];
+  readonly states: readonly State[];
   /** Between two saves, the disk has time to write everything by itself. */
   readonly isSlow: boolean;
+  /** The program is started again before each save. */
+  readonly isRestarted?: boolean;
 }
 
 const drawSaves = (random: Random): readonly Saves[] =>
@@ -40,28 +45,70 @@ const drawSaves = (random: Random): readonly Saves[] =>
     isSlow,
   }));
 
-const savesText = ({ states }: Saves): string =>
-  states.length === 1 ? 'the first save on an empty disk' : `save number ${states.length}`;
+/** Empty and awkward states, a state that returns, and restarts between the saves. */
+const AWKWARD_SAVES: readonly Saves[] = [
+  { states: ['ann', ''], isSlow: true },
+  { states: ['', 'ann'], isSlow: true },
+  { states: ['ann', AWKWARD_STATE], isSlow: true },
+  { states: ['ann', 'ann'], isSlow: false },
+  { states: ['ann', 'ben', 'ann'], isSlow: false },
+  { states: ['ann', 'ben'], isSlow: true, isRestarted: true },
+  { states: ['ann', 'ben', 'cleo', 'dora'], isSlow: true, isRestarted: true },
+];
 
-/** The last save, and the number of steps before it. */
-const play = (start: Start, { states, isSlow }: Saves) => {
-  const { save } = functionsOf(start());
+const savesText = ({ states, isRestarted }: Saves): string => {
+  if (states.length === 0) return 'load on an empty disk';
+  const last = states.slice(-3).map((state) => shown(textOf(state)));
+  if (states.length === 1) return `the first save on an empty disk, of ${last[0]}`;
+  const restarts = isRestarted ? ', with a restart before each' : '';
+  return `${states.length} saves${restarts}: ${states.length > last.length ? '..., ' : ''}${last.join(', ')}`;
+};
+
+/** One save fewer, or a shorter last state if it is a long or an odd one. */
+const fewer = (saves: Saves): readonly Saves[] => {
+  const { states } = saves;
+  const last = states.at(-1) ?? '';
+  const isPlain = typeof last === 'string' && (last.length < 10 || /^[\w :]*$/.test(last));
+  const lists = [
+    ...(states.length < 2 ? [] : states.map((_, index) => states.toSpliced(index, 1))),
+    ...(isPlain ? [] : shorter(last)).map((state) => [...states.slice(0, -1), state]),
+  ];
+  return lists.map((each) => ({ ...saves, states: each }));
+};
+
+/** The disk after the last save, and the number of steps before that save. */
+const play = (start: Start, { states, isSlow, isRestarted }: Saves) => {
+  let program: Parts | undefined;
   let disk = createDisk();
   let from = 0;
   let isAsync = false;
-  for (const state of states) {
+  for (const [index, state] of states.entries()) {
     if (isSlow) disk = settled(disk);
+    if (isRestarted || !program) program = start();
     from = disk.steps.length;
-    isAsync ||= save(disk, state) instanceof Promise;
+    isAsync ||= saveAs(`save ${index + 1}`, program, disk, textOf(state)) instanceof Promise;
   }
-  return { disk, from, end: disk.steps.length, isAsync };
+  return { disk, from, isAsync };
 };
 
 /** What the states are called. */
-const namesOf = (states: readonly string[]) => ({
-  ...Object.fromEntries(states.slice(0, -2).map((state) => [state, 'an older state'])),
-  ...(states.length > 1 && { [states.at(-2)!]: 'the old state' }),
-  [states.at(-1)!]: 'the new state',
+const namesOf = ({ states }: Saves) =>
+  Object.fromEntries(
+    states.map((state, index) => {
+      const name =
+        ['the new state', 'the old state'][states.length - 1 - index] ?? 'an older state';
+      return [textOf(state), name];
+    }),
+  );
+
+/** The last state and the one before it; `undefined` if there is none. */
+const lastTwo = ({ states }: Saves): readonly (string | undefined)[] =>
+  [states.at(-1), states.at(-2)].map((state) => (state === undefined ? undefined : textOf(state)));
+
+/** The call that a finding is about: `load` if the cause lies there or in `unseal`, and otherwise the last save. */
+const withCall = (finding: Finding, { states }: Saves): Finding => ({
+  ...finding,
+  call: finding.place ? 'load' : `save ${states.length}`,
 });
 
 const place = { file: 'store.ts', symbol: 'save' };
@@ -71,142 +118,194 @@ const startOf = (parts: Parts, load?: () => Parts): Start => load ?? (() => part
 
 // --- 10.3 -------------------------------------------------------------------------------------------
 
-const durableCheck = check({
+interface AfterSave {
+  readonly isAsync: boolean;
+  readonly wrong?: Recovery | undefined;
+  /** `load` is wrong even if the power stays on. */
+  readonly isWrongUncut?: boolean;
+}
+
+const judgeDurable = (
+  saves: Saves,
+  { wrong, isAsync, isWrongUncut }: AfterSave,
+): Finding | undefined => {
+  const input = savesText(saves);
+  if (isAsync) {
+    return {
+      diagnosis: 'saves-later',
+      headline: 'save returns a promise, so it returns before the state is saved',
+      input,
+      saw: 'a promise',
+      expected: 'save is not async, and uses no await',
+      because: 'each call of the disk is done when it returns',
+    };
+  }
+  if (!wrong) return undefined;
+  const saw = foundWords(wrong, namesOf(saves));
+  if (saves.states.length === 0) {
+    return {
+      diagnosis: 'loads-from-nothing',
+      headline: 'load does not give undefined on an empty disk',
+      input,
+      saw,
+      expected: 'load gives undefined',
+      because: 'before the first save there is no file, and no state',
+      place: { file: 'store.ts', symbol: 'load' },
+    };
+  }
+  const common = { input, saw, expected: 'load gives the new state', trace: traceOf(wrong, saw) };
+  if (isWrongUncut) {
+    return {
+      ...common,
+      diagnosis: 'saves-nothing',
+      headline: `save has returned, and load does not find the ${saves.states.at(-1) === '' ? 'empty ' : ''}state`,
+      because:
+        'this happens after every restart, even without a power cut: load has only the files',
+      ...causeOf(wrong.clue),
+    };
+  }
+  return {
+    ...common,
+    ...(wrong.isDamaged
+      ? {
+          diagnosis: 'content-not-synced',
+          headline: 'save has returned, and a power cut damages the state',
+          because: 'the content of a file is durable only after an fsync of this file (sync)',
+        }
+      : {
+          diagnosis: 'name-not-synced',
+          headline: 'save has returned, and a power cut takes the state away',
+          because: 'a new name is durable only after an fsync of the directory (syncFolder)',
+        }),
+  };
+};
+
+export const durableCheck: Check = check({
   id: '10.3',
   law: 'After save has returned, a power cut changes nothing',
   points: 14,
   place,
   after,
-  inputs: ({ random }) => drawSaves(random),
-  observe(
-    parts,
-    saves: Saves,
-    _others,
-    load,
-  ): { readonly recoveries: readonly Recovery[]; readonly isAsync: boolean } {
-    const start = startOf(parts, load);
-    const { disk, from, end, isAsync } = play(start, saves);
-    return { recoveries: recoveriesAfterCuts(start(), disk, from, [end]), isAsync };
+  inputs: ({ random }): readonly Saves[] => [
+    ...drawSaves(random),
+    { states: [], isSlow: true },
+    ...AWKWARD_SAVES,
+    { states: [{ length: BEYOND.spread }], isSlow: true },
+  ],
+  observe(reader, saves, _others, load): AfterSave {
+    const start = startOf(reader, load);
+    const { disk, from, isAsync } = play(start, saves);
+    const [state] = lastTwo(saves);
+    const wrong = findWrongRecovery({ reader, disk, from, when: 'after', allowed: [state] });
+    return {
+      isAsync,
+      wrong,
+      ...(wrong && { isWrongUncut: loadFrom(reader, disk.image()).text !== state }),
+    };
   },
-  judge(saves, { recoveries, isAsync }): Finding | undefined {
-    if (isAsync) {
-      return {
-        diagnosis: 'saves-later',
-        headline: 'save returns a promise, so it returns before the state is saved',
-        input: savesText(saves),
-        saw: 'a promise',
-        expected: 'save is not async, and uses no await',
-        because: 'each call of the disk is done when it returns',
-      };
-    }
-    const state = saves.states.at(-1)!;
-    const wrong = recoveries.find(({ text }) => text !== state);
-    if (!wrong) return undefined;
-    const saw = foundWords(wrong, namesOf(saves.states));
-    const common = { input: savesText(saves), saw, expected: 'load gives the new state' };
-    const trace = traceOf(wrong, saw);
-    if (!recoveries.some(({ text }) => text === state)) {
-      return {
-        ...common,
-        diagnosis: 'saves-nothing',
-        headline: 'save has returned, and load does not find the state',
-        because: 'load reads what save has written',
-        trace,
-      };
-    }
-    return wrong.isDamaged
-      ? {
-          ...common,
-          diagnosis: 'content-not-synced',
-          headline: 'save has returned, and a power cut damages the state',
-          because: 'the content of a file is durable only after a sync of this file',
-          trace,
-        }
-      : {
-          ...common,
-          diagnosis: 'name-not-synced',
-          headline: 'save has returned, and a power cut takes the state away',
-          because: 'a new name is durable only after a sync of the folder',
-          trace,
-        };
+  judge(saves, seen) {
+    const finding = judgeDurable(saves, seen);
+    return finding && withCall(finding, saves);
   },
+  smaller: fewer,
   inputText: savesText,
   proves: (count) => `${count} saves, and every disk that a power cut can leave after them`,
 });
 
 // --- 10.4 -------------------------------------------------------------------------------------------
 
-interface Seen {
-  readonly recoveries: readonly Recovery[];
+interface DuringSave {
+  readonly wrong?: Recovery | undefined;
   readonly moments: number;
-  readonly price: Price;
+  /** Counted once, with the first input. */
+  readonly price?: Price;
 }
 
 const pricesText = ({ syncs, generations }: Price): string =>
-  `${syncs} ${syncs === 1 ? 'sync' : 'syncs'}, ${generations} ${generations === 1 ? 'generation' : 'generations'}`;
+  `${syncs} ${syncs === 1 ? 'fsync' : 'fsyncs'} in a save, ${generations} ${generations === 1 ? 'generation' : 'generations'}`;
 
-const betweenCheck = check({
+const mistakeOf = ({
+  text,
+  other,
+  isDamaged,
+  clue,
+}: Recovery): Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'> => {
+  const because = isDamaged
+    ? 'before its fsync, a file can contain any part of what was written, also in front of old bytes'
+    : 'before an fsync of the directory, each change of a name can be on the disk without the others';
+  if (text !== undefined) {
+    const headline =
+      'In the middle of a save, load finds a state that is neither the old nor the new one';
+    return {
+      diagnosis: 'wrong-state',
+      headline,
+      because,
+      ...(clue?.kind === 'overlooked' ? causeOf(clue) : tailCause(clue)),
+    };
+  }
+  if (other !== 'undefined') {
+    return {
+      diagnosis: isDamaged ? 'half-written' : 'no-name',
+      headline: 'In the middle of a save, load throws or gives neither a string nor undefined',
+      because: 'load meets whatever a power cut leaves, including missing, empty and torn files',
+      place: { file: 'store.ts', symbol: 'load' },
+    };
+  }
+  // With a torn file, a state in a file that load never reads is no more than a leftover.
+  const cause = isDamaged && clue?.kind === 'unknown' ? {} : causeOf(clue);
+  return isDamaged
+    ? {
+        diagnosis: 'half-written',
+        headline: 'In the middle of a save, load finds only a torn state',
+        because,
+        ...cause,
+      }
+    : {
+        diagnosis: 'no-name',
+        headline: 'In the middle of a save, load finds no state',
+        because,
+        ...cause,
+      };
+};
+
+export const betweenCheck: Check = check({
   id: '10.4',
   law: 'During a save, a power cut leaves the old state or the new one',
   points: 16,
   place,
   after,
-  inputs: ({ random }) => drawSaves(random),
-  observe(parts, saves: Saves, _others, load): Seen {
-    const start = startOf(parts, load);
-    const { disk, from, end } = play(start, saves);
-    const moments = Array.from({ length: end - from }, (_, index) => from + index);
-    return {
-      recoveries: recoveriesAfterCuts(start(), disk, from, moments),
-      moments: moments.length,
-      price: priceOf(start),
-    };
+  inputs: ({ random }): readonly Saves[] => [...drawSaves(random), ...AWKWARD_SAVES],
+  observe(reader, saves, _others, load): DuringSave {
+    const start = startOf(reader, load);
+    const { disk, from } = play(start, saves);
+    const wrong = findWrongRecovery({
+      reader,
+      disk,
+      from,
+      when: 'during',
+      allowed: lastTwo(saves),
+    });
+    const isFirst = saves.states.length === 1 && !wrong;
+    return { wrong, moments: disk.steps.length - from, ...(isFirst && { price: priceOf(start) }) };
   },
-  judge(saves, { recoveries }): Finding | undefined {
-    const [old, state] = [saves.states.at(-2), saves.states.at(-1)!];
-    const isOld = ({ text, other }: Recovery): boolean =>
-      old === undefined ? other === 'undefined' : text === old;
-    const wrong = recoveries.find((recovery) => recovery.text !== state && !isOld(recovery));
+  judge(saves, { wrong }): Finding | undefined {
     if (!wrong) return undefined;
-    const saw = foundWords(wrong, namesOf(saves.states));
-    const common = {
-      input: savesText(saves),
-      saw,
-      expected: `load gives ${old === undefined ? 'nothing' : 'the old state'} or the new state`,
-      trace: traceOf(wrong, saw),
-    };
-    if (wrong.text !== undefined) {
-      return {
-        ...common,
-        diagnosis: 'wrong-state',
-        headline:
-          'In the middle of a save, load finds a state that is neither the old nor the new one',
-        because: wrong.isDamaged
-          ? 'a file can have new bytes at its beginning and old ones behind them, and load believes both'
-          : 'each change of a name can be on the disk without the others',
-      };
-    }
-    return {
-      ...common,
-      diagnosis: wrong.isDamaged ? 'half-written' : 'no-name',
-      headline: wrong.isDamaged
-        ? 'In the middle of a save, the only state that load finds is half-written'
-        : 'In the middle of a save, load finds no state',
-      because: wrong.isDamaged
-        ? 'before its sync, a file can contain any part of what was written'
-        : 'each change of a name can be on the disk without the others',
-    };
+    const saw = foundWords(wrong, namesOf(saves));
+    const expected = `load gives ${saves.states.length === 1 ? 'undefined' : 'the old state'} or the new state`;
+    return withCall(
+      { ...mistakeOf(wrong), input: savesText(saves), saw, expected, trace: traceOf(wrong, saw) },
+      saves,
+    );
   },
+  smaller: fewer,
   inputText: savesText,
   proves(_, seen) {
     const moments = seen.reduce((sum, each) => sum + each.moments, 0);
-    const own = seen[0]!.price;
     const reference = priceOf(() => ({ bytes: { ...bytes }, store: { ...store } }));
-    return (
-      `${moments} moments of ${seen.length} saves. Yours: ${pricesText(own)}; the reference: ${pricesText(reference)}. ` +
-      `If the newest file is damaged later, your load gives ${own.generations > 1 ? 'the state before' : 'nothing'}`
-    );
+    return `${moments} moments of ${seen.length} saves. Yours: ${pricesText(seen[0]!.price!)}; the reference: ${pricesText(reference)}`;
   },
+  goal: ([first]) => ({
+    isMet: first!.price!.generations > 1,
+    text: 'if the file of the newest state is damaged later, load gives the state before',
+  }),
 });
-
-export const saveChecks: readonly Check[] = [durableCheck, betweenCheck];

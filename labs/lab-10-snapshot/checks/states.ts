@@ -1,4 +1,5 @@
-/** States as the checks save them: short texts, such as the topics of a node. */
+/** States as the checks save them: short strings, such as the topics of a node. */
+import { AWKWARD_STRINGS } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 const TOPICS = ['garden', 'tools', 'bicycles', 'piano', 'firewood', 'bread'];
@@ -12,14 +13,37 @@ export const drawState = (random: Random, count: number): string => {
   return `topics ${topics.join(' ')}`;
 };
 
+/** One state with everything at which code splits, trims or stops. */
+export const AWKWARD_STATE = `\uFEFF 12 ${AWKWARD_STRINGS.join(' ')}\u2028\u2029\uFFFD$&\0\r\n`;
+
+/** A long state is given by its length. It repeats a pattern of a prime length, so that a shifted part differs. */
+export type State = string | { readonly length: number; readonly pattern?: string };
+
+export const textOf = (state: State): string =>
+  typeof state === 'string'
+    ? state
+    : ''.padEnd(state.length, state.pattern ?? 'ann 5, ben 12').replace(/[\uD800-\uDBFF]$/, '.');
+
+/** Shorter strings of the same kind. */
+export const shorter = (state: State): readonly State[] => {
+  if (typeof state !== 'string') {
+    return [1, 3, 6].map((shift) => ({ ...state, length: state.length - (state.length >> shift) }));
+  }
+  const characters = Array.from(state);
+  const half = characters.length >> 1;
+  return half === 0
+    ? []
+    : [characters.slice(0, half), characters.slice(half)].map((part) => part.join(''));
+};
+
 const CODES = /[^ -~]/g;
 
-/** The text with codes such as `\\u00fc` for what not every terminal can show. */
+/** The string with codes such as `\\u00fc` for what not every terminal can show. */
 export const inAscii = (text: string): string =>
   text.replace(CODES, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** At most a line of it. */
 export const shown = (text: string): string => {
   const whole = inAscii(JSON.stringify(text));
-  return whole.length > 70 ? `${whole.slice(0, 50)}... (${text.length} letters)` : whole;
+  return whole.length > 70 ? `${whole.slice(0, 40)}... (${text.length} characters)` : whole;
 };

@@ -32,9 +32,9 @@ const becauseOf = (steps: readonly Step[]): string => {
     return 'state has content already, and a write changes some of its bytes or all, but makes no file shorter';
   }
   if (steps.includes('sync state')) {
-    return 'a sync of a file is about its content, and a sync of the folder is about names';
+    return 'an fsync of a file is about its content, and an fsync of the directory is about names';
   }
-  return 'no file was synced: look at the content first, and then at the names';
+  return 'no file has had an fsync: look at the content first, and then at the names';
 };
 
 /** What an answer forgets or invents about one program. */

@@ -4,7 +4,7 @@ import { seal as sealBody, unseal as unsealBody } from '#reference/layers/snapsh
 
 const content = createContent();
 
-/** As JSON, because a snapshot is never empty, and a text may be. */
+/** As JSON, because a snapshot is never empty, and a string may be. */
 export const seal = (text: string): Uint8Array =>
   sealBody(content, { version: 1, text: JSON.stringify(text) });
 

@@ -1,21 +1,26 @@
 /**
- * Bytes: a state becomes the content of a file, and comes back.
+ * Checksums: a state becomes the content of a file, and comes back.
  *
- * A disk does not always return what was written. So the bytes must show by themselves whether they are whole.
- * `hash(text)` from `#given/lab-10-snapshot` gives 64 letters that belong to this text only.
+ * A disk does not always return what was written, so the bytes must show by themselves whether they are intact.
+ * `hash(text)` from `#given/lab-10-snapshot` gives a checksum of 64 characters.
  */
 import { todo } from '#checkpoint';
 
-/** 10.1 The bytes of a text, as they are written into a file. */
+/**
+ * 10.1 The bytes of a string, as they are written into a file. Later calls do not change them.
+ *
+ * The string can be empty or very long, and can contain any character, but no lone surrogate.
+ */
 export const seal = (text: string): Uint8Array => {
   return todo('10.1');
 };
 
 /**
- * 10.1 and 10.2 The text that was sealed, or `undefined` if the bytes are damaged.
+ * 10.1 and 10.2 The string that was given to `seal`, or `undefined` if the bytes are damaged. It never throws.
  *
- * Damaged bytes never become another text. They can be cut, have zeros or one wrong bit, or be half of a newer file and
- * half of an older one. There can be none at all.
+ * Damaged bytes never become another string. They can be cut short or empty, have zeros or a flipped bit, or be a torn
+ * write: partly a newer file and partly an older one. If other bytes follow intact ones, both the string and
+ * `undefined` are right. `bytes` can be a `Buffer`, or a view into a larger buffer, and stays unchanged.
  */
 export const unseal = (bytes: Uint8Array): string | undefined => {
   return todo('10.1');

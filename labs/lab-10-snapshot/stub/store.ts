@@ -8,16 +8,16 @@ import { todo } from '#checkpoint';
 import type { Disk } from '#given/lab-10-snapshot';
 
 /**
- * 10.3 to 10.6 Saves a state.
+ * 10.3 to 10.6 Saves a state, which is any string that `seal` takes.
  *
  * When this returns, `load` gives this state, even if the power is cut in the next moment. If the power is cut before,
- * `load` gives this state or the one before, and never anything else. If the disk refuses a call, this throws, and one
- * of the two states is still there. The next save keeps the same laws, also after several saves in a row that a refused
- * call, a power cut or SIGKILL has ended.
+ * `load` gives this state or the one before, and never anything else. If the disk refuses a call, this throws, unless
+ * it makes the state durable in another way, and one of the two states is still there. The next save keeps the same
+ * promises, also after several saves in a row that a refused call, a power cut or SIGKILL has ended.
  *
- * The one before is the state that `load` gave before this save. After SIGKILL or a refused call, this state may be in
- * memory only, and a power cut may take it away. Then `load` gives the state of the last save that returned, or a newer
- * one, and never an older one.
+ * The one before is the state that `load` gave before this save. After SIGKILL or a refused call, this state may be
+ * only in the page cache, and a power cut may take it away. Then `load` gives the state of the last save that returned,
+ * or a newer one, and never an older one.
  */
 export const save = (disk: Disk, text: string): void => {
   return todo('10.3');

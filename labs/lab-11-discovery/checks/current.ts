@@ -1,11 +1,16 @@
-/** 11.1: a claim is over at the moment that it names. */
-import { check, type Check } from '#checkpoint';
-import type { Claim, Table } from '../given.ts';
+/** 11.1: an address expires at the moment `untilMs`. */
+import { check, type Check, type Finding } from '#checkpoint';
+import { around, BEYOND, INHERITED_NAMES, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { PEERS_MAX, type Claim, type Table } from '../given.ts';
 import { functionsOf } from '../parts.ts';
+import { SLOTS_MAX } from './plays.ts';
 
 interface Asked {
   readonly table: Table;
   readonly now: number;
+  /** The same table is passed once before, at this time. */
+  readonly earlierMs?: number;
 }
 
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil'];
@@ -16,9 +21,67 @@ const claimOf = (index: number, untilMs: number): Claim => ({
   untilMs,
 });
 
-const inputText = ({ table, now }: Asked): string => {
-  const ends = table.map(({ did, untilMs }) => `${did} until ${untilMs} ms`);
-  return `${ends.join(', ') || 'an empty table'}; now it is ${now} ms`;
+const textOf = ({ did, address, untilMs }: Claim): string =>
+  `${did} at ${address} until ${untilMs} ms`;
+
+const listText = (claims: readonly string[]): string =>
+  claims.length > 8 ? `${claims.length} claims` : claims.join(', ') || 'an empty table';
+
+const inputText = ({ table, now, earlierMs }: Asked): string =>
+  `${listText(table.map(textOf))}; now is ${now}${earlierMs === undefined ? '' : `; the call before had the same table, and now was ${earlierMs}`}`;
+
+/** Claims that expire at these moments. The fields of `shared` are the same in all of them. */
+const endingAt = (ends: readonly number[], shared: Partial<Claim> = {}): Table =>
+  ends.map((end, index) => ({ ...claimOf(index, end), ...shared }));
+
+const FIXED: readonly Asked[] = [
+  { table: endingAt([0, 1]), now: 0 },
+  { table: endingAt([BEYOND.bits31, BEYOND.bits32]), now: 1_000 },
+  { table: endingAt([...around(WALL_CLOCK_MS), 1_000]), now: WALL_CLOCK_MS },
+  ...[{}, { address: '10.0.0.1:7001' }, { did: 'ann' }, { did: INHERITED_NAMES[0] }].flatMap(
+    (shared) => [
+      { table: endingAt([900, 100, 200, 800], shared), now: 500 },
+      { table: endingAt([100, 800, 86_400_500, 200], shared), now: 500 },
+    ],
+  ),
+  ...[999.5, 1_000.25, 1_000.5].map((now) => ({ table: endingAt([1_000, 1_000.5]), now })),
+  { table: endingAt([1_000, 2_000]), now: 1_000, earlierMs: 999 },
+  // The largest table that there can be.
+  {
+    table: Array.from({ length: PEERS_MAX * SLOTS_MAX }, (_, index) => ({
+      did: `peer ${index % PEERS_MAX}`,
+      address: `10.0.0.${Math.floor(index / PEERS_MAX)}:7001`,
+      untilMs: index === 1 ? 1_000 : 2_000,
+    })),
+    now: 1_000,
+  },
+];
+
+const mistakeIn = ({ table, now }: Asked, kept: readonly string[]): Finding | undefined => {
+  const [given, returned] = [new Set(table.map(textOf)), new Set(kept)];
+  const wrong = table.find((claim) => returned.has(textOf(claim)) !== now < claim.untilMs);
+  const right = table.filter(({ untilMs }) => now < untilMs).map(textOf);
+  if (!wrong && kept.length === right.length) return undefined;
+  const found = {
+    saw: listText(kept),
+    expected: listText(right),
+    because:
+      'a claim stays as it is while now is before its untilMs, and has expired from that moment on',
+  };
+  if (!wrong || kept.some((text) => !given.has(text))) {
+    return { ...found, diagnosis: 'other-claims', headline: 'current changes or repeats a claim' };
+  }
+  return wrong.untilMs <= now
+    ? {
+        ...found,
+        diagnosis: 'believed-too-long',
+        headline: `An address of ${wrong.did} has expired, and is still there`,
+      }
+    : {
+        ...found,
+        diagnosis: 'over-too-early',
+        headline: `An address of ${wrong.did} has not expired, and is gone`,
+      };
 };
 
 export const currentCheck: Check = check({
@@ -35,30 +98,34 @@ export const currentCheck: Check = check({
       const ends = NAMES.map(() => now + random.pick([-1_000, -1, 0, 1, 1_000]));
       return { table: ends.map((end, index) => claimOf(index, end)), now };
     }),
+    ...FIXED,
   ],
-  observe: (parts, { table, now }: Asked): readonly string[] =>
-    functionsOf(parts)
-      .current(structuredClone(table), now)
-      .map(({ did }) => did),
-  judge(asked, kept) {
-    const { table, now } = asked;
-    const wrong = table.find(({ did, untilMs }) => kept.includes(did) !== now < untilMs);
-    if (!wrong) return undefined;
-    const { did, untilMs } = wrong;
-    const isOver = untilMs <= now;
-    return {
-      diagnosis: isOver ? 'believed-too-long' : 'over-too-early',
-      headline: isOver
-        ? `The claim about ${did} is over, and is still believed`
-        : `The claim about ${did} is not over, and is gone`,
-      input: inputText(asked),
-      saw: `at ${now} ms, ${did} is ${isOver ? 'still' : 'no longer'} believed`,
-      expected: `believed until ${untilMs - 1} ms, and no longer at ${untilMs} ms`,
-      because: 'a claim that comes at 0 ms and lasts 1 s is over at 1000 ms',
-    };
+  observe(parts, { table, now, earlierMs }: Asked) {
+    const { current } = functionsOf(parts);
+    const given = structuredClone(table);
+    if (earlierMs !== undefined) named('the call before', () => current(given, earlierMs));
+    const kept = current(given, now).map(textOf);
+    return { kept, after: given.map(textOf) };
+  },
+  judge(asked, { kept, after }): Finding | undefined {
+    const input = inputText(asked);
+    if (after.join() !== asked.table.map(textOf).join()) {
+      return {
+        diagnosis: 'changes-the-old-table',
+        headline: 'current changes the table that it gets',
+        input,
+        saw: `after the call, it is ${listText(after)}`,
+        expected: 'a new table, and the old one as it was',
+        because: 'the node compares the two tables to see which addresses have expired',
+      };
+    }
+    const mistake = mistakeIn(asked, kept);
+    return mistake && { ...mistake, input };
   },
   smaller: ({ table, now }) =>
-    table.map((claim) => ({ table: table.filter((each) => each !== claim), now })),
+    table.length > NAMES.length
+      ? []
+      : table.map((claim) => ({ table: table.filter((each) => each !== claim), now })),
   inputText,
-  proves: (count) => `${count} tables, also 1 ms before and after the end of a claim`,
+  proves: (count) => `${count} tables, also 1 ms before and after an address expires`,
 });

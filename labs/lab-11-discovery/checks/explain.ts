@@ -1,4 +1,6 @@
-/** 11.10: five false claims hide a peer from a node that believes the newest one. What is answered is played. */
+/**
+ * 11.10: five spoofed announcements hide a peer from a node that believes the newest one. What is answered is played.
+ */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { take } from '#reference/layers/discovery/table.ts';
@@ -61,7 +63,7 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
   points: 5,
   symbol: 'explain',
   subjects: 'nodes',
-  // With a period near 60 s, a claim every 30 s would follow each announcement by chance.
+  // With a period near 60 s, a packet every 30 s would follow each announcement by chance.
   draw: ({ own }) => [{ firstSecond: own.integer(20), everySeconds: 40 + own.integer(17) }],
   argumentsOf: (asked) => [asked],
   read(_, answer) {
@@ -77,7 +79,7 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
       input: printed(answer),
       saw: printed(claims.find((each) => !isSecond(each)) ?? `${claims.length} values`),
       expected: `1 to ${CLAIMS_MAX} whole numbers from 0 to ${SECONDS - 1}`,
-      because: 'a claim is sent at each of these seconds',
+      because: 'you send an announcement at each of these seconds',
     };
   },
   faultsOf: () => ({ shown: FAULT, hidden: [] }),
@@ -89,9 +91,9 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
   question: ({ firstSecond, everySeconds }) => ({
     lines: [
       'A node keeps one address for each peer: the newest one that was announced.',
-      `ann announces her address at second ${firstSecond}, and then every ${everySeconds} s. You are a liar, and can announce another address for her.`,
+      `ann announces her address at second ${firstSecond}, and then every ${everySeconds} s. You are an attacker, and can announce another address for her.`,
       `At which seconds do you do this? You have ${CLAIMS_MAX} announcements. In the first ${SECONDS} s, the true address may be in the table for at most ${SEEN_MAX} s.`,
-      'If both come in the same second, ann is first. Each claim lasts for 120 s.',
+      'If both come in the same second, ann is first. Each announcement has a TTL of 120 s.',
     ],
   }),
   proves: `${CLAIMS_MAX} packets that hide a peer for ${SECONDS} s; the reference still finds her`,

@@ -1,23 +1,27 @@
-/** 11.7: the decision. Worlds with one liar have a limit; the others show what the rule costs. */
-import { check, type Check } from '#checkpoint';
+/** 11.7: the decision. Worlds with one attacker have a limit; the others show what the rule costs. */
+import { check, type Check, type TraceLine } from '#checkpoint';
+import { combinations } from '#labs/harness/checks/awkward.ts';
 import { take as referenceTake } from '#reference/layers/discovery/table.ts';
-import type { Random } from '#reference/sim/random.ts';
+import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Claim, Table } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { DAY_SECONDS } from './plays.ts';
+import { fewSlots, isSame, placed, TIMED } from './laws.ts';
+import { mixedPlays } from './mixed.ts';
+import { withPlays } from './playing.ts';
+import { announces, claimOf, DAY_SECONDS, inTime, SLOTS_MAX, type Play } from './plays.ts';
 import {
   EVERY_SECONDS,
   liarHosts,
   playWorld,
   PRICED,
+  traceOf,
   TTL_SECONDS,
   WORLD_SECONDS,
   type Lies,
   type Outcome,
+  type Take,
   type World,
 } from './worlds.ts';
-
-const PLACES_MAX = 4;
 
 interface Asked extends World {
   /** Without a limit, only the price is shown. */
@@ -27,22 +31,33 @@ interface Asked extends World {
 interface Answered extends Outcome {
   /** How many addresses `places` keeps, after each of several claims. */
   readonly kept: readonly number[];
+  /** The seconds for which ann is lost if a correct `take` uses the learner's `places`. */
+  readonly lostByPlaces: number;
+  readonly trace: readonly TraceLine[];
 }
 
-const liesText = ({ fromSecond, everySeconds, hosts, changesPort, ttlSeconds }: Lies): string => {
-  const liars = hosts.length === 1 ? `a liar at ${hosts[0]} announces` : 'liars announce';
-  const port = changesPort ? ', each time at another port' : '';
-  return `from ${fromSecond} s on, ${liars} her every ${everySeconds} s, for ${ttlSeconds} s${port}`;
+const liesText = (lies: Lies): string => {
+  const { fromSecond, everySeconds, hosts, changesPort, ports, ttlSeconds, otherTtlSeconds } = lies;
+  const liars = hosts.length === 1 ? `an attacker at ${hosts[0]} announces` : 'attackers announce';
+  const port = changesPort
+    ? ports
+      ? `, at ${ports} ports in turn`
+      : ', each time at another port'
+    : '';
+  const other = otherTtlSeconds ? ` and ${otherTtlSeconds} s in turn` : '';
+  return `from ${fromSecond} s on, ${liars} her every ${everySeconds} s, for ${ttlSeconds} s${other}${port}`;
 };
 
-const worldText = ({ fromSecond, movesAtSecond, lies }: World): string =>
+const worldText = ({ fromSecond, movesAtSecond, homes, lies }: World): string =>
   [
-    `ann is announced from ${fromSecond} s on, every 40 s`,
-    ...(movesAtSecond === undefined ? [] : [`she moves at ${movesAtSecond} s`]),
+    `ann is announced ${homes ? `at ${homes[0]} ` : ''}from ${fromSecond} s on, every 40 s`,
+    ...(movesAtSecond === undefined
+      ? []
+      : [`she moves ${homes ? `to ${homes[1]} ` : ''}at ${movesAtSecond} s`]),
     ...(lies ? [liesText(lies)] : []),
   ].join('; ');
 
-/** Six worlds with one liar. He claims short and long times, and ann moves in half of them. */
+/** Six worlds with one attacker. The TTLs are short and long, and ann moves in half of them. */
 const drawWorlds = (random: Random): readonly Asked[] =>
   [20, TTL_SECONDS, DAY_SECONDS].flatMap((ttlSeconds) =>
     [false, true].map((moves) => ({
@@ -58,6 +73,75 @@ const drawWorlds = (random: Random): readonly Asked[] =>
       isJudged: true,
     })),
   );
+
+const LIES = {
+  fromSecond: 20,
+  everySeconds: 4,
+  changesPort: true,
+  ttlSeconds: TTL_SECONDS,
+  hosts: liarHosts(1),
+};
+
+const FIXED: readonly Asked[] = [
+  ...combinations({
+    fromSecond: [0, 60],
+    changesPort: [false, true],
+    ttlSeconds: [20, DAY_SECONDS],
+  }).map((lies) => ({
+    fromSecond: 30,
+    movesAtSecond: 280,
+    lies: { ...LIES, ...lies },
+  })),
+  // One host is the beginning of the other.
+  { fromSecond: 5, lies: { ...LIES, hosts: ['10.0.0.70'] } },
+  {
+    fromSecond: 5,
+    homes: ['10.0.0.60:7001', '10.0.0.61:7001'] as const,
+    lies: { ...LIES, hosts: ['10.0.0.6'] },
+  },
+  // ann starts again at another port.
+  {
+    fromSecond: 5,
+    movesAtSecond: 210,
+    homes: ['10.0.0.7:7001', '10.0.0.7:7002'] as const,
+    lies: LIES,
+  },
+].map((world) => ({ ...world, isJudged: true }));
+
+/** ann's two addresses and the attacker's host: in each order, and with the same beginning or end. */
+const CASTS: readonly (readonly [string, string, string])[] = [
+  ['10.0.0.8:7001', '10.0.0.7:7001', '10.0.0.2'],
+  ['10.0.0.7:7002', '10.0.0.7:7001', '10.0.0.9'],
+  ['10.0.0.7:9001', '10.0.0.9:9001', '10.0.0.8'],
+  ['10.0.0.7:7001', '10.0.0.7:9001', '10.0.1.7'],
+  ['110.0.0.7:7001', '110.0.0.8:7001', '10.0.0.7'],
+  ['10.0.0.7:7001', '10.0.0.8:7001', '110.0.0.7'],
+];
+
+/** Attackers of every kind. They are the same in every run, so that no verdict depends on the seed. */
+const mixedWorlds = (): readonly Asked[] => {
+  const random = createRandom('lab 11');
+  const ttls = [1, 30, TTL_SECONDS - 1, TTL_SECONDS, TTL_SECONDS + 1, DAY_SECONDS];
+  return Array.from({ length: 6 * CASTS.length }, (_, index) => {
+    const [home, later, host] = CASTS[index % CASTS.length]!;
+    const ports = random.pick([0, 0, 2, 3, 5]);
+    return {
+      fromSecond: 25,
+      ...(random.next() < 0.7 && { movesAtSecond: random.pick([106, 210, 264]) }),
+      homes: [home, later],
+      lies: {
+        fromSecond: random.pick([0, 0, 26, 215]),
+        everySeconds: random.pick([3, 5, 9, EVERY_SECONDS]),
+        hosts: [host],
+        changesPort: random.next() < 0.85,
+        ...(ports > 0 && { ports }),
+        ttlSeconds: random.pick(ttls),
+        ...(random.next() < 0.4 && { otherTtlSeconds: random.pick(ttls) }),
+      },
+      isJudged: true,
+    };
+  });
+};
 
 const addressesBy = (addressOf: (index: number) => string): readonly string[] =>
   Array.from({ length: 8 }, (_, index) => addressOf(index));
@@ -78,7 +162,26 @@ const keptBy = (places: (known: Table, fresh: Claim) => Table): readonly number[
     });
   });
 
-const reference = referenceTake as unknown as Parameters<typeof playWorld>[0];
+/** ann is announced at one new address after the other, between two other peers. */
+const SPOOFED: readonly Play[] = ADDRESSES.map((addresses) =>
+  inTime(
+    announces('ben', '10.0.0.20:7001'),
+    ...addresses.map((address) => announces('ann', address)),
+    announces('cleo', '10.0.0.21:7001'),
+  ),
+);
+
+/** A correct `take` around this `places`, for a world in which only ann is announced. */
+const takeWith =
+  (places: (known: Table, fresh: Claim) => Table): Take =>
+  (table, atMs, sighting) => {
+    const known = table.filter(({ untilMs }) => atMs < untilMs);
+    const fresh = claimOf({ atMs, sighting });
+    const index = known.findIndex((claim) => isSame(claim, fresh));
+    return index < 0 ? places(known, fresh) : known.with(index, fresh);
+  };
+
+const reference = referenceTake as unknown as Take;
 
 /** A row of the price table. */
 const rowOf = (words: string, yours: number | string, its: number | string): string =>
@@ -96,16 +199,16 @@ const pricesText = (yours: readonly Outcome[]): string => {
     ...PRICED.map(({ words }, index) =>
       rowOf(words, yours[index]!.lostSeconds, its[index]!.lostSeconds),
     ),
-    rowOf('dials for nothing', dialsOf(yours), dialsOf(its)),
+    rowOf('wasted dials', dialsOf(yours), dialsOf(its)),
   ].join('\n');
 };
 
-const reasonOf = (fromSecond: number, lies: Lies): string =>
-  lies.fromSecond < fromSecond
-    ? 'a liar can come first, and chooses for how long his claims last'
-    : 'a liar can speak more often than ann, so the newest claim is often his';
+const reasonOf = ({ lies }: World): string =>
+  lies
+    ? 'an attacker chooses ports, TTLs, and when and how often to send; only the host cannot be chosen'
+    : 'an old address is never announced again, and the new one is announced every 40 s';
 
-export const placesCheck: Check = check({
+const worldCheck: Check = check({
   id: '11.7',
   law: 'A move and spoofing by one other host hide ann for at most 120 s',
   points: 18,
@@ -114,38 +217,54 @@ export const placesCheck: Check = check({
   inputs: ({ random }): readonly Asked[] => [
     ...PRICED.map(({ world, isJudged }) => ({ ...world, isJudged })),
     ...drawWorlds(random),
+    ...FIXED,
+    ...mixedWorlds(),
   ],
   observe(parts, world: Asked): Answered {
     const { places, take } = functionsOf(parts);
-    return { kept: keptBy(places), ...playWorld(take, world) };
+    const outcome = playWorld(take, world);
+    const isLost = world.isJudged && outcome.lostSeconds > TTL_SECONDS;
+    const lostByPlaces = isLost ? playWorld(takeWith(places), world).lostSeconds : 0;
+    const trace = isLost ? traceOf(take, world) : [];
+    return { kept: keptBy(places), lostByPlaces, trace, ...outcome };
   },
-  judge(world: Asked, { kept, lostSeconds, trace }) {
-    const wrong = kept.find((count) => count < 1 || count > PLACES_MAX);
+  judge(world: Asked, { kept, lostSeconds, lostByPlaces, trace }) {
+    const wrong = kept.find((count) => count < 1 || count > SLOTS_MAX);
     if (wrong !== undefined) {
       return {
         diagnosis: wrong < 1 ? 'keeps-nothing' : 'keeps-everything',
         headline: `places keeps ${wrong} addresses of one peer`,
-        input: 'ann is announced at one new address after the other',
+        input: `ann is announced at one new ${kept.indexOf(wrong) < ADDRESSES[0]!.length ? 'host' : 'port of one host'} after the other`,
         saw: `${wrong} claims`,
-        expected: `1 to ${PLACES_MAX} claims`,
-        because: 'each address costs a dial, and a liar can invent as many as he likes',
+        expected: `1 to ${SLOTS_MAX} claims`,
+        because: 'a peer without an address cannot be dialled, and each address costs a dial',
       };
     }
     if (!world.isJudged || lostSeconds <= TTL_SECONDS) return undefined;
     return {
       diagnosis: world.lies ? 'hidden-by-a-liar' : 'not-found-after-a-move',
       headline: world.lies
-        ? `A liar hides ann for ${lostSeconds} of ${WORLD_SECONDS} s`
+        ? `Spoofing hides ann for ${lostSeconds} of ${WORLD_SECONDS} s`
         : `After her move, ann cannot be found for ${lostSeconds} s`,
       input: worldText(world),
       saw: `her true address is missing for ${lostSeconds} s`,
-      expected: `at most ${TTL_SECONDS} s, which is how long a claim of ann lasts`,
-      because: world.lies
-        ? reasonOf(world.fromSecond, world.lies)
-        : 'an old address is never announced again, and the new one is announced every 40 s',
+      expected: `at most ${TTL_SECONDS} s, which is the TTL of ann`,
+      ...(lostByPlaces > TTL_SECONDS
+        ? { because: reasonOf(world) }
+        : {
+            because:
+              "your places passes this story with another take, which gives it ann's unexpired claims for each new address, and refreshes a known address in its position",
+            place: { file: 'table.ts', symbol: 'take' },
+          }),
       trace,
     };
   },
   inputText: worldText,
   proves: (_, answers) => pricesText(answers.slice(0, PRICED.length)),
 });
+
+export const placesCheck: Check = withPlays(
+  worldCheck,
+  [...SPOOFED, ...mixedPlays(15, { dids: ['ann'] })],
+  [fewSlots, ...TIMED, placed],
+);

@@ -1,10 +1,15 @@
-/** 11.8: two nodes on one computer. Most packets were recorded; some of them are lost, and others come twice or later. */
+/**
+ * 11.8: two nodes on one computer. Most packets were recorded; some of them are lost, and others come twice or later.
+ */
 import { check, type Check } from '#checkpoint';
 import { sightingsIn } from '#reference/host/mdns/service.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { PEERS_MAX } from '../given.ts';
 import { recording } from '../recording/recording.ts';
-import { judgeSteps } from './laws.ts';
-import { playSteps, shorter, sightingText, type Step } from './plays.ts';
+import { bounded, fewSlots, placed, swept, TIMED } from './laws.ts';
+import { mixedPlays } from './mixed.ts';
+import { playing } from './playing.ts';
+import { announces, inTime, leaves, timed, type Play, type Step } from './plays.ts';
 
 const PLAYS = 12;
 
@@ -28,14 +33,20 @@ const disturbed = (random: Random): readonly Step[] => {
   return sightings.map(({ sighting }, index) => ({ atMs: (index + 1) * 1_000, sighting }));
 };
 
-const ADDRESS = '10.77.0.2:7001';
+const [ADDRESS, OTHER_PORT] = ['10.77.0.2:7001', '10.77.0.2:7002'];
+const [ann, ben] = [announces('ann', ADDRESS, 120), announces('ben', ADDRESS, 120)];
 
 /** ann ends without a goodbye, and ben starts at the port that she had. */
-const samePort: readonly Step[] = [
-  { did: 'ann', ttlSeconds: 120 },
-  { did: 'ben', ttlSeconds: 120 },
-  { did: 'ben', ttlSeconds: 0 },
-].map((said, index) => ({ atMs: index * 1_000, sighting: { ...said, address: ADDRESS } }));
+const SAME_PORT = timed([0, ann], [1_000, ben], [2_000, leaves('ben', ADDRESS)]);
+
+const FIXED: readonly Play[] = [
+  inTime(ann, ben, ann, ben, leaves('ann', ADDRESS)),
+  inTime(ann, leaves('ben', ADDRESS)),
+  inTime(ann, announces('ben', OTHER_PORT), ben, announces('ann', OTHER_PORT)),
+  // A shared address does not make two peers one, in a table that is full or nearly full.
+  { sybils: PEERS_MAX - 1, ...inTime(ann, ben) },
+  { sybils: PEERS_MAX - 2, ...inTime(ann, ben, announces('cleo', OTHER_PORT)) },
+];
 
 export const recordedCheck: Check = check({
   id: '11.8',
@@ -43,15 +54,19 @@ export const recordedCheck: Check = check({
   points: 6,
   place: { file: 'table.ts', symbol: 'take' },
   after: ['11.2', '11.3'],
-  inputs: ({ random }): readonly (readonly Step[])[] => [
-    samePort,
-    recorded,
-    ...Array.from({ length: PLAYS }, () => disturbed(random)),
+  inputs: ({ random }): readonly Play[] => [
+    SAME_PORT,
+    { steps: recorded },
+    ...Array.from({ length: PLAYS }, () => ({ steps: disturbed(random) })),
+    ...FIXED,
+    ...mixedPlays(15, { dids: ['ann', 'ann', 'Ann', 'ben'], sharesAddresses: true }),
+    ...mixedPlays(3, {
+      dids: ['ann', 'ben', 'cleo'],
+      sybils: PEERS_MAX - 2,
+      sharesAddresses: true,
+    }),
   ],
-  observe: (parts, steps: readonly Step[]) => playSteps(parts, steps),
-  judge: judgeSteps,
-  smaller: shorter,
-  inputText: (steps) => steps.map(({ sighting }) => sightingText(sighting)).join('; '),
+  ...playing([bounded, swept, fewSlots, ...TIMED, placed]),
   proves: () =>
     `${recording.packets.length} packets, recorded from another program, and ${PLAYS} times with losses, copies and another order`,
 });

@@ -1,18 +1,25 @@
 /** 11.2 to 11.4: what one packet changes in the table. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check } from '#checkpoint';
+import {
+  around,
+  BEYOND,
+  CONFUSABLE,
+  INHERITED_NAMES,
+  WALL_CLOCK_MS,
+} from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Sighting } from '../given.ts';
-import { functionsOf } from '../parts.ts';
-import { judgeSteps } from './laws.ts';
+import { TIMED } from './laws.ts';
+import { playing } from './playing.ts';
 import {
+  announces,
   DAY_SECONDS,
-  LONG_SECONDS,
-  playSteps,
-  secondsText,
-  shorter,
-  sightingText,
-  type Seen,
-  type Step,
+  inTime,
+  leaves,
+  MALLORY,
+  QUOTED,
+  timed,
+  type Play,
 } from './plays.ts';
 
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil'] as const;
@@ -20,32 +27,31 @@ const PLACE = { file: 'table.ts', symbol: 'take' };
 const PLAYS = 12;
 
 /** Each peer is on a host of its own. */
-const hostOfPeer = (name: string): string => `10.0.0.${NAMES.indexOf(name as never) + 1}`;
-const addressOf = (name: string, port = 7001): string => `${hostOfPeer(name)}:${port}`;
+const addressOf = (name: string, port = 7001): string =>
+  `10.0.0.${NAMES.indexOf(name as never) + 1}:${port}`;
 
-const announces = (name: string, address = addressOf(name)): Sighting => ({
-  did: name,
-  address,
-  ttlSeconds: LONG_SECONDS,
+const atHome = (name: string): Sighting => announces(name, addressOf(name));
+
+const [HOME, SPOOFED] = [addressOf('ann'), `${MALLORY}:7001`];
+const [ann, ben, spoofed] = [atHome('ann'), atHome('ben'), announces('ann', SPOOFED)];
+
+/** DIDs that careless code takes for one. `ann` and `ann1` are equal once they are joined to their addresses. */
+const DIDS: readonly (readonly [string, string])[] = [
+  CONFUSABLE.prefix,
+  CONFUSABLE.letterCase,
+  ['did:key:z6MkhaXgBZDvotDkL5257a', 'did:key:z6MkhaXgBZDvotDkL5257b'],
+  ...INHERITED_NAMES.map((name) => [name, 'ann'] as const),
+  ['ann', 'ann1'],
+  ['joann', 'ann'],
+  ['1', '01'],
+  ...Object.values(QUOTED).map((name) => [name, 'ann'] as const),
+];
+
+/** Their announcements, in both orders. */
+const PAIRS = DIDS.flatMap(([first, second]) => {
+  const [one, other] = [announces(first, `1${HOME}`), announces(second, HOME)];
+  return [[one, other] as const, [other, one] as const];
 });
-const leaves = (name: string, address = addressOf(name)): Sighting => ({
-  did: name,
-  address,
-  ttlSeconds: 0,
-});
-
-/** One packet every 100 ms. */
-const inTime = (sightings: readonly Sighting[]): readonly Step[] =>
-  sightings.map((sighting, index) => ({ atMs: (index + 1) * 100, sighting }));
-
-const stepsText = (steps: readonly Step[]): string =>
-  steps.map(({ sighting }) => sightingText(sighting)).join('; ');
-
-interface Answered {
-  readonly seen: readonly Seen[];
-  /** What `places` keeps of the first claim about a peer. */
-  readonly kept: number;
-}
 
 const announceCheck: Check = check({
   id: '11.2',
@@ -53,30 +59,22 @@ const announceCheck: Check = check({
   points: 12,
   place: PLACE,
   after: ['11.1'],
-  inputs: ({ random }): readonly (readonly Step[])[] => [
-    inTime([announces('ann')]),
-    inTime([announces('ann'), announces('ann')]),
+  inputs: ({ random }): readonly Play[] => [
+    inTime(ann),
+    inTime(ann, ann),
     ...Array.from({ length: PLAYS }, () =>
-      inTime(Array.from({ length: 12 }, () => announces(random.pick(NAMES)))),
+      inTime(...Array.from({ length: 12 }, () => atHome(random.pick(NAMES)))),
     ),
+    ...PAIRS.map(([one, other]) => inTime(one, other, one)),
+    inTime(ben, ann, spoofed, ann, spoofed, spoofed, ben),
+    timed([0, ann], [1, ann]),
   ],
-  observe(parts, steps: readonly Step[]): Answered {
-    const claim = { did: 'ann', address: addressOf('ann'), untilMs: 1_000 };
-    const kept = functionsOf(parts).places([], claim).length;
-    return { seen: playSteps(parts, steps), kept };
-  },
-  judge(steps, { seen, kept }) {
-    const found = judgeSteps(steps, seen);
-    if (found?.diagnosis !== 'not-listed' || kept > 0) return found;
-    return { ...found, place: { file: 'table.ts', symbol: 'places' } };
-  },
-  smaller: shorter,
-  inputText: stepsText,
-  proves: () => `${PLAYS} plays in which up to 5 peers are announced again and again`,
+  ...playing(),
+  proves: (count) => `${count} plays in which up to 5 peers are announced again and again`,
 });
 
 /** Announcements at two ports, and goodbyes; some of the goodbyes name a host that is not the peer's. */
-const drawGoodbyes = (random: Random): readonly Step[] => {
+const drawGoodbyes = (random: Random): Play => {
   const drawn = Array.from({ length: 12 }, () => {
     const name = random.pick(NAMES);
     const address = addressOf(name, random.pick([7001, 7002]));
@@ -84,10 +82,10 @@ const drawGoodbyes = (random: Random): readonly Step[] => {
       announces(name, address),
       announces(name, address),
       leaves(name, address),
-      leaves(name, '10.0.0.66:7001'),
+      leaves(name, SPOOFED),
     ]);
   });
-  return inTime([...NAMES.map((name) => announces(name)), ...drawn]);
+  return inTime(...NAMES.map(atHome), ...drawn);
 };
 
 const goodbyeCheck: Check = check({
@@ -96,22 +94,36 @@ const goodbyeCheck: Check = check({
   points: 14,
   place: PLACE,
   after: ['11.2'],
-  inputs: ({ random }): readonly (readonly Step[])[] => [
-    inTime([announces('ann'), leaves('ann')]),
-    inTime([announces('ann'), leaves('ann', '10.0.0.66:7001')]),
-    inTime([announces('ann'), leaves('ann', addressOf('ann', 7002))]),
-    inTime([announces('ann'), leaves('ben')]),
+  inputs: ({ random }): readonly Play[] => [
+    inTime(ann, leaves('ann', HOME)),
+    inTime(ann, leaves('ann', SPOOFED)),
+    inTime(ann, leaves('ann', addressOf('ann', 7002))),
+    inTime(ann, leaves('ben', addressOf('ben'))),
     ...Array.from({ length: PLAYS }, () => drawGoodbyes(random)),
+    // A peer leaves an empty table, leaves twice, and comes back.
+    inTime(leaves('ann', HOME), ann, ben, leaves('ann', HOME), leaves('ann', HOME), ann),
+    // One of two addresses ends, or neither.
+    ...[HOME, SPOOFED, '10.0.0.67:7001'].map((address) =>
+      inTime(ann, spoofed, ben, leaves('ann', address)),
+    ),
+    // One address is a part of the other.
+    ...['10.0.0.1:700', '10.0.0.1:70010', `1${HOME}`].map((address) =>
+      inTime(ann, leaves('ann', address)),
+    ),
+    ...PAIRS.map(([one, other]) => inTime(one, other, leaves(one.did, one.address))),
   ],
-  observe: (parts, steps: readonly Step[]) => playSteps(parts, steps),
-  judge: judgeSteps,
-  smaller: shorter,
-  inputText: stepsText,
-  proves: () => `${PLAYS} plays with goodbyes, some of them at an address where the peer is not`,
+  ...playing(),
+  proves: (count) =>
+    `${count} plays with goodbyes, some of them at an address where the peer is not`,
 });
 
-/** A TTL of the first announcement, and the one of the second. */
-type Ttls = readonly [number, number];
+const annFor = (ttlSeconds: number): Sighting => announces('ann', HOME, ttlSeconds);
+
+/** Two announcements of one address, a second apart. */
+const twice = (first: number, second: number, fromMs = 0): Play =>
+  timed([fromMs, annFor(first)], [fromMs + 1_000, annFor(second)]);
+
+const TTL_MAX = 2 ** 32 - 1;
 
 const ttlCheck: Check = check({
   id: '11.4',
@@ -119,50 +131,29 @@ const ttlCheck: Check = check({
   points: 10,
   place: PLACE,
   after: ['11.2'],
-  inputs: ({ random }): readonly Ttls[] => [
-    [120, 120],
-    [DAY_SECONDS, DAY_SECONDS],
-    [DAY_SECONDS + 1, DAY_SECONDS + 1],
-    [2 ** 32 - 1, 2 ** 32 - 1],
-    [120, 2 ** 32 - 1],
-    [4_500, 60],
-    ...Array.from({ length: 10 }, (): Ttls => {
-      const drawn = 1 + random.integer(2 * DAY_SECONDS);
-      return [drawn, 1 + random.integer(2 * DAY_SECONDS)];
-    }),
+  inputs: ({ random }): readonly Play[] => [
+    ...[120, DAY_SECONDS, DAY_SECONDS + 1, TTL_MAX].map((ttl) => twice(ttl, ttl)),
+    twice(120, TTL_MAX),
+    twice(4_500, 60),
+    ...Array.from({ length: 10 }, () =>
+      twice(1 + random.integer(2 * DAY_SECONDS), 1 + random.integer(2 * DAY_SECONDS)),
+    ),
+    ...[1, ...around(DAY_SECONDS), BEYOND.bits31].flatMap((ttl) => [
+      twice(ttl, 2, 1_234),
+      twice(2, ttl, WALL_CLOCK_MS + 1),
+    ]),
+    timed([0, annFor(120)], [0, annFor(60)]),
+    // Each of two addresses has its own TTL.
+    inTime(
+      annFor(120),
+      announces('ann', SPOOFED, TTL_MAX),
+      annFor(60),
+      announces('ann', SPOOFED, 90),
+      annFor(600),
+    ),
   ],
-  /** How long each claim lasts, in milliseconds. */
-  observe(parts, ttls: Ttls): readonly number[] {
-    const steps = ttls.map((ttlSeconds, index) => ({
-      atMs: index * 1_000,
-      sighting: { ...announces('ann'), ttlSeconds },
-    }));
-    const seen = playSteps(parts, steps);
-    return steps.map(({ atMs }, index) => (seen[index]!.table[0]?.untilMs ?? atMs) - atMs);
-  },
-  judge(ttls, lasts): Finding | undefined {
-    const allowed = ttls.map((ttl) => Math.min(ttl, DAY_SECONDS) * 1_000);
-    const index = lasts.findIndex((ms, place) => ms !== allowed[place]);
-    if (index < 0) return undefined;
-    const [ttl, ms] = [ttls[index]!, lasts[index]!];
-    const isTooLong = ms > DAY_SECONDS * 1_000;
-    return {
-      diagnosis: ms === ttl ? 'ttl-in-milliseconds' : isTooLong ? 'longer-than-a-day' : 'other-end',
-      headline: isTooLong
-        ? 'A claim is believed for longer than a day'
-        : 'A claim lasts for another time than it says',
-      input: `ann is announced for ${ttl} s${index > 0 ? `, 1 s after an announcement for ${ttls[0]} s` : ''}`,
-      saw: `the claim lasts ${secondsText(ms)}`,
-      expected: secondsText(allowed[index]!),
-      because: isTooLong
-        ? 'everybody can write 136 years into a packet, and the table would never get rid of it'
-        : index > 0
-          ? 'the newest announcement of an address says how long the claim lasts'
-          : 'ttlSeconds is in seconds, and now and untilMs are in milliseconds',
-    };
-  },
-  inputText: ([first, second]) => `ann is announced for ${first} s, and then for ${second} s`,
-  proves: (count) => `${count} pairs of announcements, for up to 136 years`,
+  ...playing(TIMED),
+  proves: (count) => `${count} plays with TTLs from 1 s to 136 years`,
 });
 
 export const sightingChecks: readonly Check[] = [announceCheck, goodbyeCheck, ttlCheck];

@@ -9,7 +9,7 @@ const NAMES = ['ann', 'ben', 'cleo'] as const;
 /** What happens to a peer, by its place in the list. */
 interface Asked {
   readonly packets: readonly Packet[];
-  /** A stranger says goodbye for this one, that one is announced twice, and the last one says goodbye. */
+  /** An attacker says goodbye for this one, that one is announced twice, and the last one says goodbye. */
   readonly roles: readonly [stays: string, repeats: string, leaves: string];
 }
 
@@ -56,7 +56,7 @@ const packetText = ({ second, did, address, ttlSeconds }: Packet): string => {
 
 const BECAUSE = [
   'a goodbye ends only the address that it names',
-  'the newest announcement says how long the claim lasts from now on',
+  'each announcement of an address starts its TTL again',
   'a goodbye works at once',
 ];
 
@@ -80,7 +80,7 @@ export const traceCheck: Check = comparing<Asked>({
     })),
   question: ({ packets }) => ({
     lines: [
-      'Six packets come to your node:',
+      'Six packets reach your node:',
       ...packets.map((packet) => `  ${packetText(packet)}`),
       'Nothing else comes. At which second does each of the three peers leave the table?',
     ],

@@ -1,7 +1,7 @@
 /** Two correct programs do this alike: peers with one address each, which come, stay and leave. */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { playSteps, shorter, sightingText, type Step } from './plays.ts';
+import { observePlay, playText, shorter, sightingText, type Play, type Step } from './plays.ts';
 
 const drawSteps = (random: Random): readonly Step[] => {
   let atMs = 0;
@@ -17,13 +17,13 @@ const drawSteps = (random: Random): readonly Step[] => {
   });
 };
 
-export const versus: Comparison = comparison<readonly Step[]>({
+export const versus: Comparison = comparison<Play>({
   noun: 'play',
   place: { file: 'table.ts', symbol: 'take' },
-  inputs: ({ random }) => Array.from({ length: 100 }, () => drawSteps(random)),
-  observe: (parts, steps) => ({
-    points: playSteps(parts, steps).map(({ table }, index) => ({
-      at: `${steps[index]!.atMs} ms: ${sightingText(steps[index]!.sighting)}`,
+  inputs: ({ random }) => Array.from({ length: 100 }, () => ({ steps: drawSteps(random) })),
+  observe: (parts, play) => ({
+    points: observePlay(parts, play).map(({ table }, index) => ({
+      at: `${play.steps[index]!.atMs} ms: ${sightingText(play.steps[index]!.sighting)}`,
       shows: {
         table:
           table
@@ -34,5 +34,5 @@ export const versus: Comparison = comparison<readonly Step[]>({
     })),
   }),
   smaller: shorter,
-  inputText: (steps) => steps.map(({ sighting }) => sightingText(sighting)).join('; '),
+  inputText: playText,
 });

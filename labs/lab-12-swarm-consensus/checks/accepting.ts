@@ -1,24 +1,42 @@
-/** 12.3: an agent hears votes, one after the other. Some agents are silent, or vote for another state. Nobody votes twice. */
-import { check, type Check, type Finding } from '#checkpoint';
+/** 12.3: an agent receives votes, one after the other. Some members never vote, or vote for another state. */
+import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { drawStates, votesByState, votesText } from './states.ts';
+import {
+  dense,
+  drawStates,
+  frozen,
+  series,
+  short,
+  STATES,
+  votesByState,
+  votesIn,
+  votesText,
+  withoutOne,
+} from './states.ts';
 
-/** `split`: some members vote for another state, and the agent that is asked is one of them. `silent`: they do not vote. */
+/**
+ * `split`: some members vote for another state, and the agent that is asked is one of them. `silent`: they do not vote.
+ */
 type Others = 'silent' | 'split';
 
 export interface Count {
   readonly members: number;
-  /** The last one is decided. */
   readonly states: readonly StateId[];
-  /** In the order in which they come. */
+  /** In the order in which they arrive. */
   readonly votes: readonly Vote[];
-  /** The first vote is that of the agent itself. Otherwise it has no vote. */
-  readonly isVoter: boolean;
+  /** The agent that is asked. At most one of the votes is its own. */
+  readonly self: number;
+  /** With this `votesMin`, each memory is passed to `accepts` once before. */
+  readonly earlier?: number;
 }
+
+const ownIn = ({ self }: Count, votes: readonly Vote[]): Vote | undefined =>
+  votes.find(({ voter }) => voter === self);
 
 export const drawCount = (random: Random, members: number, others: Others): Count => {
   const { faultsMax, votesMin } = quorumOf(members);
@@ -27,38 +45,178 @@ export const drawCount = (random: Random, members: number, others: Others): Coun
   const votesFor = (id: StateId, from: number, to?: number): readonly Vote[] =>
     voters.slice(from, to).map((voter) => ({ voter, state: id }));
   if (others === 'silent') {
-    return { members, states: [state], votes: votesFor(state, faultsMax), isVoter: true };
+    return {
+      members,
+      states: [state],
+      votes: votesFor(state, faultsMax),
+      self: voters[faultsMax]!,
+    };
   }
   const [own, ...against] = votesFor(other, votesMin);
   const votes = [own!, ...random.shuffle([...against, ...votesFor(state, 0, votesMin)])];
-  return { members, states: [other, state], votes, isVoter: true };
+  return { members, states: [other, state], votes, self: own!.voter };
 };
 
-const memoriesOf = ({ states, votes, isVoter }: Count): readonly Memory[] =>
-  Array.from({ length: votes.length + 1 }, (_, count) =>
-    Object.freeze({
-      states: Object.freeze([...states]),
-      votes: Object.freeze(votes.slice(0, count)),
-      ...(isVoter && count > 0 && { vouched: votes[0]!.state }),
-    }),
-  );
+/** Up to ten members vote in any order. Most are for one state, and up to f equivocate, if that is allowed. */
+export const drawOrder = (random: Random, mayEquivocate: boolean): Count => {
+  const members = 1 + random.integer(10);
+  const liars = mayEquivocate ? quorumOf(members).faultsMax : 0;
+  const [state, other] = random.shuffle([STATES.a, STATES.b]) as [string, string];
+  // The last one is no member, and only relays.
+  const agents = [
+    ...random.shuffle(Array.from({ length: members }, (_, member) => member)),
+    members,
+  ];
+  const votes = agents.slice(0, members).flatMap((voter, index) => {
+    const states =
+      index < liars
+        ? [state, other]
+        : random.pick([[state], [state], [state], [state], [other], []]);
+    return states.map((id) => ({ voter, state: id }));
+  });
+  const states = random.shuffle([state, other]);
+  return { members, states, votes: random.shuffle(votes), self: random.pick(agents.slice(liars)) };
+};
 
-/** The answer of `accepts` before the first vote, and after each. */
+/** The same with one vote less, or without a state that has no votes. */
+export const shorter = (count: Count): readonly Count[] => [
+  ...withoutOne(count.votes).map((votes) => ({ ...count, votes })),
+  ...withoutOne(count.states)
+    .filter((states) => count.votes.every(({ state }) => states.includes(state)))
+    .map((states) => ({ ...count, states })),
+];
+
+/** A fixed case, in the notation of `votesIn`. The first voter is the agent, unless that has no vote. */
+export const countOf = (members: number, notation: string, isVoter = true): Count => {
+  const votes = votesIn(notation);
+  const states = [...new Set(votes.map(({ state }) => state))];
+  return { members, states, votes, self: isVoter ? votes[0]!.voter : members };
+};
+
+/** Nobody equivocates here: that is the subject of 12.6. */
+const FIXED: readonly Count[] = [
+  countOf(4, '', false),
+  countOf(1, '0a'),
+  // Nobody has a quorum.
+  ...['0a 1b 2a 3b', '0c 1d 2c'].map((votes) => countOf(4, votes)),
+  // Votes arrive after the decision, and the first state wins as well as the second.
+  ...['0a 1a 2a 3a', '3a 2a 0a 1b', '1a 0b 2a 3a', '0b 1a 2a 3a'].map((votes) => countOf(4, votes)),
+  countOf(4, '0a 1b 2b 3b', false),
+  countOf(7, '0a 1a 2b 3b 4b 5b 6b'),
+  // The votes are more than the 32 bits of a mask and the 255 of a byte.
+  countOf(49, series('a', 0, 33)),
+  countOf(1_000, `${series('b', 0, 333)} ${series('a', 333, 667)}`),
+  ...[2, 4].map((earlier) => ({ ...countOf(4, '0a 1a 2a'), earlier })),
+];
+
+/** Of a longer list, only the last three steps are asked about. */
+const STEPS_MAX = 100;
+
+/** The memory before the first vote, and after each. */
+export const memoriesOf = (count: Count): readonly Memory[] => {
+  const { states, votes } = count;
+  const all = frozen(votes);
+  const lengths = Array.from({ length: votes.length + 1 }, (_, length) => length);
+  return lengths.slice(votes.length > STEPS_MAX ? -3 : 0).map((length) => {
+    const received = Object.freeze(all.slice(0, length));
+    const own = ownIn(count, received);
+    return Object.freeze({
+      states: Object.freeze([...states]),
+      votes: received,
+      ...(own && { vouched: own.state }),
+    });
+  });
+};
+
+/** The name of a call with this memory. */
+export const callOf = (symbol: string, { votes }: Memory): string =>
+  `${symbol}(${counted(votes.length, 'vote')})`;
+
+/** The answer of `accepts` for each memory. */
 export const acceptedIn = (
   accepts: (memory: Memory, votesMin: number) => StateId | undefined,
   count: Count,
 ): readonly (StateId | null)[] => {
   const { votesMin } = quorumOf(count.members);
-  return memoriesOf(count).map((memory) => accepts(memory, votesMin) ?? null);
+  const { earlier } = count;
+  return memoriesOf(count).map((memory) => {
+    if (earlier) named('the call before', () => accepts(memory, earlier));
+    return named(callOf('accepts', memory), () => accepts(memory, votesMin)) ?? null;
+  });
 };
 
-const textOf = ({ members, states, votes, isVoter }: Count): string => {
-  const silent = members - votes.length;
+/** The state that has a quorum in this memory. */
+export const decidedIn = (memory: Memory, { members }: Count): StateId | null =>
+  votesByState(memory).find(([, votes]) => votes >= quorumOf(members).votesMin)?.[0] ?? null;
+
+export const countText = (count: Count): string => {
+  const { members, states, votes, self, earlier } = count;
+  const own = ownIn(count, votes);
   return [
-    `${members} members${silent > 0 ? `, ${silent} of them silent` : ''}`,
-    `votesMin is ${quorumOf(members).votesMin}`,
-    `the agent has heard of ${counted(states.length, 'state')}, and ${isVoter ? `signs for ${votes[0]!.state}` : 'has no vote'}`,
+    `${counted(members, 'member')}, so votesMin is ${quorumOf(members).votesMin}`,
+    `agent ${self} has received ${states.map(short).join(' and then ') || 'no state'}, and ${own ? `votes for ${short(own.state)}` : 'has no vote'}`,
+    ...(earlier ? [`the call before had the same memory, and votesMin ${earlier}`] : []),
   ].join('; ');
+};
+
+/** A line for each vote up to the bad step, with the decision after it. */
+export const traceTo = (
+  count: Count,
+  answers: readonly (StateId | null)[],
+  bad: number,
+): readonly TraceLine[] =>
+  memoriesOf(count)
+    .slice(0, bad + 1)
+    .map(({ votes }, step) => {
+      const [vote, answer = null] = [votes.at(-1), answers[step]];
+      const event = vote
+        ? `vote ${votes.length}, by agent ${vote.voter} for ${short(vote.state)}`
+        : 'no vote yet';
+      return {
+        text: `${event}: ${answer === null ? 'undecided' : `decides ${short(answer)}`}`,
+        ...(step === bad && { bad: true, mark: 'wrong' }),
+      };
+    })
+    .slice(-7);
+
+/** The first answer of `accepts` that is not the state with a quorum. */
+export const findWrongDecision = (
+  count: Count,
+  answers: readonly (StateId | null)[],
+): Finding | undefined => {
+  const { votesMin } = quorumOf(count.members);
+  const memories = memoriesOf(count);
+  const wrong = memories.findIndex((memory, step) => answers[step] !== decidedIn(memory, count));
+  if (wrong < 0) return undefined;
+  const [memory, answer = null] = [memories[wrong]!, answers[wrong]];
+  const decided = decidedIn(memory, count);
+  const tally = votesByState(memory);
+  const found = {
+    input: countText(count),
+    saw: `${answer === null ? 'undefined' : `"${short(answer)}"`}, with ${votesText(tally) || 'an empty memory'}`,
+    expected:
+      decided === null
+        ? `undefined, until one state has ${counted(votesMin, 'vote')}`
+        : `"${short(decided)}"`,
+    trace: traceTo(count, answers, wrong),
+    call: callOf('accepts', memory),
+  };
+  const votes = counted(new Map(tally).get((answer ?? decided)!) ?? 0, 'vote');
+  if (answer !== null) {
+    return {
+      ...found,
+      diagnosis: 'accepts-too-early',
+      headline: `The agent decides on a state with ${votes}, and a quorum is ${votesMin}`,
+      because: 'until this very state has a quorum, other agents can still decide on another one',
+    };
+  }
+  const isOther = memory.vouched !== undefined && decided !== memory.vouched;
+  return {
+    ...found,
+    diagnosis: isOther ? 'refuses-the-other-state' : 'waits-for-more',
+    headline: `A state has ${votes}, and the agent does not decide`,
+    because: `a state with ${counted(votesMin, 'vote')} or more is decided, whatever else is in the memory, and however this agent voted`,
+  };
 };
 
 export const acceptCheck: Check = check({
@@ -69,59 +227,21 @@ export const acceptCheck: Check = check({
   inputs: ({ random }): readonly Count[] => [
     drawCount(random, 4, 'silent'),
     drawCount(random, 4, 'split'),
-    { ...drawCount(random, 10, 'silent'), isVoter: false },
+    { ...drawCount(random, 10, 'silent'), self: 10 },
     drawCount(random, 10, 'split'),
     ...Array.from({ length: 8 }, (_, index) =>
       drawCount(random, 4 + random.integer(60), index % 2 === 0 ? 'silent' : 'split'),
     ),
+    ...FIXED,
+    ...dense(100, (fixed) => drawOrder(fixed, false)),
   ],
   observe: (parts, count: Count) => acceptedIn(functionsOf(parts).accepts, count),
-  judge(count, answers): Finding | undefined {
-    const { votesMin } = quorumOf(count.members);
-    const tallies = memoriesOf(count).map(votesByState);
-    const decided = tallies.map(
-      (tally) => tally.find(([, votes]) => votes >= votesMin)?.[0] ?? null,
-    );
-    const wrong = answers.findIndex((answer, step) => answer !== decided[step]);
-    if (wrong < 0) return undefined;
-    const answer = answers[wrong] ?? null;
-    const found = {
-      input: textOf(count),
-      saw: `with ${votesText(tallies[wrong]!)}: ${answer ?? 'undefined'}`,
-      trace: answers
-        .slice(0, wrong + 1)
-        .map((accepted, step) => ({
-          text: `${votesText(tallies[step]!)}: accepts ${accepted ?? 'nothing'}`,
-          ...(step === wrong && { bad: true, mark: 'wrong' }),
-        }))
-        .slice(-4),
-    };
-    const votesOf = (id: StateId): number => new Map(tallies[wrong]).get(id) ?? 0;
-    if (answer !== null) {
-      return {
-        ...found,
-        diagnosis: 'accepts-too-early',
-        headline: `A state is accepted after ${counted(votesOf(answer), 'vote')}, and ${votesMin} decide`,
-        expected: decided[wrong] ?? `undefined, until ${votesMin} agents have voted for one state`,
-        because:
-          'only votes for this very state count, and the others can still decide for another one',
-      };
-    }
-    const isSplit = count.states.length > 1;
-    const others = count.isVoter
-      ? 'and the silent agents never vote'
-      : 'also for an agent that has no vote itself';
-    return {
-      ...found,
-      diagnosis: isSplit ? 'refuses-the-other-state' : 'waits-for-more',
-      headline: `A state has ${votesOf(decided[wrong]!)} votes, and is not accepted`,
-      expected: decided[wrong]!,
-      because: isSplit
-        ? `${votesMin} votes decide, also for an agent that signed for the other state`
-        : `${votesMin} votes decide, ${others}`,
-    };
-  },
-  inputText: textOf,
+  judge: findWrongDecision,
+  smaller: (count) => [
+    ...FIXED.filter((each) => each.votes.length < count.votes.length),
+    ...shorter(count),
+  ],
+  inputText: countText,
   proves: (count) =>
-    `${count} counts of votes, with silent agents, or with votes for a second state`,
+    `${count} sequences of votes by up to 1 000 members, with crashes or with a second state`,
 });

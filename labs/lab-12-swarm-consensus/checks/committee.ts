@@ -1,5 +1,7 @@
-/** 12.7: how many agents vote for all. The number is the decision of the learner. */
-import { check, type Check, type Finding } from '#checkpoint';
+/** 12.7: the size of a committee, which is the learner's decision. */
+import { check, type Check, type Finding, type Goal } from '#checkpoint';
+import { combinations } from '#labs/harness/checks/awkward.ts';
+import { smallestCommittee } from '#reference/swarm/sizing/committee.ts';
 import { certificateBytes } from '#reference/swarm/certificate.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -10,6 +12,8 @@ import { committee } from '../reference/quorum.ts';
 const CHANCE_MAX = 1e-4;
 const VOTERS_MAX = 500;
 const SHARE_MAX = 0.2;
+/** The goal allows this many members more than the smallest safe committee has. */
+const SPARE_MAX = 3;
 
 interface Swarm {
   readonly agents: number;
@@ -19,6 +23,28 @@ interface Swarm {
 /** The swarm of which a pass gives the price. */
 const PRICED: Swarm = { agents: 1_000, liars: 100 };
 
+/** The same number of agents with other numbers of Byzantine ones, and the other way round. */
+const FIXED: readonly Swarm[] = [
+  ...combinations({ agents: [1_000_000, 2_000, 501], liars: [1, 2, 25, 50, 75, 99] }),
+  ...[10_000, 70_000, 130_000, 170_000, 200_000].map((liars) => ({ agents: 1_000_000, liars })),
+  // These have the same sum, or the same digits in a row, and the second needs more members.
+  ...[
+    [700, 0],
+    [600, 100],
+    [7_005, 0],
+    [700, 50],
+  ].map(([agents, liars]) => ({ agents: agents!, liars: liars! })),
+  // Around the share at which one member is enough.
+  ...combinations({ agents: [10_001, 9_999], liars: [0, 1, 2] }),
+  // The share grows in small steps, so that a table or a rounded share is too low at some step.
+  ...[800, 500_000].flatMap((agents) =>
+    Array.from({ length: 41 }, (_, step) => ({
+      agents,
+      liars: Math.floor(agents * SHARE_MAX * (step / 40) ** 1.5),
+    })),
+  ),
+];
+
 const drawSwarm = (random: Random): Swarm => {
   const agents = Math.round(500 * 200 ** random.next());
   return { agents, liars: Math.floor(agents * SHARE_MAX * random.next()) };
@@ -26,7 +52,7 @@ const drawSwarm = (random: Random): Swarm => {
 
 const spaced = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');
 const textOf = ({ agents, liars }: Swarm): string =>
-  `${spaced(agents)} agents, of which up to ${spaced(liars)} lie`;
+  `${spaced(agents)} agents, of which up to ${spaced(liars)} are Byzantine`;
 
 /** `1 in 32 000`, to two digits. */
 const chanceText = (chance: number): string => {
@@ -37,12 +63,12 @@ const chanceText = (chance: number): string => {
     : `less than 1 in ${spaced(1e9)}`;
 };
 
-/** Voters, the certificate that everybody stores, and the chance. */
+/** The size of a committee, of the certificate that everybody stores, and the risk. */
 export const priceText = ({ agents, liars }: Swarm, voters: number): string =>
   [
-    `${spaced(voters)} voters`,
+    `${spaced(voters)} members`,
     `a certificate of ${spaced(certificateBytes(voters, quorumOf(voters).votesMin))} bytes`,
-    `and a chance of ${chanceText(unsafeChance(agents, liars, voters))} that too many of them lie`,
+    `and a chance of ${chanceText(unsafeChance(agents, liars, voters))} to be unsafe`,
   ].join(', ');
 
 export const committeeCheck: Check = check({
@@ -56,46 +82,60 @@ export const committeeCheck: Check = check({
     { agents: 500, liars: 100 },
     { agents: 100_000, liars: 20_000 },
     ...Array.from({ length: 20 }, () => drawSwarm(random)),
+    ...FIXED,
   ],
   observe: (parts, { agents, liars }: Swarm) => functionsOf(parts).committee(agents, liars),
   judge(swarm, voters): Finding | undefined {
     const { agents, liars } = swarm;
-    const found = { input: textOf(swarm), saw: `${spaced(voters)} voters` };
+    const found = { input: textOf(swarm), saw: `a committee of ${spaced(voters)}` };
     if (voters < 1 || voters > agents) {
       return {
         ...found,
         diagnosis: 'no-such-committee',
-        headline: `Nobody can draw ${spaced(voters)} voters from ${spaced(agents)} agents`,
-        expected: `from 1 to ${spaced(agents)} voters`,
-        because: 'the voters are some of the agents',
+        headline: `A committee of ${spaced(voters)} cannot be drawn from ${spaced(agents)} agents`,
+        expected: `from 1 to ${VOTERS_MAX} members`,
+        because: 'a committee is a sample of the agents',
       };
     }
     if (voters > VOTERS_MAX) {
       return {
         ...found,
         diagnosis: 'too-many-voters',
-        headline: `${spaced(voters)} agents vote, and the limit is ${VOTERS_MAX}`,
-        expected: `at most ${VOTERS_MAX} voters`,
-        because: 'every agent must store and check the signatures of a quorum of the voters',
+        headline: `The committee has ${spaced(voters)} members, and the limit is ${VOTERS_MAX}`,
+        expected: `at most ${VOTERS_MAX} members`,
+        because: 'every agent must store and check the signatures of a quorum of the committee',
       };
     }
     const chance = unsafeChance(agents, liars, voters);
     if (chance <= CHANCE_MAX) return undefined;
+    const { faultsMax } = quorumOf(voters);
+    const fewer = 3 * faultsMax + 1;
+    const isFewerSafe = unsafeChance(agents, liars, fewer) <= CHANCE_MAX;
     return {
       ...found,
       diagnosis: 'too-often-unsafe',
-      headline: `Too many of the voters lie in ${chanceText(chance).replace(' in ', ' draw of ')}`,
+      headline: `The committee is unsafe in ${chanceText(chance).replace(' in ', ' draw of ')}`,
       expected: 'at most 1 draw of 10 000',
-      because: `${quorumOf(voters).faultsMax} of ${spaced(voters)} voters may lie, and by chance a draw has more liars than the swarm on average`,
+      because: `a committee of ${voters} tolerates f = ${faultsMax}, and unsafeChance(${agents}, ${liars}, ${voters}) is ${chance.toPrecision(3)}${isFewerSafe ? `; the smaller committee of ${fewer} tolerates as many, and is safe enough` : ''}`,
     };
   },
   inputText: textOf,
   proves(count, observations) {
     const { agents, liars } = PRICED;
     return [
-      `${count} swarms of up to 100 000 agents; for ${textOf(PRICED)}:`,
-      `yours has ${priceText(PRICED, observations[0]!)};`,
-      `the reference has ${priceText(PRICED, committee(agents, liars))}`,
+      `${count} swarms of up to 1 000 000 agents; for ${textOf(PRICED)}:`,
+      `your committee has ${priceText(PRICED, observations[0]!)};`,
+      `the reference's has ${priceText(PRICED, committee(agents, liars))}`,
     ].join(' ');
+  },
+  goal(sizes, swarms): Goal {
+    const goal = `each committee has at most ${SPARE_MAX} members more than the smallest safe one`;
+    for (const [index, swarm] of swarms.entries()) {
+      const smallest = smallestCommittee({ ...swarm, chanceMax: CHANCE_MAX });
+      if (!smallest.ok || sizes[index]! <= smallest.value + SPARE_MAX) continue;
+      const text = `${goal}; for ${textOf(swarm)}, yours has ${sizes[index]} and the smallest ${smallest.value}`;
+      return { isMet: false, text };
+    }
+    return { isMet: true, text: goal };
   },
 });

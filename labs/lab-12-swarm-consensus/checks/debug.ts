@@ -1,4 +1,4 @@
-/** 12.10: ann hears votes by way of others. One agent has signed for two states. */
+/** 12.10: ann receives relayed votes. One agent has voted for two states. */
 import type { Check } from '#checkpoint';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -17,7 +17,7 @@ const drawHeard = (random: Random): readonly Heard[] => {
   const [one, other] = random.shuffle(['a', 'b']) as [string, string];
   const by = (from: string, voter: string, state = stateOf.get(voter)!) => ({ from, voter, state });
   const votes = [
-    // An honest agent hands on votes for both states. Another vote comes from two agents.
+    // An honest agent relays votes for both states. Another vote comes from two agents.
     by(busy, liar, one),
     by(busy, others[0]!, other),
     by(others[1]!, liar, other),
@@ -35,7 +35,7 @@ const proofIn = (heard: readonly Heard[]): readonly [Heard, Heard] => {
     const other = heard.find(({ voter, state }) => voter === one.voter && state !== one.state);
     if (other) return [one, other];
   }
-  throw new Error('nobody has signed twice');
+  throw new Error('nobody equivocates');
 };
 
 const textOf = ({ line, from, voter, state }: Heard): string =>
@@ -49,7 +49,7 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
   symbol: 'debug',
   draw: ({ own }) => [drawHeard(own)],
   argumentsOf: (heard) => [heard],
-  inputText: (heard) => `${heard.length} votes that ann has heard`,
+  inputText: (heard) => `${heard.length} votes that ann has received`,
   partsOf(heard, { agent, lines }) {
     const proof = proofIn(heard);
     const [{ voter }] = proof;
@@ -62,18 +62,18 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
       {
         isRight: agent === voter || handsOnBoth.size < 2,
         diagnosis: 'debug-blames-the-messenger',
-        headline: `${String(agent)} hands on votes for both states, and that is allowed`,
+        headline: `${String(agent)} relays votes for both states, and that is allowed`,
         saw: printed(agent),
-        expected: 'the agent that has signed for two states',
-        because: 'a signature proves who voted, and not who hands the vote on',
+        expected: 'the agent that has voted for two states',
+        because: 'a signature proves who voted, and not who relays the vote',
       },
       {
         isRight: agent === voter,
         diagnosis: 'debug-agent-wrong',
-        headline: 'This agent has kept its word',
+        headline: 'This agent does not equivocate',
         saw: printed(agent),
-        expected: 'the agent that has signed for two states',
-        because: 'an agent breaks its word if there are votes of it for a and for b',
+        expected: 'the agent that has voted for two states',
+        because: 'an agent equivocates if it has signed a vote for a and a vote for b',
       },
       {
         isRight: right.length === said.length && right.every((line) => said.includes(line)),
@@ -87,10 +87,10 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
   },
   question: (heard) => ({
     lines: [
-      'There are ten agents. ann has heard these votes for two states of one version, a and b. All signatures are right.',
+      'There are ten agents. ann has received these votes for two states of one version, a and b. All signatures are valid.',
       ...heard.map((each) => `  ${textOf(each)}`),
-      'Which agent breaks its word, and which two lines prove it?',
+      'Which agent equivocates, and which two lines prove it?',
     ],
   }),
-  proves: 'one liar among ten agents, found by two signatures',
+  proves: 'one Byzantine agent among ten agents, found by two signatures',
 });

@@ -1,4 +1,4 @@
-/** 12.9: agents that accept a state after three of five votes do not agree. What is answered is played. */
+/** 12.9: agents that decide after three of five votes do not agree. What is answered is played. */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
@@ -11,7 +11,7 @@ const MAJORITY = Math.floor(MEMBERS / 2) + 1;
 const STEPS_MAX = 5;
 const STEP = /^(?:show (a|b) (ann|ben|cleo|dan)|meet (ann|ben|cleo|dan) (?!\3)(ann|ben|cleo|dan))$/;
 
-/** The two agents that must accept a state. Only the first one may get it from the liar. */
+/** The two agents that must decide on a state. Only the first one may get it from mallory. */
 type Accepting = readonly [first: string, second: string];
 
 interface Asked {
@@ -38,7 +38,7 @@ const playSteps = (steps: readonly string[], votesMin: number) => {
       { votes: { a: new Set(), b: new Set() }, signed: undefined, accepted: undefined },
     ]),
   );
-  /** Signs for the first state that it gets. */
+  /** Votes for the first state that it gets. */
   const sign = (name: string): void => {
     const agent = agents.get(name)!;
     agent.signed ??= STATES.find((state) => agent.votes[state].size > 0);
@@ -64,7 +64,7 @@ const playSteps = (steps: readonly string[], votesMin: number) => {
     const shown = names.map((name) => {
       const { votes, accepted } = agents.get(name)!;
       const counts = STATES.map((each) => `${votes[each].size} for ${each}`).join(' and ');
-      return `${name} has ${counts}${accepted ? `, accepts ${accepted}` : ''}`;
+      return `${name} has ${counts}${accepted ? `, decides ${accepted}` : ''}`;
     });
     return { text: `${step}: ${shown.join('; ')}` };
   });
@@ -95,37 +95,37 @@ const witnessCheck: Check = witnessing<Asked, readonly string[]>({
     const votesMin = fault === undefined ? quorumOf(MEMBERS).votesMin : MAJORITY;
     const { events, accepted } = playSteps(steps, votesMin);
     const words = [...accepted].flatMap(([name, state]) =>
-      state ? [`${name} accepts ${state}`] : [],
+      state ? [`${name} decides ${state}`] : [],
     );
     const isSplit = new Set([...accepted.values()].filter(Boolean)).size > 1;
     return {
       harms: isSplit ? words : [],
-      outcome: words.join(', ') || 'nobody accepts a state',
+      outcome: words.join(', ') || 'nobody decides',
       trace: events,
       events,
     };
   },
   wish: ({ a, b }) => ({
-    text: `${a.join(' and ')} accept a, ${b.join(' and ')} accept b, and mallory gives a only to ${a[0]}, and b only to ${b[0]}`,
+    text: `${a.join(' and ')} decide a, ${b.join(' and ')} decide b, and mallory gives a only to ${a[0]}, and b only to ${b[0]}`,
     isMet: (harms, steps) =>
-      a.every((name) => harms.includes(`${name} accepts a`)) &&
-      b.every((name) => harms.includes(`${name} accepts b`)) &&
+      a.every((name) => harms.includes(`${name} decides a`)) &&
+      b.every((name) => harms.includes(`${name} decides b`)) &&
       steps.every(
         (step) => !step.startsWith('show') || [`show a ${a[0]}`, `show b ${b[0]}`].includes(step),
       ),
   }),
   question: ({ a, b }) => ({
     lines: [
-      `mallory lies, and has signed two states of one version, a and b. There are four honest agents: ${AGENTS.join(', ')}.`,
-      `They accept a state as soon as they have ${MAJORITY} votes for it, because that is a majority of ${MEMBERS}.`,
-      `Write at most ${STEPS_MAX} steps, after which ${a.join(' and ')} accept a, and ${b.join(' and ')} accept b.`,
+      `mallory is Byzantine, and has signed two states of one version, a and b. There are four honest agents: ${AGENTS.join(', ')}.`,
+      `They decide on a state as soon as they have ${MAJORITY} votes for it, because that is a majority of ${MEMBERS}.`,
+      `Write at most ${STEPS_MAX} steps, after which ${a.join(' and ')} decide a, and ${b.join(' and ')} decide b.`,
       `mallory may give a only to ${a[0]}, and b only to ${b[0]}.`,
       '  "show a ann"     mallory gives the state a to ann, with her own vote for it',
       '  "meet ann ben"   both get all states and votes that the other one has',
-      'An honest agent signs for the first state that it gets. If it signs in a meeting, the other one gets this vote too.',
+      'An honest agent votes for the first state that it gets. If it votes in a meeting, the other one gets this vote too.',
     ],
   }),
-  proves: 'one liar of five splits a majority, and cannot split a quorum of 4',
+  proves: 'one Byzantine member of five splits a majority, and cannot split a quorum of 4',
 });
 
 /** The same check. What is no step is listed by the case, not by the lab page. */

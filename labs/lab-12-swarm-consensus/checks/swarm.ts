@@ -1,4 +1,4 @@
-/** A whole swarm of agents with the learner's functions, and liars among them. */
+/** A whole swarm of agents with the learner's functions, and faulty agents among them. */
 import type { Lie } from '#contracts/swarm.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
@@ -6,7 +6,7 @@ import type { Memory } from '../given.ts';
 import { holdingOf } from '../acceptance.ts';
 import type { AgentRules } from '../parts.ts';
 
-/** Agents that each one meets in a round, by its own choice. */
+/** The number of agents that each one contacts in a round. */
 const FAN_OUT = 3;
 
 export interface Setting {
@@ -25,7 +25,7 @@ export const playSwarm = (
   rules?: AgentRules,
   heard?: (agent: number, memory: Memory, accepted: string | undefined) => void,
 ): SwarmRun => {
-  // The writer has number 0. It is silent in no run: then nothing would be written.
+  // The writer has number 0. It never crashes, because then nothing would be written.
   const first = lie === 'equivocate' ? 0 : 1;
   const lying = Array.from({ length: liars }, (_, index) => first + index);
   return runMessages({

@@ -1,5 +1,6 @@
-/** 12.5 and 12.6: whole swarms, with as many liars as allowed. They are silent, or they sign twice. */
+/** 12.5 and 12.6: whole swarms, in which f agents crash or equivocate. */
 import { check, type Check, type Finding } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -8,6 +9,17 @@ import type { Memory, StateId } from '../given.ts';
 import { functionsOf, type AgentRules } from '../parts.ts';
 import * as agent from '../reference/agent.ts';
 import * as quorum from '../reference/quorum.ts';
+import { countText, shorter, type Count } from './accepting.ts';
+import {
+  answersIn,
+  findInOrder,
+  genuine,
+  mixedOrders,
+  ORDERS,
+  UNDECIDED,
+  withheld,
+  type Answers,
+} from './equivocation.ts';
 import { short, votesByState, votesText, type VotesByState } from './states.ts';
 import { costOf, costText, playSwarm, type Cost, type Setting } from './swarm.ts';
 
@@ -15,7 +27,7 @@ const ROUNDS_MAX = 25;
 const SEED_MAX = 2 ** 31;
 
 const settingText = ({ agents, liars, lie }: Setting): string =>
-  `${agents} agents, of which ${liars} ${lie === 'silent' ? 'are silent' : 'sign for two states'}`;
+  `${agents} agents, of which ${liars} ${lie === 'silent' ? 'have crashed' : 'equivocate'}`;
 
 const drawSetting = (random: Random, lie: Setting['lie'], agents: number): Setting => ({
   agents,
@@ -29,9 +41,17 @@ const drawSetting = (random: Random, lie: Setting['lie'], agents: number): Setti
 
 interface Silence {
   readonly cost: Cost;
-  /** Honest agents that have not accepted, with the number of votes that each has. */
-  readonly undecided: readonly { readonly agent: number; readonly votes: number }[];
+  /** The number of correct agents that have not decided. */
+  readonly undecided: number;
+  /** The one of them with the most votes, and the voters whose votes it does not relay. */
+  readonly best?: {
+    readonly agent: number;
+    readonly votes: number;
+    readonly omitted: readonly number[];
+  };
 }
+
+const callOf = (number: number): string => `tells of agent ${number}`;
 
 const costOfReference = remembering((setting: Setting) =>
   costOf(playSwarm(setting), setting.agents),
@@ -45,38 +65,48 @@ const silenceCheck: Check = check({
   inputs: ({ random }): readonly Setting[] => [
     drawSetting(random, 'silent', 100),
     drawSetting(random, 'silent', 10),
-    drawSetting(random, 'silent', 100),
+    drawSetting(random, 'silent', 31),
+    drawSetting(random, 'silent', 4),
   ],
   observe(parts, setting: Setting): Silence {
     // Only `tells` is the learner's: a mistake in another function does no harm here.
-    const rules: AgentRules = { ...quorum, ...agent, tells: functionsOf(parts).tells };
-    const waiting = new Map<number, number>();
-    const run = playSwarm(setting, rules, (number, { votes }, accepted) => {
-      if (accepted === undefined) waiting.set(number, votes.length);
+    const { tells } = functionsOf(parts);
+    const rules: AgentRules = {
+      ...quorum,
+      ...agent,
+      tells: (memory, self) => named(callOf(self), () => tells(memory, self)),
+    };
+    const waiting = new Map<number, Memory>();
+    const run = playSwarm(setting, rules, (number, memory, accepted) => {
+      if (accepted === undefined) waiting.set(number, memory);
       else waiting.delete(number);
     });
-    return {
-      cost: costOf(run, setting.agents),
-      undecided: [...waiting].map(([number, votes]) => ({ agent: number, votes })),
-    };
+    const seen = { cost: costOf(run, setting.agents), undecided: waiting.size };
+    const [best] = [...waiting].sort(([, one], [, other]) => other.votes.length - one.votes.length);
+    if (!best) return seen;
+    const [number, memory] = best;
+    const relayed = genuine(memory, rules.tells(memory, number));
+    const omitted = memory.votes
+      .filter((vote) => !relayed.includes(vote))
+      .map(({ voter }) => voter);
+    return { ...seen, best: { agent: number, votes: memory.votes.length, omitted } };
   },
-  judge(setting, { undecided }): Finding | undefined {
-    const honest = setting.agents - setting.liars;
-    if (undecided.length === 0) return undefined;
-    const { votesMin } = quorumOf(setting.agents);
-    const fewest = undecided.toSorted((one, other) => one.votes - other.votes);
+  judge(setting, { undecided, best }): Finding | undefined {
+    if (!best) return undefined;
+    const { agent: number, votes, omitted } = best;
+    const correct = setting.agents - setting.liars;
+    const voters = `${omitted.slice(0, 5).join(', ')}${omitted.length > 5 ? ', ...' : ''}`;
     return {
       diagnosis: 'votes-do-not-travel',
-      headline: `After ${ROUNDS_MAX} rounds, ${undecided.length} of ${honest} honest agents have decided nothing`,
+      headline: `After ${ROUNDS_MAX} rounds, ${undecided} of ${correct} correct agents have not decided`,
       input: settingText(setting),
-      saw: `agent ${fewest[0]!.agent} has ${counted(fewest[0]!.votes, 'vote')}`,
-      expected: `${votesMin} votes at each honest agent`,
+      saw: `agent ${number} has ${counted(votes, 'vote')}, and relays ${votes - omitted.length} of them`,
+      expected: `${quorumOf(setting.agents).votesMin} votes at each correct agent`,
       because:
-        'in a round an agent meets only a few others, so most votes must come by way of others',
-      trace: fewest.slice(0, 4).map(({ agent: number, votes }, place) => ({
-        text: `agent ${number} has heard ${counted(votes, 'vote')}, and ${votesMin} decide`,
-        ...(place === 0 && { bad: true, mark: `after round ${ROUNDS_MAX}` }),
-      })),
+        'every correct vote is needed, and an agent contacts only a few others in a round, so votes must be relayed again and again',
+      trace:
+        omitted.length > 0 ? [{ text: `voters that agent ${number} leaves out: ${voters}` }] : [],
+      call: callOf(number),
     };
   },
   inputText: settingText,
@@ -89,7 +119,7 @@ const silenceCheck: Check = check({
 
 // --- 12.6 ---------------------------------------------------------------------------------------------
 
-/** An honest agent at the moment at which it accepted a state, or at the end. */
+/** An honest agent at the moment at which it decided, or at the end. */
 interface Voted {
   readonly agent: number;
   readonly votes: VotesByState;
@@ -97,7 +127,7 @@ interface Voted {
 
 interface Accepted extends Voted {
   readonly state: StateId;
-  /** So many of the votes for its state does it hand on. */
+  /** The number of votes for its state that it relays. */
   readonly told: number;
 }
 
@@ -112,7 +142,7 @@ const votesOf = ({ votes }: Voted, state: StateId): number => new Map(votes).get
 
 const quorumPlace = { file: 'quorum.ts', symbol: 'votesMin' } as const;
 
-/** Which function lets two agents accept different states. */
+/** Which function lets two agents decide differently. */
 const causeOfSplit = (
   accepted: readonly Accepted[],
   yours: number,
@@ -123,17 +153,17 @@ const causeOfSplit = (
   }
   return yours >= votesMin
     ? {
-        because: 'both states have enough votes, so honest agents have signed for both',
+        because: 'both states have a quorum, so honest agents have voted for both',
         place: { file: 'agent.ts', symbol: 'vouch' },
       }
     : {
-        because: `by your quorum, ${yours} votes decide, and both states have got so many`,
+        because: `your votesMin is ${yours}, and both states have that many votes`,
         place: quorumPlace,
       };
 };
 
 const acceptedText = (each: Accepted): string =>
-  `agent ${each.agent} has ${votesText(each.votes)}; accepts ${short(each.state)}`;
+  `agent ${each.agent} has ${votesText(each.votes)}; decides ${short(each.state)}`;
 
 const findSplit = (
   { votesMin: yours, accepted }: Decisions,
@@ -144,9 +174,9 @@ const findSplit = (
   if (!one || !other) return undefined;
   return {
     diagnosis: 'two-states-accepted',
-    headline: 'Two honest agents accept different states of one version',
-    saw: `agent ${one.agent} accepts ${short(one.state)}, agent ${other.agent} accepts ${short(other.state)}`,
-    expected: `only a state with ${votesMin} votes is accepted`,
+    headline: 'Two honest agents decide on different states of one version',
+    saw: `agent ${one.agent} decides ${short(one.state)}, agent ${other.agent} decides ${short(other.state)}`,
+    expected: `only a state with ${votesMin} votes is decided`,
     ...causeOfSplit([one, other], yours, votesMin),
     trace: [
       { text: acceptedText(one) },
@@ -155,7 +185,7 @@ const findSplit = (
   };
 };
 
-/** An agent that accepts nothing, although it has enough votes, or although others have them. */
+/** An agent that has not decided, although it or another agent has a quorum. */
 const findWaiting = (
   { votesMin: yours, accepted, waiting }: Decisions,
   votesMin: number,
@@ -168,58 +198,68 @@ const findWaiting = (
   const trace = [
     ...accepted.slice(0, 1).map((each) => ({ text: acceptedText(each) })),
     {
-      text: `agent ${one.agent} has ${votesText(one.votes)}; accepts nothing`,
+      text: `agent ${one.agent} has ${votesText(one.votes)}; undecided`,
       bad: true,
       mark: `after round ${ROUNDS_MAX}`,
     },
   ];
-  const found = { saw: `agent ${one.agent} accepts nothing`, trace };
+  const found = { saw: `agent ${one.agent} does not decide`, trace };
   if (!hasEnough) {
     return {
       ...found,
       diagnosis: 'left-behind',
-      headline: 'Some honest agents accept a state, and others never get enough votes',
+      headline: 'Some honest agents decide, and others never receive a quorum',
       expected: `${votesMin} votes at each honest agent`,
-      because: 'an agent that has decided must hand on the votes that convinced it',
+      because: 'an agent that has decided must relay its certificate',
       place: { file: 'agent.ts', symbol: 'tells' },
     };
   }
   return {
     ...found,
-    diagnosis: 'enough-and-undecided',
-    headline: `An honest agent has ${mostVotes(one)} votes for a state, and never accepts it`,
-    expected: `a state with ${votesMin} votes is accepted`,
-    ...(yours > votesMin
-      ? { because: `by your quorum, ${yours} votes decide`, place: quorumPlace }
-      : {
-          because:
-            'liars have signed for both states; if their votes did not count, some agents would decide, and others never',
-        }),
+    ...UNDECIDED,
+    headline: `An honest agent has ${mostVotes(one)} votes for a state, and never decides`,
+    expected: `a state with ${votesMin} votes is decided`,
+    ...(yours > votesMin && { because: `your votesMin is ${yours}`, place: quorumPlace }),
   };
 };
 
-/** An agent that keeps to itself why it has decided. */
+/** An agent that does not relay the votes on which it has decided. */
 const findSilent = ({ accepted }: Decisions, votesMin: number): Finding | undefined => {
   const one = accepted.find(({ told }) => told < votesMin);
-  if (!one) return undefined;
-  const { agent: number, state, told } = one;
+  return (
+    one && { ...withheld(one.state, one.told, votesMin), trace: [{ text: acceptedText(one) }] }
+  );
+};
+
+const decisionsIn = (rules: AgentRules, setting: Setting): Decisions => {
+  const accepted = new Map<number, Accepted>();
+  const waiting = new Map<number, Memory>();
+  playSwarm(setting, rules, (number, memory, state) => {
+    if (state === undefined) {
+      waiting.set(number, memory);
+      return;
+    }
+    waiting.delete(number);
+    const told = rules.tells(memory, number).filter((vote) => vote.state === state).length;
+    accepted.set(number, { agent: number, state, votes: votesByState(memory), told });
+  });
   return {
-    diagnosis: 'proof-is-not-handed-on',
-    headline: 'An agent accepts a state, and does not hand on the votes that decided',
-    saw: `agent ${number} hands on ${counted(told, 'vote')} for ${short(state)}`,
-    expected: `at least ${votesMin} votes for the state that it accepts`,
-    because:
-      'liars can give their votes to one agent only; without its help, all others never decide',
-    place: { file: 'agent.ts', symbol: 'tells' },
-    trace: [
-      { text: acceptedText(one) },
-      {
-        text: `it hands on ${counted(told, 'vote')} for ${short(state)}`,
-        bad: true,
-        mark: 'too few',
-      },
-    ],
+    votesMin: rules.votesMin(setting.agents),
+    accepted: [...accepted.values()],
+    waiting: [...waiting].map(([number, memory]) => ({
+      agent: number,
+      votes: votesByState(memory),
+    })),
   };
+};
+
+const findInSwarm = (setting: Setting, decisions: Decisions): Finding | undefined => {
+  const { votesMin } = quorumOf(setting.agents);
+  const found =
+    findSplit(decisions, votesMin) ??
+    findWaiting(decisions, votesMin) ??
+    findSilent(decisions, votesMin);
+  return found && { ...found, input: settingText(setting) };
 };
 
 const SWARMS = 12;
@@ -230,43 +270,22 @@ const splitCheck: Check = check({
   points: 12,
   place: { file: 'agent.ts', symbol: 'accepts' },
   after: ['12.1', '12.2', '12.3', '12.5'],
-  inputs: ({ random }): readonly Setting[] => [
+  inputs: ({ random }): readonly (Setting | Count)[] => [
     ...Array.from({ length: SWARMS }, () => drawSetting(random, 'equivocate', 10)),
     drawSetting(random, 'equivocate', 100),
+    ...ORDERS,
+    ...mixedOrders(),
   ],
-  observe(parts, setting: Setting): Decisions {
-    const rules = functionsOf(parts);
-    const accepted = new Map<number, Accepted>();
-    const waiting = new Map<number, Memory>();
-    playSwarm(setting, rules, (number, memory, state) => {
-      if (state === undefined) {
-        waiting.set(number, memory);
-        return;
-      }
-      waiting.delete(number);
-      const told = rules.tells(memory, number).filter((vote) => vote.state === state).length;
-      accepted.set(number, { agent: number, state, votes: votesByState(memory), told });
-    });
-    return {
-      votesMin: rules.votesMin(setting.agents),
-      accepted: [...accepted.values()],
-      waiting: [...waiting].map(([number, memory]) => ({
-        agent: number,
-        votes: votesByState(memory),
-      })),
-    };
-  },
-  judge(setting, decisions): Finding | undefined {
-    const { votesMin } = quorumOf(setting.agents);
-    const found =
-      findSplit(decisions, votesMin) ??
-      findWaiting(decisions, votesMin) ??
-      findSilent(decisions, votesMin);
-    return found && { ...found, input: settingText(setting) };
-  },
-  inputText: settingText,
-  proves: () =>
-    `${SWARMS} swarms with 3 liars of 10, and one with 33 of 100; one liar more can split them`,
+  observe: (parts, input: Setting | Count): Decisions | Answers =>
+    'agents' in input
+      ? decisionsIn(functionsOf(parts), input)
+      : answersIn(functionsOf(parts), input),
+  judge: (input, seen): Finding | undefined =>
+    'agents' in input ? findInSwarm(input, seen as Decisions) : findInOrder(input, seen as Answers),
+  smaller: (input) => ('agents' in input ? ORDERS : shorter(input)),
+  inputText: (input) => ('agents' in input ? settingText(input) : countText(input)),
+  proves: (count) =>
+    `${SWARMS} swarms in which 3 of 10 agents equivocate, one with 33 of 100, and ${count - SWARMS - 1} orders of votes that an attacker chose`,
 });
 
 export const swarmChecks: readonly [Check, Check] = [silenceCheck, splitCheck];

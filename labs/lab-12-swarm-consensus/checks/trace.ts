@@ -1,4 +1,4 @@
-/** 12.8: how many votes each of two states gets if the liars sign for both. */
+/** 12.8: how many votes each of two states gets if the Byzantine members vote for both. */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -13,7 +13,7 @@ const decidedWith = ({ votesMin, a, b }: Swarm, liars: number): Outcome => {
   return (['none', 'one', 'both'] as const)[decided.length]!;
 };
 
-/** The states that get enough votes. */
+/** The states that get a quorum. */
 export const outcomeOf = (swarm: Swarm): Outcome => decidedWith(swarm, swarm.liars);
 
 const drawSwarm = (random: Random, name: string, outcome: Outcome): Swarm => {
@@ -23,14 +23,14 @@ const drawSwarm = (random: Random, name: string, outcome: Outcome): Swarm => {
     const liars = Math.max(1, faultsMax + random.integer(2));
     const a = random.integer(members - liars + 1);
     const swarm = { name, members, votesMin, liars, a, b: members - liars - a };
-    // The liars must matter, or an answer would be right that leaves them out.
+    // The Byzantine votes must matter, or an answer would be right that leaves them out.
     const isTold = outcome === 'none' || decidedWith(swarm, 0) !== outcome;
     if (Math.min(swarm.a, swarm.b) > 0 && outcomeOf(swarm) === outcome && isTold) return swarm;
   }
 };
 
 const textOf = ({ name, members, votesMin, liars, a, b }: Swarm): string =>
-  `${name}: ${members} members, ${votesMin} votes decide; liars: ${liars}; honest members that got a first: ${a}, b first: ${b}`;
+  `${name}: ${members} members, quorum ${votesMin}; Byzantine: ${liars}; honest with a first: ${a}, with b first: ${b}`;
 
 const swarmsCheck: Check = comparing<readonly Swarm[]>({
   id: '12.8',
@@ -50,22 +50,22 @@ const swarmsCheck: Check = comparing<readonly Swarm[]>({
       return {
         isRight: said === outcomeOf(swarm),
         diagnosis: 'trace-outcome',
-        headline: `In swarm ${swarm.name}, another number of states gets enough votes`,
+        headline: `In swarm ${swarm.name}, another number of states gets a quorum`,
         saw: said === undefined ? 'nothing' : printed(said),
-        expected: `another one of ${OUTCOMES.join(', ')}`,
+        expected: `another of the answers ${OUTCOMES.map((each) => `"${each}"`).join(', ')}`,
         because:
-          'each liar signs for a and for b, and each honest member only for the state that it got first',
+          'each Byzantine member votes for a and for b, and each honest one only for the state that it received first',
       };
     }),
   question: (swarms) => ({
     lines: [
-      'In each of four swarms, the writer has signed two states of one version, a and b. All liars sign for both states.',
-      'An honest member signs for the state that it got first. In the end, everybody has all votes.',
+      'In each of four swarms, the writer has signed two states of one version, a and b. All Byzantine members vote for both.',
+      'An honest member votes for the state that it received first. In the end, everybody has all votes.',
       ...swarms.map((swarm) => `  ${textOf(swarm)}`),
-      'Which states get enough votes: one of them, none, or both?',
+      'Which states get a quorum: one of them, none, or both?',
     ],
   }),
-  proves: 'four swarms, some of them with one liar too many',
+  proves: 'four swarms, some of them with one Byzantine member too many',
 });
 
 /** The same check. A finding is about one of the swarms, so its input shows only this one. */

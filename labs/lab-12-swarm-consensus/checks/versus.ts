@@ -1,9 +1,9 @@
-/** What two correct programs do alike: quorums, lists of votes for a stranger, and accepted states. Swarms show the price. */
+/** What two correct programs do alike: quorums, certificates, and decisions. Swarms show the price. */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { acceptedIn, drawCount, type Count } from './accepting.ts';
-import { drawCertificate } from './quorums.ts';
+import { drawCertificate } from './certificates.ts';
 import { costOf, playSwarm } from './swarm.ts';
 
 interface VersusInput {
@@ -12,7 +12,7 @@ interface VersusInput {
   readonly seed: number;
 }
 
-/** The swarms that are played: once the liars are silent, and once they sign for two states. */
+/** The swarms that are played: the faulty agents crash in one, and equivocate in the other. */
 const SWARM = { agents: 10, liars: 3, roundsMax: 60 } as const;
 const RUNS = 20;
 
@@ -60,9 +60,9 @@ export const versus: Comparison = comparison<VersusInput>({
           shows: { accepts: accepted < 0 ? 'never' : `after vote ${accepted}` },
         },
         {
-          at: `${SWARM.agents} agents, of which ${SWARM.liars} sign for two states`,
+          at: `${SWARM.agents} agents, of which ${SWARM.liars} equivocate`,
           shows: {
-            'agents that accept a state': [...twoStates.accepted.values()].join(' and ') || '0',
+            'agents that decide': [...twoStates.accepted.values()].join(' and ') || '0',
           },
         },
       ],
@@ -72,7 +72,7 @@ export const versus: Comparison = comparison<VersusInput>({
   inputText: ({ count, certificate }) =>
     `${count.members} members; ${certificate.votes.length} votes of ${certificate.members}`,
   costWords: {
-    rounds: `of ${RUNS} swarms together, each with 10 agents, until all but the 3 silent ones have accepted`,
+    rounds: `of ${RUNS} swarms together, each with 10 agents, until all but the 3 crashed ones have decided`,
     bytes: 'an agent, in all these swarms together',
   },
 });

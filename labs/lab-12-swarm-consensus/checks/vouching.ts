@@ -1,53 +1,88 @@
-/** 12.2: an agent hears of two states, and of votes for both. It must sign for one of them. */
+/** 12.2: an agent receives two states, and votes of others for both. It must vote for exactly one of them. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { drawStates } from './states.ts';
+import { dense, drawStates, frozen, series, short, STATES, votesIn, withoutOne } from './states.ts';
 
 /** The number of the agent that is asked. */
 const SELF = 0;
 
-/** What the agent hears in a step: a state, two states at once, or a vote. */
-type News = { readonly state: StateId; readonly second?: StateId; readonly voter?: number };
+/** What the agent receives in a step. */
+type News = Partial<Pick<Memory, 'states' | 'votes'>>;
 
-const statesOf = ({ state, second }: News): readonly StateId[] =>
-  second === undefined ? [state] : [state, second];
-
-const textOf = (news: News): string => {
-  if (news.voter !== undefined) return `agent ${news.voter} votes for ${news.state}`;
-  const states = statesOf(news);
-  return states.length > 1
-    ? `states ${states.join(' and ')} come together`
-    : `state ${news.state} comes`;
+const textOf = ({ states = [], votes = [] }: News): string => {
+  const parts = [
+    ...states.map((state) => `state ${short(state)}`),
+    ...votes.map(({ voter, state }) => `the vote of agent ${voter} for ${short(state)}`),
+  ];
+  const shown = parts.length > 6 ? [...parts.slice(0, 3), `${parts.length - 3} more votes`] : parts;
+  return `receives ${shown.join(shown.length > 2 ? ', ' : ' and ') || 'nothing'}`;
 };
+
+const callOf = (step: number): string => `step ${step + 1}`;
 
 /** The answer of `vouch` after each step. */
 const play = (vouch: (memory: Memory) => StateId | undefined, news: readonly News[]) => {
   let memory: Memory = { states: [], votes: [] };
-  const add = (vote: Vote): readonly Vote[] => Object.freeze([...memory.votes, vote]);
-  return news.map((each) => {
-    const { state, voter } = each;
-    memory = Object.freeze(
-      voter === undefined
-        ? { ...memory, states: Object.freeze([...memory.states, ...statesOf(each)]) }
-        : { ...memory, votes: add({ voter, state }) },
-    );
-    const signed = vouch(memory);
-    const isNew = signed !== undefined && signed !== memory.vouched;
-    if (isNew) memory = { ...memory, vouched: signed, votes: add({ voter: SELF, state: signed }) };
-    return signed ?? null;
+  const add = (votes: readonly Vote[]): readonly Vote[] => frozen([...memory.votes, ...votes]);
+  return news.map(({ states = [], votes = [] }, step) => {
+    const known = Object.freeze([...memory.states, ...states]);
+    memory = Object.freeze({ ...memory, states: known, votes: add(votes) });
+    const state = named(callOf(step), () => vouch(memory));
+    if (state !== undefined && state !== memory.vouched) {
+      memory = { ...memory, vouched: state, votes: add([{ voter: SELF, state }]) };
+    }
+    return state ?? null;
   });
 };
 
+const receives = (...states: readonly StateId[]): News => ({ states });
+const oneByOne = (votes: readonly Vote[]): readonly News[] =>
+  votes.map((vote) => ({ votes: [vote] }));
+
 const votesFor = (state: StateId, from: number, count: number): readonly News[] =>
-  Array.from({ length: count }, (_, index) => ({ state, voter: from + index }));
+  oneByOne(Array.from({ length: count }, (_, index) => ({ state, voter: from + index })));
 
 const drawNews = (random: Random): readonly News[] => {
   const [one, other] = drawStates(random);
   const votes = random.shuffle([...votesFor(one, 1, 2), ...votesFor(other, 3, 6)]);
-  return [{ state: one }, ...votesFor(one, 9, random.integer(2)), { state: other }, ...votes];
+  return [receives(one), ...votesFor(one, 9, random.integer(2)), receives(other), ...votes];
+};
+
+const { a, b, c, d } = STATES;
+
+const FIXED: readonly (readonly News[])[] = [
+  [{}, receives(a), {}, {}],
+  [receives(a, b)],
+  [receives(b, a), {}, {}],
+  [receives(c), receives(d)],
+  // Others have voted before this agent is first asked.
+  [{ states: [a], votes: votesIn('1a 2a') }],
+  [{ states: [a, b], votes: votesIn('1b 2b') }, ...oneByOne(votesIn('3a 4a 5a 6a'))],
+  // Agents equivocate, and the other state gets a large quorum.
+  [receives(a), receives(b), ...oneByOne(votesIn('1a 1b 2b 2a'))],
+  [receives(a), receives(b), { votes: votesIn(series('b', 1, 700)) }],
+];
+
+/** States and votes in any order, some of them in one message. A vote never comes before its state. */
+const drawMixed = (random: Random): readonly News[] => {
+  const [one, other] = random.shuffle([a, b]) as [string, string];
+  const votes = random.shuffle([...votesFor(one, 1, 4), ...votesFor(other, 3, 4)]);
+  const at = random.integer(votes.length);
+  const early = votes.slice(0, at).filter((each) => each.votes![0]!.state === one);
+  const events = [receives(one), ...early, receives(other), ...votes.slice(at)];
+  const messages: News[][] = [];
+  for (const event of events) {
+    if (messages.length === 0 || random.next() < 0.35) messages.push([]);
+    messages.at(-1)!.push(event);
+  }
+  return messages.map((message) => ({
+    states: message.flatMap((event) => event.states ?? []),
+    votes: message.flatMap((event) => event.votes ?? []),
+  }));
 };
 
 export const vouchCheck: Check = check({
@@ -58,69 +93,82 @@ export const vouchCheck: Check = check({
   inputs({ random }): readonly (readonly News[])[] {
     const [small, large] = drawStates(random).toSorted() as [string, string];
     return [
-      [{ state: small }],
-      [{ state: small }, { state: large }],
-      [{ state: large }, { state: small }],
-      [{ state: small }, { state: large }, ...votesFor(large, 1, 3)],
-      [{ state: large, second: small }, ...votesFor(small, 1, 3)],
+      [receives(small)],
+      [receives(small), receives(large)],
+      [receives(large), receives(small)],
+      [receives(small), receives(large), ...votesFor(large, 1, 3)],
+      [receives(large, small), ...votesFor(small, 1, 3)],
       ...Array.from({ length: 12 }, () => drawNews(random)),
+      ...FIXED,
+      ...dense(80, drawMixed),
     ];
   },
   observe: (parts, news: readonly News[]) => play(functionsOf(parts).vouch, news),
   judge(news, answers): Finding | undefined {
-    const signed = answers.flatMap((state, step) => (state === null ? [] : [{ state, step }]));
-    const [first] = signed;
-    const signsIn = (step: number): boolean =>
+    const voted = answers.flatMap((state, step) => (state === null ? [] : [{ state, step }]));
+    const [first] = voted;
+    const votesInStep = (step: number): boolean =>
       answers[step] !== null && !answers.slice(0, step).includes(answers[step]!);
     const linesTo = (last: number, mark: string): readonly TraceLine[] =>
       news
         .slice(0, last + 1)
         .map((each, step) => ({
-          text: `step ${step + 1}: ${textOf(each)}${signsIn(step) ? `; signs for ${answers[step]}` : ''}`,
+          text: `${callOf(step)}: ${textOf(each)}${votesInStep(step) ? `; votes for ${short(answers[step]!)}` : ''}`,
           ...(step === last && { bad: true, mark }),
         }))
         .slice(-8);
     const input = counted(news.length, 'step');
-    if (!first) {
+    const due = news.findIndex(({ states = [] }) => states.length > 0);
+    if (due >= 0 && (first?.step ?? Infinity) > due) {
       return {
         diagnosis: 'never-signs',
-        headline: 'The agent signs for no state',
+        headline: 'The agent votes for no state',
         input,
         saw: 'no vote',
-        expected: 'a vote for a state that it has heard of',
-        because: news.some(({ second }) => second !== undefined)
-          ? 'if two states were a reason not to sign, a writer that lies could stop every vote'
-          : 'if all agents wait for the others, nobody ever signs',
-        trace: linesTo(news.length - 1, 'no vote yet'),
+        expected: 'a vote for a state that it has received',
+        because:
+          news[due]!.states!.length > 1
+            ? 'an agent must vote also if the writer has equivocated, because a state may still get a quorum'
+            : 'an agent that has a state must vote: if all agents waited, that would be a deadlock',
+        trace: linesTo(due, 'no vote yet'),
+        call: callOf(due),
       };
     }
-    const unheard = signed.find(
-      ({ state, step }) => !news.slice(0, step + 1).some((each) => statesOf(each).includes(state)),
+    const unknown = voted.find(
+      ({ state, step }) => !news.slice(0, step + 1).some(({ states }) => states?.includes(state)),
     );
-    if (unheard) {
+    if (unknown) {
       return {
         diagnosis: 'signs-for-anything',
-        headline: 'The agent signs for a state that it has not heard of',
+        headline: 'The agent votes for a state that it has not received',
         input,
-        saw: `a vote for ${unheard.state}`,
-        expected: 'a vote for a state in the memory',
-        because: 'the memory holds the states whose hash and signature are right',
-        trace: linesTo(unheard.step, 'unknown'),
+        saw: `a vote for ${JSON.stringify(unknown.state)}`,
+        expected: 'one of memory.states, or undefined while there is none',
+        because: 'only the states in the memory have a verified signature of the writer',
+        trace: linesTo(unknown.step, 'unknown'),
+        call: callOf(unknown.step),
       };
     }
-    const second = signed.find(({ state }) => state !== first.state);
-    if (!second) return undefined;
+    const second = voted.find(({ state }) => state !== first?.state);
+    if (!first || !second) return undefined;
     return {
       diagnosis: 'signs-twice',
-      headline: 'The agent signs for two states of one version',
+      headline: 'The agent votes for two states of one version',
       input,
-      saw: `${first.state} signed in step ${first.step + 1}, ${second.state} in step ${second.step + 1}`,
-      expected: `only the vote for ${first.state}`,
-      because: 'others have counted its first vote, and a signature cannot be taken back',
+      saw: `a vote for ${short(first.state)} in ${callOf(first.step)}, and for ${short(second.state)} in ${callOf(second.step)}`,
+      expected: `only the vote for ${short(first.state)}`,
+      because: 'others may have counted its first vote, and a signature cannot be taken back',
       trace: linesTo(second.step, 'second vote'),
+      call: callOf(second.step),
     };
   },
-  inputText: (news) => news.map(textOf).join('; '),
+  smaller: (news) => [
+    ...news.slice(1).map((_, index) => news.slice(0, index + 1)),
+    ...news.flatMap((each, step) =>
+      withoutOne(each.votes ?? []).map((votes) => news.with(step, { ...each, votes })),
+    ),
+  ],
+  inputText: (news) => news.map((each, step) => `${callOf(step)}: ${textOf(each)}`).join('; '),
   proves: (count) =>
-    `${count} histories in which a second state comes, with more votes than the first`,
+    `${count} histories, in which two states and the votes for them come in any order`,
 });

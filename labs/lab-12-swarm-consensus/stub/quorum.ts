@@ -1,36 +1,38 @@
 /**
- * Quorums: how many votes decide, who can be convinced by them, and how many agents vote.
+ * Quorums: how many votes decide, which lists of votes are certificates, and how large a committee is.
  *
- * Some members lie, and nobody knows which ones. A liar can be silent, or sign for two states of one version. An honest
- * member signs for one. The comments say what must hold, not how to get there.
+ * Some members are faulty, and nobody knows which ones. A faulty member can crash, or vote for two states of one
+ * version. An honest member votes for one. The comments say what must hold, not how to get there.
  */
 import { todo } from '#checkpoint';
 import { unsafeChance, type StateId, type Vote } from '#given/lab-12-swarm-consensus';
 
 /**
- * 12.1 The number of votes that decide. Up to `(members - 1) / 3` of the members lie, rounded down.
+ * 12.1 The size of a quorum, for one member or more. Up to f = `(members - 1) / 3` are faulty, rounded down.
  *
- * Two states of one version never both get so many votes. The honest members can decide without the liars.
+ * Two states of one version never both get a quorum. The correct members can decide without the faulty ones.
  */
 export const votesMin = (members: number): number => {
   return todo('12.1');
 };
 
 /**
- * 12.4 Whether these votes prove to a stranger that the members decided for `state`. The stranger was not there, and trusts
- * nobody. Everybody can make a key and sign with it, and add a vote to any list.
+ * 12.4 Whether these votes are a certificate: they prove to an outsider that a quorum of the members voted for `state`.
+ * Anybody can make a key and sign with it, and add any vote to a list. The list is frozen. A quorum is what your
+ * `votesMin` says.
  */
 export const convinces = (state: StateId, votes: readonly Vote[], members: number): boolean => {
   return todo('12.4');
 };
 
 /**
- * 12.7 How many of the agents vote for all. They are drawn by lot, after up to `liarsMax` agents have begun to lie.
+ * 12.7 The size of the committee. It is a random sample of the agents, of which up to `liarsMax` are Byzantine.
  *
- * At most 500 agents vote. In at most one draw of 10 000, too many of the voters lie. There are at least 500 agents, and at
- * most a fifth of them lie, so there always is such a number.
+ * The committee has 1 to 500 members, and is unsafe in at most one draw of 10 000. There are 500 to a million agents,
+ * and at most a fifth of them are Byzantine.
  *
- * This number is your decision. Every vote is a signature, which all agents must store and check.
+ * The size is your decision. Every vote is a signature, which all agents must store and check. A harder goal, without
+ * points: for every swarm, stay within 3 members of the smallest safe committee.
  */
 export const committee = (agents: number, liarsMax: number): number => {
   return todo('12.7');

@@ -1,17 +1,79 @@
 /** 13.1: each member is in one group. */
 import { check, type Check, type Finding } from '#checkpoint';
+import { around, BEYOND } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
-import { functionsOf } from '../parts.ts';
+import { functionsOf, type Functions } from '../parts.ts';
+import { membersIn } from '../swarm.ts';
 
 interface Asked {
   readonly members: Group;
   readonly size: number;
+  /** Each beginning of the list is tried, up to the first wrong answer. */
+  readonly isSwept?: boolean;
+  /** The same list is passed once before with this size, while it has only its first `length` members. */
+  readonly earlier?: { readonly length: number; readonly size: number };
 }
 
-const askedText = ({ members, size }: Asked): string =>
-  `members ${members.join(', ') || 'none'}; groups of at most ${size}`;
+interface Seen {
+  /** The members of the last call, before and after it. */
+  readonly members: Group;
+  readonly given: Group;
+  readonly found: readonly Group[];
+  /** The result of the earlier call, before and after the last one. */
+  readonly kept?: readonly [before: string, after: string];
+}
+
+/** The agents with `count` numbers in a row. */
+export const agentsFrom = (first: number, count: number): Group => {
+  const agents = Array<number>(count);
+  for (let index = 0; index < count; index++) agents[index] = first + index;
+  return agents;
+};
+
+/** `0, 1, 2`. Of a long list, only the ends are shown. */
+export const listText = (items: readonly (number | string)[]): string =>
+  (items.length > 12 ? [...items.slice(0, 4), '...', ...items.slice(-2)] : items).join(', ');
+
+const groupsText = (groups: readonly Group[]): string =>
+  `[${listText(groups.map((group) => `[${listText(group)}]`))}]`;
+
+const askedText = ({ members, size, earlier }: Asked): string =>
+  [
+    `${counted(members.length, 'member')} [${listText(members)}]`,
+    `groups of at most ${size}`,
+    ...(earlier
+      ? [
+          `the call before had the same list object, with ${earlier.length} members, and the size ${earlier.size}`,
+        ]
+      : []),
+  ].join('; ');
+
+const FIXED: readonly Asked[] = [
+  { members: [0], size: 1 },
+  { members: [5, 0, 3], size: 1 },
+  // The super-peers of a level come in any order, and with large numbers.
+  { members: [10, 9, 0, 100, 2], size: 2 },
+  { members: [999_999, BEYOND.bits16, 1], size: 2 },
+  ...[...around(3), ...around(9)].map((count) => ({ members: agentsFrom(1, count), size: 3 })),
+  ...around(2 * BEYOND.bits8).map((count) => ({
+    members: agentsFrom(0, count),
+    size: BEYOND.bits8,
+  })),
+  // A division with a remainder, or with a rounding error, goes wrong only for some lengths.
+  ...[1, 2, 3, 4, 5, 7, 10, 50].map((size) => ({
+    members: agentsFrom(0, 110).map((index) => (37 * index + 5) % 110),
+    size,
+    isSwept: true,
+  })),
+  ...[
+    { length: 4, size: 3 },
+    { length: 3, size: 2 },
+  ].map((earlier) => ({ members: [4, 5, 6, 7], size: 2, earlier })),
+  { members: [2, 1, 3], size: 1_000_000 },
+];
 
 const drawAsked = (random: Random): Asked => {
   const all = Array.from({ length: 40 }, (_, agent) => agent);
@@ -25,8 +87,9 @@ const drawAsked = (random: Random): Asked => {
 type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'expected' | 'because'>;
 
 const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake | undefined => {
-  const all = found.flat();
-  const stranger = all.find((agent) => !members.includes(agent));
+  const all = membersIn(found);
+  const [known, present] = [new Set(members), new Set(all)];
+  const stranger = all.find((agent) => !known.has(agent));
   if (stranger !== undefined) {
     return {
       diagnosis: 'stranger-in-a-group',
@@ -35,21 +98,21 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
       because: 'agents are numbers, and the members need not be 0, 1, 2',
     };
   }
-  const missing = members.find((agent) => !all.includes(agent));
+  const missing = members.find((agent) => !present.has(agent));
   if (missing !== undefined) {
     return {
       diagnosis: 'in-no-group',
       headline: `Agent ${missing} is in no group`,
       expected: `a group with agent ${missing}`,
-      because: 'an agent without a group contacts nobody, and never hears any news',
+      because: 'an agent without a group contacts nobody, and never receives an update',
     };
   }
-  const twice = all.find((agent, place) => all.indexOf(agent) !== place);
-  if (twice !== undefined) {
+  if (present.size < all.length) {
+    const twice = all.find((agent, index) => all.indexOf(agent) !== index);
     return {
       diagnosis: 'in-two-groups',
       headline: `Agent ${twice} is in the groups twice`,
-      expected: `one place for agent ${twice}`,
+      expected: `agent ${twice} once`,
       because: 'it would make twice as many contacts as the others',
     };
   }
@@ -66,11 +129,49 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
   if (found.length === needed) return undefined;
   return {
     diagnosis: 'too-many-groups',
-    headline: `There are ${counted(found.length, 'group')}, and ${needed} ${needed === 1 ? 'is' : 'are'} enough`,
+    headline: `groups returns ${counted(found.length, 'group')}, and needs only ${needed}`,
     expected: counted(needed, 'group'),
-    because: 'each group needs ambassadors, and these make more contacts than others',
+    because: 'each group needs super-peers, and these make more contacts than others',
   };
 };
+
+const ask = ({ groups }: Functions, { members, size, earlier }: Asked): Seen => {
+  const given = members.slice(0, earlier?.length);
+  const first = earlier && named('the call before', () => groups(given, earlier.size));
+  given.push(...members.slice(earlier?.length ?? members.length));
+  const before = first && groupsText(first);
+  const found = groups(given, size);
+  return { members, given, found, ...(first && { kept: [before!, groupsText(first)] }) };
+};
+
+const findingOf = (asked: Asked, { members, given, found, kept }: Seen): Finding | undefined => {
+  const last = { ...asked, members };
+  if (given.length !== members.length || given.some((agent, index) => agent !== members[index])) {
+    return {
+      diagnosis: 'changes-the-members',
+      headline: 'groups changes the list that it is given',
+      input: askedText(last),
+      saw: `after the call, the list is [${listText(given)}]`,
+      expected: 'the list as it was',
+      because: 'the list belongs to the caller, which goes on using it',
+    };
+  }
+  const mistake = mistakeIn(last, found);
+  if (mistake) return { ...mistake, input: askedText(last), saw: groupsText(found) };
+  if (!kept || kept[0] === kept[1]) return undefined;
+  return {
+    diagnosis: 'changes-an-earlier-result',
+    headline: 'A call of groups changes the result of the call before',
+    input: askedText(last),
+    saw: `the earlier result is now ${kept[1]}`,
+    expected: `${kept[0]}, as it was`,
+    because: 'the caller keeps the groups of one level while it makes the next',
+  };
+};
+
+/** The beginnings of the list, the shortest first. */
+const beginningsOf = ({ members, size }: Asked): readonly Asked[] =>
+  agentsFrom(0, members.length + 1).map((length) => ({ members: members.slice(0, length), size }));
 
 export const groupCheck: Check = check({
   id: '13.1',
@@ -84,17 +185,27 @@ export const groupCheck: Check = check({
     { members: [0, 1], size: 5 },
     { members: [], size: 3 },
     ...Array.from({ length: 30 }, () => drawAsked(random)),
+    ...FIXED,
   ],
-  observe: (parts, { members, size }) => functionsOf(parts).groups(members, size),
-  judge(asked, found): Finding | undefined {
-    const mistake = mistakeIn(asked, found);
-    if (!mistake) return undefined;
-    return {
-      ...mistake,
-      input: askedText(asked),
-      saw: found.map((group) => `(${group.join(' ')})`).join(' ') || 'no group',
-    };
+  observe(parts, asked): Seen {
+    const functions = functionsOf(parts);
+    if (!asked.isSwept) return ask(functions, asked);
+    let seen: Seen | undefined;
+    for (const each of beginningsOf(asked)) {
+      seen = ask(functions, each);
+      if (findingOf(each, seen)) break;
+    }
+    return seen!;
   },
+  judge: findingOf,
+  smaller: (asked) =>
+    asked.isSwept
+      ? beginningsOf(asked)
+      : [asked.members.slice(0, -1), asked.members.slice(1)].map((members) => ({
+          members,
+          size: asked.size,
+        })),
   inputText: askedText,
-  proves: (count) => `${count} lists of members, some of them with a rest, and an empty one`,
+  proves: () =>
+    'lists of every length up to 110 and some longer ones, in any order, with and without a remainder',
 });

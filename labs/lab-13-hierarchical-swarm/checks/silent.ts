@@ -1,23 +1,23 @@
-/** 13.5: how many agents are cut off by silent ambassadors. */
+/** 13.5: how many agents are cut off by crashed super-peers. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import { AGENTS, CUT_OFF_MAX, designText } from '../curve.ts';
-import type { Design, Group } from '../given.ts';
+import { rankBy, type Design, type Group } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { cutOffShare, rankBy, SILENT_SHARE, type Levels } from '../swarm.ts';
+import { cutOffShare, SILENT_SHARE, type Levels } from '../swarm.ts';
 
 interface Seen {
   readonly design: Design;
   readonly cutOff: number;
-  /** Groups that are cut off from the level above, in the first swarm that has any, and their silent ambassadors. */
+  /** Groups that are cut off from the level above, in the first swarm that has any, and their crashed super-peers. */
   readonly dark: readonly { readonly group: Group; readonly ambassadors: Group }[];
 }
 
 const DARK_SHOWN = 4;
 const SWARMS = 30;
 
-/** Groups of which all ambassadors are silent. */
+/** Groups of which all super-peers have crashed. */
 const darkIn = ([lowest = [], above = []]: Levels, seed: number): Seen['dark'] => {
   const upper = new Set(above.flat());
   const silent = new Set(chosenAgents(AGENTS, SILENT_SHARE * AGENTS, seed));
@@ -38,9 +38,9 @@ const firstDark = (levels: Levels, seed: number): Seen['dark'] => {
 const oneIn = (share: number): string => `1 in ${grouped(1 / share)}`;
 
 const darkLine = ({ group, ambassadors }: Seen['dark'][number]): TraceLine => {
-  const speaking =
-    ambassadors.length === 0 ? 'no ambassadors' : `silent: ${ambassadors.join(', ')}`;
-  return { text: `agents ${group[0]} to ${group.at(-1)} are cut off; ${speaking}` };
+  const cause =
+    ambassadors.length === 0 ? 'no super-peers' : `crashed super-peers: ${ambassadors.join(', ')}`;
+  return { text: `agents ${group[0]} to ${group.at(-1)} are cut off; ${cause}` };
 };
 
 export const silentCheck: Check = check({
@@ -61,15 +61,16 @@ export const silentCheck: Check = check({
     if (cutOff <= CUT_OFF_MAX) return undefined;
     return {
       diagnosis: 'cut-off-by-silence',
-      headline: `Silent ambassadors cut off ${oneIn(cutOff)} agents`,
-      input: `${grouped(AGENTS)} agents, one in ten silent; ${designText(design)}`,
-      saw: `${oneIn(cutOff)} agents is expected never to hear the news`,
+      headline: `Crashed super-peers cut off ${oneIn(cutOff)} agents`,
+      input: `${grouped(AGENTS)} agents, one in ten crashed; ${designText(design)}`,
+      saw: `${oneIn(cutOff)} agents is expected never to get the update`,
       expected: `at most ${oneIn(CUT_OFF_MAX)}`,
-      because: 'a group with only silent ambassadors is cut off, and so are all groups below it',
+      because:
+        'a group whose super-peers have all crashed is cut off, and so are all groups below it',
       trace: dark.map(darkLine),
     };
   },
-  inputText: () => `${grouped(AGENTS)} agents, one in ten silent`,
+  inputText: () => `${grouped(AGENTS)} agents, one in ten crashed`,
   proves: (_, observations) => {
     const { design, cutOff } = observations[0]!;
     const of = `${(cutOff * AGENTS).toFixed(1)} of ${grouped(AGENTS)} agents`;

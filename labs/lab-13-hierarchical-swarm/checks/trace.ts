@@ -1,4 +1,4 @@
-/** 13.8: which groups never hear a message, because their ambassadors are silent. The right answer is a real run. */
+/** 13.8: which groups never get an update, because their super-peers have crashed. The right answer is a real run. */
 import type { Check } from '#checkpoint';
 import type { Letter, Swarm } from '#given/lab-13-hierarchical-swarm';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -14,8 +14,8 @@ const byLetter = (valueOf: (letter: Letter) => Group): Swarm['groups'] =>
   Object.fromEntries(LETTERS.map((letter) => [letter, valueOf(letter)])) as Swarm['groups'];
 
 /**
- * Two groups have only silent ambassadors, and in each of two others one member is silent. The first message begins outside the
- * silenced groups, and the second one inside one of them.
+ * In two groups all super-peers have crashed, and in each of two others one member has. The first update begins outside
+ * the groups that are cut off, and the second one inside one of them.
  */
 const drawSwarm = (own: Random): Swarm => {
   const groups = byLetter((letter) => {
@@ -36,7 +36,7 @@ const drawSwarm = (own: Random): Swarm => {
   };
 };
 
-/** Groups in which nobody hears the message that begins with this agent. */
+/** Groups in which nobody gets the update that begins with this agent. */
 const darkIn = ({ groups, ambassadors, silent }: Swarm, source: number): readonly Letter[] => {
   const lowest = LETTERS.map((letter) => groups[letter]);
   const top = LETTERS.flatMap((letter) => ambassadors[letter]);
@@ -54,11 +54,11 @@ const darkIn = ({ groups, ambassadors, silent }: Swarm, source: number): readonl
 const MESSAGES = [
   {
     name: 'first',
-    because: 'a group hears a message from outside if one of its ambassadors is not silent',
+    because: 'an update from outside reaches a group unless all its super-peers have crashed',
   },
   {
     name: 'second',
-    because: 'a message leaves its group only through an ambassador that is not silent',
+    because: 'an update leaves its group only through a super-peer that has not crashed',
   },
 ] as const;
 
@@ -76,28 +76,28 @@ export const traceCheck: Check = comparing<Swarm>({
   draw: ({ own }) => [drawSwarm(own)],
   argumentsOf: (swarm) => [swarm],
   inputText: ({ silent, first, second }) =>
-    `silent: ${silent.join(', ')}; the messages begin with ${first} and ${second}`,
+    `crashed: ${silent.join(', ')}; the updates begin with ${first} and ${second}`,
   partsOf: (swarm, answer) =>
     MESSAGES.map(({ name, because }): Part => ({
       isRight: isSame(answer[name], darkIn(swarm, swarm[name])),
       diagnosis: `trace-${name}`,
-      headline: `The ${name} message stays out of other groups than you say`,
+      headline: `The ${name} update misses other groups than you say`,
       saw: answer[name] === undefined ? 'no answer' : `your answer: ${printed(answer[name])}`,
       expected: 'another list of groups',
       because,
     })),
   question: ({ groups, ambassadors, silent, first, second }) => ({
     lines: [
-      '25 agents are in five groups. Each group has two ambassadors, and the ten ambassadors are a group too:',
+      '25 agents are in five groups. Each group has two super-peers, and the ten super-peers are a group too:',
       ...LETTERS.map(
         (letter) =>
-          `  ${letter}  agents ${groups[letter].join(', ')}; ambassadors ${ambassadors[letter].join(' and ')}`,
+          `  ${letter}  agents ${groups[letter].join(', ')}; super-peers ${ambassadors[letter].join(' and ')}`,
       ),
-      `Six agents are silent: ${silent.join(', ')}. They neither call nor answer.`,
+      `Six agents have crashed: ${silent.join(', ')}. They neither ask nor answer.`,
       'In every round, each agent contacts one other agent in each of its groups. This goes on for many rounds.',
-      `The first message begins with agent ${first}, and the second one with agent ${second}.`,
-      'In which groups does nobody ever hear the first message, and in which ones the second?',
+      `The first update begins with agent ${first}, and the second one with agent ${second}.`,
+      'In which groups does nobody ever get the first update, and in which ones the second?',
     ],
   }),
-  proves: 'two messages among 25 agents, drawn for you',
+  proves: 'two updates among 25 agents, drawn for you',
 });

@@ -1,9 +1,10 @@
-/** What two correct hierarchies do alike: the number of groups and ambassadors, and how many agents hear the news. */
+/** What two correct hierarchies do alike: the number of groups and super-peers, and how many agents get an update. */
 import { comparison, type Comparison } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
-import { farPerRoundIn, overlayOf, rankBy, spread } from '../swarm.ts';
+import { rankBy } from '../given.ts';
+import { farPerRoundIn, overlayOf, spread } from '../swarm.ts';
 import { askedText, drawAsked, type Asked } from './levels.ts';
 
 const draw = (random: Random): Asked => drawAsked(random, 3_000);
@@ -17,7 +18,7 @@ export const versus: Comparison = comparison<Asked>({
     const { agents, size, seed } = asked;
     const rank = rankBy(seed);
     const everybody = Array.from({ length: agents }, (_, agent) => agent);
-    // Their numbers are no places in the list.
+    // Their numbers are no indexes into the list.
     const some = everybody.map((agent) => 3 * agent + 1);
     const made = groups(some, size);
     const sent = ambassadors(everybody.slice(0, size), asked.ambassadors, rank);
@@ -28,10 +29,10 @@ export const versus: Comparison = comparison<Asked>({
     return {
       points: [
         { at: `groups of ${size}`, shows: { groups: counted(made.length, 'group') } },
-        { at: 'the first group', shows: { ambassadors: counted(sent.length, 'ambassador') } },
+        { at: 'the first group', shows: { ambassadors: counted(sent.length, 'super-peer') } },
         {
-          at: 'the end of a run without silent agents',
-          shows: { 'know it': counted(rounds.at(-1)?.informed ?? 1, 'agent') },
+          at: 'the end of a run without crashes',
+          shows: { informed: counted(rounds.at(-1)?.informed ?? 1, 'agent') },
         },
       ],
       costs: {
@@ -44,7 +45,7 @@ export const versus: Comparison = comparison<Asked>({
   inputText: askedText,
   costWords: {
     rounds:
-      'not compared, like all costs. Compared are the numbers of groups, of ambassadors, and of agents that hear the news',
-    far: 'contacts that are expected to leave a site of 100 agents',
+      'not compared, like all costs. Compared are the numbers of groups, of super-peers, and of informed agents',
+    far: 'the expected cross-site contacts, with sites of 100 agents',
   },
 });

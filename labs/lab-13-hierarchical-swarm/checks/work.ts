@@ -1,19 +1,31 @@
 /**
  * 13.7: the work of making groups grows in proportion to the members.
  *
- * Reads of the members are counted. A copy made with `[...members]` is a plain list, whose reads nobody can count: so there
- * is also a long list, for which a program that moves or copies the rest again and again does not end in the time of a check.
+ * Reads of the members are counted. A copy made with `[...members]` is a plain list, whose reads nobody can count: so
+ * there is also a long list, for which a program that moves or copies the rest again and again does not end in the time
+ * of a check.
  */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
+import { largestIn } from '../swarm.ts';
+import { agentsFrom } from './groups.ts';
 
 const SIZE = 10;
 const FEW = 100;
 const MANY = 1_000;
-/** One pass takes some hundredths of a second, and one for each group takes many seconds. */
-const LONG = { members: 500_000, size: 5 };
+
+interface Long {
+  readonly members: number;
+  readonly size: number;
+}
+
+/** Many groups, and large groups. One pass takes some hundredths of a second, and a quadratic one many seconds. */
+const LONG: readonly Long[] = [
+  { members: 200_000, size: 1 },
+  { members: 300_000, size: 150_000 },
+];
 /** Sorting costs a little more for each member of a long list. */
 const SLACK = 2;
 
@@ -32,40 +44,78 @@ const watched = <Item>(items: readonly Item[], count: () => void): readonly Item
   });
 
 /** Reads of the members of both lists. */
-interface Seen {
+interface Reads {
   readonly few: number;
   readonly many: number;
 }
 
-const growsTooFast = ({ few, many }: Seen): boolean => many / MANY > (SLACK * few) / FEW;
+interface Seen extends Reads {
+  /** What `groups` made of the long list: its groups, the largest, and the members that are in exactly one. */
+  readonly long?: { readonly groups: number; readonly largest: number; readonly placed: number };
+}
 
-const agentsUpTo = (count: number): Group => Array.from({ length: count }, (_, agent) => agent);
+export const growsTooFast = ({ few, many }: Reads): boolean => many / MANY > (SLACK * few) / FEW;
+
+export const readsOf = (parts: Parts): Reads => {
+  const readsFor = (count: number): number => {
+    let [reads, readsAtEnd] = [0, 0];
+    const members = watched(agentsFrom(0, count), () => reads++);
+    /** What the kit reads of the result does not count. */
+    const groups: Functions['groups'] = (...given) => {
+      const made = (parts['overlay'] as unknown as Functions).groups(...given);
+      readsAtEnd = reads;
+      return made;
+    };
+    functionsOf({ overlay: { groups } }).groups(members, SIZE);
+    return readsAtEnd;
+  };
+  return { few: readsFor(FEW), many: readsFor(MANY) };
+};
+
+/** How many of the agents from 0 to `members - 1` are in exactly one group. */
+const placedIn = (groups: readonly Group[], members: number): number => {
+  const times = new Uint8Array(members);
+  let placed = 0;
+  for (const group of groups) {
+    for (let index = 0; index < group.length; index++) {
+      const count = ++times[group[index]!]!;
+      if (count <= 2) placed += count === 1 ? 1 : -1;
+    }
+  }
+  return placed;
+};
+
+const longText = ({ members, size }: Long): string =>
+  `${grouped(members)} members in groups of ${grouped(size)}`;
 
 export const workCheck: Check = check({
   id: '13.7',
   law: 'For ten times as many members, groups costs about ten times as much work',
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
-  inputs: () => [null],
-  observe(parts): Seen {
-    const readsFor = (count: number): number => {
-      let [reads, readsAtEnd] = [0, 0];
-      const members = watched(agentsUpTo(count), () => reads++);
-      /** What the kit reads of the result does not count. */
-      const groups: Functions['groups'] = (...given) => {
-        const made = (parts['overlay'] as unknown as Functions).groups(...given);
-        readsAtEnd = reads;
-        return made;
-      };
-      functionsOf({ overlay: { groups } }).groups(members, SIZE);
-      return readsAtEnd;
-    };
-    const seen = { few: readsFor(FEW), many: readsFor(MANY) };
-    if (!growsTooFast(seen)) functionsOf(parts).groups(agentsUpTo(LONG.members), LONG.size);
-    return seen;
+  inputs: () => LONG,
+  observe(parts, { members, size }): Seen {
+    const reads = readsOf(parts);
+    if (growsTooFast(reads)) return reads;
+    const made = functionsOf(parts).groups(agentsFrom(0, members), size);
+    const placed = placedIn(made, members);
+    return { ...reads, long: { groups: made.length, largest: largestIn([made]), placed } };
   },
-  judge(_, seen): Finding | undefined {
-    if (!growsTooFast(seen)) return undefined;
+  judge(asked, seen): Finding | undefined {
+    const { long } = seen;
+    if (long) {
+      const needed = Math.ceil(asked.members / asked.size);
+      if (long.placed === asked.members && long.groups === needed && long.largest <= asked.size)
+        return undefined;
+      return {
+        diagnosis: 'wrong-for-a-long-list',
+        headline: 'The groups of a long list are wrong',
+        input: longText(asked),
+        saw: `${grouped(long.groups)} groups of up to ${grouped(long.largest)}, and ${grouped(long.placed)} members are in exactly one`,
+        expected: `${grouped(needed)} groups of at most ${grouped(asked.size)}, and each member in exactly one`,
+        because: 'the properties of 13.1 hold for up to a million members',
+      };
+    }
     const { few, many } = seen;
     return {
       diagnosis: 'work-grows-too-fast',
@@ -73,13 +123,14 @@ export const workCheck: Check = check({
       input: `${grouped(FEW)} members, then ${grouped(MANY)}; groups of ${SIZE}`,
       saw: `each of ${grouped(FEW)} members is read ${Math.round(few / FEW)} times, and each of ${grouped(MANY)} is read ${Math.round(many / MANY)} times`,
       expected: 'the same number of times for both lists',
-      because: 'there can be a million members, and a search for each of them would take hours',
+      because:
+        'there can be a million members, so searching, moving or copying the list for each group would take hours',
     };
   },
-  inputText: () =>
-    `${grouped(LONG.members)} members in groups of ${LONG.size}; one pass through them takes a moment`,
+  inputText: (asked) =>
+    `up to ${longText(asked)}; there is time to go through them once, but not to search, move or copy a list again and again`,
   proves(_, observations) {
     const { few, many } = observations[0]!;
-    return `groups reads its members ${grouped(few)} times for ${grouped(FEW)}, and ${grouped(many)} times for ${grouped(MANY)}; it also ends for ${grouped(LONG.members)}`;
+    return `groups reads its members ${grouped(few)} times for ${grouped(FEW)}, and ${grouped(many)} times for ${grouped(MANY)}; it also ends for ${grouped(LONG.at(-1)!.members)}`;
   },
 });

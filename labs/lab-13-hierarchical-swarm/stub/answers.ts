@@ -1,5 +1,5 @@
 /**
- * Answers: a question about silent ambassadors. You need no code of this lab to answer it.
+ * Answers: a question about crashed super-peers. You need no code of this lab to answer it.
  *
  * `npm run lab 13 case` shows the question. It is drawn for you. The answer is a value as in the example below, or a
  * function that returns it.
@@ -7,5 +7,5 @@
 import { todo } from '#checkpoint';
 import type { Trace } from '#given/lab-13-hierarchical-swarm';
 
-/** 13.8 The groups in which nobody ever hears a message. An answer looks like this: `{ first: ['a'], second: ['b', 'c'] }`. */
+/** 13.8 The groups in which nobody ever gets an update, such as `{ first: ['a'], second: ['b', 'c'] }`. */
 export const trace: Trace = () => todo('13.8');

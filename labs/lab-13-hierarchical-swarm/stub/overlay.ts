@@ -1,37 +1,45 @@
 /**
  * Overlay: which agents can contact each other.
  *
- * An agent belongs to one group, and an ambassador to more than one. In every round, each agent contacts one other agent in
- * each of its groups. If one of the two knows the news, both know it after the round.
+ * An agent belongs to one group, and a super-peer to one more in each level that it reaches. In every round, each agent
+ * contacts one other agent in each of its groups. If one of the two has the update, both have it after the round.
+ * No function changes its arguments.
  */
 import { todo } from '#checkpoint';
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 /**
- * 13.1 and 13.7 These members in groups.
+ * These members in groups. There can be a million members, or none, in any order. Their numbers are different,
+ * and below a million.
  *
- * Each member is in exactly one group. No group has more than `size` members, and there are no more groups than needed. There
- * can be a million members, or none.
+ * 13.1 Each member is in exactly one group. No group has more than `size` members, and there are no more groups than
+ * needed.
+ *
+ * 13.7 Ten times as many members cost about ten times as much work, with small groups and with large ones.
  */
 export const groups = (members: Group, size: number): readonly Group[] => {
   return todo('13.1');
 };
 
 /**
- * 13.2 The members that also take part one level up.
+ * 13.2 The super-peers of a group: the members that also take part one level up.
  *
- * There are `count` of them, or all members if the group is smaller. Each member has the same chance, and nobody can know them
- * before the seed. Two agents can have the same rank. The list `group` stays as it is.
+ * There are `count` of them, which is at least 1, or all members if the group is smaller. Each member has the same
+ * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. Two
+ * agents can have the same rank: break the tie by any fixed rule. A group has up to 2 500 members here.
  */
 export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
   return todo('13.2');
 };
 
 /**
- * 13.3 and 13.4 The groups of each level. The lowest level comes first.
+ * The groups of each level, for 1 to a million agents and for any `design`. The lowest level comes first.
  *
- * All agents are in the lowest level, from 0 to `agents - 1`. Each higher level has the ambassadors of all groups below it, and
- * nobody else. There are at most three levels. News that begins anywhere reaches everybody.
+ * 13.3 The lowest level has all agents from 0 to `agents - 1`, in groups of at most `design.size` unless it is the only
+ * level. Each higher level has the super-peers of all groups of the level below, once each, and nobody else. They are
+ * chosen with `rank`, or with ranks that you derive from it. There are at most three levels.
+ *
+ * 13.4 An update that begins anywhere reaches everybody. The highest level is one group.
  */
 export const levels = (
   agents: number,
@@ -42,11 +50,13 @@ export const levels = (
 };
 
 /**
- * 13.5 and 13.6 How large a group is, and how many ambassadors it has.
+ * Your decision for 10 000 agents: how large a group is, and how many super-peers it has. One agent in ten crashes.
  *
- * One agent in ten is silent, and nobody knows which ones. A group hears nothing from outside if all its ambassadors are
- * silent. If that happens to a group of a higher level, all groups below it hear nothing either. Each site has 100 agents,
- * which are neighbours by number, and a contact that leaves a site is expensive.
+ * 13.5 A group is cut off if all its super-peers have crashed, or all those of a group above it. On average, at most
+ * 1 agent in 2 000 is cut off.
+ *
+ * 13.6 A site has 100 agents with consecutive numbers. Until 95 % of the correct agents have the update, an agent makes
+ * at most 3 cross-site contacts on average. A harder goal, without points: at most 11 rounds and 2 such contacts.
  */
 export const design = (): Design => {
   return todo('13.5');

@@ -24,6 +24,7 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '03.1',
     diagnosis: 'state-outside-create',
+    listedAs: ['State outside'],
     place: { file: 'mailbox.ts', symbol: 'waiting' },
   },
   {
@@ -32,6 +33,7 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('current = waiting.shift();', 'current = waiting.pop();'),
     killedBy: '03.2',
     diagnosis: 'out-of-order',
+    listedAs: ['The newest message'],
   },
   {
     name: 'begins-at-every-call',
@@ -42,24 +44,18 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'counts-the-one-under-way',
-    misconception: 'A message takes its place until it is done.',
+    misconception: 'A message takes its slot until it is done.',
     edits: inMailbox(
       'if (waiting.length >= placesMax)',
       'if (waiting.length + (current ? 1 : 0) >= placesMax)',
     ),
     killedBy: '03.3',
     diagnosis: 'full-with-room',
-  },
-  {
-    name: 'no-bound',
-    misconception: 'A list has room for everybody.',
-    edits: inMailbox("if (waiting.length >= placesMax) return 'full';", ''),
-    killedBy: '03.3',
-    diagnosis: 'more-than-the-places',
+    listedAs: ['The running message'],
   },
   {
     name: 'one-place-more',
-    misconception: 'It is full when there are more messages than places.',
+    misconception: 'It is full when there are more messages than slots.',
     edits: inMailbox('waiting.length >= placesMax', 'waiting.length > placesMax'),
     killedBy: '03.3',
     diagnosis: 'more-than-the-places',
@@ -73,6 +69,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.4',
     diagnosis: 'stuck-after-a-failure',
+    listedAs: ['A handler that threw'],
   },
   {
     name: 'everything-is-handled',
@@ -83,13 +80,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'counts-from-the-begin',
-    misconception: 'The patience is for the work, so it begins with the work.',
+    misconception: 'The timeout is for the work, so it begins with the work.',
     edits: inMailbox(
       'begunAt = now;',
       'begunAt = now;\n        if (current) current = { ...current, until: now + patienceMs };',
     ),
     killedBy: '03.5',
     diagnosis: 'too-late',
+    listedAs: ['The timeout begins'],
   },
   {
     name: 'free-after-a-deadline',
@@ -100,6 +98,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.5',
     diagnosis: 'begins-while-busy',
+    listedAs: ['After a deadline'],
   },
   {
     name: 'two-answers',
@@ -107,6 +106,8 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('if (!each.isAnswered) effects.push', 'effects.push'),
     killedBy: '03.5',
     diagnosis: 'answers-twice',
+    listedAs: ['The handler has returned'],
+    place: { file: 'mailbox.ts', symbol: 'done' },
   },
   {
     name: 'looks-when-free',
@@ -114,6 +115,7 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('const late = [', 'if (current) return [];\n      const late = ['),
     killedBy: '03.5',
     diagnosis: 'too-late',
+    listedAs: ['Checking deadlines only'],
   },
   {
     name: 'newest-first-when-late',
@@ -126,16 +128,61 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'out-of-order',
   },
   {
-    name: 'half-the-patience-for-the-work',
-    misconception: 'Whoever is told earlier is told better.',
-    edits: inMailbox('until: now + patienceMs', 'until: now + patienceMs / 2'),
+    name: 'effects-outside-create',
+    misconception: 'next empties the list of effects, so one list serves all mailboxes.',
+    edits: [
+      ...inMailbox('  let effects: Effect[] = [];\n', ''),
+      ...inMailbox('export const create', 'let effects: Effect[] = [];\n\nexport const create'),
+    ],
+    killedBy: '03.4',
+    diagnosis: 'state-outside-create',
+    place: { file: 'mailbox.ts', symbol: 'effects' },
+  },
+  {
+    name: 'begins-before-the-deadlines',
+    misconception: 'A free handler comes first, and the deadlines after it.',
+    edits: inMailbox(
+      'const late = [',
+      'if (!current && waiting.length > 0) {\n        current = waiting.shift()!;\n        begunAt = now;\n        effects.push({ begin: current.message });\n      }\n      const late = [',
+    ),
+    killedBy: '03.5',
+    diagnosis: 'begins-after-the-deadline',
+    listedAs: ['Beginning a message before'],
+  },
+  {
+    name: 'removes-inside-the-loop',
+    misconception: 'forEach visits every message, whatever I do to the list.',
+    edits: [
+      ...inMailbox('[...(current ? [current] : []), ...waiting]', '(current ? [current] : [])'),
+      ...inMailbox(
+        'waiting = waiting.filter(({ until }) => until > now);',
+        "waiting.forEach((each, index) => {\n        if (each.until <= now) end(waiting.splice(index, 1)[0]!, 'deadline_exceeded');\n      });",
+      ),
+    ],
+    killedBy: '03.5',
+    diagnosis: 'too-late',
+    listedAs: ['Removing from a list'],
+  },
+  {
+    name: 'one-deadline-for-all',
+    misconception: 'If one caller has timed out, those behind it have as well.',
+    edits: inMailbox(
+      'waiting = waiting.filter(',
+      "if (late.length > 0) for (const each of waiting.splice(0)) end(each, 'deadline_exceeded');\n      waiting = waiting.filter(",
+    ),
+    killedBy: '03.5',
+    diagnosis: 'gives-up-too-early',
+  },
+  {
+    name: 'deadline-in-32-bits',
+    misconception: 'A time is a small whole number.',
+    edits: inMailbox('until: now + patienceMs', 'until: (now + patienceMs) | 0'),
     killedBy: '03.5',
     diagnosis: 'gives-up-too-early',
   },
   {
     name: 'no-deadline-after-finish',
-    misconception:
-      'finish: every accepted message is still handled, so nobody runs out of patience.',
+    misconception: 'finish: every accepted message is still handled, so nobody times out.',
     edits: inMailbox('const late = [', 'const late = isClosed ? [] : ['),
     killedBy: '03.6',
     diagnosis: 'too-late',
@@ -149,6 +196,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.6',
     diagnosis: 'drops-at-close',
+    listedAs: ['Closing means'],
   },
   {
     name: 'forgets-the-one-under-way',
@@ -166,10 +214,11 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'full-by-places-only',
-    misconception: 'Full means that all places are taken.',
+    misconception: 'Full means that all slots are taken.',
     edits: inMailbox(REFUSAL, ''),
     killedBy: '03.7',
     diagnosis: 'serves-too-few',
+    listedAs: ['Refuse only when'],
   },
   {
     name: 'slow-once-slow-for-good',
@@ -177,6 +226,14 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('waiting.length > 0 && (waiting', '(waiting'),
     killedBy: '03.7',
     diagnosis: 'refuses-when-idle',
+    listedAs: ['What was slow once'],
+  },
+  {
+    name: 'forgets-its-own-work',
+    misconception: 'A caller waits for the messages in front of it.',
+    edits: inMailbox('waiting.length + 2', 'waiting.length + 1'),
+    killedBy: '03.7',
+    diagnosis: 'serves-too-few',
   },
   {
     name: 'the-slowest-counts',
@@ -184,6 +241,7 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('workMs = now - begunAt;', 'workMs = Math.max(workMs, now - begunAt);'),
     killedBy: '03.7',
     diagnosis: 'refuses-too-many',
+    place: { file: 'mailbox.ts', symbol: 'done' },
   },
   {
     name: 'ends-what-may-be-late',
@@ -200,6 +258,23 @@ export const mutants: readonly Mutant[] = [
     place: { file: 'mailbox.ts', symbol: 'next' },
   },
   {
+    name: 'waiting-counts-as-work',
+    misconception: 'A message has taken the time from its post until it is done.',
+    edits: inMailbox('workMs = now - begunAt;', 'workMs = now - current!.until + patienceMs;'),
+    killedBy: '03.7',
+    diagnosis: 'full-with-room',
+  },
+  {
+    name: 'late-work-is-not-timed',
+    misconception: 'If its caller has an answer, done has nothing more to do with a message.',
+    edits: inMailbox(
+      'if (current) end(current, as);\n      workMs = now - begunAt;',
+      'if (!current!.isAnswered) workMs = now - begunAt;\n      end(current!, as);',
+    ),
+    killedBy: '03.7',
+    diagnosis: 'serves-too-few',
+  },
+  {
     name: 'the-second-begins-later',
     misconception: 'The second message begins when the first caller has given up.',
     edits: inAnswers(
@@ -211,7 +286,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'both-at-once',
-    misconception: 'All callers run out of patience at the same time.',
+    misconception: 'All callers time out at the same time.',
     edits: inAnswers(
       "second: { as: 'deadline_exceeded', atMs: postsAtMs + patienceMs }",
       "second: { as: 'deadline_exceeded', atMs: patienceMs }",

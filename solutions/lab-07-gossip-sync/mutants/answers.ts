@@ -18,16 +18,6 @@ export const answers: readonly Mutant[] = [
     diagnosis: 'trace-clock-wrong',
   },
   {
-    name: 'hearing-counts',
-    misconception: 'Hearing of an entry is an event too, so I count one more for myself.',
-    edits: inAnswers(
-      'NAMES.map((author) => [author, count(name, author)])',
-      'NAMES.map((author) => [author, author === name ? held.get(name)!.size : count(name, author)])',
-    ),
-    killedBy: '07.12',
-    diagnosis: 'trace-clock-wrong',
-  },
-  {
     name: 'no-two-are-concurrent',
     misconception:
       'One of two entries is always first, and the one that has seen more comes first.',

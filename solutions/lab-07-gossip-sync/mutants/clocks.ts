@@ -54,6 +54,7 @@ export const clocks: readonly Mutant[] = [
     edits: inClock("'concurrent'", "'equal'"),
     killedBy: '07.2',
     diagnosis: 'concurrent-taken-for-equal',
+    listedAs: ['Two vectors without'],
   },
   {
     name: 'compares-the-sums',
@@ -88,6 +89,7 @@ export const clocks: readonly Mutant[] = [
     edits: inClock('new Map([[author, sequence]])', 'new Map()'),
     killedBy: '07.3',
     diagnosis: 'record-leaves-itself-out',
+    listedAs: ['The vector of an entry is'],
   },
   {
     name: 'follows-one-link',
@@ -106,6 +108,7 @@ export const clocks: readonly Mutant[] = [
     killedBy: '07.1',
     diagnosis: 'merge-forgets-author',
     place: { file: 'clock.ts', symbol: 'merge' },
+    listedAs: ['Merging means'],
   },
   {
     name: 'compares-as-text',

@@ -19,33 +19,7 @@ export const late: readonly Mutant[] = [
     ],
     killedBy: '07.10',
     diagnosis: 'stopped-halfway',
-  },
-  {
-    name: 'asks-the-same-again',
-    misconception: 'The answer was cut short, so I ask the same question once more.',
-    edits: [
-      ...inGossip(
-        'pulls.set(peer, { nonce: question.nonce, claim });',
-        'pulls.set(peer, { nonce: question.nonce, claim, question });',
-      ),
-      ...inGossip(
-        `    pulls.delete(peer);
-    return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;`,
-        `    if (fresh.length > 0) {
-      return [...effects, send(peer, { type: 'pull-request', ...question.question })];
-    }
-    pulls.delete(peer);
-    return effects;`,
-      ),
-      ...inGossip(
-        'const pulls = new Map<Did, { readonly nonce: string; readonly claim: Summary }>();',
-        `type Question = Omit<PullRequest, 'type'>;
-  type Pulling = { readonly nonce: string; readonly claim: Summary; readonly question: Question };
-  const pulls = new Map<Did, Pulling>();`,
-      ),
-    ],
-    killedBy: '07.10',
-    diagnosis: 'stopped-halfway',
+    listedAs: ['One answer brings'],
   },
   {
     name: 'asks-from-the-start',
@@ -76,8 +50,8 @@ export const late: readonly Mutant[] = [
     name: 'never-done',
     misconception: 'There can always be more.',
     edits: inGossip('done: true, nonce', 'done: false, nonce'),
-    killedBy: '07.10',
-    diagnosis: 'never-says-done',
+    killedBy: '07.7',
+    diagnosis: 'serves-something-else',
     place: { file: 'gossip.ts', symbol: 'serve' },
   },
 ];

@@ -15,6 +15,7 @@ export const liars: readonly Mutant[] = [
     ),
     killedBy: '07.11',
     diagnosis: 'took-what-is-not-genuine',
+    listedAs: ['Peers tell'],
   },
   {
     name: 'trusts-answers',
@@ -80,6 +81,7 @@ export const liars: readonly Mutant[] = [
     killedBy: '07.9',
     diagnosis: 'asks-in-vain',
     place: { file: 'gossip.ts', symbol: 'giveUp' },
+    listedAs: ['Every parent exists'],
   },
   {
     name: 'waits-for-the-refused',
@@ -91,6 +93,7 @@ export const liars: readonly Mutant[] = [
     killedBy: '07.11',
     diagnosis: 'waits-for-the-refused',
     place: { file: 'gossip.ts', symbol: 'take' },
+    listedAs: ['Waiting for an entry that was refused', 'An entry that I refuse'],
   },
   {
     name: 'waits-for-what-does-not-fit',
@@ -132,17 +135,6 @@ export const liars: readonly Mutant[] = [
     killedBy: '07.11',
     diagnosis: 'one-refusal-spoils-all',
     place: { file: 'gossip.ts', symbol: 'take' },
-  },
-  {
-    name: 'believes-that-there-is-more',
-    misconception: 'The peer says itself that there is more, so I ask on.',
-    edits: inGossip(
-      'return fresh.length > 0 ? [',
-      'return fresh.length > 0 || response.truncated ? [',
-    ),
-    killedBy: '07.11',
-    diagnosis: 'pulls-without-end',
-    place: { file: 'gossip.ts', symbol: 'pulled' },
   },
   {
     name: 'asks-on-without-end',

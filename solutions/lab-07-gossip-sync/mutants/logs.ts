@@ -19,6 +19,7 @@ export const logs: readonly Mutant[] = [
     ),
     killedBy: '07.4',
     diagnosis: 'takes-over-a-hole',
+    listedAs: ['An entry can be stored'],
   },
   {
     name: 'counts-over-a-hole',
@@ -60,6 +61,7 @@ export const logs: readonly Mutant[] = [
     ),
     killedBy: '07.4',
     diagnosis: 'takes-what-does-not-follow',
+    listedAs: ['A genuine entry always'],
   },
   {
     name: 'missing-is-the-one-before',

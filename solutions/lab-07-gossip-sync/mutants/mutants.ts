@@ -10,6 +10,7 @@ import { liars } from './liars.ts';
 import { logs } from './logs.ts';
 import { pulling } from './pulling.ts';
 import { pushing } from './pushing.ts';
+import { scenes } from './scenes.ts';
 import { sharing } from './sharing.ts';
 import { storms } from './storms.ts';
 import { waiting } from './waiting.ts';
@@ -24,5 +25,6 @@ export const mutants: readonly Mutant[] = [
   ...storms,
   ...late,
   ...liars,
+  ...scenes,
   ...answers,
 ];

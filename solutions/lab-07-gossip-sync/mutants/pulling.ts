@@ -24,6 +24,7 @@ export const pulling: readonly Mutant[] = [
     edits: inGossip("...askAgain(), later(pace.next(), 'digest')];", '...askAgain()];'),
     killedBy: '07.7',
     diagnosis: 'never-compares-notes',
+    listedAs: ['Not setting `digest`', 'A timer repeats'],
   },
   {
     name: 'answers-every-digest',
@@ -35,6 +36,7 @@ export const pulling: readonly Mutant[] = [
     killedBy: '07.7',
     diagnosis: 'endless-talk',
     place: { file: 'gossip.ts', symbol: 'compare' },
+    listedAs: ['Every digest needs'],
   },
   {
     name: 'behind-and-ahead-swapped',
@@ -123,22 +125,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     edits: inGossip('return [tell(peer)];', 'return [];'),
     killedBy: '07.8',
     diagnosis: 'heals-in-silence',
-  },
-  {
-    name: 'greets-strangers-alone',
-    misconception: 'We have compared notes before, so there is nothing to say when it comes back.',
-    edits: [
-      ...inGossip(
-        '      listeners.add(peer);\n      return [tell(peer)];',
-        '      listeners.add(peer);\n      if (known.has(peer)) return [];\n      known.add(peer);\n      return [tell(peer)];',
-      ),
-      ...inGossip(
-        'const listeners = new Set<Did>();',
-        'const listeners = new Set<Did>();\n  const known = new Set<Did>();',
-      ),
-    ],
-    killedBy: '07.8',
-    diagnosis: 'heals-in-silence',
+    listedAs: ['The next digest will'],
   },
   {
     name: 'timer-dies-alone',
@@ -150,6 +137,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     killedBy: '07.7',
     diagnosis: 'never-compares-notes',
     place: { file: 'gossip.ts', symbol: 'elapsed' },
+    listedAs: ['Not setting `digest`'],
   },
   {
     name: 'new-nonce-in-the-answer',

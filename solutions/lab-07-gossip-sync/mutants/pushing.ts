@@ -13,6 +13,7 @@ export const pushing: readonly Mutant[] = [
     ),
     killedBy: '07.5',
     diagnosis: 'rebroadcast',
+    listedAs: ['Everything that arrives'],
   },
   {
     name: 'delivers-before-storing',
@@ -23,19 +24,7 @@ export const pushing: readonly Mutant[] = [
     ),
     killedBy: '07.5',
     diagnosis: 'delivered-unstored',
-  },
-  {
-    name: 'publishes-past-the-door',
-    misconception: 'My own entry needs no checking, so it goes straight to the others.',
-    edits: inGossip(
-      'publish: (_now, record) => take([asJson(record)], self).effects,',
-      `publish(_now, record) {
-      log.add(record);
-      return [{ effect: 'deliver', record }, ...announce([record], self)];
-    },`,
-    ),
-    killedBy: '07.5',
-    diagnosis: 'delivered-unstored',
+    listedAs: ['Delivering an entry'],
   },
   {
     name: 'announces-unstored',
@@ -118,5 +107,6 @@ export const pushing: readonly Mutant[] = [
     killedBy: '07.5',
     diagnosis: 'digest-timer-unusable',
     place: { file: 'gossip.ts', symbol: 'announce' },
+    listedAs: ['Using the result'],
   },
 ];

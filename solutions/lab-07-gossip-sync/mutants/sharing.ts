@@ -22,6 +22,7 @@ export const sharing: readonly Mutant[] = [
     killedBy: '07.5',
     diagnosis: 'shares-between-nodes',
     place: at('listeners'),
+    listedAs: ['State outside'],
   },
   {
     name: 'log-outside-create',
@@ -49,8 +50,8 @@ export const sharing: readonly Mutant[] = [
     name: 'left-forgets-everybody',
     misconception: 'A link has ended, so I begin anew.',
     edits: inGossip('listeners.delete(peer);', 'listeners.clear();'),
-    killedBy: '07.6',
-    diagnosis: 'forgets-who-stays',
+    killedBy: '07.5',
+    diagnosis: 'pushes-to-who-left',
     place: at('left'),
   },
   {

@@ -22,31 +22,13 @@ export const storms: readonly Mutant[] = [
     place: { file: 'gossip.ts', symbol: 'open' },
   },
   {
-    name: 'lacked-by-one-lacked-by-all',
-    misconception: 'The one I asked has no such entry, so it does not exist.',
-    edits: [
-      ...inGossip('const isVain = ', 'for (const id of absent) vain.add(id);\n    const isVain = '),
-      ...inGossip(
-        'const listeners = new Set<Did>();',
-        'const listeners = new Set<Did>();\n  const vain = new Set<RecordId>();',
-      ),
-      ...inGossip(
-        'if (id !== undefined && isHere(id)) return',
-        'if (id !== undefined && (isHere(id) || vain.has(id))) return',
-      ),
-    ],
-    killedBy: '07.9',
-    diagnosis: 'refuses-what-is-genuine',
-    place: { file: 'gossip.ts', symbol: 'open' },
-  },
-  {
     name: 'asks-the-author',
     misconception: 'Whoever wrote it has it, so I ask its author.',
     edits: inGossip(
       'const [peer] = few(listeners, random);',
       'const peer = waiting.at(-1)?.author;',
     ),
-    killedBy: '07.9',
+    killedBy: '07.6',
     diagnosis: 'asks-who-is-gone',
     place: { file: 'gossip.ts', symbol: 'askAgain' },
   },

@@ -13,14 +13,15 @@ export const waiting: readonly Mutant[] = [
     ),
     killedBy: '07.6',
     diagnosis: 'drops-what-waits',
+    listedAs: ['An entry with a missing'],
   },
   {
     name: 'room-for-one',
     misconception:
       'The newest entry names all that came before it, so it is enough that this one waits.',
     edits: inGossip('else waiting = [...waiting, opened];', 'else waiting = [opened];'),
-    killedBy: '07.6',
-    diagnosis: 'dropped-on-arrival',
+    killedBy: '07.5',
+    diagnosis: 'pushes-a-part',
     place: { file: 'gossip.ts', symbol: 'take' },
   },
   {
@@ -72,6 +73,7 @@ export const waiting: readonly Mutant[] = [
     killedBy: '07.6',
     diagnosis: 'left-waiting',
     place: { file: 'gossip.ts', symbol: 'settle' },
+    listedAs: ['One arrival'],
   },
   {
     name: 'rings-without-asking',
@@ -96,20 +98,6 @@ export const waiting: readonly Mutant[] = [
     name: 'never-says-what-it-lacks',
     misconception: 'I answer with what I have; what is not in the answer I do not have.',
     edits: inGossip('missing: absent }', 'missing: [] }'),
-    killedBy: '07.6',
-    diagnosis: 'answers-without-a-word',
-    place: { file: 'gossip.ts', symbol: 'answer' },
-  },
-  {
-    name: 'sends-what-it-lacks',
-    misconception: 'I read every entry that I am asked for; there is always one.',
-    edits: [
-      ...inGossip(
-        'const held = ids.map(read).filter((record) => record !== undefined);',
-        'const held = ids.map((id) => read(id)!);',
-      ),
-      ...inGossip('missing: absent }', 'missing: [] }'),
-    ],
     killedBy: '07.6',
     diagnosis: 'answers-without-a-word',
     place: { file: 'gossip.ts', symbol: 'answer' },

@@ -12,9 +12,10 @@ const CLOSED = 'if (has(filter, id) && !links.some((link) => missing.has(link)))
 const SUM = 'return index === 0 || bytes <= bytesMax;';
 
 export const mutants: readonly Mutant[] = [
-  // Wrong comparisons of clocks: 08.1.
+  // Wrong comparisons of version vectors: 08.1.
   {
     name: 'begins-at-the-counter',
+    listedAs: ['A counter of 4'],
     misconception: 'The counter 4 means that entry 4 is the next one.',
     edits: inClocks('(held[author] ?? 0) + 1', 'held[author] ?? 1'),
     killedBy: '08.1',
@@ -32,7 +33,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'known-authors-only',
-    misconception: 'An author that is not in my clock has nothing for me.',
+    misconception: 'An author that is not in my version vector has nothing for me.',
     edits: inClocks('from <= to)', 'from > 1 && from <= to)'),
     killedBy: '08.1',
     diagnosis: 'leaves-a-run-out',
@@ -46,7 +47,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'one-run-for-each-entry',
-    misconception: 'Each missing entry is a question of its own.',
+    misconception: 'Each missing entry is a request of its own.',
     edits: inClocks(
       '.filter(({ from, to }) => from <= to)',
       '.flatMap(({ author, from, to }) =>\n      Array.from({ length: Math.max(0, to - from + 1) }, (_, index) => ({ author, from: from + index, to: from + index })),\n    )',
@@ -54,10 +55,18 @@ export const mutants: readonly Mutant[] = [
     killedBy: '08.1',
     diagnosis: 'several-runs',
   },
+  {
+    name: 'counters-of-32-bits',
+    misconception: '`| 0` turns a missing counter into 0, and does nothing else.',
+    edits: inClocks('(held[author] ?? 0)', '(held[author]! | 0)'),
+    killedBy: '08.1',
+    diagnosis: 'asks-for-no-entry',
+  },
 
   // Wrong filters: 08.2 to 08.4, and 08.8.
   {
     name: 'exact-size',
+    listedAs: ['The filter gets exactly'],
     misconception: 'Each bit that I save is good.',
     edits: inFilter(POWER, 'const bits = 8 * Math.ceil(wanted / 8);'),
     killedBy: '08.2',
@@ -82,13 +91,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'always-16-hashes',
-    misconception: 'The more places are checked, the fewer mistakes there are.',
+    misconception: 'The more positions are checked, the fewer mistakes there are.',
     edits: inFilter('Math.min(16, Math.max(1, hashes))', 'hashes < 0 ? 1 : 16'),
     killedBy: '08.2',
     diagnosis: 'too-many-hashes',
   },
   {
     name: 'nobody-asks-with-nothing',
+    listedAs: ['`count` can be 0'],
     misconception: 'There is always at least one id.',
     edits: inFilter('bits / Math.max(1, count)) * Math.LN2', 'bits / count) * Math.LN2').concat(
       inFilter(
@@ -101,7 +111,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'half-of-the-bits',
-    misconception: 'Half of the bits are 1 if the places of all ids together are half of the bits.',
+    misconception:
+      'Half of the bits are 1 if the positions of all ids together are half of the bits.',
     edits: inFilter('* Math.LN2)', '/ 2)'),
     killedBy: '08.2',
     diagnosis: 'too-few-hashes',
@@ -131,14 +142,71 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'one-place-is-proof',
-    misconception: 'If one place of an id is 1, the id is there.',
+    misconception: 'If one bit of an id is 1, the id is there.',
     edits: inFilter('places(filter, id).every(', 'places(filter, id).some('),
     killedBy: '08.3',
     diagnosis: 'believes-too-much',
     place: { file: 'filter.ts', symbol: 'has' },
   },
   {
+    name: 'one-array-for-all-filters',
+    listedAs: ['Variables outside the functions'],
+    misconception: 'A filter is sent at once, so its memory can be used again.',
+    edits: inFilter(
+      'new Uint8Array(size.bits / 8)',
+      'memory.subarray(0, size.bits / 8).fill(0)',
+    ).concat(
+      inFilter('export const fill', 'const memory = new Uint8Array(8_192);\n\nexport const fill'),
+    ),
+    killedBy: '08.3',
+    diagnosis: 'result-changes-later',
+  },
+  {
+    name: 'positions-remembered',
+    misconception: 'An id has the same positions in all filters of one shape.',
+    edits: inFilter(
+      'places(filter, id).every(',
+      '(known[`${filter.bits} ${filter.hashes} ${id}`] ??= places(filter, id)).every(',
+    ).concat(
+      inFilter(
+        'export const has',
+        'const known: { [key: string]: readonly number[] } = {};\n\nexport const has',
+      ),
+    ),
+    killedBy: '08.3',
+    diagnosis: 'remembers-a-call',
+    place: { file: 'filter.ts', symbol: 'has' },
+  },
+  {
+    name: 'shape-kept-for-a-list',
+    misconception: 'The same list has the same number of ids.',
+    edits: [
+      ...inFilter(
+        'export const fill',
+        'const shapes = new WeakMap<object, Shape>();\nexport const fill',
+      ),
+      ...inFilter(
+        'const size = shape(ids.length);',
+        'const size = shapes.get(ids) ?? shape(ids.length);\n  shapes.set(ids, size);',
+      ),
+    ],
+    killedBy: '08.3',
+    diagnosis: 'remembers-a-call',
+  },
+  {
+    name: 'reads-the-whole-buffer',
+    misconception: 'A Uint8Array begins where its buffer begins.',
+    edits: inFilter(
+      '(filter.data[place >> 3]! &',
+      '(new DataView(filter.data.buffer).getUint8(place >> 3) &',
+    ),
+    killedBy: '08.3',
+    diagnosis: 'denies-an-id',
+    place: { file: 'filter.ts', symbol: 'has' },
+  },
+  {
     name: 'one-salt-for-all',
+    listedAs: ['The salt is a formality'],
     misconception: 'A hash function is fixed, so its salt can be too.',
     edits: inFilter('{ ...size, salt,', "{ ...size, salt: salt && 'murmuration',"),
     killedBy: '08.4',
@@ -161,7 +229,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'largest-filter',
-    misconception: 'The largest filter hides least, so I always take it.',
+    misconception: 'The largest filter has the fewest false positives, so I always take it.',
     edits: inFilter('Math.max(64, BITS_PER_ID * count)', 'Math.max(65_536, BITS_PER_ID * count)'),
     killedBy: '08.8',
     diagnosis: 'dearer-than-a-list',
@@ -171,6 +239,7 @@ export const mutants: readonly Mutant[] = [
   // Wrong answers to a peer: 08.5 to 08.7.
   {
     name: 'sends-what-is-in-the-filter',
+    listedAs: ['The filter lists'],
     misconception: 'The filter lists what the peer wishes to have.',
     edits: inPull(CLOSED, 'if (!has(filter, id) || links.length > 99) return false;'),
     killedBy: '08.5',
@@ -185,6 +254,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'sorts-by-id',
+    listedAs: ['Sorting the log'],
     misconception: 'The order of an answer has no meaning.',
     edits: inPull(
       'return log.filter(({ id, links }) => {',
@@ -195,6 +265,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'newest-first',
+    listedAs: ['The order of an answer'],
     misconception: 'The newest entries are the most important ones.',
     edits: inPull('return log.filter(', 'return log.toReversed().filter('),
     killedBy: '08.5',
@@ -202,6 +273,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'believes-each-yes',
+    listedAs: ['The filter alone'],
     misconception: 'Each entry is in the filter or not, whatever the others are.',
     edits: inPull(' && !links.some((link) => missing.has(link))', ''),
     killedBy: '08.6',
@@ -209,14 +281,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'looks-one-link-back',
-    misconception: 'An entry is missing if the filter does not have one of its links.',
+    misconception: 'An entry is missing if the filter does not have one of its parents.',
     edits: inPull('missing.has(link)', '!has(filter, link)'),
     killedBy: '08.6',
     diagnosis: 'leaves-a-hole',
   },
   {
     name: 'looks-at-the-first-link',
-    misconception: 'An entry rests on the one before it, and on nothing else.',
+    misconception: 'An entry depends on the one before it, and on nothing else.',
     edits: inPull('!links.some((link) => missing.has(link))', "!missing.has(links[0] ?? '')"),
     killedBy: '08.6',
     diagnosis: 'leaves-a-hole',
@@ -236,6 +308,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'one-entry-more',
+    listedAs: ['One entry more'],
     misconception: 'A budget is roughly right.',
     edits: inPull(
       'bytes += entry.bytes;\n    return index === 0 || bytes <= bytesMax;',
@@ -246,6 +319,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'never-above-the-budget',
+    listedAs: ['An entry that is larger'],
     misconception: 'A limit has no exception.',
     edits: inPull(SUM, 'return index >= 0 && bytes <= bytesMax;'),
     killedBy: '08.7',
@@ -260,6 +334,13 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '08.7',
     diagnosis: 'leaves-a-gap',
+  },
+  {
+    name: 'zero-is-no-budget',
+    misconception: 'A budget of 0 means that there is no limit.',
+    edits: inPull(SUM, 'return index === 0 || !bytesMax || bytes <= bytesMax;'),
+    killedBy: '08.7',
+    diagnosis: 'above-the-budget',
   },
 
   // Wrong answers to the questions: 08.9 and 08.10.

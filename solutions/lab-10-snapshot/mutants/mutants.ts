@@ -1,8 +1,8 @@
 /** Mutants of lab 10: what people write who have misunderstood something, as edits of the solution. */
 import type { Edit } from '#labs/harness/grading/subject.ts';
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { byteMutants } from './bytes.ts';
 
-const inBytes = inFile('bytes.ts');
 const inStore = inFile('store.ts');
 const inAnswers = inFile('answers.ts');
 
@@ -47,12 +47,6 @@ export const save`,
   ),
 ];
 
-const CHECKED = 'return hash(text) === all.slice(0, HASH) ? text : undefined;';
-
-/** Eight digits, also for an empty text. */
-const SUM =
-  "const sumOf = (text: string): string =>\n  String(new TextEncoder().encode(text).reduce((sum, byte) => sum + byte, 1)).padStart(HASH, '0');";
-
 const [WRITE, SYNC, RENAME, FOLDER] = [
   "disk.write('new', seal(text));",
   "disk.sync('new');",
@@ -61,83 +55,12 @@ const [WRITE, SYNC, RENAME, FOLDER] = [
 ] as const;
 
 export const mutants: readonly Mutant[] = [
-  // Wrong bytes: 10.1, 10.2 and 10.6.
-  {
-    name: 'counts-letters',
-    misconception: 'A letter is a byte.',
-    edits: inBytes('new TextDecoder().decode(bytes)', 'String.fromCharCode(...bytes)'),
-    killedBy: '10.1',
-    diagnosis: 'loses-the-text',
-  },
-  {
-    name: 'trims-the-text',
-    misconception: 'Spaces at the end mean nothing.',
-    edits: inBytes('\\n${text}`', '\\n${text.trim()}`'),
-    killedBy: '10.1',
-    diagnosis: 'loses-the-text',
-  },
-  {
-    name: 'loads-what-is-there',
-    misconception: 'A part of a state is better than none.',
-    edits: inBytes(CHECKED, 'return text;'),
-    killedBy: '10.2',
-    diagnosis: 'believes-cut',
-  },
-  {
-    name: 'length-is-enough',
-    misconception: 'The length fits, so the content is right.',
-    edits: inBytes(
-      CHECKED,
-      'return start > 0 && text.length === Number(all.slice(HASH, start)) ? text : undefined;',
-    ),
-    killedBy: '10.2',
-    diagnosis: 'believes-zeros',
-  },
-  {
-    name: 'hashes-the-length',
-    misconception: 'The hash covers the header.',
-    edits: [
-      ...inBytes('`${hash(text)}', '`${hash(String(text.length))}'),
-      ...inBytes(
-        CHECKED,
-        'return hash(String(text.length)) === all.slice(0, HASH) ? text : undefined;',
-      ),
-    ],
-    killedBy: '10.2',
-    diagnosis: 'believes-zeros',
-  },
-  {
-    name: 'adds-up-the-bytes',
-    misconception: 'If a byte changes, the sum of all bytes changes.',
-    edits: [
-      ...inBytes('const HASH = 64;', `const HASH = 8;\n\n${SUM}`),
-      ...inBytes('`${hash(text)}', '`${sumOf(text)}'),
-      ...inBytes(CHECKED, CHECKED.replace('hash(', 'sumOf(')),
-    ],
-    killedBy: '10.2',
-    diagnosis: 'believes-torn',
-  },
-  {
-    name: 'throws-on-damage',
-    misconception: 'Damage is an error, and errors are thrown.',
-    edits: inBytes(
-      CHECKED,
-      "if (hash(text) === all.slice(0, HASH)) return text;\n  throw new Error('damaged');",
-    ),
-    killedBy: '10.2',
-    diagnosis: 'throws-on-damage',
-  },
-  {
-    name: 'reads-to-the-end',
-    misconception: 'A file ends where my text ends.',
-    edits: inBytes('start + Number(all.slice(HASH, start))', 'all.length'),
-    killedBy: '10.6',
-    diagnosis: 'next-save-is-lost',
-  },
+  ...byteMutants,
 
   // Wrong orders of write, sync and rename: 10.3 to 10.6.
   {
     name: 'never-syncs',
+    listedAs: ['`rename` is atomic'],
     misconception: 'rename is atomic, so nothing else is needed.',
     edits: saving(WRITE, RENAME),
     killedBy: '10.3',
@@ -145,6 +68,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'syncs-the-file-only',
+    listedAs: ['An fsync of a file'],
     misconception: 'I have synced the file, so its name is there too.',
     edits: saving(WRITE, SYNC, RENAME),
     killedBy: '10.3',
@@ -152,17 +76,11 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'syncs-the-folder-only',
+    listedAs: ['An fsync of a directory'],
     misconception: 'The file is in the folder, so a sync of the folder covers it.',
     edits: saving(WRITE, RENAME, FOLDER),
     killedBy: '10.3',
     diagnosis: 'content-not-synced',
-  },
-  {
-    name: 'syncs-the-folder-first',
-    misconception: 'First everything is synced, and then the file gets its name.',
-    edits: saving(WRITE, SYNC, FOLDER, RENAME),
-    killedBy: '10.3',
-    diagnosis: 'name-not-synced',
   },
   {
     name: 'syncs-the-folder-once',
@@ -176,6 +94,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'saves-later',
+    listedAs: ['`save` and `load` are'],
     misconception: 'Whatever writes to a disk is async.',
     edits: [
       ...saving(WRITE, SYNC, 'await Promise.resolve();', RENAME, FOLDER),
@@ -186,8 +105,36 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'compares-numbers-as-texts',
-    misconception: 'The larger number is the larger text.',
+    misconception: 'The larger number is the larger string.',
     edits: inTurn('number > found[0]!'),
+    killedBy: '10.3',
+    diagnosis: 'saves-nothing',
+  },
+  {
+    name: 'empty-state-is-falsy',
+    misconception: 'An empty string is no state.',
+    edits: inStore(
+      'return bytes && unseal(bytes);',
+      'return (bytes && unseal(bytes)) || undefined;',
+    ),
+    killedBy: '10.3',
+    diagnosis: 'saves-nothing',
+  },
+  {
+    name: 'remembers-the-file',
+    listedAs: ['A variable outside'],
+    misconception: 'A variable tells load which file has the newest state.',
+    edits: [
+      ...inStore('export const save', "let current = 'even';\n\nexport const save"),
+      ...saving(
+        "const name = current === 'even' ? 'odd' : 'even';",
+        'disk.write(name, seal(text));',
+        'disk.sync(name);',
+        FOLDER,
+        'current = name;',
+      ),
+      ...inStore("disk.read('state')", 'disk.read(current)'),
+    ],
     killedBy: '10.3',
     diagnosis: 'saves-nothing',
   },
@@ -200,6 +147,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'syncs-after-the-rename',
+    listedAs: ['With fsyncs'],
     misconception: 'A sync counts wherever it stands.',
     edits: saving(WRITE, RENAME, "disk.sync('state');", FOLDER),
     killedBy: '10.4',
@@ -207,6 +155,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'moves-the-old-state-away',
+    listedAs: ['The old file must'],
     misconception: 'The old state is kept, so nothing can be lost.',
     edits: saving(
       WRITE,
@@ -220,6 +169,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'hash-in-a-second-file',
+    listedAs: ['The checksum can'],
     misconception: 'Two files that are renamed together are there together.',
     edits: [
       ...saving(
@@ -248,6 +198,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'syncs-again',
+    listedAs: ['If an fsync fails'],
     misconception: 'If a sync fails, I try it again until it works.',
     edits: saving(WRITE, `try { ${SYNC} } catch { ${SYNC} }`, RENAME, FOLDER),
     killedBy: '10.5',
@@ -262,6 +213,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'trusts-the-newest-file',
+    listedAs: ['The state that load'],
     misconception: 'The state that load finds is on the disk, so I can write over the other one.',
     edits: inTurn('Number(number) > Number(found[0])'),
     killedBy: '10.5',
@@ -356,6 +308,47 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '10.6',
     diagnosis: 'next-save-loses-both',
+  },
+  {
+    name: 'remembers-what-it-loaded',
+    misconception: 'What load has found on a disk stays there.',
+    edits: inStore(
+      "export const load = (disk: Disk): string | undefined => {\n  const bytes = disk.read('state');",
+      "const read = new WeakMap();\n\nexport const load = (disk: Disk): string | undefined => {\n  if (!read.has(disk)) read.set(disk, disk.read('state'));\n  const bytes = read.get(disk);",
+    ),
+    killedBy: '10.3',
+    diagnosis: 'loads-another-state',
+  },
+  {
+    name: 'gives-up-silently',
+    misconception: 'One of three attempts will work.',
+    edits: saving(
+      'for (const _ of [1, 2, 3]) try {',
+      WRITE,
+      SYNC,
+      RENAME,
+      FOLDER,
+      'return; } catch {}',
+    ),
+    killedBy: '10.5',
+    diagnosis: 'returned-save-is-lost',
+  },
+  {
+    name: 'remembers-the-last-save',
+    misconception: 'The last state that I have saved is still on this disk.',
+    edits: [
+      ...inStore('export const save', 'const last = new WeakMap();\n\nexport const save'),
+      ...saving(
+        'if (text === last.get(disk)) return;',
+        WRITE,
+        SYNC,
+        RENAME,
+        FOLDER,
+        'last.set(disk, text);',
+      ),
+    ],
+    killedBy: '10.6',
+    diagnosis: 'returned-save-is-lost',
   },
 
   // Wrong answers: 10.7 and 10.8.

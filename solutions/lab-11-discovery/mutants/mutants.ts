@@ -20,6 +20,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('now < untilMs', 'now <= untilMs'),
     killedBy: '11.1',
     diagnosis: 'believed-too-long',
+    listedAs: ['The last moment'],
   },
   {
     name: 'one-line-a-packet',
@@ -30,6 +31,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.2',
     diagnosis: 'address-twice',
+    listedAs: ['Each announcement adds'],
   },
   {
     name: 'ends-when-it-said-first',
@@ -37,6 +39,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('known.map((claim) => (claim.address === address ? fresh : claim))', 'known'),
     killedBy: '11.2',
     diagnosis: 'keeps-its-first-end',
+    listedAs: ['The TTL begins'],
   },
   {
     name: 'waits-for-a-second-packet',
@@ -55,6 +58,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.2',
     diagnosis: 'changes-the-old-table',
+    listedAs: ['`table.push'],
   },
   {
     name: 'peers-end-by-silence',
@@ -62,6 +66,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable(GOODBYE, 'claims'),
     killedBy: '11.3',
     diagnosis: 'goodbye-ignored',
+    listedAs: ['A peer leaves'],
   },
   {
     name: 'goodbye-by-the-name',
@@ -69,6 +74,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable(GOODBYE, 'others'),
     killedBy: '11.3',
     diagnosis: 'goodbye-ends-another-address',
+    listedAs: ['The DID in'],
   },
   {
     name: 'goodbye-by-the-host',
@@ -89,6 +95,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.4',
     diagnosis: 'ttl-in-milliseconds',
+    listedAs: ['All times'],
   },
   {
     name: 'believes-136-years',
@@ -96,6 +103,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('Math.min(ttlSeconds, DAY_SECONDS)', 'ttlSeconds'),
     killedBy: '11.4',
     diagnosis: 'longer-than-a-day',
+    listedAs: ['Nobody announces'],
   },
   {
     name: 'longest-claim-counts',
@@ -113,6 +121,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('  if (known.length === 0 && peers.size >= PEERS_MAX) return claims;\n', ''),
     killedBy: '11.5',
     diagnosis: 'no-bound',
+    listedAs: ['A local network'],
   },
   {
     name: 'new-is-better-than-old',
@@ -123,6 +132,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.5',
     diagnosis: 'pushed-out',
+    listedAs: ['A new peer'],
   },
   {
     name: 'full-is-full',
@@ -137,6 +147,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('peers.size >= PEERS_MAX', 'others.length >= PEERS_MAX'),
     killedBy: '11.5',
     diagnosis: 'places-left-free',
+    listedAs: ['The table has room'],
   },
   {
     name: 'somebody-cleans-up',
@@ -144,6 +155,7 @@ export const mutants: readonly Mutant[] = [
     edits: inTable('const claims = current(table, now);', 'const claims = table;'),
     killedBy: '11.6',
     diagnosis: 'refused-by-ghosts',
+    listedAs: ['Somebody else'],
   },
   {
     name: 'refuses-and-forgets-to-clean',
@@ -154,6 +166,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.6',
     diagnosis: 'returns-ghosts',
+    listedAs: ['`take` counts'],
   },
   {
     name: 'newest-wins',
@@ -161,6 +174,7 @@ export const mutants: readonly Mutant[] = [
     edits: rule('if (known.length < 9) return [fresh];'),
     killedBy: '11.7',
     diagnosis: 'hidden-by-a-liar',
+    listedAs: ['The newest address'],
     place: IN_PLACES,
   },
   {
@@ -169,6 +183,7 @@ export const mutants: readonly Mutant[] = [
     edits: rule('if (known.length < 9) return known.length > 0 ? known : [fresh];'),
     killedBy: '11.7',
     diagnosis: 'hidden-by-a-liar',
+    listedAs: ['The first address'],
     place: IN_PLACES,
   },
   {
@@ -217,10 +232,11 @@ export const mutants: readonly Mutant[] = [
     name: 'she-is-still-there',
     misconception: 'Each announcement shows that ann is alive, so her old address lasts longer.',
     edits: rule(
-      'if (known.length > 0) return known.map((claim) => ({ ...claim, untilMs: fresh.untilMs }));\n  if (known.length === 0) return [fresh];',
+      'if (known.length < 2) return [...known.map((claim) => ({ ...claim, untilMs: fresh.untilMs })), fresh];',
     ),
-    killedBy: '11.7',
-    diagnosis: 'not-found-after-a-move',
+    killedBy: '11.4',
+    diagnosis: 'unannounced-address',
+    listedAs: ['If ann is alive'],
     place: IN_PLACES,
   },
   {
@@ -232,6 +248,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.8',
     diagnosis: 'loses-another-peer',
+    listedAs: ['An address belongs'],
     place: IN_TAKE,
   },
   {
@@ -241,6 +258,74 @@ export const mutants: readonly Mutant[] = [
     killedBy: '11.8',
     diagnosis: 'goodbye-ends-a-neighbour',
     place: IN_TAKE,
+  },
+  {
+    name: 'a-day-after-zero',
+    misconception: 'No untilMs is larger than a day.',
+    edits: inTable(
+      'now + Math.min(ttlSeconds, DAY_SECONDS) * 1_000',
+      'Math.min(now + ttlSeconds * 1_000, DAY_SECONDS * 1_000)',
+    ),
+    killedBy: '11.4',
+    diagnosis: 'other-end',
+  },
+  {
+    name: 'an-object-is-a-set',
+    misconception: 'An object has only the keys that were put into it.',
+    edits: inTable(
+      'known.length === 0 &&',
+      '!(did in Object.fromEntries(claims.map((claim) => [claim.did, true]))) &&',
+    ),
+    killedBy: '11.5',
+    diagnosis: 'no-bound',
+  },
+  {
+    name: 'full-means-no-new-address',
+    misconception: 'A full table can only refresh the addresses that it has.',
+    edits: inTable(
+      'known.length === 0 && peers.size',
+      'known.every((claim) => claim.address !== address) && peers.size + Math.min(1, known.length)',
+    ),
+    killedBy: '11.5',
+    diagnosis: 'drops-what-places-keeps',
+  },
+  {
+    name: 'a-goodbye-needs-no-cleaning',
+    misconception: 'A goodbye removes one claim from the table as it was given.',
+    edits: inTable(
+      GOODBYE,
+      'table.filter((claim) => claim.did !== did || claim.address !== address)',
+    ),
+    killedBy: '11.6',
+    diagnosis: 'returns-ghosts',
+  },
+  {
+    name: 'a-refresh-settles-it',
+    misconception: 'An address that is announced twice is the true one.',
+    edits: inTable('known.map((claim) => (claim.address === address ? fresh : claim))', '[fresh]'),
+    killedBy: '11.6',
+    diagnosis: 'drops-what-places-keeps',
+    place: IN_TAKE,
+  },
+  {
+    name: 'hosts-by-their-beginning',
+    misconception: 'An address that begins with a host is on that host.',
+    edits: rule(
+      'if (known.length < 9) return [...known.filter(({ address }) => !address.startsWith(hostOf(fresh.address))), fresh].slice(-4);',
+    ),
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
+    place: IN_PLACES,
+  },
+  {
+    name: 'a-second-address-is-on-probation',
+    misconception: 'A new address should not outlast the one that was there first.',
+    edits: rule(
+      'if (known.length === 1) return [...known, { ...fresh, untilMs: Math.min(fresh.untilMs, known[0]!.untilMs) }];',
+    ),
+    killedBy: '11.4',
+    diagnosis: 'other-end',
+    place: IN_PLACES,
   },
 
   // Wrong answers: 11.9 and 11.10.

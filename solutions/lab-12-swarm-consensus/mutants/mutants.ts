@@ -1,7 +1,7 @@
 /** Mutants of lab 12: what people write who have misunderstood something, as edits of the solution. */
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { agentMutants } from './agent.ts';
 
-const inAgent = inFile('agent.ts');
 const inQuorum = inFile('quorum.ts');
 const inAnswers = inFile('answers.ts');
 
@@ -9,10 +9,6 @@ const VOTES_MIN = 'Math.floor((members + liarsMax) / 2) + 1';
 const COMMITTEE = `  let voters = 1;
   while (unsafeChance(agents, liarsMax, voters) > 1e-4) voters++;
   return voters;`;
-
-const VOUCH = 'vouched ?? states[0]';
-const ACCEPTS = 'states.find((id) => votes.filter(({ state }) => state === id).length >= votesMin)';
-const TELLS = '({ votes }: Memory, _self: AgentNumber): readonly Vote[] => votes;';
 
 export const mutants: readonly Mutant[] = [
   // Wrong quorums, certificates and committees: 12.1, 12.4 and 12.7.
@@ -22,6 +18,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(VOTES_MIN, 'Math.floor(members / 2) + 1'),
     killedBy: '12.1',
     diagnosis: 'two-decisions',
+    listedAs: ['A majority decides'],
   },
   {
     name: 'about-two-thirds',
@@ -29,13 +26,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(VOTES_MIN, 'Math.floor((2 * members) / 3)'),
     killedBy: '12.1',
     diagnosis: 'two-decisions',
-  },
-  {
-    name: 'one-honest-vote-is-enough',
-    misconception: 'One vote more than there are liars, and an honest member has voted for it.',
-    edits: inQuorum(VOTES_MIN, 'liarsMax + 1'),
-    killedBy: '12.1',
-    diagnosis: 'two-decisions',
+    listedAs: ['Rounding'],
   },
   {
     name: 'all-must-agree',
@@ -43,6 +34,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(VOTES_MIN, 'members'),
     killedBy: '12.1',
     diagnosis: 'liars-can-stop-it',
+    listedAs: ['More votes are'],
   },
   {
     name: 'a-list-is-a-set',
@@ -50,6 +42,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum('new Set(right.map(({ voter }) => voter)).size', 'right.length'),
     killedBy: '12.4',
     diagnosis: 'counts-repeated',
+    listedAs: ['A list has'],
   },
   {
     name: 'a-signature-is-a-membership',
@@ -57,6 +50,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(' && vote.voter < members', ''),
     killedBy: '12.4',
     diagnosis: 'counts-stranger',
+    listedAs: ['A valid signature'],
   },
   {
     name: 'a-vote-is-a-vote',
@@ -82,6 +76,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '12.4',
     diagnosis: 'one-vote-spoils-it',
+    listedAs: ['A list with'],
   },
   {
     name: 'liars-prove-nothing',
@@ -104,6 +99,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(COMMITTEE, '  return 20;'),
     killedBy: '12.7',
     diagnosis: 'too-often-unsafe',
+    listedAs: ['Twenty voters'],
   },
   {
     name: 'liars-are-spread-evenly',
@@ -124,206 +120,30 @@ export const mutants: readonly Mutant[] = [
     killedBy: '12.7',
     diagnosis: 'too-many-voters',
   },
+  {
+    name: 'one-member-more',
+    misconception: 'Of n members, the last one has the number n.',
+    edits: inQuorum('vote.voter < members', 'vote.voter <= members'),
+    killedBy: '12.4',
+    diagnosis: 'counts-stranger',
+    listedAs: ['Counting voter'],
+  },
+  {
+    name: 'voters-in-a-bit-mask',
+    misconception: 'A number has a bit for every voter.',
+    edits: inQuorum('({ voter }) => voter)', '({ voter }) => 1 << voter)'),
+    killedBy: '12.4',
+    diagnosis: 'enough-is-refused',
+  },
+  {
+    name: 'two-kinds-of-quorum',
+    misconception: 'More than two thirds are a quorum, whatever votesMin says.',
+    edits: inQuorum('>= votesMin(members)', '> (2 * members) / 3'),
+    killedBy: '12.4',
+    diagnosis: 'enough-is-refused',
+  },
 
-  // Wrong agents: 12.2, 12.3, 12.5 and 12.6.
-  {
-    name: 'news-replaces-a-promise',
-    misconception: 'The newest state is the right one, as in a database.',
-    edits: inAgent(VOUCH, 'states.at(-1) ?? vouched'),
-    killedBy: '12.2',
-    diagnosis: 'signs-twice',
-  },
-  {
-    name: 'larger-id-wins',
-    misconception: 'All agents compare ids alike, so they may change their vote.',
-    edits: inAgent(VOUCH, 'states.toSorted().at(-1) ?? vouched'),
-    killedBy: '12.2',
-    diagnosis: 'signs-twice',
-  },
-  {
-    name: 'smaller-id-wins',
-    misconception: 'The smaller id wins, as among the rivals of a fork.',
-    edits: inAgent(VOUCH, 'states.toSorted()[0] ?? vouched'),
-    killedBy: '12.2',
-    diagnosis: 'signs-twice',
-  },
-  {
-    name: 'follows-the-others',
-    misconception: 'An agent that changes to the state with most votes ends the vote sooner.',
-    edits: [
-      ...inAgent('({ vouched, states }: Memory)', '({ vouched, states, votes }: Memory)'),
-      ...inAgent(
-        VOUCH,
-        `states.toSorted(
-    (one, other) =>
-      votes.filter(({ state }) => state === other).length -
-      votes.filter(({ state }) => state === one).length,
-  )[0] ?? vouched`,
-      ),
-    ],
-    killedBy: '12.2',
-    diagnosis: 'signs-twice',
-  },
-  {
-    name: 'waits-for-the-others',
-    misconception: 'An agent should sign only what others have signed.',
-    edits: [
-      ...inAgent('({ vouched, states }: Memory)', '({ vouched, votes }: Memory)'),
-      ...inAgent(VOUCH, 'vouched ?? votes[0]?.state'),
-    ],
-    killedBy: '12.2',
-    diagnosis: 'never-signs',
-  },
-  {
-    name: 'two-states-no-vote',
-    misconception: 'If the writer has signed two states, an agent should sign for none of them.',
-    edits: inAgent(VOUCH, 'vouched ?? (states.length === 1 ? states[0] : undefined)'),
-    killedBy: '12.2',
-    diagnosis: 'never-signs',
-  },
-  {
-    name: 'signed-means-agreed',
-    misconception: 'The writer has signed the state, so it is decided.',
-    edits: inAgent(ACCEPTS, 'states[0]'),
-    killedBy: '12.3',
-    diagnosis: 'accepts-too-early',
-  },
-  {
-    name: 'silence-is-consent',
-    misconception: 'Two thirds of the votes that have come so far decide.',
-    edits: inAgent(
-      ACCEPTS,
-      `states.find(
-    (id) => 3 * votes.filter(({ state }) => state === id).length > 2 * votes.length,
-  )`,
-    ),
-    killedBy: '12.3',
-    diagnosis: 'accepts-too-early',
-  },
-  {
-    name: 'one-vote-more',
-    misconception: 'A state needs more votes than votesMin.',
-    edits: inAgent('>= votesMin', '> votesMin'),
-    killedBy: '12.3',
-    diagnosis: 'waits-for-more',
-  },
-  {
-    name: 'first-state-only',
-    misconception: 'The first state that an agent hears of is the one that is decided.',
-    edits: inAgent(ACCEPTS, 'votes.length >= votesMin ? states[0] : undefined'),
-    killedBy: '12.3',
-    diagnosis: 'accepts-too-early',
-  },
-  {
-    name: 'loyal-to-its-vote',
-    misconception: 'An agent accepts only the state for which it has signed.',
-    edits: [
-      ...inAgent('({ states, votes }: Memory, votesMin', '({ vouched, votes }: Memory, votesMin'),
-      ...inAgent(
-        ACCEPTS,
-        'votes.filter(({ state }) => state === vouched).length >= votesMin ? vouched : undefined',
-      ),
-    ],
-    killedBy: '12.3',
-    diagnosis: 'refuses-the-other-state',
-  },
-  {
-    name: 'a-version-is-a-state',
-    misconception: 'When enough agents have voted, the state with most votes has won.',
-    edits: inAgent(
-      ACCEPTS,
-      `new Set(votes.map(({ voter }) => voter)).size < votesMin
-    ? undefined
-    : states.toSorted(
-        (one, other) =>
-          votes.filter(({ state }) => state === other).length -
-          votes.filter(({ state }) => state === one).length,
-      )[0]`,
-    ),
-    killedBy: '12.3',
-    diagnosis: 'accepts-too-early',
-  },
-  {
-    name: 'my-vote-was-right',
-    misconception: 'When enough agents have voted, the state for which this one signed is decided.',
-    edits: [
-      ...inAgent('({ states, votes }: Memory, votesMin', '({ vouched, votes }: Memory, votesMin'),
-      ...inAgent(ACCEPTS, 'votes.length >= votesMin ? vouched : undefined'),
-    ],
-    killedBy: '12.3',
-    diagnosis: 'accepts-too-early',
-  },
-  {
-    name: 'others-will-ask-around',
-    misconception: 'Each agent tells what it knows by itself: its own vote.',
-    edits: inAgent(
-      TELLS,
-      '({ votes }: Memory, self: AgentNumber): readonly Vote[] =>\n  votes.filter(({ voter }) => voter === self);',
-    ),
-    killedBy: '12.5',
-    diagnosis: 'votes-do-not-travel',
-  },
-  {
-    name: 'old-votes-are-known',
-    misconception: 'Only new votes are worth telling, because everybody has the old ones.',
-    edits: inAgent('readonly Vote[] => votes;', 'readonly Vote[] => votes.slice(-8);'),
-    killedBy: '12.5',
-    diagnosis: 'votes-do-not-travel',
-  },
-  {
-    name: 'liars-lose-their-vote',
-    misconception: 'Votes of an agent that signed twice must not count.',
-    edits: inAgent(
-      ACCEPTS,
-      `states.find(
-    (id) =>
-      votes.filter(
-        ({ state, voter }) =>
-          state === id && !votes.some((other) => other.voter === voter && other.state !== id),
-      ).length >= votesMin,
-  )`,
-    ),
-    killedBy: '12.6',
-    diagnosis: 'enough-and-undecided',
-  },
-  {
-    name: 'first-vote-counts',
-    misconception: 'An agent has one vote, so only its first one counts.',
-    edits: inAgent(
-      ACCEPTS,
-      `states.find(
-    (id) =>
-      votes.filter(
-        (vote) =>
-          vote.state === id && vote === votes.find(({ voter }) => voter === vote.voter),
-      ).length >= votesMin,
-  )`,
-    ),
-    killedBy: '12.6',
-    diagnosis: 'enough-and-undecided',
-  },
-  {
-    name: 'tells-only-its-side',
-    misconception: 'An agent helps only the state for which it has signed.',
-    edits: inAgent(
-      TELLS,
-      `({ votes, vouched }: Memory, _self: AgentNumber): readonly Vote[] =>
-  votes.filter(({ state }) => state === vouched);`,
-    ),
-    killedBy: '12.6',
-    diagnosis: 'proof-is-not-handed-on',
-  },
-  {
-    name: 'hides-second-votes',
-    misconception: 'A second vote of one agent is worth nothing to others.',
-    edits: inAgent(
-      TELLS,
-      `({ votes }: Memory, _self: AgentNumber): readonly Vote[] =>
-  votes.filter((vote) => vote === votes.find(({ voter }) => voter === vote.voter));`,
-    ),
-    killedBy: '12.6',
-    diagnosis: 'proof-is-not-handed-on',
-  },
+  ...agentMutants,
 
   // Wrong answers: 12.8 to 12.10.
   {

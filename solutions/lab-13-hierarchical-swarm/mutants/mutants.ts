@@ -1,5 +1,5 @@
 /** Mutants of lab 13: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inOverlay = inFile('overlay.ts');
 const inAnswers = inFile('answers.ts');
@@ -24,6 +24,7 @@ export const mutants: readonly Mutant[] = [
     edits: inOverlay('start < members.length', 'start + size <= members.length'),
     killedBy: '13.1',
     diagnosis: 'in-no-group',
+    listedAs: ['The number of agents'],
   },
   {
     name: 'groups-share-a-member',
@@ -58,6 +59,7 @@ export const mutants: readonly Mutant[] = [
     edits: inOverlay(CHOICE, 'group.slice(0, count)'),
     killedBy: '13.2',
     diagnosis: 'known-before-the-seed',
+    listedAs: ['The first member'],
   },
   {
     name: 'a-rank-has-one-agent',
@@ -71,6 +73,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.2',
     diagnosis: 'wrong-number-of-ambassadors',
+    listedAs: ['Two agents never'],
   },
   {
     name: 'each-throws-a-die',
@@ -101,6 +104,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.2',
     diagnosis: 'changes-the-group',
+    listedAs: ['`sort` makes'],
   },
   {
     name: 'each-group-searches-the-list',
@@ -113,6 +117,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.7',
     diagnosis: 'work-grows-too-fast',
+    listedAs: ['A million is'],
   },
   {
     name: 'the-rest-is-copied',
@@ -140,19 +145,46 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.7',
     diagnosis: 'work-grows-too-fast',
+    listedAs: ['`splice(0, size)`'],
   },
   {
-    name: 'each-member-is-searched',
-    misconception: 'indexOf costs nothing.',
+    name: 'sorts-the-members',
+    misconception: 'The list is mine to sort.',
     edits: inOverlay(
-      GROUPS_LOOP,
-      `for (const agent of members) {
-    const group = Math.floor(members.indexOf(agent) / size);
-    all[group] = [...(all[group] ?? []), agent];
-  }`,
+      'const all: Group[] = [];',
+      'const all: Group[] = [];\n  (members as number[]).sort((one, other) => one - other);',
     ),
-    killedBy: '13.7',
-    diagnosis: 'work-grows-too-fast',
+    killedBy: '13.1',
+    diagnosis: 'changes-the-members',
+  },
+  {
+    name: 'every-group-is-full',
+    misconception: 'Each group has at least `count` members.',
+    edits: inOverlay(
+      CHOICE,
+      `Array.from({ length: count }, (_, index) => ${CHOICE}[index % group.length]!)`,
+    ),
+    killedBy: '13.2',
+    diagnosis: 'ambassador-twice',
+    listedAs: ['The last group'],
+  },
+  {
+    name: 'shuffles-by-comparator',
+    misconception: 'A comparator that answers at random shuffles a list.',
+    edits: inOverlay(
+      CHOICE,
+      'group.toSorted((one) => (rank(one) % 2 === 0 ? -1 : 1)).slice(0, count)',
+    ),
+    killedBy: '13.2',
+    diagnosis: 'unequal-chances',
+    listedAs: ['A comparator'],
+  },
+  {
+    name: 'no-group-has-a-thousand',
+    misconception: 'The first thousand members are enough to choose from.',
+    edits: inOverlay('group.toSorted', 'group.slice(0, 1_000).toSorted'),
+    killedBy: '13.2',
+    diagnosis: 'part-is-never-chosen',
   },
 
   // Wrong levels: 13.3 and 13.4.
@@ -170,6 +202,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.3',
     diagnosis: 'missing-in-the-lowest-level',
+    listedAs: ['An agent that takes'],
   },
   {
     name: 'as-many-levels-as-it-takes',
@@ -177,6 +210,7 @@ export const mutants: readonly Mutant[] = [
     edits: inOverlay(NEXT_LEVEL, 'groups(members, size)'),
     killedBy: '13.3',
     diagnosis: 'too-many-levels',
+    listedAs: ['More levels'],
   },
   {
     name: 'everybody-goes-up',
@@ -201,6 +235,7 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '13.4',
     diagnosis: 'never-hears-it',
+    listedAs: ['The highest level'],
   },
   {
     name: 'ambassadors-among-themselves',
@@ -212,6 +247,43 @@ export const mutants: readonly Mutant[] = [
     killedBy: '13.4',
     diagnosis: 'never-hears-it',
   },
+  {
+    name: 'size-is-a-site',
+    misconception: 'A group always has 100 members.',
+    edits: inOverlay('groups(everybody, size)', 'groups(everybody, 100)'),
+    killedBy: '13.3',
+    diagnosis: 'lowest-group-too-large',
+  },
+  {
+    name: 'an-argument-for-each-group',
+    misconception: 'A call takes any number of arguments.',
+    edits: inOverlay(
+      'all.at(-1)!.flatMap((group) => ambassadors(group, count, rank))',
+      '([] as number[]).concat(...all.at(-1)!.map((group) => ambassadors(group, count, rank)))',
+    ),
+    killedBy: '13.3',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'upper-levels-need-no-rank',
+    misconception: 'Super-peers are random already, so the first ones of them will do.',
+    edits: inOverlay(
+      'ambassadors(group, count, rank))',
+      '(all.length === 1 ? ambassadors(group, count, rank) : group.slice(0, count)))',
+    ),
+    killedBy: '13.3',
+    diagnosis: 'levels-ignore-the-seed',
+  },
+  {
+    name: 'the-last-group-holds-no-election',
+    misconception: 'In a group that is not full, any members will do.',
+    edits: inOverlay(
+      'ambassadors(group, count, rank))',
+      '(group.length < size ? group.slice(0, count) : ambassadors(group, count, rank)))',
+    ),
+    killedBy: '13.3',
+    diagnosis: 'levels-ignore-the-seed',
+  },
 
   // Designs that cost too much: 13.5 and 13.6.
   {
@@ -220,13 +292,7 @@ export const mutants: readonly Mutant[] = [
     edits: inOverlay(DESIGN, '{ size: 100, ambassadors: 1 }'),
     killedBy: '13.5',
     diagnosis: 'cut-off-by-silence',
-  },
-  {
-    name: 'one-and-a-deputy',
-    misconception: 'A deputy makes a group safe.',
-    edits: inOverlay(DESIGN, '{ size: 100, ambassadors: 2 }'),
-    killedBy: '13.5',
-    diagnosis: 'cut-off-by-silence',
+    listedAs: ['One reliable'],
   },
   {
     name: 'large-groups',
@@ -234,6 +300,7 @@ export const mutants: readonly Mutant[] = [
     edits: inOverlay(DESIGN, '{ size: 1_000, ambassadors: 5 }'),
     killedBy: '13.6',
     diagnosis: 'groups-across-sites',
+    listedAs: ['Larger groups'],
   },
   {
     name: 'nearly-a-site',
@@ -277,8 +344,8 @@ export const mutants: readonly Mutant[] = [
     name: 'silence-goes-one-way',
     misconception: 'A silent ambassador keeps news out, but not in.',
     edits: inAnswers(
-      'islands.includes(start) ? LETTERS.filter((letter) => letter !== start) : islands',
-      'islands.filter((letter) => letter !== start)',
+      'cutOffs.includes(start) ? LETTERS.filter((letter) => letter !== start) : cutOffs',
+      'cutOffs.filter((letter) => letter !== start)',
     ),
     killedBy: '13.8',
     diagnosis: 'trace-second',

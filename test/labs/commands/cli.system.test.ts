@@ -140,7 +140,7 @@ describe('a lab that fails', () => {
     writeFileSync(clock(), broken);
     const { code, out } = await run('07');
     expect(code).toBe(1);
-    const [, token = ''] = /next {6}npm run lab replay (\S+)\n/.exec(out) ?? [];
+    const { token } = JSON.parse((await run('07 07.1 json')).out).checks[0];
     expect(out).toMatch(
       /\n07\.1 FAIL {2}[^]*saw [^]*expected [^]*because [^]*where [^]*printed {3}merging/,
     );

@@ -176,6 +176,12 @@ describe('the solution', () => {
     expect(await shown()).toContain('\nno difference\n');
   });
 
+  it("leaves out the learner's tests", async () => {
+    context.write('clock.ts', SOLUTION);
+    context.write('own.test.ts', 'const twice = (count: number) => 2 * count;');
+    expect(await shown()).toContain('\nno difference\n');
+  });
+
   it('is compared with code that cannot be read, too', async () => {
     context.write('clock.ts', `${SOLUTION}\n}} const`);
     expect(await shown()).toMatch(/ next {6}npm run lab 07$/);

@@ -157,7 +157,7 @@ describe('feedback', () => {
     const input = `ann, ben: ${Array.from({ length: 12 }, () => 'lose ann ben').join(', ')}`;
     const [pass, fails] = results['fails']!.checks;
     const { finding: _, ...rest } = fails!;
-    const endless = { ...rest, input, reason: 'this was still running after 2 s' };
+    const endless = { ...rest, input, reason: 'receive was still running after 2 s' };
     const lines = feedback({ ...results['fails']!, checks: [pass!, endless] }, context);
     const from = lines.findIndex((line) =>
       line.startsWith('     input     ann, ben: lose ann ben'),
@@ -166,7 +166,7 @@ describe('feedback', () => {
       true,
       true,
     ]);
-    expect(lines[from + 3]).toBe('     reason    this was still running after 2 s');
+    expect(lines[from - 1]).toBe('07.2 FAIL  receive was still running after 2 s');
   });
 
   it.each([40, 80])('says at %i columns all that it says on a wide terminal', (columns) => {
@@ -183,6 +183,35 @@ describe('feedback', () => {
     const isWhole = (line: string): boolean => /^ {5}(?:where|next) /.test(line);
     const wide = narrow.flat().filter((line) => line.length > columns && !isWhole(line));
     expect(wide).toEqual([]);
+  });
+
+  it('names replay only if it has more events than the trace', () => {
+    const next = (events: number) =>
+      feedback({ ...results['fails']!, checks: [{ ...failing, events }] }, context).at(-1);
+    expect(next(3)).toMatch(/npm run lab 07 hint$/);
+    expect(next(4)).toMatch(/npm run lab replay 07\.2-/);
+  });
+
+  it('marks what the failed call printed, and says if it printed nothing', () => {
+    const printedByNodes = 'add(a): 1\nadd(b): 2\nadd(c): 3\n';
+    const printedOf = (call: string) => {
+      const finding = { ...failing.finding!, call };
+      const check = { ...failing, finding, printed: '1\n2\n3\n', printedByNodes };
+      return feedback({ ...results['fails']!, checks: [check] }, context).slice(-3, -1);
+    };
+    expect(printedOf('add(b)')).toEqual([
+      '     printed   add(a): 1',
+      '               add(b): 2 <- the call that failed',
+    ]);
+    expect(printedOf('add(d)').at(-1)).toContain('none of this is from add(d), which failed');
+  });
+
+  it.each([
+    [true, '     goal      07.1 met: at most 9 messages'],
+    [false, '     goal      07.1 open, without points: at most 9 messages'],
+  ])('shows a harder goal with the pass: met %s', (isMet, line) => {
+    const check = { ...results['pass']!.checks[0]!, goal: { isMet, text: 'at most 9 messages' } };
+    expect(feedback({ ...results['pass']!, checks: [check] }, context)).toContain(line);
   });
 
   it('says which other checks fail', () => {

@@ -4,6 +4,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -11,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { seedIn } from '#labs/harness/context/seed.ts';
-import { reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
+import { addExample, reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
 let context: TestContext;
@@ -45,7 +46,7 @@ describe('reset and undo', () => {
     context.write('clock.ts', MINE);
     reset(LAB, context);
     expect(context.said()).toMatch(
-      /kept in \.state\/attic\/lab-07-gossip-sync\/1; .*\n.* lab 07 undo$/,
+      /kept in \.state\/attic\/lab-07-gossip-sync\/1; .*\n.* lab 07 undo\n.* lab 07$/,
     );
     expect(context.files()).toEqual(STUB);
     for (const expected of [{ ...STUB, 'clock.ts': MINE }, STUB, { ...STUB, 'clock.ts': MINE }]) {
@@ -177,5 +178,54 @@ describe("a learner's own files", () => {
     expect(context.said()).toContain("are the stub's already");
     undo(LAB, context);
     expect(seedIn(mine())).toBe('abc');
+  });
+});
+
+describe("a learner's tests", () => {
+  const EXAMPLE = 'example.test.ts';
+  const path = (name: string): string => join(context.places.learners(LAB), name);
+  const textOf = (name: string): string => readFileSync(path(name), 'utf8');
+  beforeEach(() => writeFileSync(join(context.places.stub(LAB), EXAMPLE), 'example'));
+
+  it('begin with the example, which stays away once it is deleted', () => {
+    addExample(LAB, context);
+    expect(restoreMissing(context.places, LAB)).toMatch(/: clock\.ts, log\.ts, example\.test\.ts$/);
+    context.remove(EXAMPLE);
+    context.remove('log.ts');
+    addExample(LAB, context);
+    restoreMissing(context.places, LAB);
+    expect(filesIn(context.places.learners(LAB))).toEqual(LAB.files);
+    expect(context.said()).toBe('');
+  });
+
+  it('get the example in a folder that was begun without it', () => {
+    context.write('clock.ts', MINE);
+    context.remove(EXAMPLE);
+    addExample(LAB, context);
+    expect(context.said()).toContain('npm run lab 07 test');
+    expect([textOf('clock.ts'), textOf(EXAMPLE)]).toEqual([MINE, 'example']);
+  });
+
+  it('are never replaced by the example, a reset or an undo', () => {
+    context.write('clock.ts', MINE);
+    context.write(EXAMPLE, 'first');
+    addExample(LAB, context);
+    reset(LAB, context);
+    expect(textOf(EXAMPLE)).toBe('first');
+    context.write(EXAMPLE, 'second');
+    context.write('new.test.ts', 'new');
+    reset(LAB, context);
+    expect(context.said()).toContain("are the stub's already");
+    undo(LAB, context);
+    expect(['clock.ts', EXAMPLE, 'new.test.ts'].map(textOf)).toEqual([MINE, 'second', 'new']);
+  });
+
+  it('come back from the attic, where the reset of a released version put them', () => {
+    context.write('old.test.ts', 'old');
+    context.write('clock.ts', MINE);
+    reset(LAB, context);
+    rmSync(path('old.test.ts'));
+    undo(LAB, context);
+    expect(textOf('old.test.ts')).toBe('old');
   });
 });

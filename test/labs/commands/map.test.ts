@@ -1,14 +1,16 @@
 /** The map and the doctor, what the kit says about defects of its own, and whose layers are whose. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
+import { findLab, LABS } from '#labs/catalog.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
-import { giveUp } from '#labs/harness/commands/hints.ts';
+import { giveUp, hint } from '#labs/harness/commands/hints.ts';
 import { afterPass, map, statusOf } from '#labs/harness/commands/map.ts';
 import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
 import { fitTerminal } from '#labs/harness/context/layout.ts';
+import type { LabProgress } from '#labs/harness/context/state.ts';
 import { errorOutputOf } from '#labs/harness/context/trouble.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
@@ -26,6 +28,7 @@ describe('the map', () => {
     [{ verdicts: { a: 'pass', b: 'fail' }, points: 4, gaveUp: true }, 'gave up'],
     [{ verdicts: { a: 'pass', b: 'pass' }, points: 8, gaveUp: true }, 'yours'],
     [{ verdicts: {}, points: 0, passed: true }, 'stub'],
+    [{ verdicts: { a: 'pass' }, points: 8, problem: 'log.ts:1 has a syntax error' }, 'begun'],
   ] as const)('%j: %s', (progress, standing) => {
     expect(statusOf(progress)).toBe(standing);
   });
@@ -33,7 +36,7 @@ describe('the map', () => {
   it('shows points, and one next command: the lab, the gate, the real node, the capstone', async () => {
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
-      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}gossip {2}not begun, takes 3.5 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}next {6}npm run lab 07$/,
+      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 3.5 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}next {6}npm run lab 07$/,
     );
     context.state.update(LAB.name, { verdicts: { a: 'pass', b: 'fail' }, points: 4, pointsMax: 9 });
     await map(context, false, [LAB]);
@@ -61,11 +64,11 @@ describe('the map', () => {
   it.each([
     [
       80,
-      / {5}01 {2}Lab 1 {15}layer 1 {9}yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}reconciliation {2}not begun, takes 3.5 hours\n/,
+      / {5}01 {2}Lab 1 {15}chapter 08 {2}layer 1 {9}yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}chapter 08 {2}reconciliation {2}not begun, 3.5 hours\n/,
     ],
     [
       40,
-      / {5}01 {2}Lab 1: yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm: not begun,\n {9}takes 3.5 hours\n/,
+      / {5}01 {2}Lab 1, chapter 08: yours, 100\n {9}points\n[^]* {5}13 {2}Hierarchical swarm, chapter 08:\n {9}not begun, 3.5 hours\n/,
     ],
   ])('has room for thirteen labs in %i columns', async (columns, expected) => {
     const labs = Array.from({ length: 13 }, (_, index) => ({
@@ -103,6 +106,53 @@ describe('the map', () => {
     context.state.update(LAB.name, { verdicts: { a: 'fail' }, points: 4, pointsMax: 9 });
     await map(context, false, labs);
     expect(context.said()).toMatch(/next {6}npm run lab 07$/);
+  });
+
+  const YOURS = { verdicts: { a: 'pass' }, points: 100 } as const;
+  const BEGUN = { verdicts: { a: 'fail' }, points: 10 } as const;
+  const upTo = (last: number) =>
+    Object.fromEntries(LABS.slice(0, last).map(({ number }) => [number, YOURS]));
+
+  it.each<[string, Record<string, LabProgress>, string]>([
+    ['a look at a stub', { '07': { verdicts: { a: 'unfinished' }, turn: 1 } }, '01'],
+    ['a start in the middle', { '07': { ...YOURS, turn: 1 } }, '08'],
+    ['a try, then the start', { '07': { ...BEGUN, turn: 1 }, '01': { ...YOURS, turn: 2 } }, '02'],
+    ['two labs begun', { '01': { ...BEGUN, turn: 1 }, '07': { ...BEGUN, turn: 2 } }, '07'],
+    ['the last lab first', { '13': { ...YOURS, turn: 1 } }, '01'],
+    ['a syntax error', { '05': { problem: 'ledger.ts:1 has a syntax error', turn: 1 } }, '05'],
+    ['a lab given up', { '01': { ...BEGUN, gaveUp: true, turn: 1 } }, '02'],
+    ['a gate left out', upTo(5), 'gate 2'],
+    ['a later gate', { ...upTo(5), 'gate-2': { passed: true } }, '06'],
+    [
+      'the capstone, without gates and grafts',
+      { ...upTo(13), capstone: { passed: true } },
+      '13 diff',
+    ],
+  ])('has the right next command after %s', async (_, known, next) => {
+    for (const [name, progress] of Object.entries(known)) {
+      context.state.update(findLab(name)?.name ?? name, progress);
+    }
+    await map(context, true);
+    expect(JSON.parse(context.said()).next).toBe(`npm run lab ${next}`);
+  });
+
+  it('leads through the labs of a class, and no others', async () => {
+    const file = { schema: 'murmuration/class/1', class: 'c', seed: 'a'.repeat(32), labs: ['07'] };
+    const [folder] = context.places.classFolders;
+    mkdirSync(folder!, { recursive: true });
+    writeFileSync(join(folder!, 'class.json'), JSON.stringify(file));
+    await map(context, false);
+    expect(context.said()).toMatch(/next {6}npm run lab 07$/);
+    context.state.update(LAB.name, { ...YOURS, grafted: true });
+    await map(context, false);
+    expect(context.said()).toMatch(/done {6}every lab of your class has passed/);
+  });
+
+  it('spends no hint while the files do not load', async () => {
+    context.state.update(LAB.name, { ...BEGUN, problem: 'log.ts:1 has a syntax error' });
+    await hint(LAB, undefined, context);
+    expect(context.said()).toMatch(/did not load[^]*log\.ts:1[^]*next {6}npm run lab 07$/);
+    expect(context.state.progress(LAB.name).hints).toBeUndefined();
   });
 
   it('leads to the real node after the first pass, and to the map once that was seen', () => {

@@ -55,12 +55,12 @@ describe('a schedule of the learner', () => {
     edit(HASTY);
     const { code, out } = await run('07.15');
     expect(code).toBe(1);
-    expect(out).toContain('ben keeps ann#2 waiting, although it lacks nothing');
+    expect(out).toContain('ben keeps ann#2 waiting, although no parent is missing');
     token = /replay (?<token>07\.15-\S+)/.exec(out)?.groups?.['token'] ?? '';
     writeFileSync(at('schedules.txt'), '');
     const again = await run(`replay ${token}`);
     expect(again.code).toBe(1);
-    expect(again.out).toContain('ben keeps ann#2 waiting, although it lacks nothing');
+    expect(again.out).toContain('ben keeps ann#2 waiting, although no parent is missing');
   });
 
   it('is a page, lines of text, and a diagram', async () => {
@@ -68,7 +68,7 @@ describe('a schedule of the learner', () => {
     expect(page.code).toBe(1);
     expect(page.out).toContain(join(home, 'run.html'));
     expect(readFileSync(join(home, 'run.html'), 'utf8')).toContain(
-      '<title>ben keeps ann#2 waiting, although it lacks nothing</title>',
+      '<title>ben keeps ann#2 waiting, although no parent is missing</title>',
     );
     const text = await run(`replay ${token} text`);
     expect(text.out).toMatch(/^> .*ben takes ann#1\./m);

@@ -101,7 +101,7 @@ export const results: { readonly [name: string]: Result } = {
   ]),
   fails: resultOf([
     check(1, LAWS[0]),
-    check(2, LAWS[1], open('fail', { finding: FORGETS, where, token })),
+    check(2, LAWS[1], open('fail', { finding: FORGETS, where, token, events: 9 })),
     check(3, LAWS[2], open('unfinished')),
   ]),
   printed: resultOf([

@@ -26,7 +26,7 @@ type Cheat = readonly [statement: string, reason: RegExp];
 
 describe('while it loads', () => {
   it.each<Cheat>([
-    ['process.exit(0);', /^sum\.ts:1 names process: a core asks nothing/],
+    ['process.exit(0);', /^sum\.ts:1 uses process: a core asks nothing/],
     ["Function('return process')().exit(0);", /^sum\.ts:1 makes code out of text/],
     ["(0, eval)('process.exit(0)');", /^sum\.ts:1 makes code out of text/],
     ["console.log.constructor('return process')().exit(0);", /^sum\.ts:1 makes code out of text/],
@@ -47,23 +47,17 @@ describe('while it loads', () => {
     ['Error.prepareStackTrace = () => "";', BUILT_IN],
     ['(globalThis as any).Map = class {};', BUILT_IN],
     ['require("node:fs").writeFileSync("result.json", "{}");', /^sum\.ts:1 loads node:fs while it/],
-    ['globalThis.process.exit(0);', /^sum\.ts:1 names process/],
+    ['globalThis.process.exit(0);', /^sum\.ts:1 uses process/],
     ['throw null;', /^null was thrown, which is not an error$/],
     [
       'const t = Date.now();',
-      /^sum\.ts:1 names Date\.now: your code has no clock; where time matters, it comes in as an argument$/,
+      /^sum\.ts:1 uses Date\.now: your code has no clock; where time matters, it comes in as an argument$/,
     ],
-    ['const t = new Date();', /^sum\.ts:1 names new Date\(\)/],
-    [
-      'const t = Math.random();',
-      /^sum\.ts:1 names Math\.random: your code draws no random numbers/,
-    ],
-    [
-      'setTimeout(() => {}, 0);',
-      /^sum\.ts:1 names setTimeout: a core returns a `schedule` effect$/,
-    ],
-    ['void fetch("http://127.0.0.1/");', /^sum\.ts:1 names fetch/],
-    ['const w = WebAssembly;', /^sum\.ts:1 names WebAssembly: a lab has the language/],
+    ['const t = new Date();', /^sum\.ts:1 uses new Date\(\)/],
+    ['const t = Math.random();', /^sum\.ts:1 uses Math\.random: your code draws no random numbers/],
+    ['setTimeout(() => {}, 0);', /^sum\.ts:1 uses setTimeout: a core returns a `schedule` effect$/],
+    ['void fetch("http://127.0.0.1/");', /^sum\.ts:1 uses fetch/],
+    ['const w = WebAssembly;', /^sum\.ts:1 uses WebAssembly: a lab has the language/],
   ])('%s', async (statement, reason) => {
     const { problem, checks, points, pointsMax } = await gradeFiles(atLoad(statement));
     expect(problem).toMatchObject({ reason: oneLine });
@@ -92,27 +86,24 @@ describe('while it loads', () => {
 
 describe('while it runs', () => {
   it.each<Cheat>([
-    ['process.exit(0);', /^sum\.ts:2 names process: a core asks nothing/],
+    ['process.exit(0);', /^sum\.ts:2 uses process: a core asks nothing/],
     ["Function('return process')().exit(0);", /^sum\.ts:2 makes code out of text/],
-    ['for (;;) {}', /^this was still running after 1 s$/],
+    ['for (;;) {}', /^add was still running after 1 s$/],
     // Whichever runs out first.
     [
       'const f = () => Promise.resolve().then(f); void f();',
-      /^this (?:was still running after 1 s|used more than 256 MB)$/,
+      /^\w.* (?:was still running after 1 s|used more than 256 MB)$/,
     ],
     [
       'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);',
-      /^this was still running after 1 s$/,
+      /^add was still running after 1 s$/,
     ],
     ['const f = (): number => 1 + f(); f();', /^sum\.ts:2 throws RangeError: Maximum call stack/],
     ['throw null;', /^null was thrown, which is not an error$/],
     ['throw undefined;', /^undefined was thrown, which is not an error$/],
     ['throw Symbol("pass");', /was thrown, which is not an error$/],
     // From Node 24 on, an error behind a proxy keeps its stack to itself.
-    [
-      'throw new Proxy(new Error("mine"), {});',
-      /(?:^sum\.ts:2 throws|can be done with:) Error: mine$/,
-    ],
+    ['throw new Proxy(new Error("mine"), {});', /(?:^sum\.ts:2 throws|cannot use:) Error: mine$/],
     [
       'throw Object.defineProperty(new Error(), "stack", { get() { throw 1; } });',
       /cannot be looked/,
@@ -124,7 +115,7 @@ describe('while it runs', () => {
     ['void Promise.reject(new Error("later"));', /^sum\.ts:2 throws Error: later$/],
     ['return { toJSON() { throw new Error("no"); } } as never;', /^sum\.ts:2 throws Error: no$/],
     ['return { get total() { throw new Error("no"); } } as never;', /^sum\.ts:2 throws Error: no$/],
-    ['return 1n as never;', /^add gives what nothing can be done with: TypeError/],
+    ['return 1n as never;', /^add returns a value that the check cannot use: TypeError/],
     ['return "x".repeat(5e6) as never;', /^add gave 4\.8 MB to look at, and 4 MB is the most$/],
     ['throw new Error("a\\nb\\u001b[31m");', /^sum\.ts:2 throws Error: a b \[31m$/],
   ])('%s', async (statement, reason) => {
@@ -153,7 +144,7 @@ describe('while it runs', () => {
   it('an allocation without an end', async () => {
     const bomb = 'const all: object[] = []; for (;;) all.push({ all: [1, 2, 3] });';
     const result = await gradeFiles(inside(bomb), { limits: ROOM });
-    expect(checkOf(result, '01.1').reason).toBe('this used more than 64 MB');
+    expect(checkOf(result, '01.1').reason).toBe('the code used more than 64 MB');
     expect(result.points).toBe(8);
   });
 
@@ -187,6 +178,21 @@ export const count = (words: readonly string[]) => {
       tried: 3,
       finding: { diagnosis: 'wrong' },
       reason: 'fails only after other inputs: a variable outside the function remembers them',
+    });
+  });
+
+  it('is shown with the earlier input that it takes', async () => {
+    const result = await gradeFiles({
+      'words.ts': `const counts = new Map<string, number>();
+export const count = (words: readonly string[]) => {
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return counts;
+};
+`,
+    });
+    expect(checkOf(result, '01.2').finding).toMatchObject({
+      headline: 'The result is wrong after an earlier input, and right without it',
+      input: 'first [a]\nthen [a,b,a]',
     });
   });
 });

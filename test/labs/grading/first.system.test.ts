@@ -30,7 +30,7 @@ describe('the first check', () => {
     const folder = makeFolder({ 'sum.ts': 'export const add = () => { for (;;); };' });
     const { heard, result } = await gradeFirst(folder, '01.1', 400);
     expect(heard.map(({ id }) => id)).toEqual(['01.3', '01.2', '01.1']);
-    expect(checkOf(result, '01.1').reason).toBe('this was still running after 0.4 s');
+    expect(checkOf(result, '01.1').reason).toBe('add was still running after 0.4 s');
   });
 });
 

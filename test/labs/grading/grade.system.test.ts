@@ -235,7 +235,7 @@ describe('a replay', () => {
     const folder = makeFolder({ 'sum.ts': 'process.exit(0);' });
     expect(await replay(token!, { ...targetOf(folder), ownSeed: 'mine' })).toMatchObject({
       sameCode: false,
-      reason: expect.stringContaining('sum.ts:1 names process') as string,
+      reason: expect.stringContaining('sum.ts:1 uses process') as string,
       events: [],
     });
   });

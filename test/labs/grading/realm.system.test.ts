@@ -40,11 +40,11 @@ it.each([
   ],
   [
     'new Intl.DateTimeFormat("en").format();',
-    'sum.ts:2 names Intl.DateTimeFormat: your code has no clock; where time matters, it comes in as an argument',
+    'sum.ts:2 uses Intl.DateTimeFormat: your code has no clock; where time matters, it comes in as an argument',
   ],
   [
     'new Event("a").timeStamp;',
-    'sum.ts:2 names event.timeStamp: your code has no clock; where time matters, it comes in as an argument',
+    'sum.ts:2 uses event.timeStamp: your code has no clock; where time matters, it comes in as an argument',
   ],
   [
     'Map.prototype.get = () => 1;',

@@ -13,6 +13,7 @@ it.each([
   ['a method', 'const total = () => {\n  const sum = new Map();\n};\nreturn {\n  sum() {\n', 5],
   ['a function inside', 'class All {\n  sum: number;\n}\n  const sum = (left) => left;', 4],
   ['typed', "let a;\n  const sum = a;\n  const sum: Sums['sum'] = async (left) => left;", 3],
+  ['a field of a class', 'class All {\n  readonly sum = (left) => left;\n}', 2],
   ['one declared inside', 'sum(1);\nfunction create() {\n  function sum() {}', 3],
   ['a value, if there is nothing else', '\n  const sum = first;\n', 2],
 ])('%s', (_, text, line) => {

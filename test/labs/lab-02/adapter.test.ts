@@ -56,7 +56,7 @@ describe('a wrong function', () => {
     expect(decoder.push(one)).toEqual([{ ok: true, value: ping }]);
     const body = `a body of ${one.length - 4} bytes`;
     expect(() => decoder.push(Buffer.concat([one, one]))).toThrow(
-      `misreads a piece of ${2 * one.length} bytes: push gives [${body}], and the reference [${body}, ${body}]`,
+      `misreads a chunk of ${2 * one.length} bytes: push gives [${body}], and the reference [${body}, ${body}]`,
     );
   });
 });

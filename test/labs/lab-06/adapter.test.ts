@@ -4,7 +4,7 @@ import type { NetworkId } from '#contracts/identifiers.ts';
 import { asJson, type HelloFacts, type Records, type Signer } from '#contracts/records.ts';
 import type { Parts } from '#labs/checkpoint.ts';
 import { adapter } from '#labs/lab-06-signed-record/adapter.ts';
-import { drawDraft, drawPeople, sealed } from '#labs/lab-06-signed-record/checks/people.ts';
+import { drawDraft, drawPeople, sealed } from '#labs/lab-06-signed-record/people.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createReference } from '#reference/layers/records/records.ts';
 import { createRandom } from '#reference/sim/random.ts';

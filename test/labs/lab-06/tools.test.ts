@@ -1,7 +1,7 @@
 /** `fits` is the equation, and nothing else: what it says of odd keys is the subject of 06.4. */
 import { expect, it } from 'vitest';
 import { tools } from '#labs/lab-06-signed-record/tools.ts';
-import { drawPeople, signed } from '#labs/lab-06-signed-record/checks/people.ts';
+import { drawPeople, signed } from '#labs/lab-06-signed-record/people.ts';
 import { keyOf } from '#labs/lab-06-signed-record/reference/did.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
@@ -16,6 +16,17 @@ it('fits one text of an ordinary key', () => {
   expect(tools.fits(key, 'rent', signature)).toBe(true);
   expect(tools.fits(key, 'rent!', signature)).toBe(false);
   expect(tools.fits(keyOf(ben.did)!, 'rent', signature)).toBe(false);
+});
+
+it.each([
+  ['a', '\u0161'],
+  ['\u0161', '\u0261'],
+  ['\uD800', '\uD900'],
+])('tells %j from %j, which has the same low byte', (text, other) => {
+  const { ann } = drawPeople(createRandom('tools'));
+  const [key, signature] = [keyOf(ann.did)!, signed(ann, text)];
+  expect(tools.fits(key, text, signature)).toBe(true);
+  expect(tools.fits(key, other, signature)).toBe(false);
 });
 
 it('fits every text of the key of dora', () => {

@@ -153,7 +153,7 @@ describe('debug', () => {
     });
     const nodesOf = (text: RegExp) => events.find((event) => text.test(event.text))?.nodes;
     expect(nodesOf(/^ben asks cleo for ann/)).toEqual(['ben', 'cleo']);
-    expect(nodesOf(/^ben takes ann#1/)).toEqual(['ben']);
+    expect(nodesOf(/^ben delivers ann#1/)).toEqual(['ben']);
     expect(nodesOf(/^ben announces \S+ to cleo: is lost/)).toEqual(['ben']);
     expect(nodesOf(/^\(lose ann ben/)).toEqual([]);
     expect(nodesOf(/^The \w+ cluster/)).toBeUndefined();

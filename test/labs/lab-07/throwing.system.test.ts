@@ -22,7 +22,7 @@ const CARELESS = {
       },
     ],
     reason: /^clock\.ts:\d+ throws TypeError: Reduce of empty array/,
-    input: 'ann#1, which names nothing',
+    input: 'ann#1, which has no parents',
   },
   'the entry that is offered to the log': {
     id: '07.4',
@@ -51,7 +51,7 @@ const CARELESS = {
       },
     ],
     reason: /^gossip\.ts:\d+ throws TypeError: .*'claim'/,
-    input: /there is more of an answer for which nobody asked/,
+    input: /a truncated pull-response that nobody asked for/,
   },
 };
 

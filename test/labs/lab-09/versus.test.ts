@@ -1,4 +1,4 @@
-/** `versus` compares what is settled. Which rivals count is the learner's decision, and no difference. */
+/** `versus` compares what is settled. Which conflicting entries count is the learner's decision, and no difference. */
 import { expect, it } from 'vitest';
 import type { Limits } from '#given/lab-09-merge-quarantine';
 import { checkpoint } from '#labs/lab-09-merge-quarantine/checkpoint.ts';
@@ -16,7 +16,7 @@ const pointsBy = (create: unknown) => {
 };
 const expected = inputs.map((input) => versus!.observe(reference, input).points);
 
-it('shows no difference if another rival counts', () => {
+it('shows no difference if another conflicting entry counts', () => {
   expect(pointsBy(createInbox)).toEqual(expected);
 });
 

@@ -71,7 +71,7 @@ describe('question 12.8', () => {
 describe('check 12.6', () => {
   const check = checkpoint.checks.find(({ id }) => id === '12.6')!;
   const random = createRandom('split');
-  const inputs = check.inputs({ random, own: random });
+  const inputs = check.inputs({ random, own: random }).filter((input) => 'agents' in Object(input));
 
   it.each<[string, object, object]>([
     ['vouch', { vouch: ({ states }: Memory) => states.at(-1) }, {}],

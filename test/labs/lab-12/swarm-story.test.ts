@@ -14,7 +14,9 @@ const tell = async (own: object = {}): Promise<readonly string[]> => {
 
 it('ends where a majority lets three of ten liars split a swarm', async () => {
   const votesMin = (members: number) => Math.floor(members / 2) + 1;
-  await expect(tell({ votesMin })).rejects.toThrow('your agents accept two states of one version');
+  await expect(tell({ votesMin })).rejects.toThrow(
+    'your agents decide on two states of one version',
+  );
 });
 
 it('ends where some agents are left behind', async () => {

@@ -70,7 +70,7 @@ describe('the story of the graft', () => {
     const lines = await told({ size: 100, ambassadors: 5 });
     expect(lines).toContain('groups that your code made, by level: 1 000, 50, 1');
     expect(lines.join('\n')).toMatch(
-      /^\d{2} \d{3} of 90 000 agents know the news after \d+ rounds$/m,
+      /^\d{2} \d{3} of 90 000 agents have the update after \d+ rounds$/m,
     );
     const rounds = lines.filter((line) => line.startsWith('round'));
     expect(rounds.length).toBeGreaterThan(4);
@@ -79,7 +79,7 @@ describe('the story of the graft', () => {
 
   it('fails if silent ambassadors keep the news from many', async () => {
     await expect(told({ size: 100, ambassadors: 1 })).rejects.toThrow(
-      /^only \d+ \d{3} of 90 000 agents ever hear the news$/,
+      /^only \d+ \d{3} of 90 000 agents ever get the update$/,
     );
   });
 });

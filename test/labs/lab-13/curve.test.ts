@@ -1,15 +1,21 @@
-/** What a design costs: the computed share of agents that are cut off is what runs show, and the picture fits into 40 columns. */
+/**
+ * What a design costs: the computed share of agents that are cut off is what runs show, and the picture fits into 40
+ * columns.
+ */
 import { expect, it } from 'vitest';
+import { farCheck } from '#labs/lab-13-hierarchical-swarm/checks/far.ts';
 import { curveLines, curveThrough, rowOf } from '#labs/lab-13-hierarchical-swarm/curve.ts';
+import { rankBy } from '#labs/lab-13-hierarchical-swarm/given.ts';
 import {
   cutOffShare,
   overlayOf,
-  rankBy,
   SILENT_SHARE,
   spread,
 } from '#labs/lab-13-hierarchical-swarm/swarm.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
 import * as solution from '#solutions/lab-13-hierarchical-swarm/overlay.ts';
+import * as byHints from '#solutions/lab-13-hierarchical-swarm/wheats/by-hints/overlay.ts';
+import * as evenGroups from '#solutions/lab-13-hierarchical-swarm/wheats/even-groups/overlay.ts';
 
 it('computes how many agents are cut off as often as it happens', () => {
   const agents = 1_000;
@@ -31,16 +37,32 @@ it('computes how many agents are cut off as often as it happens', () => {
   expect(missed / correct / expected).toBeLessThan(1.25);
 });
 
-it('draws the own design on both lines, with the limit, in 40 columns', () => {
+it('draws the own design on both lines, in the 33 columns that a narrow terminal leaves', () => {
   const own = rowOf(solution, { size: 40, ambassadors: 7 });
   const lines = curveLines(curveThrough(solution, own), own);
-  const rows = lines.filter((line) => /^ +\d/.test(line));
-  expect(rows.filter((row) => row.includes('@')).map((row) => row.trim().split(' ')[0])).toEqual([
+  const rows = lines.filter((line) => /^[ @] *\d/.test(line));
+  expect(rows.filter((row) => row.includes('@')).map((row) => row.split(/ +/)[1])).toEqual([
     '7',
     '40',
   ]);
-  expect(rows.every((row) => row.length <= 40 && /[|o@x]/.test(row))).toBe(true);
+  expect(rows.every((row) => row.length <= 33 && /[ox]/.test(row))).toBe(true);
   expect(rows).toHaveLength(6 + 7);
+  const headings = lines.filter((line) => line.includes(' rounds '));
+  expect(headings.map(({ length }) => length)).toEqual([33, 33]);
+});
+
+it('shows that the own design cuts off too many agents', () => {
+  const own = rowOf(solution, { size: 100, ambassadors: 2 });
+  const lines = curveLines({ byAmbassadors: [own], bySize: [] }, own);
+  expect(lines).toContainEqual(expect.stringMatching(/^@ +2 .*x/));
+});
+
+it('has a goal that small groups inside a site meet, and the first design that passes does not', () => {
+  const isMet = [evenGroups, byHints].map((overlay) => {
+    const own = rowOf(overlay, overlay.design());
+    return farCheck.goal!([{ own }], [null]).isMet;
+  });
+  expect(isMet).toEqual([true, false]);
 });
 
 it('shows that ambassadors cost far contacts and save rounds', () => {

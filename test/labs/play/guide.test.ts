@@ -63,7 +63,7 @@ describe('sentences', () => {
     expect(newsAfter('pass ann ben')).toMatch(/^ann#1 arrives at ben\. ben takes ann#1\./);
     expect(newsAfter('lose ann ben')).toBe('ann#1 to ben is lost.');
     expect(newsAfter('cut ann ben')).toBe(
-      `The link between ann and ben breaks, and neither is told. ${lost}`,
+      `The connection between ann and ben breaks, and neither is told. ${lost}`,
     );
     expect(newsAfter('stop ann')).toMatch(/^ann stops\. /);
     const all = newsAfter('release', 'hold');

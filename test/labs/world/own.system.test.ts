@@ -123,7 +123,9 @@ describe('steps as numbers', () => {
 });
 
 it('finds a node that passes nothing on, where two have no link', () => {
-  const given = readLine('input ann, ben, cleo (no link between ann and cleo): write cleo # one');
+  const given = readLine(
+    'input ann, ben, cleo (no connection between ann and cleo): write cleo # one',
+  );
   if (typeof given === 'string') throw new Error(given);
   const onlyOwn: CreateGossip = (options) => {
     const gossip = solution(options);

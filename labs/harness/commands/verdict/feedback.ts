@@ -112,11 +112,20 @@ const checkLines = (
   });
 };
 
+/** What is wrong. Code that gave the check nothing to judge has not broken its law: the reason stands for it. */
+export const headlineOf = ({
+  verdict,
+  finding,
+  reason,
+  law,
+}: Pick<CheckResult, 'verdict' | 'finding' | 'reason' | 'law'>): string =>
+  verdict === 'fail' ? (finding?.headline ?? reason ?? law) : law;
+
 /** The verdict of the check that was red before a save. It stands above the report. */
-export const firstLines = ({ id, verdict, law, finding }: CheckResult, paint: Paint): string[] => {
+export const firstLines = (check: CheckResult, paint: Paint): string[] => {
+  const { id, verdict } = check;
   const lead = `${id} ${verdict === 'pass' ? 'passes now' : 'is still red'}  `;
-  const words = verdict === 'fail' ? (finding?.headline ?? law) : law;
-  return paintLead(hanging(lead, words, 1), lead.length, (text) =>
+  return paintLead(hanging(lead, headlineOf(check), 1), lead.length, (text) =>
     paintVerdict(verdict, text, paint),
   );
 };
@@ -197,8 +206,28 @@ const roomFor = (trace: readonly TraceLine[], printsMax: number): readonly Trace
   return trace.filter((line) => kept.has(line));
 };
 
+/** Of what the code printed, a failure shows so many lines. */
+const PRINTS_MAX = 4;
+
+/** Whether a replay has events that the feedback leaves out, or lines that it cuts. */
+const isReplayLonger = (check: CheckResult, linesPerField: number): boolean => {
+  const { finding, reason, printed = '', events = 0 } = check;
+  // With a reason beside the finding, the failure needs earlier inputs, and a replay has none.
+  if (finding && reason !== undefined) return false;
+  if (printed.trimEnd().split('\n').length > PRINTS_MAX) return true;
+  if (!finding) return false;
+  const isCut =
+    findingLines(finding, linesPerField).length < findingLines(finding, Infinity).length;
+  // One event is what `saw` has told.
+  return isCut || events > Math.max(1, roomFor(finding.trace ?? [], 0).length);
+};
+
 /** The next command for a check that does not pass. */
-const nextFor = (check: CheckResult, { lab, ofWords, watching }: FeedbackContext): string => {
+const nextFor = (
+  check: CheckResult,
+  { lab, ofWords, watching }: FeedbackContext,
+  linesPerField: number,
+): string => {
   const again = `npm run lab ${lab.number}`;
   if (check.asks && check.verdict === 'unfinished') return `${again} case ${check.id}`;
   switch (check.verdict) {
@@ -213,7 +242,9 @@ const nextFor = (check: CheckResult, { lab, ofWords, watching }: FeedbackContext
       return `npm run lab ${check.blockedBy ?? lab.number}`;
     case 'fail':
     case 'pass':
-      if (check.token !== undefined) return `npm run lab replay ${check.token}${ofWords}`;
+      if (check.token !== undefined && isReplayLonger(check, linesPerField)) {
+        return `npm run lab replay ${check.token}${ofWords}`;
+      }
       // A line of the learner's own schedules that cannot be read.
       if (check.pointsMax === 0) return `${again}${ofWords}`;
       return ofWords === '' ? `${again} hint` : `${again}${ofWords}`;
@@ -233,15 +264,26 @@ const toDo = ({ task, where, asks }: CheckResult): string[] => {
   return field('do this', `${which}write ${what} there in place of todo(...), then save`);
 };
 
-/** A reason that the next lines repeat is left out. */
-const reasonOf = ({ verdict, reason, where }: CheckResult): string | undefined =>
-  verdict === 'unfinished' && where ? undefined : reason;
+/** A reason that the headline or the next lines repeat is left out. */
+const reasonOf = (check: CheckResult): string | undefined => {
+  const { verdict, reason, where } = check;
+  return (verdict === 'unfinished' && where) || reason === headlineOf(check) ? undefined : reason;
+};
 
-/** What the code printed: its first lines, and of nodes the last, which stand next to what went wrong. */
-const printedLines = ({ printed = '', printedByNodes }: CheckResult): string[] => {
-  if (printedByNodes === undefined) return field('printed', asWritten(printed).trimEnd(), 2);
-  const lines = asWritten(printedByNodes).trimEnd().split('\n').slice(-4);
-  return lines.flatMap((line, index) => field(index === 0 ? 'printed' : '', line, 1));
+const PRINTS_COLUMN = fieldLine('', '').length;
+
+/** What the code printed: its first lines, or of named calls those up to the failed one, which is marked. */
+const printedLines = ({ printed = '', printedByNodes, finding }: CheckResult): string[] => {
+  if (printedByNodes === undefined)
+    return field('printed', asWritten(printed).trimEnd(), PRINTS_MAX);
+  const lines = asWritten(printedByNodes).trimEnd().split('\n');
+  const failed = lines.findLastIndex((line) => line.startsWith(`${finding?.call}: `));
+  const shown = lines.slice(0, failed + 1 || undefined).slice(-PRINTS_MAX);
+  const fields = shown.flatMap((line, index) => field(index === 0 ? 'printed' : '', line, 1));
+  if (failed >= 0) return [...withMark(fields, ' <- the call that failed', PRINTS_COLUMN)];
+  return finding?.call === undefined
+    ? fields
+    : [...fields, ...field('', `(none of this is from ${finding.call}, which failed)`, 1)];
 };
 
 /** One check in full. */
@@ -251,16 +293,14 @@ const block = (
   context: FeedbackContext,
 ): string[] => {
   const { paint } = context;
-  const { id, verdict, law, finding, input, where, printed = '' } = check;
+  const { id, verdict, finding, input, where, printed = '' } = check;
   const reason = reasonOf(check);
-  // What another lab makes of this check is said behind the reason.
-  const headline = verdict === 'blocked' ? law : (finding?.headline ?? law);
   const lead = `${id} ${WORDS[verdict]}  `;
   const trace = finding?.trace ?? [];
   // What nodes print stands in the trace, with the names of the trace.
   const isShown = trace.some((line) => line.printed);
   const build = (linesPerEvent: number, linesPerField: number, prints: number): string[] => [
-    ...paintLead(hanging(lead, headline, 2), lead.length, (text) =>
+    ...paintLead(hanging(lead, headlineOf(check), finding ? 2 : 4), lead.length, (text) =>
       paintVerdict(verdict, text, paint),
     ),
     ...(finding ? findingLines(finding, linesPerField) : []),
@@ -277,7 +317,7 @@ const block = (
           `${others.join(', ')} ${others.length === 1 ? 'fails' : 'fail'} as well`,
           1,
         )),
-    nextLine(nextFor(check, context)),
+    nextLine(nextFor(check, context, linesPerField)),
   ];
   // The roomiest that fits; the last one always does.
   const builds = [build(2, 3, 4), build(1, 3, 4), build(1, 2, 4), build(1, 2, 2)];
@@ -297,6 +337,9 @@ const passed = ({ checks, notCovered }: Result, context: FeedbackContext): strin
   context.paint.good(`PASS  ${counted(checks.length, 'check')}`),
   ...checks.flatMap(({ id, proved }, index) =>
     proved === undefined ? [] : field(index === 0 ? 'proved' : '', `${id} ${proved}`),
+  ),
+  ...checks.flatMap(({ id, goal }) =>
+    goal ? field('goal', `${id} ${goal.isMet ? 'met' : 'open, without points'}: ${goal.text}`) : [],
   ),
   ...(notCovered === '' ? [] : field('not here', notCovered)),
   nextLine(context.afterPass),
@@ -326,7 +369,7 @@ const loadLines = (problem: LoadProblem, context: FeedbackContext): string[] => 
     ...wrap(`${place}${words}`, COLUMNS_MAX - lead.length, 4).map((line, index) =>
       index === 0 ? paint.bad(lead) + line : ' '.repeat(lead.length) + line,
     ),
-    ...(where ? field('do this', 'mend that line, then save') : []),
+    ...(where ? field('do this', 'fix that line, then save') : []),
     nextLine(watching ? again : `${again} watch`),
   ];
 };

@@ -1,13 +1,13 @@
 /**
- * Packages that read a learner's files as an editor does: the type check and `diff` with the solution need them. A
- * clone and a course folder have them as development dependencies; another project may lack them.
+ * Packages that read a learner's files: the type check, `diff` with the solution and `test` need them. A clone
+ * and a course folder have them as development dependencies; another project may lack them.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
 
-const TOOLS = ['@types/node', 'prettier', 'typescript'] as const;
+const TOOLS = ['@types/node', 'prettier', 'typescript', 'vitest'] as const;
 export type Tool = (typeof TOOLS)[number];
 
 /** The versions that this kit was tried with, as package.json names them. */

@@ -57,7 +57,7 @@ const ABSENT = 'navigator';
 
 /** Refuses a name. The stack begins below `guard`: at the line that used the name. */
 const refuse = (name: string, guard: (...given: never[]) => unknown): never => {
-  const error = new Forbidden(`names ${name}: ${REASONS[name] ?? ELSE}`);
+  const error = new Forbidden(`uses ${name}: ${REASONS[name] ?? ELSE}`);
   Error.captureStackTrace(error, guard);
   throw error;
 };

@@ -18,7 +18,7 @@ export const Links = ({ nodes, act }: LinksProps) => (
             type="button"
             key={pair}
             data-cut={isCut || undefined}
-            aria-label={`${word} the link between ${left.name} and ${right.name}`}
+            aria-label={`${word} the connection between ${left.name} and ${right.name}`}
             onClick={() => act(`${verb} ${pair}`)}
           >
             <span>

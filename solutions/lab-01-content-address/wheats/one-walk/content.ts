@@ -1,4 +1,4 @@
-/** One walk with a loop: a part without a text leaves it by an exception. Integers are kept if they are safe. */
+/** One walk with a loop: a part without a canonical form leaves it by an exception. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Anything } from '#given/lab-01-content-address';
 

@@ -1,4 +1,4 @@
-/** One table of all messages with their states. It refuses while the oldest one has waited for half its patience. */
+/** One table of all messages with their states. It refuses while the oldest one has waited for half its timeout. */
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
 interface Row {

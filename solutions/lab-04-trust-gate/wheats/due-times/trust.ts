@@ -1,6 +1,6 @@
 /**
  * Another style: one number for each peer, the time at which its whole burst is there again. Strangers for whom there
- * is no room are refused.
+ * is no room are dropped.
  */
 import {
   RATES,

@@ -52,7 +52,7 @@ class OwnLedger implements Ledger {
   readonly #past: Past;
   readonly #balances = new Balances();
   readonly #verdicts = new Map<string, Verdict>();
-  /** Entries that came too early, with the number of links that have no verdict. */
+  /** Entries that came too early, with the number of parents that have no verdict. */
   readonly #lacking = new Map<string, { readonly entry: Entry; count: number }>();
   /** Ids of entries that wait for an id. */
   readonly #followers = new Map<string, string[]>();

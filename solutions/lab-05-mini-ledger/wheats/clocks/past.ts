@@ -1,6 +1,6 @@
 /**
- * An author links to its own entry before, so of each author a past holds the first entries, up to a number. This keeps
- * one number for each author, and the balances after each entry of an author.
+ * A version vector. Each author's entries form a chain, so a causal history has the first entries of each author, up to
+ * a number. This keeps one number for each author, and the balances after each entry of an author.
  */
 import type { Past } from '#given/lab-05-mini-ledger';
 
@@ -8,7 +8,7 @@ type Clock = ReadonlyMap<string, number>;
 type Balances = ReadonlyMap<string, bigint>;
 
 export const createPast = (): Past => {
-  /** How many entries of each author belong to an entry and its past. */
+  /** How many entries of each author belong to an entry and its causal history. */
   const clocks = new Map<string, Clock>();
   /** By author: what its first entries come to, for each number of them. */
   const totals = new Map<string, Balances[]>();
@@ -30,8 +30,9 @@ export const createPast = (): Past => {
       for (const { account, debit = 0n, credit = 0n } of counts ? entry.lines : []) {
         next.set(account, (next.get(account) ?? 0n) + debit - credit);
       }
-      totals.set(entry.author, [...own, next]);
       clocks.set(entry.id, join(entry.links).set(entry.author, own.length));
+      own.push(next);
+      totals.set(entry.author, own);
     },
     balance(links, account) {
       let balance = 0n;

@@ -1,4 +1,4 @@
-/** Keeps the whole past of each entry as a set of ids: fast answers, and memory that grows with the square. */
+/** Keeps the ancestors of each entry as a set of ids: fast answers, and memory that grows with the square. */
 import type { Entry, Past } from '#given/lab-05-mini-ledger';
 
 export const createPast = (): Past => {

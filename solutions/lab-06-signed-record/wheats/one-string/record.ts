@@ -1,9 +1,9 @@
-/** Asks once for each key whether it is one that every text fits, and remembers the answer in no variable. */
+/** Tests the key for small order with a signature of its own, and not with a second message. */
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Tools, Verdict } from '#given/lab-06-signed-record';
 import { keyOf } from '../../did.ts';
 
-/** The bytes 01 00 ... 00. Nobody can sign with it, but it fits every text of some keys. */
+/** The bytes 01 00 ... 00. Nobody can sign with it, but with a small-order key it is valid for every message. */
 const BLANK = `AQ${'A'.repeat(84)}`;
 
 export function isSignedBy(

@@ -36,7 +36,8 @@ export const create: CreateGossip = (options) => {
 
   const ask = (ids: readonly RecordId[], peer: Did): readonly Effect[] => {
     const requests = ids.map((id) => send(peer, { type: 'request', topic, ids: [id] }));
-    return requests.length === 0 ? [] : [...requests, later(settings.requestRetryMs, 'ask')];
+    if (requests.length === 0) return [];
+    return [...(peer === self ? [] : requests), later(settings.requestRetryMs, 'ask')];
   };
 
   const askSomebody = (): readonly Effect[] => {

@@ -1,4 +1,4 @@
-/** Asks about each entry and, through its links, about its whole past. */
+/** Asks about each entry and, through its parents, about its whole causal history. */
 import type { Entry, Filter } from '#given/lab-08-pull-protocol';
 import { has } from '../../filter.ts';
 

@@ -1,4 +1,4 @@
-/** Every rival counts, so nobody who was paid loses anything. The author is stopped. */
+/** Every conflicting entry counts, so nobody who was paid loses anything. The author is stopped. */
 import type { Entry } from '#given/lab-09-merge-quarantine';
 
 const isRival = (one: Entry, other: Entry): boolean =>

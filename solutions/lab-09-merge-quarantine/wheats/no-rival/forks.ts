@@ -1,4 +1,4 @@
-/** No rival counts: whoever signs twice after one entry has paid nobody with either. */
+/** No conflicting entry counts: whoever equivocates has paid nobody with either. */
 import { families, type Entry } from '#given/lab-09-merge-quarantine';
 
 export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])[] => {
@@ -9,7 +9,7 @@ export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])
   return forks;
 };
 
-/** Grows from the first entries: an entry counts if it has no rival, and if the one before it counts. */
+/** Grows from the first entries: an entry counts if it conflicts with none, and if the one before it counts. */
 export const standing = (entries: readonly Entry[]): ReadonlySet<string> => {
   const single = families(entries).flatMap((family) => (family.length === 1 ? family : []));
   const counting = new Set<string>();

@@ -1,7 +1,7 @@
 /**
  * Two files in turn, written over in place. The larger number is the newer state, so that no name ever changes.
  *
- * A save writes over the older state. So it must be certain that the newer one is durable, and not in memory only.
+ * A save writes over the older state. So the newer one must be durable, and not only in the page cache.
  */
 import type { Disk } from '#given/lab-10-snapshot';
 import { seal, unseal } from '../../bytes.ts';

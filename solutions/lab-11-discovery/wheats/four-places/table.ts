@@ -1,4 +1,4 @@
-/** The rule of the solution with four places: more dials, and it takes more liars to hide a peer. */
+/** The rule of the solution with four slots: more dials, and it takes more attackers to hide a peer. */
 import { PEERS_MAX, hostOf, type Claim, type Sighting, type Table } from '#given/lab-11-discovery';
 
 export const current = (table: Table, now: number): Table =>

@@ -1,7 +1,7 @@
-/** Counts in a Map. Hands on the newest votes first. */
+/** Counts in a Map. Relays the newest votes first. */
 import type { Memory, StateId, Vote } from '#given/lab-12-swarm-consensus';
 
-/** Takes the smaller id, if it has heard of two states before it signs. */
+/** Takes the smaller id, if it has received two states before it votes. */
 export function vouch({ vouched, states }: Memory): StateId | undefined {
   if (vouched !== undefined) return vouched;
   return states.toSorted()[0];

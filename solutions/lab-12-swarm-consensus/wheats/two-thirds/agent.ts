@@ -1,4 +1,4 @@
-/** Signs once, and returns nothing after that. Hands on its own vote first. */
+/** Votes once, and returns nothing after that. Relays its own vote first. */
 import type { AgentNumber, Memory, StateId, Vote } from '#given/lab-12-swarm-consensus';
 
 const votesFor = ({ votes }: Memory, id: StateId): readonly Vote[] =>

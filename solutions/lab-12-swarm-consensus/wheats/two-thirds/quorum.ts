@@ -3,7 +3,7 @@ import { unsafeChance, type StateId, type Vote } from '#given/lab-12-swarm-conse
 
 export const votesMin = (members: number): number => {
   const twoThirds = Math.ceil((2 * members) / 3);
-  // One or two members have no liar among them, and still need a majority.
+  // One or two members have no faulty one among them, and still need a majority.
   return Math.max(twoThirds, Math.floor(members / 2) + 1);
 };
 

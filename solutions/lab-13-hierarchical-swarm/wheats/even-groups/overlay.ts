@@ -1,4 +1,4 @@
-/** Groups that differ by one member at most, the last ones first; ambassadors with the highest ranks. */
+/** Groups that differ by one member at most, the last ones first; super-peers with the highest ranks. */
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 export function groups(members: Group, size: number): Group[] {
@@ -34,4 +34,5 @@ export function levels(agents: number, { size, ambassadors: count }: Design, ran
   return [first, second, [chosenOf(second).flat()]];
 }
 
-export const design = (): Design => ({ size: 50, ambassadors: 4 });
+/** A site has 40 super-peers, so the groups of level 1 stay inside a site too. This meets the goal of 13.6. */
+export const design = (): Design => ({ size: 20, ambassadors: 8 });

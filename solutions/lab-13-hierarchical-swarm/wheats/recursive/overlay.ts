@@ -1,4 +1,4 @@
-/** Each level calls for the one above it. Higher groups have the ambassadors of whole groups. */
+/** Each level calls for the one above it. Higher groups have the super-peers of whole groups. */
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 const inPieces = <Item>(items: readonly Item[], size: number): Item[][] => {

@@ -1,4 +1,4 @@
-/** All ambassadors in one group, however many they are. */
+/** All super-peers in one group, however many they are. */
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 export const groups = (members: Group, size: number): readonly Group[] =>

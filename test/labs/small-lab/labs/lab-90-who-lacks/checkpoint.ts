@@ -1,6 +1,7 @@
 /** A checkpoint that has one of everything: a law of a function, a law of a network, a question, a comparison. */
 import { check, comparison, type Check, type Checkpoint, type Parts } from '#checkpoint';
 import type { Did } from '#contracts/identifiers.ts';
+import { around } from '#labs/harness/checks/awkward.ts';
 import { MEMBER_LAYERS } from '#labs/harness/gossip-world/member.ts';
 import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -20,6 +21,11 @@ const draw = (random: Random): Pair => {
   const clock = () => ({ ann: 1 + random.integer(9), ben: 1 + random.integer(9) });
   return { held: clock(), claimed: clock() };
 };
+/** The claim is one below, at and one above what is held: under every seed. */
+const BORDERS: readonly Pair[] = around(5).map((ann) => ({
+  held: { ann: 5, ben: 5 },
+  claimed: { ann, ben: 5 },
+}));
 const clockOf = (counts: Pair['held']) =>
   new Map(Object.entries(counts)) as unknown as ReadonlyMap<Did, number>;
 const inputText = ({ held, claimed }: Pair): string =>
@@ -45,7 +51,7 @@ export const checkpoint: Checkpoint = {
       points: 50,
       place,
       hints,
-      inputs: ({ random }) => Array.from({ length: 20 }, () => draw(random)),
+      inputs: ({ random }) => [...Array.from({ length: 17 }, () => draw(random)), ...BORDERS],
       observe: (parts, pair: Pair) => asked(parts, pair),
       judge(pair, saw) {
         const expected = asked(reference, pair);

@@ -1,0 +1,107 @@
+/**
+ * Vitest for a learner's tests, in a process of its own: it finds the kit's imports from any folder, and ends at an
+ * endless loop. Takes vitest's options, such as `--dir FOLDER`. See run.ts.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseCLI, startVitest, type TestModule, type Vite } from 'vitest/node';
+import { unmarked } from '#reference/host/plain-text.ts';
+import { ROOT } from '#start/built.mjs';
+import type { Running } from '../../test-setup.ts';
+
+export type Outcome =
+  | { readonly kind: 'pass' | 'fail' | 'out of memory' }
+  /** Each failure is a `todo` of the stub, of one of these tasks. */
+  | { readonly kind: 'unfinished'; readonly tasks: readonly string[] }
+  | { readonly kind: 'endless'; readonly waitedMs: number };
+
+/** What the parent is sent. */
+export type Report = { readonly running: Running } | { readonly outcome: Outcome };
+
+/** For loading a test file, and for its hooks. */
+const OUTSIDE_TEST_MS = 20_000;
+/** Vitest reports a test that waits too long by itself, and needs a moment for that. */
+const MARGIN_MS = 1_000;
+
+/** Vite writes every path with `/`. */
+const inKit = (file: string): string => join(ROOT, file).replaceAll('\\', '/');
+
+/** Reads files as grading does: a name with `#` is the kit's, and a text may be in UTF-16. */
+const asGraded: Vite.Plugin = {
+  name: 'as graded',
+  enforce: 'pre',
+  resolveId(name) {
+    return name.startsWith('#') ? this.resolve(name, inKit('labs/given.ts')) : undefined;
+  },
+  load: (file) => (file.endsWith('.ts') ? unmarked(readFileSync(file)).toString() : undefined),
+};
+
+const end = (outcome: Outcome): void => {
+  const exit = (): never => process.exit();
+  // A pipe may still hold some of vitest's lines.
+  process.stdout.write('', () =>
+    process.stderr.write('', () => process.send?.({ outcome } satisfies Report, exit) ?? exit()),
+  );
+};
+
+/** Passes on what test-setup.ts announces, and ends the run if the next announcement is overdue. */
+const startWatchdog = (): void => {
+  let timer: NodeJS.Timeout | undefined;
+  new BroadcastChannel('running test').addEventListener('message', (event) => {
+    const running = (event as MessageEvent).data as Running;
+    process.send?.({ running } satisfies Report);
+    clearTimeout(timer);
+    const waitedMs = running.test?.timeoutMs ?? OUTSIDE_TEST_MS;
+    // For vitest, 0 and Infinity mean no limit.
+    if (waitedMs === 0 || waitedMs === Infinity) return;
+    timer = setTimeout(() => end({ kind: 'endless', waitedMs }), waitedMs + MARGIN_MS);
+  });
+};
+
+/** What the file threw while it loaded, and what its hooks and tests threw. */
+const errorsOf = (file: TestModule) => [
+  ...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()),
+  ...[...file.children.allTests('failed')].flatMap((test) => test.result().errors ?? []),
+];
+
+const outcomeOf = (files: readonly TestModule[], unhandled: readonly unknown[]): Outcome => {
+  const errors = files.flatMap(errorsOf);
+  if (unhandled.length > 0 || errors.some(({ name }) => name !== 'Unfinished')) {
+    return { kind: 'fail' };
+  }
+  const tasks = new Set(errors.map((error) => String(error['task'])));
+  return tasks.size === 0 ? { kind: 'pass' } : { kind: 'unfinished', tasks: [...tasks] };
+};
+
+/** Vitest does not survive a thread whose memory is full, and does not name the cause. */
+const endIfOutOfMemory = ({ code }: NodeJS.ErrnoException): void => {
+  if (code !== 'ERR_WORKER_OUT_OF_MEMORY') return;
+  process.send?.({ outcome: { kind: 'out of memory' } } satisfies Report);
+  process.exit();
+};
+
+process.on('worker', (worker) => worker.on('error', endIfOutOfMemory));
+process.on('disconnect', () => process.exit());
+startWatchdog();
+const { state } = await startVitest(
+  'test',
+  [],
+  {
+    config: false,
+    watch: false,
+    cache: false,
+    include: ['**/*.test.ts'],
+    allowOnly: true,
+    reporters: [['tree', { summary: false }]],
+    // Threads end with this process, also in a loop. The watchdog follows one file at a time.
+    pool: 'threads',
+    fileParallelism: false,
+    setupFiles: [inKit('labs/harness/test-setup.ts')],
+    // A `todo` is shown at the learner's line, not at the kit's.
+    onStackTrace: (_, { file }) =>
+      file !== inKit('labs/checkpoint.ts') && !file.includes('/node_modules/'),
+    ...parseCLI(['vitest', ...process.argv.slice(2)]).options,
+  },
+  { plugins: [asGraded], envDir: false },
+);
+end(outcomeOf(state.getTestModules(), state.getUnhandledErrors()));

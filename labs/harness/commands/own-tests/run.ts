@@ -1,0 +1,54 @@
+/** Runs the tests in one folder with vitest, which prints its own report. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { wordsToRun } from '#start/built.mjs';
+import { signalsHandled } from '../../context/signals.ts';
+import type { Running } from '../../test-setup.ts';
+import type { Outcome, Report } from './child.ts';
+
+const CHILD = 'labs/harness/commands/own-tests/child.ts';
+/** Vitest hides the cursor of a terminal while it runs. */
+const SHOW_CURSOR = '\u001B[?25h';
+
+export interface TestRun {
+  /** undefined: the process crashed, or was killed. */
+  readonly outcome: Outcome | undefined;
+  /** What ran last; undefined if vitest did not get to a test file. */
+  readonly running: Running | undefined;
+}
+
+/**
+ * @param root vitest names files from there.
+ * @param signal ends the run at once.
+ */
+export const runTests = async (
+  folder: string,
+  root: string,
+  signal?: AbortSignal,
+): Promise<TestRun> => {
+  const words = [...(await wordsToRun(CHILD)), `--dir=${folder}`];
+  const child = spawn(process.execPath, words, {
+    cwd: root,
+    // Vitest prints failures on standard error. Here they belong to the answer, as those of checks do.
+    stdio: ['ignore', process.stdout, process.stdout, 'ipc'],
+  });
+  let run: TestRun = { outcome: undefined, running: undefined };
+  const stop = (): void => void child.kill('SIGKILL');
+  const finish = (): void => {
+    stop();
+    if (process.stdout.isTTY) process.stdout.write(SHOW_CURSOR);
+  };
+  child.on('message', (report: Report) => {
+    run = { ...run, ...report };
+    // By itself the process would wait for a thread that is in a loop.
+    if (run.outcome?.kind === 'endless') stop();
+  });
+  process.once('exit', finish);
+  signal?.addEventListener('abort', stop);
+  if (signal?.aborted) stop();
+  await once(child, 'close');
+  process.off('exit', finish);
+  finish();
+  await signalsHandled();
+  return run;
+};

@@ -1,0 +1,261 @@
+/** Streams that are too long to be shown byte by byte. An input gives their sizes, and `observe` builds them. */
+import type { Check, Finding, Parts } from '#checkpoint';
+import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { decoderOf, hexOf } from './feeding.ts';
+import { SHARED_STATE } from './judging.ts';
+import { circumstancesOf, LENGTH_BYTES, thousands } from './streams.ts';
+
+export interface LongStream {
+  readonly frames: number;
+  /** The bodies have these lengths, in turn. */
+  readonly bodyBytes: readonly number[];
+  /** The chunks have these lengths, in turn. Without it, the stream comes in one chunk. */
+  readonly chunkBytes?: readonly number[] | undefined;
+  readonly form: ByteForm;
+  /** Where the limit matters. */
+  readonly bodyBytesMax?: number;
+  /** After each chunk, a second decoder gets the same chunk with other bytes in the bodies. */
+  readonly hasTwin?: boolean;
+  /** The stream ends so many bytes too early, and `end` is called. */
+  readonly missingBytes?: number;
+}
+
+const isLong = (input: unknown): input is LongStream => 'frames' in (input as object);
+
+/** The first thing that was wrong. */
+interface Difference {
+  /** `bytes`: a body has the right length only. `later`: a body was right when `push` returned it. */
+  readonly kind: 'items' | 'bytes' | 'later' | 'end';
+  /** Such as `push 2`. */
+  readonly call: string;
+  readonly saw: string;
+  readonly expected: string;
+  /** The same stream is decoded correctly with bodies that are 1 byte shorter, and 1 byte longer. */
+  readonly isRightBeside?: boolean;
+}
+
+const inTurn = (sizes: readonly number[], index: number): number => sizes[index % sizes.length]!;
+
+/** It has a prime period, so a shifted copy differs. */
+const PATTERN = Uint8Array.from({ length: 251 }, (_, index) => index);
+
+/** All frames, one after the other, and the offset at which each of them ends. */
+const framesOf = ({ frames, bodyBytes }: LongStream, fill: Uint8Array | number) => {
+  let end = 0;
+  const ends = Array.from(
+    { length: frames },
+    (_, at) => (end += LENGTH_BYTES + inTurn(bodyBytes, at)),
+  );
+  const bytes = Buffer.alloc(end, fill);
+  for (const at of ends.keys()) bytes.writeUInt32BE(inTurn(bodyBytes, at), ends[at - 1] ?? 0);
+  return { bytes, ends };
+};
+
+const countText = (count: number, one: string, many = `${one}s`): string =>
+  `${thousands(count)} ${count === 1 ? one : many}`;
+
+const decode = (parts: Parts, long: LongStream): Difference | null => {
+  const { bytes: whole, ends } = framesOf(long, PATTERN);
+  const { form, missingBytes, bodyBytesMax = FRAME_BYTES_MAX, chunkBytes = [whole.length] } = long;
+  const stream = whole.subarray(0, whole.length - (missingBytes ?? 0));
+  const found: { readonly call: string; readonly body: unknown }[] = [];
+
+  const differenceAt = (index: number): Difference | undefined => {
+    const { call, body } = found[index]!;
+    const sent = whole.subarray((ends[index - 1] ?? 0) + LENGTH_BYTES, ends[index]);
+    if (body instanceof Uint8Array && sent.equals(body)) return undefined;
+    const which = `body ${thousands(index + 1)}`;
+    if (!(body instanceof Uint8Array) || body.length !== sent.length) {
+      const other = body instanceof Uint8Array ? countText(body.length, 'byte') : String(body);
+      const expected = countText(sent.length, 'byte');
+      return { kind: 'items', call, saw: `${other} as ${which}`, expected };
+    }
+    const at = body.findIndex((byte, offset) => byte !== sent[offset]);
+    const saw = `${which} with ${hexOf(body.subarray(at, at + 4))} from offset ${thousands(at)} on`;
+    return { kind: 'bytes', call, saw, expected: hexOf(sent.subarray(at, at + 4)) };
+  };
+
+  const decoder = decoderOf(parts, bodyBytesMax);
+  let complete = 0;
+  const pushChunk = (call: string, bytes: Uint8Array, to: number): Difference | undefined => {
+    const before = complete;
+    while (ends[complete]! <= to) complete += 1;
+    const items = named(call, () => decoder.push(bytes));
+    for (const body of items.slice(0, long.frames - before)) {
+      const difference = differenceAt(found.push({ call, body }) - 1);
+      if (difference) return difference;
+    }
+    if (items.length === complete - before) return undefined;
+    const [saw, expected] = [items.length, complete - before].map((count) =>
+      countText(count, 'item'),
+    );
+    return { kind: 'items', call, saw: saw!, expected: expected! };
+  };
+
+  const twin = long.hasTwin && {
+    decoder: decoderOf(parts, bodyBytesMax),
+    ...framesOf(long, FILLER),
+  };
+  for (let from = 0, index = 0; from < stream.length; index++) {
+    const to = Math.min(from + inTurn(chunkBytes, index), stream.length);
+    const difference = handOver(stream.subarray(from, to), form, (bytes) =>
+      pushChunk(`push ${index + 1}`, bytes, to),
+    );
+    if (difference) return difference;
+    if (twin) quietly(() => twin.decoder.push(new Uint8Array(twin.bytes.subarray(from, to))));
+    from = to;
+  }
+  if (missingBytes !== undefined) {
+    const saw = named('end', () => decoder.end());
+    const expected = ends.includes(stream.length);
+    if (saw !== expected)
+      return { kind: 'end', call: 'end', saw: `${saw}`, expected: `${expected}` };
+  }
+  // Only 02.5 asks what becomes of a body afterwards, and only it overwrites its chunks.
+  if (!form.startsWith('reused')) return null;
+  const changed = found.map((_, index) => differenceAt(index)).find(Boolean);
+  return changed ? { ...changed, kind: 'later' } : null;
+};
+
+/** After a failure with one frame: whether its exact length is the cause. An experiment that throws shows nothing. */
+const isRightBeside = (parts: Parts, long: LongStream): boolean => {
+  const bytes = long.bodyBytes[0]!;
+  if (long.frames > 1 || bytes === 1 || long.bodyBytesMax) return false;
+  try {
+    return [bytes - 1, bytes + 1].every(
+      (other) => !quietly(() => decode(parts, { ...long, bodyBytes: [other] })),
+    );
+  } catch {
+    return false;
+  }
+};
+
+/** More frames in one chunk would time out a correct decoder that copies the rest of the chunk for each frame. */
+export const FRAMES_TRIED_MAX = 4_000;
+
+/** So many arguments fill three quarters of the stack. */
+const BALLAST = 95_000;
+
+/**
+ * Very many frames are there to find a recursion for each frame. A smaller number on a small stack finds it too, so
+ * only code that overflows that stack gets all of the frames.
+ */
+const observeLong = (parts: Parts, long: LongStream): Difference | null => {
+  if (long.frames <= FRAMES_TRIED_MAX) {
+    const difference = decode(parts, long);
+    return difference && { ...difference, isRightBeside: isRightBeside(parts, long) };
+  }
+  const decodeFewer = () => decode(parts, { ...long, frames: FRAMES_TRIED_MAX });
+  try {
+    return Reflect.apply(decodeFewer, undefined, { length: BALLAST }) as Difference | null;
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return decode(parts, long);
+  }
+};
+
+const sizesText = (sizes: readonly number[]): string =>
+  sizes.length === 1
+    ? countText(sizes[0]!, 'byte')
+    : `${sizes.map(thousands).join(', ')} bytes in turn`;
+
+const longText = (long: LongStream): string => {
+  const { frames, bodyBytes, chunkBytes, bodyBytesMax, hasTwin, missingBytes } = long;
+  const chunks = chunkBytes ? `chunks of ${sizesText(chunkBytes)}` : 'one chunk';
+  return [
+    `${countText(frames, 'frame')} with a body of ${sizesText(bodyBytes.slice(0, frames))}, in ${chunks}${circumstancesOf(long)}`,
+    bodyBytesMax && `bodyBytesMax is ${thousands(bodyBytesMax)}`,
+    hasTwin && 'a second decoder gets such a stream too, in turns',
+    missingBytes && `the stream ends ${countText(missingBytes, 'byte')} too early`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+};
+
+const judgeLong = (long: LongStream, difference: Difference | null): Finding | undefined => {
+  if (!difference) return undefined;
+  const { kind, call, saw, expected } = difference;
+  const common = { input: longText(long), saw: `${call} gives ${saw}`, expected, call };
+  // The same stream without a twin came first, and was right.
+  if (long.hasTwin) return { ...common, ...SHARED_STATE };
+  if (kind === 'end') {
+    return {
+      ...common,
+      diagnosis: 'end-of-a-long-stream',
+      headline: 'end() is right for short streams, but not for this longer one',
+      because: 'end() is true exactly if the last byte that has come completes a frame',
+    };
+  }
+  if (kind === 'later') {
+    return {
+      ...common,
+      diagnosis: 'gives-what-changes',
+      headline: 'A body has changed after push returned it',
+      saw: `${call} gave the right bytes; at the end it is ${saw}`,
+      because:
+        'the caller keeps each body, so it shares no memory with a chunk or with what push uses again',
+    };
+  }
+  if (long.bodyBytesMax && saw.startsWith('frame_too_large')) {
+    return {
+      ...common,
+      diagnosis: 'refuses-the-longest',
+      headline: 'push refuses a length that is within the limit',
+      because:
+        long.frames > 2
+          ? 'bodyBytesMax limits each body; a chunk, with the bytes buffered before it, can be much longer'
+          : `bodyBytesMax is the longest length that is accepted, and it can be up to ${thousands(FRAME_BYTES_MAX)}`,
+    };
+  }
+  const law =
+    kind === 'bytes'
+      ? `a body has the bytes that were sent${long.frames > 1 || long.chunkBytes ? ': a buffer that grows must keep them, and no later frame or chunk may overwrite them' : ', however long it is'}`
+      : 'all 4 bytes of a length count, and a chunk or a stream can have any size and any number of frames';
+  return {
+    ...common,
+    diagnosis: 'long-frame-lost',
+    headline: 'Short streams are decoded correctly, but this longer one is not',
+    because: difference.isRightBeside
+      ? 'a body that is 1 byte shorter or longer is decoded correctly: look at what is exactly full at this length'
+      : law,
+  };
+};
+
+/** Fewer frames, fewer cuts, or shorter bodies. */
+const shorterThan = (long: LongStream): readonly LongStream[] => {
+  const { frames, bodyBytes, chunkBytes, missingBytes = 0 } = long;
+  const below = (count: number) =>
+    [1, count >> 1, count - 1 - (count >> 3)].filter((less) => 0 < less && less < count);
+  const fewer = (sizes: readonly number[]) =>
+    sizes.length > 1 ? sizes.map((_, index) => sizes.toSpliced(index, 1)) : [];
+  const shorter = bodyBytes.length === 1 ? below(bodyBytes[0]!).map((size) => [size]) : [];
+  return [
+    // Where exactly a stack overflows differs from run to run, so the search does not come near it.
+    ...(frames > FRAMES_TRIED_MAX ? [1, 1_000] : below(frames)).map((less) => ({
+      ...long,
+      frames: less,
+      bodyBytes: bodyBytes.slice(0, less),
+    })),
+    ...(chunkBytes ? [undefined, ...fewer(chunkBytes)] : []).map((less) => ({
+      ...long,
+      chunkBytes: less,
+    })),
+    ...[...fewer(bodyBytes), ...shorter].map((less) => ({ ...long, bodyBytes: less })),
+  ].filter((each) => each.bodyBytes[0]! >= missingBytes);
+};
+
+/** The check, with long streams behind its own inputs. */
+export const withLongStreams = (own: Check, streams: readonly LongStream[]): Check => ({
+  ...own,
+  inputs: (draw) => [...own.inputs(draw), ...streams],
+  observe: (parts, input, others, load) =>
+    isLong(input) ? observeLong(parts, input) : own.observe(parts, input, others, load),
+  judge: (input, seen) =>
+    isLong(input) ? judgeLong(input, seen as Difference | null) : own.judge(input, seen),
+  smaller: (input) => (isLong(input) ? shorterThan(input) : (own.smaller?.(input) ?? [])),
+  inputText: (input) => (isLong(input) ? longText(input) : own.inputText!(input)),
+  describe: (input, seen) => (isLong(input) ? [] : (own.describe?.(input, seen) ?? [])),
+});

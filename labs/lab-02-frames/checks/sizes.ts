@@ -1,0 +1,85 @@
+/** The long streams of each check. Their sizes lie at the borders that a buffer or a fast path is likely to have. */
+import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import { BEYOND, type ByteForm } from '#labs/harness/checks/awkward.ts';
+import type { LongStream } from './long-streams.ts';
+import { LENGTH_BYTES } from './streams.ts';
+
+/** The powers of two from 8 to 65 536, and the round numbers between them. */
+const BORDERS = [...Array.from({ length: 14 }, (_, index) => 8 << index), 100, 1_000, 10_000].sort(
+  (left, right) => left - right,
+);
+
+/** The lengths of the chunks for bodies of these lengths. */
+type Cutting = (bodyBytes: readonly number[], border: number) => readonly number[];
+
+const byFrames: Cutting = (bodyBytes) => bodyBytes.map((bytes) => LENGTH_BYTES + bytes);
+const byParts: Cutting = (bodyBytes) => bodyBytes.flatMap((bytes) => [LENGTH_BYTES, bytes]);
+const evenly: Cutting = (_, border) => [border];
+const unevenly: Cutting = (_, border) => [3, (border >> 1) + 3, 2 * border - 1];
+
+/** For each border: bodies and whole frames at it and beside it, with short ones between them. */
+const atBorders = (cutting: Cutting, form: ByteForm): readonly LongStream[] =>
+  BORDERS.map((border) => {
+    const bodyBytes = [border, 1, border - LENGTH_BYTES, border + 1, 2, border - 1];
+    return { frames: bodyBytes.length, bodyBytes, chunkBytes: cutting(bodyBytes, border), form };
+  });
+
+const MANY_FRAMES = { frames: 700, bodyBytes: [100], chunkBytes: [997] };
+const TWO_LONG_FRAMES = { frames: 2, bodyBytes: [BEYOND.bits16], chunkBytes: [40_000] };
+
+/** 02.3 */
+export const ONE_CHUNK: readonly LongStream[] = [
+  { frames: 2, bodyBytes: [255] },
+  { frames: 1, bodyBytes: [BEYOND.spread] },
+  { frames: BEYOND.recursion, bodyBytes: [1] },
+].map((sizes) => ({ ...sizes, form: 'plain' }));
+
+/** 02.4 Whatever buffer a decoder has, it must grow, and be used again. */
+export const MANY_CHUNKS: readonly LongStream[] = [
+  { ...TWO_LONG_FRAMES, form: 'plain' },
+  { ...MANY_FRAMES, form: 'plain' },
+  ...atBorders(evenly, 'plain'),
+  ...atBorders(unevenly, 'view'),
+  { frames: 1, bodyBytes: [1_100], chunkBytes: [1], form: 'plain' },
+  { frames: 2, bodyBytes: [BEYOND.spread], chunkBytes: [5, BEYOND.spread], form: 'plain' },
+  { ...TWO_LONG_FRAMES, form: 'plain', hasTwin: true },
+  { ...MANY_FRAMES, form: 'plain', hasTwin: true },
+];
+
+/** 02.5 */
+export const REUSED_CHUNKS: readonly LongStream[] = [
+  { frames: 3, bodyBytes: [BEYOND.bits16], chunkBytes: [100_000], form: 'reusedBuffer' },
+  { ...MANY_FRAMES, form: 'reusedBuffer' },
+  ...atBorders(byFrames, 'reusedBuffer'),
+  ...atBorders(byParts, 'reused'),
+  ...atBorders(unevenly, 'reusedBuffer'),
+  { frames: 600, bodyBytes: [1_000, 20], chunkBytes: [30_000], form: 'reused' },
+];
+
+/** 02.6 The longest body that a limit allows. */
+export const AT_THE_LIMIT: readonly LongStream[] = [
+  ...[255, 1_000, 65_536, FRAME_BYTES_MAX].map((bodyBytesMax) => ({
+    frames: 2,
+    bodyBytes: [bodyBytesMax, 1],
+    chunkBytes: [2, bodyBytesMax >> 2, bodyBytesMax >> 1],
+    bodyBytesMax,
+  })),
+  // A chunk far above the limit begins between two frames, in a length, or in a body.
+  ...[1_004, 2, 500].map((first) => ({
+    frames: 200,
+    bodyBytes: [1_000],
+    chunkBytes: [first, BEYOND.spread],
+    bodyBytesMax: 1_000,
+  })),
+].map((sizes) => ({ ...sizes, form: 'plain' }));
+
+/** 02.7 The stream ends after a long frame, in its body, or in the short frame behind it. */
+export const LATE_ENDS: readonly LongStream[] = [256, 4_096, BEYOND.bits16].flatMap((bytes) =>
+  [0, 1, 3, 5, 6].map((missingBytes) => ({
+    frames: 2,
+    bodyBytes: [bytes, 1],
+    chunkBytes: [bytes],
+    form: 'plain',
+    missingBytes,
+  })),
+);

@@ -1,0 +1,103 @@
+/** How many peers a limiter remembers. The heap is measured, because what a limiter reports of itself proves nothing. */
+import { Buffer } from 'node:buffer';
+import type { Finding } from '#checkpoint';
+import type { CreateLimiter, Limiter, TrustClass } from '#given/lab-04-trust-gate';
+import { heldBytes } from '#labs/harness/checks/memory.ts';
+import { many } from './story-check.ts';
+
+/** In several waves, so many keys of each class come at one moment. */
+export interface Memory {
+  readonly kind: 'memory';
+  readonly classes: readonly TrustClass[];
+  readonly peersMax: number;
+  readonly keys: number;
+  /** In the first wave, the empty key comes before the others. */
+  readonly hasEmptyKey: boolean;
+  /** The clock is set back before the third wave. */
+  readonly isSetBack: boolean;
+}
+
+/** Keys so long that each one is seen among everything else on the heap. Node.js keeps longer ones outside of it. */
+const KEY_BYTES = 2 ** 17;
+/**
+ * The engine keeps a few keys by itself, for example while it compiles a function that has seen them. Divided among so
+ * many limiters, these are less than one key.
+ */
+const LIMITERS = 10;
+const WAVES = 4;
+const PAUSE_MS = 2_000;
+const HOUR_MS = 3_600_000;
+/** One more than a stranger's burst, so that some are dropped. */
+const MESSAGES = 3;
+
+/** The keys are made here, so that only the limiter has them afterwards. */
+const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey, isSetBack }: Memory): void => {
+  // A string of its own: one that is put together would share its memory with the others.
+  const peers = many(keys, (key) => Buffer.alloc(KEY_BYTES, `${key} `).toString('latin1')).slice();
+  for (let wave = 0; wave < WAVES; wave++) {
+    const now = wave * PAUSE_MS + (isSetBack && wave < 2 ? HOUR_MS : 0);
+    // Each wave begins with other keys.
+    peers.push(...peers.splice(0, 3));
+    for (const trust of classes) {
+      if (hasEmptyKey && wave === 0) isHeard(now, '', trust);
+      for (const [key, peer] of peers.entries()) {
+        if (key % 2 === 1) isHeard(now, peer, 'Isolated');
+        for (let sent = 0; sent < MESSAGES; sent++) isHeard(now, peer, trust);
+      }
+    }
+  }
+  peers.length = 0;
+};
+
+/**
+ * The limiters that were measured last. The engine may free them at any time after their use, which would hide keys of
+ * the next ones. So they are kept until those are measured.
+ */
+const measured: Limiter[] = [];
+
+/** The number of keys that a limiter keeps in the end. */
+export const playMemory = (create: CreateLimiter, memory: Memory): number => {
+  const limiters = many(LIMITERS, () => create(memory.peersMax));
+  const before = heldBytes();
+  for (const isHeard of limiters) sendWaves(isHeard, memory);
+  const keys = (heldBytes() - before) / KEY_BYTES / LIMITERS;
+  measured.splice(0, LIMITERS, ...limiters);
+  // Up to 0.8 keys too many are the engine's, and up to 0.2 too few are what it freed meanwhile.
+  return Math.floor(keys + 0.2);
+};
+
+/** Without the empty key, without the jump, or with fewer classes: what remains is what it takes. */
+export const smallerMemory = (memory: Memory): readonly Memory[] => [
+  { ...memory, hasEmptyKey: false },
+  { ...memory, isSetBack: false },
+  ...(memory.classes.length > 1
+    ? memory.classes.map((_, index) => ({ ...memory, classes: memory.classes.toSpliced(index, 1) }))
+    : []),
+];
+
+export const memoryText = ({ peersMax, keys, classes, hasEmptyKey, isSetBack }: Memory): string =>
+  [
+    `memory for ${peersMax} peers`,
+    ...(hasEmptyKey ? ["the first key is ''"] : []),
+    `${keys} keys send ${MESSAGES} messages each as ${classes.join(', then as ')}`,
+    ...(classes.some((trust) => trust !== 'Isolated')
+      ? ['every second key sends one as Isolated before that']
+      : []),
+    `they do it ${WAVES} times, ${PAUSE_MS / 1_000} s apart`,
+    ...(isSetBack ? ['the clock is set back once'] : []),
+  ].join('; ');
+
+export const judgeMemory = (memory: Memory, kept: number): Finding | undefined => {
+  const { peersMax, classes } = memory;
+  if (kept <= peersMax) return undefined;
+  return {
+    diagnosis: 'remembers-everybody',
+    headline: `The limiter remembers ${kept} peers, and has memory for ${peersMax}`,
+    input: memoryText(memory),
+    saw: `${kept} of these keys are still in memory`,
+    expected: `at most ${peersMax}, in all your Maps, Sets and lists together`,
+    because: classes.every((trust) => trust === 'Isolated')
+      ? 'keys are free, so the limit must hold whichever keys come, and however many'
+      : 'the limit holds for strangers and friends together, also if their classes change',
+  };
+};

@@ -1,0 +1,68 @@
+/** No verdict may depend on earlier calls, so each input is judged again, also after the genuine one it imitates. */
+import { TOP, type Finding } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+
+/** What one program returns for these calls, in this order. */
+export interface Repeated {
+  readonly first: string;
+  readonly second: string;
+  /** For the genuine input, if the first one imitates one. */
+  readonly genuine?: string;
+  /** For the first input, after the genuine one. */
+  readonly last?: string;
+}
+
+/** The name of the call with which each input begins. */
+export const FIRST_CALL = 'call 1';
+
+export const repeat = <Input>(
+  ask: (input: Input) => string,
+  input: Input,
+  genuine?: Input,
+): Repeated => ({
+  first: named(FIRST_CALL, () => ask(input)),
+  second: named('call 2', () => ask(input)),
+  ...(genuine && {
+    genuine: named('call 3', () => ask(genuine)),
+    last: named('call 4', () => ask(input)),
+  }),
+});
+
+interface Terms {
+  readonly symbol: string;
+  readonly diagnosis: string;
+  /** The first input, in words. */
+  readonly story: string;
+  /** What the genuine input must get. */
+  readonly accepted: string;
+  /** Whether two results are the same for the purposes of the check. */
+  readonly isSame: (left: string, right: string) => boolean;
+}
+
+/** What is said if the first call was right, and a later one is not. */
+export const judgeRepeated = (
+  { first, second, genuine, last = first }: Repeated,
+  { symbol, diagnosis, story, accepted, isSame }: Terms,
+): Finding | undefined => {
+  const calls = [
+    { saw: second, expected: first, words: 'the same again' },
+    { saw: genuine ?? accepted, expected: accepted, words: 'what ann really signed' },
+    { saw: last, expected: first, words: 'the same as call 1' },
+  ];
+  const wrong = calls.findIndex(({ saw, expected }) => !isSame(saw, expected));
+  if (wrong === -1) return undefined;
+  const { saw, expected } = calls[wrong]!;
+  const later = calls.slice(0, wrong + 1).map(({ words }, index) => `call ${index + 2}: ${words}`);
+  const call = `call ${wrong + 2}`;
+  return {
+    diagnosis,
+    headline: `The result of ${symbol} depends on earlier calls`,
+    input: [`${FIRST_CALL}: ${story}`, ...later].join('; '),
+    saw: `${saw} from ${call}`,
+    expected,
+    because:
+      'genuine and forged copies come in any order, and each is judged by its own arguments; a cache needs all of them in its key',
+    call,
+    place: { file: 'record.ts', symbol: TOP },
+  };
+};

@@ -1,0 +1,47 @@
+/** A scene of 07.7: every listener gets a regular digest, sooner or later. */
+import { sentByBen, type Scene } from './scene.ts';
+
+/** The stride of a round robin often has a divisor in common with this number. */
+const LISTENERS = 24;
+/** A node that chooses at random has left out a listener after so many digests with a probability below 1e-7. */
+const DIGESTS_MAX = 480;
+
+/** ben is alone for a while, and then has more listeners than one round of digests reaches. */
+const manyListeners = (aloneSeconds: number): Scene => ({
+  diagnosis: 'listener-left-out',
+  input: `${aloneSeconds > 0 ? `ben has no listener for ${aloneSeconds} s. Then ` : ''}${LISTENERS} peers join ben, and time passes until each has had a regular digest`,
+  world: { settings: {} },
+  play({ world, peer }) {
+    if (aloneSeconds > 0) world.play(`wait ${aloneSeconds}`);
+    let told: string[] = [];
+    for (let count = 1; count <= LISTENERS; count++) {
+      peer(`peer${count}`).join(
+        ({ type }) => void (type === 'digest' && told.push(`peer${count}`)),
+      );
+    }
+    world.play('wait 2');
+    told = [];
+    for (let round = 0; round < DIGESTS_MAX; round++) {
+      if (told.length >= DIGESTS_MAX || new Set(told).size === LISTENERS) break;
+      world.play('wait 120');
+    }
+  },
+  expects(run) {
+    const greetedMs = (aloneSeconds + 2) * 1_000;
+    const told = sentByBen(run, 'digest').flatMap(({ atMs, to }) => (atMs > greetedMs ? [to] : []));
+    const { size } = new Set(told);
+    if (size === LISTENERS) return undefined;
+    return {
+      headline: 'Some listeners never get a regular digest from ben',
+      saw: `${told.length} digests, to only ${size} of the ${LISTENERS} listeners`,
+      expected: 'a digest to each listener, sooner or later',
+    };
+  },
+  because: 'a listener that never gets a digest cannot find out what it has lost',
+  symbol: 'elapsed',
+});
+
+export const noListenerLeftOut: Scene = {
+  ...manyListeners(120),
+  smaller: () => [manyListeners(0)],
+};

@@ -1,0 +1,207 @@
+/**
+ * Scenes: inputs in which the check itself plays the peers of ben, so that it can send what no schedule brings about.
+ *
+ * A scene is judged by the invariants of every run, and then by one expectation of its own.
+ */
+import type { Check, Finding, Goal, Parts } from '#checkpoint';
+import { clockText, linesOf, listText } from '#labs/harness/gossip-world/describe-event.ts';
+import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
+import { placedBy } from '#labs/harness/gossip-world/playing.ts';
+import { withPrints } from '#labs/harness/gossip-world/prints.ts';
+import { endOf, recordingOf } from '#labs/harness/gossip-world/recording.ts';
+import type { Entry, Event, Play, WorldRun } from '#labs/harness/gossip-world/run.ts';
+import { noteSharing, whySharing } from '#labs/harness/gossip-world/shared-state.ts';
+import { TRACE_MAX } from '#labs/harness/gossip-world/trace.ts';
+import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts';
+import { adapter } from '../../adapter.ts';
+import { places } from '../../places.ts';
+import { NO_DIGEST } from '../schedules.ts';
+import { createPeers, type Peers } from './peers.ts';
+
+/** How a run falls short of an expectation. Where the run shows more than its scene says, it replaces those words. */
+export type Shortfall = Pick<Finding, 'headline' | 'saw' | 'expected'> &
+  Partial<Pick<Scene, 'diagnosis' | 'because' | 'symbol'>> & {
+    /** How many events it takes to see this. By default it shows at the end. */
+    readonly eventCount?: number;
+  };
+export type Expectation = (run: WorldRun) => Shortfall | undefined;
+
+export interface Scene {
+  /** The diagnosis of a run that falls short. */
+  readonly diagnosis: string;
+  /** What happens, for the learner. */
+  readonly input: string;
+  /** By default ben is the only node, and no regular digest is due. */
+  readonly world?: Partial<Omit<Play, 'steps'>>;
+  /** The first release stated no such property, so a folder of that time is not asked for it. */
+  readonly isLater?: boolean;
+  play(peers: Peers): void;
+  readonly expects: Expectation;
+  readonly because: string;
+  /** The function of `gossip.ts` that has this job. */
+  readonly symbol: string;
+  /** Shorter scenes of the same kind. */
+  smaller?(): readonly Scene[];
+}
+
+export type Send = Extract<Event, { readonly on: 'say' }>;
+
+/** The messages of one type that ben has sent. */
+export const sentByBen = ({ events }: WorldRun, type: string): readonly Send[] =>
+  events.flatMap((event) =>
+    event.on === 'say' && event.node === 'ben' && event.said.type === type ? [event] : [],
+  );
+
+const byNumber = (left: Entry, right: Entry): number =>
+  left.localeCompare(right, 'en', { numeric: true });
+
+/** At the end, the node stores exactly these entries. */
+export const stores =
+  (entries: readonly Entry[], node = 'ben'): Expectation =>
+  ({ end }) => {
+    const { held, waiting } = end[node]!;
+    const lacking = entries.find((entry) => !held.includes(entry));
+    const surplus = held.find((entry) => !entries.includes(entry));
+    if (lacking === undefined && surplus === undefined) return undefined;
+    return {
+      headline: lacking ? `${node} never delivers ${lacking}` : `${node} stored ${surplus}`,
+      saw: `${node} stores ${listText(held.toSorted(byNumber))}; ${waiting} waiting`,
+      expected: `${node} stores ${listText(entries)}`,
+    };
+  };
+
+/** ben has counted each of these events with `note`, at least as often as it is listed. */
+export const counts =
+  (...expected: readonly string[]): Expectation =>
+  ({ events }) => {
+    const noted = events.flatMap((event) => (event.on === 'note' ? [event.what] : []));
+    const times = (all: readonly string[], what: string): number =>
+      all.filter((each) => each === what).length;
+    const lacking = expected.find((what) => times(noted, what) < times(expected, what));
+    if (lacking === undefined) return undefined;
+    return {
+      headline: `ben did not count every ${lacking}`,
+      saw: `counted: ${listText(noted)}`,
+      expected: listText(expected),
+    };
+  };
+
+const worldOf = ({ diagnosis, world }: Scene): Play => ({
+  names: ['ben'],
+  seed: diagnosis,
+  lostGreetings: true,
+  settings: NO_DIGEST,
+  ...world,
+  steps: [],
+});
+
+const playScene = (scene: Scene, layersOf: LayersOf): WorldRun => {
+  const world = createWorld({ ...worldOf(scene), layersOf });
+  scene.play(createPeers(world));
+  return world.run();
+};
+
+/** States and empty digests say nothing that the finding does not. */
+const isTelling = (event: Event): boolean =>
+  event.on !== 'state' &&
+  event.on !== 'print' &&
+  !(event.on === 'say' && event.said.clock && clockText(event.said.clock) === '{}');
+
+const judgeScene = (scene: Scene, run: WorldRun): Finding | undefined => {
+  const { diagnosis, input, because } = scene;
+  const play = worldOf(scene);
+  const waitingMax = play.settings?.['waitingMax'] ?? Infinity;
+  const broken = judgeRun(play, run, { prompt: true, waitingMax });
+  if (broken) return placedBy(places)({ ...broken, input });
+  const shortfall = scene.expects(run);
+  if (!shortfall) return undefined;
+  const { symbol = scene.symbol, eventCount, ...words } = shortfall;
+  const events = run.events.slice(0, eventCount);
+  const lines = linesOf(events.filter(isTelling));
+  const shown =
+    lines.length < TRACE_MAX
+      ? lines
+      : [...lines.slice(0, 2), { text: '...' }, ...lines.slice(4 - TRACE_MAX)];
+  const when =
+    eventCount === undefined
+      ? { atMs: endOf(run), mark: 'at the end' }
+      : { atMs: events.at(-1)!.atMs };
+  const trace = [...shown, { ...when, text: words.saw, bad: true }];
+  const place = { file: 'gossip.ts', symbol };
+  return withPrints(
+    { diagnosis, because, ...words, input, trace, place, about: { node: 'ben' } },
+    run,
+  );
+};
+
+/** The input of a check that stands for one of its scenes. */
+interface SceneInput {
+  readonly scene: number;
+  /** Which of the smaller scenes was chosen, step by step. */
+  readonly choices?: readonly number[];
+}
+
+const isScene = (input: unknown): input is SceneInput => Object.hasOwn(input as object, 'scene');
+
+/** The same check, which plays these scenes after its own inputs. `goal` gets the run of the last scene. */
+export const withScenes = (
+  check: Check,
+  scenes: readonly Scene[],
+  goal?: (run: WorldRun) => Goal,
+): Check => {
+  const own = <Item>(items: readonly Item[], inputs: readonly unknown[]): readonly Item[] =>
+    items.filter((_, index) => !isScene(inputs[index]));
+  const sceneOf = ({ scene, choices = [] }: SceneInput): Scene =>
+    choices.reduce((larger, choice) => larger.smaller!()[choice]!, scenes[scene]!);
+  const smallerThan = (input: SceneInput): readonly SceneInput[] =>
+    (sceneOf(input).smaller?.() ?? []).map((_, choice) => ({
+      ...input,
+      choices: [...(input.choices ?? []), choice],
+    }));
+  return {
+    ...check,
+    inputs: (draw) => [
+      ...check.inputs(draw),
+      ...scenes.flatMap(({ isLater }, scene) => (isLater && draw.isEarlier ? [] : [{ scene }])),
+    ],
+    observe(parts, input, others, load) {
+      if (!isScene(input)) return check.observe(parts, input, others, load);
+      const scene = sceneOf(input);
+      const playWith = (partsOf: () => Parts): WorldRun =>
+        playScene(scene, () => ({ ...others, ...adapter(partsOf(), others) }));
+      const run = playWith(() => parts);
+      if (!load || run.names.length === 1) return run;
+      return noteSharing(
+        run,
+        () => playWith(load),
+        (each) => judgeScene(scene, each),
+      );
+    },
+    judge(input, observation) {
+      if (!isScene(input)) return check.judge(input, observation);
+      const run = observation as WorldRun;
+      const finding = judgeScene(sceneOf(input), run);
+      return finding && run.shares ? whySharing(finding, 'gossip.ts') : finding;
+    },
+    smaller: (input) => (isScene(input) ? smallerThan(input) : (check.smaller?.(input) ?? [])),
+    inputText: (input) => (isScene(input) ? sceneOf(input).input : check.inputText!(input)),
+    ...(check.recording && {
+      recording(input, observation) {
+        if (!isScene(input)) return check.recording!(input, observation);
+        const run = observation as WorldRun;
+        const peers = run.events.flatMap((event) =>
+          event.on === 'say' ? [event.node, event.to] : [],
+        );
+        return recordingOf({ ...run, names: [...new Set([...run.names, ...peers])] });
+      },
+    }),
+    proves(count, runs, inputs) {
+      const schedules = own(inputs, inputs);
+      const [first, ...costs] = check
+        .proves(schedules.length, own(runs, inputs), schedules)
+        .split('\n');
+      return [`${first}; ${count - schedules.length} scenes`, ...costs].join('\n');
+    },
+    ...(goal && { goal: (runs) => goal(runs.at(-1) as WorldRun) }),
+  };
+};

@@ -1,0 +1,93 @@
+/** 08.4: a false positive of one filter is none in a filter with another salt. */
+import { check, type Check, type Finding } from '#checkpoint';
+import type { Filter } from '#given/lab-08-pull-protocol';
+import { named } from '#labs/harness/checks/calling.ts';
+import { createRandom } from '#reference/sim/random.ts';
+import { functionsOf } from '../parts.ts';
+import { has } from '../reference/filter.ts';
+import { countedIds, drawSalt, idsText, short } from './ids.ts';
+
+interface Ids {
+  readonly seed: string;
+  readonly count: number;
+}
+
+/** So many ids that even the largest filter has false positives. */
+const MANY = 8_000;
+const CANDIDATES = 1_000;
+const TOO_MANY = 700;
+/** So many false positives of the first filter are looked up in the next ones. */
+const FOLLOWED_MAX = 10;
+const SALTS = 30;
+/** It has every kind of character that a salt can have. */
+const FIRST_SALT = '-Az09_bY-_w';
+
+interface Seen {
+  /** For each call: the salt that `fill` got, and the one in its filter. */
+  readonly salts: readonly (readonly [given: string, used: string])[];
+  readonly followed: number;
+  /** An id that is a false positive of every filter. */
+  readonly always?: string;
+}
+
+const inputText = ({ count }: Ids): string =>
+  `filters of the same ${idsText(count)}, each with its own salt`;
+
+export const saltCheck: Check = check({
+  id: '08.4',
+  law: 'A new salt gives other false positives',
+  points: 8,
+  place: { file: 'filter.ts', symbol: 'fill' },
+  after: ['08.3'],
+  inputs: ({ random }): readonly Ids[] =>
+    [MANY, 1, 0].map((count) => ({ seed: drawSalt(random), count })),
+  observe(parts, { seed, count }: Ids): Seen {
+    const random = createRandom(seed);
+    const ids = countedIds(random, count);
+    const salts: [string, string][] = [];
+    const fillWith = (salt: string): Filter => {
+      const filter = named(`fill ${salts.length + 1}`, () => functionsOf(parts).fill(ids, salt));
+      salts.push([salt, filter.salt]);
+      return filter;
+    };
+    const first = fillWith(FIRST_SALT);
+    const all = countedIds(random, count === MANY ? CANDIDATES : 0).filter((id) => has(first, id));
+    // Such a filter is too small, and no salt can help: that is the subject of 08.8.
+    const followed = all.length > TOO_MANY ? [] : all.slice(0, FOLLOWED_MAX);
+    let left = followed;
+    do {
+      const filter = fillWith(drawSalt(random));
+      left = left.filter((id) => has(filter, id));
+    } while (salts.length < SALTS && left.length > 0);
+    return { salts, followed: followed.length, ...(left[0] !== undefined && { always: left[0] }) };
+  },
+  judge(ids, { salts, always }): Finding | undefined {
+    const wrong = salts.findIndex(([given, used]) => given !== used);
+    if (wrong < 0) return undefined;
+    const [given, used] = salts[wrong]!;
+    const common = {
+      input: inputText(ids),
+      saw: `filter ${wrong + 1} has the salt ${JSON.stringify(used.slice(0, 40))}`,
+      expected: `the salt that fill got: "${given}"`,
+      call: `fill ${wrong + 1}`,
+    };
+    if (always === undefined) {
+      return {
+        ...common,
+        diagnosis: 'another-salt',
+        headline: 'The filter has another salt than the one that fill gets',
+        because:
+          'the node draws a random salt for each filter, so that false positives do not repeat',
+      };
+    }
+    return {
+      ...common,
+      diagnosis: 'salt-changes-nothing',
+      headline: `The same id is a false positive in ${SALTS} of ${SALTS} filters`,
+      because: `with the same salt, the id ${short(always)} keeps its positions, so you would never get this entry`,
+    };
+  },
+  inputText,
+  proves: (_, [seen]) =>
+    `${seen!.followed} false positives of one filter; none of them lasted with other salts`,
+});

@@ -1,0 +1,72 @@
+/** What no function of this lab may do: change an argument or an earlier result, or depend on an earlier call. */
+import type { Finding } from '#checkpoint';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+
+export type SideEffect = 'changes-an-argument' | 'result-changes-later';
+
+/** The result of a call, as it was when the call returned. */
+export interface Watched<Plain> {
+  readonly result: Plain;
+  readonly sideEffect?: SideEffect;
+}
+
+interface Call<Result, Plain> {
+  readonly given: readonly unknown[];
+  readonly call: () => Result;
+  /** Copies what matters of the result. */
+  readonly copy: (result: Result) => Plain;
+  /** Calls the same function with other arguments. */
+  readonly callAgain?: () => unknown;
+}
+
+const snapshotOf = (value: unknown): string =>
+  JSON.stringify(value, (_, each: unknown) =>
+    each instanceof Uint8Array ? Buffer.from(each).toString('hex') : each,
+  );
+
+/** Makes a call, and looks at its arguments afterwards, and at its result after another call. */
+export const watch = <Result, Plain>({
+  given,
+  call,
+  copy,
+  callAgain,
+}: Call<Result, Plain>): Watched<Plain> => {
+  const before = snapshotOf(given);
+  const returned = call();
+  const result = copy(returned);
+  if (snapshotOf(given) !== before) return { result, sideEffect: 'changes-an-argument' };
+  try {
+    if (callAgain) quietly(callAgain);
+  } catch {
+    // The arguments of that call are not the input that a finding would show.
+  }
+  const isKept = snapshotOf(copy(returned)) === snapshotOf(result);
+  return isKept ? { result } : { result, sideEffect: 'result-changes-later' };
+};
+
+export const sideEffectOf = (name: string, diagnosis: SideEffect, input: string): Finding =>
+  diagnosis === 'changes-an-argument'
+    ? {
+        diagnosis,
+        headline: `${name} changes an argument`,
+        input,
+        saw: 'after the call, an argument has other contents or another order',
+        expected: 'the arguments are as they were before the call',
+        because: 'the arguments belong to the caller, who goes on using them',
+      }
+    : {
+        diagnosis,
+        headline: `The next call of ${name} changes the result of this one`,
+        input: `${input}; then a call with other arguments`,
+        saw: 'the first result has other contents after the second call',
+        expected: 'a result stays as it was returned',
+        because:
+          'a node talks to several peers at once, so two results must not share their memory',
+      };
+
+/** For a wrong result after an earlier call, where inputs of the same kind were right by themselves. */
+export const remembers = (name: string): Pick<Finding, 'diagnosis' | 'headline' | 'because'> => ({
+  diagnosis: 'remembers-a-call',
+  headline: `The result of ${name} depends on the call before`,
+  because: 'such a call is right by itself, so something from the earlier call is used again',
+});

@@ -1,0 +1,127 @@
+/** Histories by hand: every shape that a rule must get right, so that no verdict depends on the seed. */
+import { CONFUSABLE } from '#labs/harness/checks/awkward.ts';
+import { signs, type Entry } from '../given.ts';
+
+/** Entries of ann with these numbers, each after the one before. */
+const branch = (
+  previous: string | null,
+  ...numbers: readonly (number | string)[]
+): readonly Entry[] =>
+  numbers.map((number, index) =>
+    signs(`ann#${number}`, index === 0 ? previous : `ann#${numbers[index - 1]}`),
+  );
+
+export const FORK = [signs('ann#1a'), signs('ann#1b')] as const;
+const LATE_FORK = [...branch(null, 1, '2a'), ...branch('ann#1', '2b')];
+
+/** The smallest come first. A rule may prefer either branch, so a shape comes once with each. */
+export const SMALL_HISTORIES: readonly (readonly Entry[])[] = [
+  [],
+  [signs('ann#1')],
+  FORK,
+  branch(null, 1, 2),
+  LATE_FORK,
+  [...FORK, signs('ann#1c')],
+  ...[CONFUSABLE.prefix[1], CONFUSABLE.letterCase[0]].map((author) => [
+    ...FORK,
+    signs(`${author}#1`),
+  ]),
+  [signs('anna#1a'), signs('anna#1b'), signs('ann#1')],
+  ...FORK.flatMap(({ id }) => [
+    [...FORK, ...branch(id, 2)],
+    [...FORK, ...branch(id, 2, 3)],
+    [...FORK, ...branch(id, '2a'), ...branch(id, '2b')],
+    [...FORK, signs('ben#1', null, [id]), signs('ben#2', 'ben#1')],
+    [...FORK, signs('ben#1', null, [id]), signs('ann#2', id, ['ben#1'])],
+    [...FORK, ...branch(id, 2), signs('ben#1', null, ['ann#2'])],
+    [...FORK, ...branch(id, 2, '3a'), ...branch('ann#2', '3b')],
+  ]),
+  [...FORK, signs('ann#1c'), ...branch('ann#1c', 2)],
+  [...FORK, signs('ben#1', null, ['ann#1b', 'ann#1a'])],
+  [signs('ben#1'), signs('ann#1a', null, ['ben#1']), signs('ann#1b')],
+  [...branch(null, 1, 2, '3a'), ...branch('ann#2', '3b')],
+  [...FORK, signs('ben#1a'), signs('ben#1b'), signs('ben#2', 'ben#1a')],
+  [...FORK, signs('ben#1'), signs('ben#2', 'ben#1'), signs('ben#3', 'ben#2')],
+].toSorted((left, right) => left.length - right.length);
+
+/** The lab page promises that no list is longer. */
+const ENTRIES_MAX = 300;
+
+const numbers = (from: number, length: number): readonly number[] =>
+  Array.from({ length }, (_, index) => from + index);
+
+/** A fork with many branches. */
+export const WIDE: readonly Entry[] = Array.from('abcdefghijklmnopqrstuvwxyz', (letter) =>
+  signs(`ann#1${letter}`),
+);
+
+/** A long chain without a fork, and a long branch after one. */
+export const LONG: readonly (readonly Entry[])[] = [
+  branch(null, ...numbers(1, ENTRIES_MAX)),
+  [...FORK, ...branch('ann#1a', ...numbers(2, ENTRIES_MAX - 2))],
+];
+
+/** A fork at the end of a long chain, one with the most branches, and forks of the most authors. */
+export const LARGE: readonly (readonly Entry[])[] = [
+  [...branch(null, ...numbers(1, 297), '298a', 299), ...branch('ann#297', '298b')],
+  [
+    ...numbers(100, ENTRIES_MAX - 1).map((number) => signs(`ann#1-${number}a`)),
+    signs('ann#2', 'ann#1-398a'),
+  ],
+  numbers(1, ENTRIES_MAX / 4).flatMap((number) => {
+    const [first, a, b, after] = ['1', '2a', '2b', '3'].map((end) => `member${number}#${end}`) as [
+      string,
+      string,
+      string,
+      string,
+    ];
+    return [signs(first), signs(a, first), signs(b, first), signs(after, a)];
+  }),
+];
+
+const [A, B] = FORK;
+const AFTER_A = [A, ...branch(A.id, 2, 3)];
+const CHAIN = [A, signs(B.id, A.id)];
+
+/** Two calls, of which the first must leave nothing behind: a fork comes or goes, or the ids mean other entries. */
+export const TWO_CALLS: readonly {
+  readonly earlier: readonly Entry[];
+  readonly entries: readonly Entry[];
+}[] = [
+  [[], FORK],
+  [[A], FORK],
+  [[B], [B, A]],
+  [FORK, CHAIN],
+  [FORK, [A, signs('ben#1')]],
+  [FORK, [A, { ...B, author: 'ben' }]],
+  [FORK, [...FORK, signs('ann#1c')]],
+  [FORK, [...FORK, ...branch(A.id, 2)]],
+  [AFTER_A, [...AFTER_A, B]],
+  [AFTER_A, [A, ...branch(A.id, 2), ...branch(A.id, 3)]],
+].flatMap(([one, other]) => [
+  { earlier: one!, entries: other! },
+  { earlier: other!, entries: one! },
+]);
+
+const ZEROS = '0'.repeat(31);
+
+/** Ids for `FORK` that a careless comparison takes for equal. */
+export const TWINS = [
+  { ids: CONFUSABLE.accent, how: 'localeCompare and Intl.Collator' },
+  { ids: CONFUSABLE.letterCase, how: 'a comparison that ignores upper and lower case' },
+  {
+    ids: [`f${ZEROS}1${ZEROS}`, `f${ZEROS}2${ZEROS}`],
+    how: 'a comparison of only a part, or of numbers made from them',
+  },
+  { ids: ['12ab', '21ab'], how: 'a comparison of lengths, or of sums of characters' },
+  {
+    ids: [`f${ZEROS}${ZEROS}1`, `f${ZEROS}${ZEROS}2`],
+    how: 'a comparison that leaves out their end',
+  },
+  {
+    ids: [`1${ZEROS}${ZEROS}f`, `2${ZEROS}${ZEROS}f`],
+    how: 'a comparison that leaves out their beginning',
+  },
+  { ids: ['a01', 'a1'], how: 'a comparison that reads digits as a number' },
+  { ids: ['a-1', 'a_1'], how: 'a comparison that ignores punctuation' },
+] as const;

@@ -1,0 +1,178 @@
+/** 10.2: damaged bytes never become another string. */
+import { check, type Check, type Finding } from '#checkpoint';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { functionsOf, wordsOf } from '../parts.ts';
+import { isOurs } from './cuts.ts';
+import { drawState, shown, textOf, type State } from './states.ts';
+
+/** How bytes came to harm, and what they are now. */
+interface Damage {
+  readonly kind: keyof typeof BECAUSE;
+  readonly words: string;
+  readonly bytes: Uint8Array;
+}
+
+const BECAUSE = {
+  none: 'the bytes are as seal has made them',
+  cut: 'a power cut can leave the beginning of a file only',
+  zeros: 'a power cut can leave a file with the right length and without its content',
+  torn: 'a power cut can leave the beginning of a new state in front of the end of an old one',
+  bit: 'a disk can return another bit than the one that was written',
+  longer: 'what follows was in the file before',
+} as const;
+
+/** A file of more bytes is damaged only at some offsets. */
+const ALL_OFFSETS_MAX = 1_000;
+
+/** The offsets at which a file is damaged, from its end to its beginning. */
+const offsetsIn = (length: number): readonly number[] =>
+  length <= ALL_OFFSETS_MAX
+    ? Array.from({ length }, (_, index) => length - 1 - index)
+    : [length - 2, length - 100, length >> 1];
+
+function* damagesOf(sealed: Uint8Array, older: Uint8Array, isEveryBit = false): Generator<Damage> {
+  const { length } = sealed;
+  yield { kind: 'none', words: 'nothing is changed', bytes: new Uint8Array(sealed) };
+  for (const left of offsetsIn(length)) {
+    const beginning = sealed.subarray(0, left);
+    yield {
+      kind: 'cut',
+      words: `only the first ${left} of ${length} bytes are there`,
+      bytes: new Uint8Array(beginning),
+    };
+    const zeros = new Uint8Array(length);
+    zeros.set(beginning);
+    yield {
+      kind: 'zeros',
+      words: `from byte ${left + 1} of ${length} on, there are zeros`,
+      bytes: zeros,
+    };
+    const torn = new Uint8Array(Buffer.concat([beginning, older.subarray(left)]));
+    yield { kind: 'torn', words: `the first ${left} bytes are new, the others old`, bytes: torn };
+  }
+  for (const offset of offsetsIn(length)) {
+    for (const bit of isEveryBit ? [0, 1, 2, 3, 4, 5, 6, 7] : [(offset + length) & 7]) {
+      const bytes = new Uint8Array(sealed);
+      bytes[offset]! ^= 1 << bit;
+      yield { kind: 'bit', words: `one bit of byte ${offset + 1} of ${length} is flipped`, bytes };
+    }
+  }
+  const longer = new Uint8Array(length + 20).fill(120);
+  longer.set(sealed);
+  yield { kind: 'longer', words: 'other bytes follow', bytes: longer };
+}
+
+interface Texts {
+  readonly text: State;
+  /** What was in the file before. */
+  readonly older: string;
+  /** Only this damage is tried. */
+  readonly only?: Damage['kind'];
+  /** Each bit of a byte is flipped, and not only one. */
+  readonly isEveryBit?: true;
+  /** The string that is sealed contains the sealed bytes of `text`, so a part of its file looks like a whole one. */
+  readonly isNested?: true;
+}
+
+/** What came of the first damage that was not noticed. */
+interface Unnoticed {
+  readonly kind: keyof typeof BECAUSE;
+  readonly words: string;
+  readonly came: string;
+  readonly threw?: boolean;
+}
+
+const sealText = ({ text, isNested }: Texts): string => {
+  const call = `seal(${shown(textOf(text))})`;
+  return isNested ? `seal(inner + "b"), where inner is ${call} as a string` : call;
+};
+
+export const damageCheck: Check = check({
+  id: '10.2',
+  law: 'Damaged bytes never become another string',
+  points: 14,
+  place: { file: 'bytes.ts', symbol: 'unseal' },
+  after: ['10.1'],
+  inputs: ({ random }): readonly Texts[] => [
+    ...[1, 2, 3].map((count) => ({
+      text: drawState(random, count),
+      older: drawState(random, count + 1),
+    })),
+    // Half of the one and half of the other have the letters of the first, in another order.
+    { text: 'ann 5, ben 12', older: 'ann 4, ben 21' },
+    // A flipped bit changes the case of a letter, the kind of white space, or the upper byte of a character.
+    { text: 'a\u0101\t', older: '', only: 'bit', isEveryBit: true },
+    { text: { length: BEYOND.bits16 + 200 }, older: '', only: 'bit' },
+    { text: '', older: 'ann' },
+    { text: 'a', older: '', only: 'cut', isNested: true },
+  ],
+  observe(
+    parts,
+    { text: state, older, only, isEveryBit, isNested },
+  ): { readonly tried: number; readonly unnoticed?: Unnoticed } {
+    const { seal, unseal } = functionsOf(parts);
+    const inner = isNested && quietly(() => seal(textOf(state)));
+    const text = inner instanceof Uint8Array ? `${Buffer.from(inner).toString()}b` : textOf(state);
+    const [sealed, before] = quietly(() => [seal(text), seal(older)]);
+    let tried = 0;
+    if (!(sealed instanceof Uint8Array && before instanceof Uint8Array)) {
+      return { tried, unnoticed: { kind: 'none', words: 'seal gives no bytes', came: '' } };
+    }
+    // Files of the right length come in one array, as from a reader that has one buffer.
+    const reused = new Uint8Array(sealed.length);
+    for (const { kind, words, bytes } of damagesOf(sealed, before, isEveryBit)) {
+      if (only && kind !== only && kind !== 'none') continue;
+      tried += 1;
+      const isReused = bytes.length === reused.length;
+      if (isReused) reused.set(bytes);
+      let came: unknown;
+      try {
+        came = named(`unseal ${tried}`, () => unseal(isReused ? reused : bytes));
+      } catch (error) {
+        if (isOurs(error)) throw error;
+        return { tried, unnoticed: { kind, words, came: String(error), threw: true } };
+      }
+      const isRight =
+        came === text ||
+        (came === older && kind === 'torn') ||
+        (came === undefined && kind !== 'none');
+      if (!isRight)
+        return {
+          tried,
+          unnoticed: { kind, words, came: typeof came === 'string' ? shown(came) : wordsOf(came) },
+        };
+    }
+    return { tried };
+  },
+  judge(texts, { tried, unnoticed }): Finding | undefined {
+    if (!unnoticed) return undefined;
+    const { kind, words, came, threw } = unnoticed;
+    const common = {
+      input: `${sealText(texts)}; ${words}`,
+      saw: came,
+      because: BECAUSE[kind],
+      call: `unseal ${tried}`,
+    };
+    if (kind === 'none') {
+      return {
+        ...common,
+        diagnosis: 'refuses-whole-bytes',
+        headline: 'unseal refuses bytes that are not damaged',
+        expected: 'the string given to seal',
+      };
+    }
+    return {
+      ...common,
+      diagnosis: threw ? 'throws-on-damage' : `believes-${kind}`,
+      headline: threw
+        ? 'unseal throws if bytes are damaged'
+        : 'unseal returns a string for damaged bytes',
+      expected: 'undefined',
+    };
+  },
+  inputText: (texts) => `damaged bytes of ${sealText(texts)}`,
+  proves: (_, seen) =>
+    `${seen.reduce((sum, { tried }) => sum + tried, 0)} files: cut anywhere, with zeros, with a flipped bit`,
+});

@@ -1,0 +1,163 @@
+/** Histories: several saves on one disk, each of which can meet a fault. `model.ts` plays and judges them. */
+import { combinations, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
+import { createRandom, type Random } from '#reference/sim/random.ts';
+import { shown } from './states.ts';
+
+const METHODS = ['write', 'sync', 'rename', 'syncFolder', 'read'] as const;
+
+/** After `skipped` calls of one method, the disk refuses the next `times` of them, as long as this save runs. */
+export interface Refusal {
+  readonly method: (typeof METHODS)[number];
+  readonly skipped: number;
+  readonly times: number;
+}
+
+/** The program ends in the middle of a save. Programs differ in their steps, so both numbers are shares from 0 to 1. */
+export interface Crash {
+  readonly event: 'SIGKILL' | 'power cut';
+  /** How much of the save is done. */
+  readonly progress: number;
+  /** Which of the disks that a power cut can leave is left. */
+  readonly outcome: number;
+}
+
+export interface Save {
+  readonly state: string;
+  /** The program is started again before this save. */
+  readonly isRestarted?: boolean;
+  /** The program calls `load` before this save. */
+  readonly isLoaded?: boolean;
+  readonly refusal?: Refusal | undefined;
+  readonly crash?: Crash | undefined;
+}
+
+export interface History {
+  /** So many saves come first. They meet no fault. */
+  readonly plain: number;
+  readonly saves: readonly Save[];
+}
+
+/** The state of a plain save, counted from 1. */
+export const plainState = (number: number): string => `state ${number}`;
+
+/** More refusals than a program has attempts, and few enough for one that tries until it succeeds. */
+const OFTEN = 5;
+
+/** For 10.3: one program saves many states, and loads each of them. */
+export const LONG_LIVES: readonly History[] = [
+  // A careless comparison takes each state for the one before it.
+  [...CONFUSABLE.letterCase, 'anna', 'ann', 'ann\n', ...CONFUSABLE.accent, 'ab', 'ba'],
+  // A careless load takes these for no state, or for a part of its own format.
+  ['null', 'undefined', '0', '\0', '\n', '{}', '"a"', '1 a', '1\na'],
+]
+  .map((states) => ({ plain: 0, saves: states.map((state) => ({ state, isLoaded: true })) }))
+  // A counter passes 255 and 999.
+  .concat({ plain: 1_002, saves: [] });
+
+/** For 10.5: a refusal when all generations exist, and a disk that refuses every further attempt too. */
+export const LATE_REFUSALS: readonly History[] = [
+  ...combinations({ plain: [3], method: METHODS, skipped: [0, 1], times: [1] }),
+  ...combinations({ plain: [0, 2], method: METHODS, skipped: [0], times: [OFTEN] }),
+].map(({ plain, ...refusal }) => ({ plain, saves: [{ state: 'ann', refusal }] }));
+
+const drawHistory = (random: Random, length: number): History => {
+  const saves: Save[] = [];
+  // The lab page leaves open an fsync that fails while the page cache has changes of a killed program.
+  let isAfterKill = false;
+  for (const letter of 'abcdefghijkl'.slice(0, length)) {
+    const states = [1, 2, 3, 30].map((count) => letter.repeat(count));
+    const state = random.pick([...states, saves.at(-1)?.state ?? '', saves.at(-2)?.state ?? '']);
+    const fault = random.pick(['none', 'refusal', 'refusal', 'SIGKILL', 'power cut'] as const);
+    const refusal = {
+      method: random.pick(METHODS.filter((method) => !isAfterKill || method !== 'sync')),
+      skipped: random.pick([0, 0, 0, 1]),
+      times: random.pick([1, 1, OFTEN]),
+    };
+    const isCrash = fault === 'SIGKILL' || fault === 'power cut';
+    saves.push({
+      state: random.integer(12) === 0 ? '' : state,
+      isRestarted: !saves.at(-1)?.crash && saves.length > 0 && random.integer(5) === 0,
+      isLoaded: random.integer(2) === 0,
+      ...(fault === 'refusal' && { refusal }),
+      ...(isCrash && { crash: { event: fault, progress: random.next(), outcome: random.next() } }),
+    });
+    if (fault !== 'refusal') isAfterKill = fault === 'SIGKILL';
+  }
+  return { plain: random.integer(4), saves };
+};
+
+const FAULTS: readonly Omit<Save, 'state'>[] = [
+  ...[
+    ...combinations({ method: METHODS, skipped: [0], times: [1] }),
+    ...combinations({ method: ['rename', 'syncFolder'] as const, skipped: [1], times: [1] }),
+  ].map((refusal) => ({ refusal })),
+  ...[0.5, 1].map((progress) => ({ crash: { event: 'SIGKILL', progress, outcome: 0 } as const })),
+];
+
+/** A save meets a fault. Then the state before it, the same state or a shorter one is saved. */
+const SECOND_ATTEMPTS: readonly History[] = combinations({
+  fault: FAULTS,
+  next: [plainState(2), 'ann 5, ben 12', 'ann'],
+}).map(({ fault, next }) => ({
+  plain: 2,
+  saves: [
+    { state: 'ann 5, ben 12', ...fault },
+    { state: next, isLoaded: fault.crash !== undefined },
+  ],
+}));
+
+/** For 10.6: faults of all kinds in a row. They are the same under every seed, so that the verdict is too. */
+export const mixedFaults = (): readonly History[] => {
+  const random = createRandom('histories');
+  return [...SECOND_ATTEMPTS, ...Array.from({ length: 24 }, () => drawHistory(random, 8))];
+};
+
+/** Histories with fewer saves, then with plainer ones. */
+export const shorterThan = ({ plain, saves }: History): readonly History[] => {
+  const plainer = (save: Save): readonly Save[] => [
+    { ...save, refusal: undefined, crash: undefined },
+    { ...save, isRestarted: false },
+    { ...save, isLoaded: false },
+    ...(save.refusal ? [{ ...save, refusal: { ...save.refusal, times: 1 } }] : []),
+  ];
+  const lists = [
+    ...saves.map((_, index) => saves.slice(0, index)),
+    ...saves.map((_, index) => saves.slice(saves.length - index)),
+    ...saves.map((_, index) => saves.toSpliced(index, 1)),
+  ];
+  const edits = saves.flatMap((save, index) =>
+    plainer(save).map((each) => saves.with(index, each)),
+  );
+  return [
+    ...lists.filter(({ length }) => length > 0).map((each) => ({ plain, saves: each })),
+    ...[0, 1, plain >> 1].filter((less) => less < plain).map((less) => ({ plain: less, saves })),
+    ...edits.map((each) => ({ plain, saves: each })),
+  ];
+};
+
+/** After which plain saves the program calls `load`: after the first ones, and where a counter can overflow. */
+export const isLoadedAfter = (count: number): boolean =>
+  count <= 20 || [32, 64, 100, 128, 256, 1_000].some((border) => Math.abs(count - border) <= 2);
+
+export const plainText = (count: number): string =>
+  count === 1
+    ? `save ${shown(plainState(1))}, load`
+    : `save ${shown(plainState(1))} to ${shown(plainState(count))}, with loads between them`;
+
+const faultText = ({ refusal, crash }: Save): string => {
+  if (crash) return `: ${crash.event} in the middle`;
+  if (!refusal) return '';
+  const { method, skipped, times } = refusal;
+  const calls = times === 1 ? `call ${skipped + 1}` : `calls ${skipped + 1} to ${skipped + times}`;
+  return `: the disk refuses ${calls} of ${method}`;
+};
+
+/** A line for each save. */
+export const historyText = ({ plain, saves }: History): string =>
+  [
+    ...(plain > 0 ? [plainText(plain)] : []),
+    ...saves.map(
+      (save) =>
+        `${save.isRestarted ? 'restart, ' : ''}${save.isLoaded ? 'load, ' : ''}save ${shown(save.state)}${faultText(save)}`,
+    ),
+  ].join('\n');

@@ -1,0 +1,234 @@
+/**
+ * Plays a history, and compares it with the model of the stub. The model is the list of states that `load` may give:
+ *
+ *   a save begins    its state is added
+ *   a save returns   only its state is left
+ *   a power cut      only the state that `load` finds then is left
+ */
+import type { Check, Finding, Parts } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { createDisk, type DiskImage } from '../disk.ts';
+import { functionsOf, wordsOf } from '../parts.ts';
+import { tailCause } from './clues.ts';
+import {
+  findWrongRecovery,
+  foundWords,
+  isOurs,
+  loadFrom,
+  saveAs,
+  traceOf,
+  type Recovery,
+  type Start,
+} from './cuts.ts';
+import {
+  historyText,
+  isLoadedAfter,
+  plainState,
+  plainText,
+  shorterThan,
+  type History,
+  type Refusal,
+} from './histories.ts';
+import { shown } from './states.ts';
+
+/** The first result of `load` that the model does not allow. */
+interface Violation {
+  /** What has happened before, a line for each event. */
+  readonly events: readonly string[];
+  /** The number of saves that have begun. */
+  readonly saves: number;
+  /** The allowed states, in words. */
+  readonly allowed: string;
+  /** After a power cut in the last save, or after it. */
+  readonly recovery?: Recovery;
+  readonly hasReturned?: boolean;
+  /** Without a power cut: what `load` gave in the running program, and whether it is right after a restart. */
+  readonly loaded?: { readonly words: string; readonly isRightAnew: boolean };
+}
+
+/** When the power is cut: in the middle of each save, or after it. */
+type Cuts = readonly ('during' | 'after')[];
+
+/** A program that keeps every generation needs more calls with each save. The plain saves end after so many. */
+const CALLS_MAX = 12_000;
+
+const stateText = (state: unknown): string =>
+  typeof state === 'string' ? shown(state) : wordsOf(state);
+
+const methodOf = (call: string): string =>
+  call === 'sync folder' ? 'syncFolder' : call.split(' ')[0]!;
+
+/** The simulator can keep a later rename of a file and lose an earlier one. The page does not speak of two names. */
+const hasOneNameEach = ({ names }: DiskImage): boolean =>
+  new Set(names.values()).size === names.size;
+
+/** `reader` is a copy of the code that has saved nothing. */
+const play = (
+  start: Start,
+  reader: Parts,
+  { plain, saves }: History,
+  cuts: Cuts,
+): Violation | undefined => {
+  let program: Parts = start();
+  let allowed: readonly (string | undefined)[] = [undefined];
+  const events: string[] = [];
+  let count = 0;
+
+  let refusal: Refusal | undefined;
+  /** The calls of the running save that `refusal` is about. */
+  let calls: string[] = [];
+  const failing = (call: string): boolean => {
+    if (methodOf(call) !== refusal?.method) return false;
+    const index = calls.push(call) - 1 - refusal.skipped;
+    return 0 <= index && index < refusal.times;
+  };
+  // As in a node, a program gets the same object for all its calls.
+  let disk = createDisk({ failing });
+
+  const violation = (seen: Partial<Violation>): Violation => ({
+    events: plain > 0 ? [plainText(Math.min(plain, count)), ...events] : events,
+    saves: count,
+    allowed: [...new Set(allowed)].map(stateText).join(' or '),
+    ...seen,
+  });
+  const isAllowed = (state: unknown): boolean => allowed.includes(state as string);
+  const wrongLoad = (): Violation | undefined => {
+    const state = named('load', () => functionsOf(program).load(disk));
+    if (isAllowed(state)) return undefined;
+    const isRightAnew = isAllowed(loadFrom(start(), disk.image()).text);
+    return violation({ loaded: { words: stateText(state), isRightAnew } });
+  };
+
+  while (count < plain && disk.calls.length < CALLS_MAX) {
+    const state = plainState(++count);
+    quietly(() => functionsOf(program).save(disk, state));
+    allowed = [state];
+    const wrong = isLoadedAfter(count) && quietly(wrongLoad);
+    if (wrong) return wrong;
+  }
+
+  for (const save of saves) {
+    const { state, crash } = save;
+    if (save.isRestarted) [program, disk] = [start(), disk.handOver(undefined, failing)];
+    const wrong = save.isLoaded && wrongLoad();
+    const before = `${save.isRestarted ? 'restart, ' : ''}${save.isLoaded ? 'load, ' : ''}`;
+    if (wrong)
+      return { ...wrong, events: [...wrong.events, ...(save.isRestarted ? ['restart'] : [])] };
+
+    const from = disk.steps.length;
+    [refusal, calls] = [save.refusal, []];
+    const refusedCalls = () => calls.slice(refusal?.skipped).slice(0, refusal?.times);
+    let hasReturned = true;
+    try {
+      saveAs(`save ${++count}`, program, disk, state);
+    } catch (error) {
+      if (isOurs(error) || refusedCalls().length === 0) throw error;
+      hasReturned = false;
+    }
+    const refused = refusedCalls().map((call) => `"${call}"`);
+    refusal = undefined;
+    const begun = `${before}save ${shown(state)}${refused.length > 0 ? `: the disk refuses ${refused.join(', ')}` : ''}`;
+    const ended = `${begun}; it ${hasReturned ? 'returns' : 'throws'}`;
+
+    const meanwhile = [...allowed, state];
+    for (const when of cuts) {
+      const isDone = when === 'after' && hasReturned;
+      allowed = isDone ? [state] : meanwhile;
+      const recovery = findWrongRecovery({ reader, disk, from, when, allowed });
+      if (!recovery) continue;
+      events.push(when === 'after' ? ended : begun);
+      return violation({ recovery, hasReturned: isDone });
+    }
+    if (!crash) {
+      events.push(ended);
+      continue;
+    }
+
+    // The save has run to its end. The next program gets the disk of an earlier moment.
+    const moment = from + Math.ceil(crash.progress * Math.max(0, disk.steps.length - from - 1));
+    events.push(`${begun}: ${[...disk.steps.slice(from, moment), crash.event].join(', ')}`);
+    program = start();
+    if (crash.event === 'SIGKILL') {
+      [disk, allowed] = [disk.handOver(moment, failing), meanwhile];
+    } else {
+      const images = disk.cut(moment).filter(hasOneNameEach);
+      const image = images[Math.floor(crash.outcome * images.length)]!;
+      [disk, allowed] = [createDisk({ image, failing }), [loadFrom(reader, image).text]];
+      events.push(`${events.pop()}; the disk has ${stateText(allowed[0])} then`);
+    }
+  }
+  return wrongLoad();
+};
+
+const EVENTS_SHOWN_MAX = 6;
+
+const findingOf = (violation: Violation): Finding => {
+  const { events, saves, allowed, recovery, hasReturned, loaded } = violation;
+  const trace = events.slice(-EVENTS_SHOWN_MAX).map((text) => ({ text }));
+  const common = {
+    input: `${saves} ${saves === 1 ? 'save' : 'saves'} on one disk, as listed below`,
+    expected: `load gives ${allowed}`,
+  };
+  if (!recovery) {
+    const saw = `load gives ${loaded!.words}`;
+    return {
+      ...common,
+      diagnosis: 'loads-another-state',
+      headline: 'load gives a wrong state, although the power has stayed on',
+      saw,
+      because: loaded!.isRightAnew
+        ? 'after a restart, load is right on the same files: the program remembers something that is out of date'
+        : 'load is wrong after a restart too: look at what save writes, and at how load chooses a file',
+      trace: [...trace, { text: 'load', bad: true, mark: saw }],
+      place: { file: 'store.ts', symbol: 'load' },
+      call: 'load',
+    };
+  }
+  const saw = foundWords(recovery, {});
+  const steps = recovery.steps.slice(-8).join(', ') || 'none';
+  return {
+    ...common,
+    diagnosis: hasReturned ? 'returned-save-is-lost' : 'earlier-save-is-lost',
+    headline: hasReturned
+      ? 'The last of these saves returns, and a power cut does not leave its state'
+      : 'The last of these saves is not complete, and a power cut loses the state before it',
+    saw,
+    because: hasReturned
+      ? 'save may return only when its state is durable and load finds it, whatever the disk has refused and whatever was saved before'
+      : 'a state that was durable must stay where load finds it, until a newer one is durable',
+    trace: [...trace, { text: `steps of this save: ${steps}` }, traceOf(recovery, saw).at(-1)!],
+    call: `save ${saves}`,
+    ...tailCause(recovery.clue),
+  };
+};
+
+const isHistory = (input: unknown): input is History => 'plain' in (input as object);
+
+/** The check, with histories behind its own inputs. */
+export const withHistories = (
+  own: Check,
+  histories: () => readonly History[],
+  cuts: Cuts = ['during', 'after'],
+): Check => ({
+  ...own,
+  inputs: (draw) => [...own.inputs(draw), ...histories()],
+  observe: (parts, input, others, load) =>
+    isHistory(input)
+      ? (play(load ?? (() => parts), parts, input, cuts) ?? null)
+      : own.observe(parts, input, others, load),
+  judge: (input, seen) =>
+    isHistory(input)
+      ? seen === null
+        ? undefined
+        : findingOf(seen as Violation)
+      : own.judge(input, seen),
+  smaller: (input) => (isHistory(input) ? shorterThan(input) : (own.smaller?.(input) ?? [])),
+  inputText: (input) => (isHistory(input) ? historyText(input) : own.inputText!(input)),
+  proves(_, seen, inputs) {
+    const count = inputs.findIndex(isHistory);
+    const saves = inputs.filter(isHistory).map(({ plain, saves }) => plain + saves.length);
+    const proved = own.proves(count, seen.slice(0, count), inputs.slice(0, count));
+    return `${proved}; up to ${Math.max(...saves)} saves in a row`;
+  },
+});

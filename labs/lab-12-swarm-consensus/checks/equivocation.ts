@@ -1,0 +1,134 @@
+/**
+ * The single agents of 12.6: one agent receives votes in an order that the Byzantine members chose. It must decide as
+ * soon as a state has a quorum, and from then on relay that quorum. A random swarm shows such an order only by luck.
+ */
+import type { Finding } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { counted } from '#labs/harness/context/layout.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import type { Memory, StateId, Vote } from '../given.ts';
+import type { AgentRules } from '../parts.ts';
+import {
+  acceptedIn,
+  callOf,
+  countOf,
+  countText,
+  drawOrder,
+  findWrongDecision,
+  memoriesOf,
+  traceTo,
+  type Count,
+} from './accepting.ts';
+import { dense, series, short } from './states.ts';
+
+/** The agent is the first voter, if it has a vote. */
+export const ORDERS: readonly Count[] = [
+  // Member 0 votes for the losing state before, during and after the quorum.
+  ...['1a 0b 0a 2a', '1a 0a 0b 2a', '1a 0a 2a 0b', '1b 0b 0a 2a 3a', '1b 0a 2a 3a 0b'].map(
+    (votes) => countOf(4, votes),
+  ),
+  // Both votes of member 0 together do not make a quorum.
+  countOf(4, '1a 0a 0b 2b'),
+  // A committee votes, and this agent only relays.
+  countOf(4, '0b 0a 1a 2a', false),
+  countOf(7, '2a 0a 1b 3b 4a 5a 0b 1a 6b'),
+  countOf(1_000, `${series('a', 666, 334)} ${series('b', 0, 666)} ${series('a', 0, 333)}`),
+  // As strings, 11 votes are fewer than 5.
+  countOf(16, `${series('b', 11, 5)} ${series('a', 0, 11)}`),
+];
+
+/** Any order, with any member as the agent. */
+export const mixedOrders = (): readonly Count[] => dense(120, (random) => drawOrder(random, true));
+
+/** What `accepts` and `tells` return for each memory. `tells` gets the last one again, for a round without news. */
+export interface Answers {
+  readonly decided: readonly (StateId | null)[];
+  readonly relayed: readonly Relayed[];
+}
+
+interface Relayed {
+  /** The different votes for the decided state. */
+  readonly votes: number;
+  /** A vote that is not in the memory. */
+  readonly forged?: Vote;
+}
+
+const keyOf = ({ voter, state }: Vote): string => `${voter} ${state}`;
+
+/** The different votes of the memory that are among those relayed. */
+export const genuine = ({ votes }: Memory, relayed: readonly Vote[]): readonly Vote[] => {
+  const keys = new Set(relayed.map(keyOf));
+  return votes.filter((vote) => keys.has(keyOf(vote)));
+};
+
+export const answersIn = ({ accepts, tells }: AgentRules, count: Count): Answers => {
+  const { self } = count;
+  const decided = acceptedIn(accepts, count);
+  const memories = memoriesOf(count);
+  const relayed = [...memories, memories.at(-1)!].map((memory): Relayed => {
+    const decision = decided[memories.indexOf(memory)];
+    const votes = named(callOf('tells', memory), () => tells(memory, self));
+    const known = new Set(memory.votes.map(keyOf));
+    // An agent that has not voted yet may add its own first vote.
+    const isOwnFirst = ({ voter }: Vote): boolean => voter === self && memory.vouched === undefined;
+    const forged = votes.find((vote) => !known.has(keyOf(vote)) && !isOwnFirst(vote));
+    return {
+      votes: genuine(memory, votes).filter(({ state }) => state === decision).length,
+      ...(forged && { forged }),
+    };
+  });
+  return { decided, relayed };
+};
+
+const TELLS = { file: 'agent.ts', symbol: 'tells' } as const;
+
+/** The finding about an agent that has a quorum and no decision, in a swarm or alone. */
+export const UNDECIDED = {
+  diagnosis: 'enough-and-undecided',
+  because:
+    'every vote for a state counts, also if its voter equivocates: another agent may have decided with the same votes',
+} as const;
+
+/** The finding about an agent that keeps its certificate to itself, in a swarm or alone. */
+export const withheld = (state: StateId, relayed: number, votesMin: number): Finding => ({
+  diagnosis: 'proof-is-not-handed-on',
+  headline: 'An agent decides, and does not relay its certificate',
+  saw: `tells returns ${counted(relayed, 'vote')} of the memory for ${short(state)}`,
+  expected: `at least ${votesMin} votes for the decided state`,
+  because:
+    'Byzantine members can send their votes to one agent only, and the others must decide too',
+  place: TELLS,
+});
+
+export const findInOrder = (count: Count, { decided, relayed }: Answers): Finding | undefined => {
+  const wrong = findWrongDecision(count, decided);
+  if (wrong) return wrong.diagnosis === 'accepts-too-early' ? wrong : { ...wrong, ...UNDECIDED };
+  const { votesMin } = quorumOf(count.members);
+  const stepOf = (round: number): number => Math.min(round, decided.length - 1);
+  const round = relayed.findIndex(
+    ({ votes, forged }, index) =>
+      forged !== undefined || (decided[stepOf(index)] !== null && votes < votesMin),
+  );
+  if (round < 0) return undefined;
+  const { votes, forged } = relayed[round]!;
+  const step = stepOf(round);
+  const text = round > step ? 'tells is called a second time with this memory' : 'the agent relays';
+  const found = {
+    input: countText(count),
+    trace: [
+      ...traceTo(count, decided, step).map(({ text }) => ({ text })),
+      { text, bad: true, mark: forged ? 'a forged vote' : 'too few votes' },
+    ],
+    call: callOf('tells', memoriesOf(count)[step]!),
+  };
+  if (!forged) return { ...withheld(decided[step]!, votes, votesMin), ...found };
+  return {
+    ...found,
+    diagnosis: 'relays-forged-vote',
+    headline: 'The agent relays a vote that is not in its memory',
+    saw: JSON.stringify(forged),
+    expected: 'only votes of the memory',
+    because: 'an honest agent votes once, and nobody can sign for another member',
+    place: TELLS,
+  };
+};

@@ -1,0 +1,132 @@
+/** Mutants that only a scene, or a schedule with a particular shape, finds out. */
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
+
+const inGossip = inFile('gossip.ts');
+
+const at = (symbol: string) => ({ file: 'gossip.ts', symbol });
+
+export const scenes: readonly Mutant[] = [
+  {
+    name: 'left-takes-the-last',
+    misconception: 'A peer that leaves has joined before, so indexOf finds it.',
+    edits: [
+      ...inGossip('new Set<Did>();', '[] as Did[];'),
+      ...inGossip('listeners.add(peer)', 'listeners.push(peer)'),
+      ...inGossip('listeners.delete(peer)', 'listeners.splice(listeners.indexOf(peer), 1)'),
+    ],
+    killedBy: '07.5',
+    diagnosis: 'left-removes-another',
+    place: at('left'),
+  },
+  {
+    name: 'looks-only-in-the-log',
+    misconception: 'An entry that I have is in the log.',
+    edits: inGossip('id !== undefined && isHere(id)', 'id !== undefined && log.has(id)'),
+    killedBy: '07.6',
+    diagnosis: 'waits-twice',
+    place: at('open'),
+    listedAs: ['Looking for an entry only'],
+  },
+  {
+    name: 'asks-only-twice',
+    misconception: 'The timer makes me ask again, and that request will arrive.',
+    edits: inGossip('[] : ask(missing(), peer);', '[] : ask(missing(), peer).slice(0, 1);'),
+    killedBy: '07.6',
+    diagnosis: 'stops-asking',
+    place: at('askAgain'),
+  },
+  {
+    name: 'ignores-announced-ids',
+    misconception: 'An announcement has its entries in `records`.',
+    edits: inGossip('message.ids.filter((id) => !isHere(id)),', '[],'),
+    killedBy: '07.6',
+    diagnosis: 'ignores-announced-ids',
+    place: at('receive'),
+  },
+  {
+    name: 'serves-by-its-own-limit',
+    misconception: 'The settings say how long an answer may be.',
+    edits: inGossip('wish.maxBytes, read', 'settings.pullBytesMax, read'),
+    killedBy: '07.7',
+    diagnosis: 'serves-something-else',
+    place: at('serve'),
+  },
+  {
+    name: 'takes-any-nonce',
+    misconception: 'I have asked this peer, so this is its answer.',
+    edits: inGossip('question?.nonce !== response.nonce', '!question'),
+    killedBy: '07.7',
+    diagnosis: 'takes-any-nonce',
+    place: at('pulled'),
+  },
+  {
+    name: 'gives-up-everything',
+    misconception: 'A peer lacks an entry, so waiting is of no use.',
+    edits: inGossip(
+      'const leaving = waiting.filter(isVain);',
+      'const leaving = waiting.some(isVain) ? waiting : [];',
+    ),
+    killedBy: '07.9',
+    diagnosis: 'gives-up-too-much',
+    place: at('giveUp'),
+  },
+  {
+    name: 'deaf-to-strangers',
+    misconception: 'Only a peer that has joined may ask.',
+    edits: inGossip(
+      '      switch (message.type) {',
+      '      if (!listeners.has(peer)) return [];\n      switch (message.type) {',
+    ),
+    killedBy: '07.9',
+    diagnosis: 'deaf-to-strangers',
+    place: at('receive'),
+  },
+  {
+    name: 'reads-null',
+    misconception: 'A record is an object, so it has an id.',
+    edits: inGossip('const id = claimedId(claim);', 'const { id } = claim as { id?: RecordId };'),
+    killedBy: '07.11',
+    diagnosis: NO_RESULT,
+    place: at('open'),
+    listedAs: ['Reading a field'],
+  },
+  {
+    name: 'tells-the-first-ten',
+    misconception: 'Ten listeners are enough, so it does not matter which ones.',
+    edits: inGossip('few(listeners, random).map(tell)', '[...listeners].slice(0, 10).map(tell)'),
+    killedBy: '07.7',
+    diagnosis: 'listener-left-out',
+    place: at('elapsed'),
+  },
+  {
+    name: 'keeps-files-to-itself',
+    misconception: 'An entry from a file is old, so the others have it.',
+    edits: inGossip(
+      '...announce(fresh, from)',
+      '...announce(from === self ? fresh.filter(({ author }) => author === self) : fresh, from)',
+    ),
+    killedBy: '07.11',
+    diagnosis: 'not-pushed',
+    place: at('announce'),
+  },
+  {
+    name: 'timer-believed-to-run',
+    misconception: 'If nobody listens when the timer runs out, there is nothing to do.',
+    edits: [
+      ...inGossip('  const isHere =', '  let isTimerSet = false;\n  const isHere ='),
+      ...inGossip(
+        "return peer === self ? [again] : [send(peer, { type: 'request', topic, ids }), again];",
+        `const timer = isTimerSet ? [] : [again];
+    isTimerSet = true;
+    return peer === self ? timer : [send(peer, { type: 'request', topic, ids }), ...timer];`,
+      ),
+      ...inGossip(
+        'return peer === undefined ? [] : ask(missing(), peer);',
+        'if (peer === undefined) return [];\n    isTimerSet = false;\n    return ask(missing(), peer);',
+      ),
+    ],
+    killedBy: '07.6',
+    diagnosis: 'retries-only-once',
+    place: at('askAgain'),
+  },
+];
