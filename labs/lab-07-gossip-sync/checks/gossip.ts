@@ -50,7 +50,7 @@ export const gossipChecks: readonly Check[] = [
   withScenes(
     inWorlds({
       id: '07.5',
-      law: 'A new entry is stored, delivered, announced; whoever lacked it passes it on',
+      law: 'A new entry is stored, delivered, announced; each new receiver passes it on',
       points: 9,
       place: at('settle'),
       demands: { everywhere: true },

@@ -72,7 +72,7 @@ export const create: CreateGossip = (options) => {
    *
    *   - An entry is stored once and delivered once: stored first, and as soon as all its parents are.
    *   - Each record that `open` refuses is counted with its reason (`note`). It costs the other records nothing.
-   *   - An entry is announced once: when it enters the log, whoever sent it. A copy is not announced. What enters
+   *   - An entry is announced once: when it enters the log, from any sender. A copy is not announced. What enters
    *     through a pull need not be announced, and for a file a digest is enough.
    *   - A gap is closed as soon as possible, not at the next digest. If a peer answers a request with an entry that
    *     does not enter, the next request for it waits for a timer.

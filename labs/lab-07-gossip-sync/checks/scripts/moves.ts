@@ -10,7 +10,7 @@ import { isFlawed, partsOf, recordOf, signCast, type Item } from './cast.ts';
 
 export const PEERS = ['ann', 'cleo', 'mallory'] as const;
 
-/** What each move says, after the name of whoever makes it. `...` stands for its records. */
+/** What each move says, after the name of its node. `...` stands for its records. */
 const WORDS = {
   join: 'joins',
   leave: 'leaves',
