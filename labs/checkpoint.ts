@@ -110,6 +110,21 @@ export interface Goal {
   readonly text: string;
 }
 
+/**
+ * Inputs that cost no points: the real node cannot bring them to this layer, or their rule is only good practice. They
+ * are observed as those of their check are, once that has passed. The first one that fails gives a remark.
+ */
+export interface Probe<Input = unknown, Observation = unknown> {
+  /** A few words joined by hyphens: `inherited-name`. */
+  readonly name: string;
+  /** Few, small and fixed. */
+  inputs(): readonly Input[];
+  /** What goes wrong with which input, in at most 58 characters: `balances fails for an account named "constructor"`. */
+  text(input: Input): string;
+  /** In place of the check's, for a rule that the check does not demand. */
+  judge?(input: Input, observation: Observation): Finding | undefined;
+}
+
 /** Answers in numbers, and back. Only answers that were written can be read. */
 export interface Kept<Answer> {
   /** undefined: this answer has no numbers. */
@@ -147,6 +162,8 @@ export interface Check<Input = unknown, Observation = unknown> {
   readonly waits?: boolean;
   /** undefined: the law held. Called in the grading process; total: any JSON may have come back. */
   judge(input: Input, observation: Observation): Finding | undefined;
+  /** What is tried after a pass, without points. */
+  readonly probes?: readonly Probe<Input, Observation>[];
   /** Inputs smaller than this one, for the search of the smallest that still fails; most promising first. */
   smaller?(input: Input): readonly Input[];
   /** An input in words, for code that threw or did not come back. Called in the grading process. */

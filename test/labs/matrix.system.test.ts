@@ -16,7 +16,7 @@ import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
 import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
 import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
-import type { CheckResult } from '#labs/harness/grading/result.ts';
+import type { CheckResult, Remark } from '#labs/harness/grading/result.ts';
 import { wordsToRun } from '#start/built.mjs';
 
 const PROGRAM = await wordsToRun('labs/harness/matrix/main.ts');
@@ -49,7 +49,7 @@ describe('the red control', () => {
     const missed = rows.filter(({ problems }) => problems.length > 0).map(({ name }) => name);
     const claimed = mutants.filter(({ killedBy }) => killedBy === dropped);
     expect(missed).toEqual(claimed.map(({ name }) => name));
-    expect(isClean({ rows, idle: [] })).toBe(false);
+    expect(isClean({ rows, idle: [], unreached: [] })).toBe(false);
   });
 
   it('refuses an edit that does not apply exactly once', async () => {
@@ -84,7 +84,11 @@ describe('the red control', () => {
 const folderOf = ({ name }: Lab): string => `solutions/${name}`;
 
 /** The feedback about one check, as it is printed; a token changes with every letter of the code. */
-const printed = (lab: Lab, check: CheckResult): readonly string[] =>
+const printed = (
+  lab: Lab,
+  check: CheckResult,
+  remarks: readonly Remark[] = [],
+): readonly string[] =>
   feedback(
     {
       schema: 'murmuration/result/1',
@@ -93,6 +97,7 @@ const printed = (lab: Lab, check: CheckResult): readonly string[] =>
       seed: '1',
       code: '',
       checks: [check],
+      remarks,
       points: 0,
       pointsMax: check.pointsMax,
       notCovered: '',
@@ -109,16 +114,30 @@ const printed = (lab: Lab, check: CheckResult): readonly string[] =>
     .map((line) => line.replace(/(npm run lab replay) \S+/, '$1 TOKEN'))
     .slice(3);
 
-/** The check that killed a mutant. */
-const killOf = async (lab: Lab, { name }: Mutant): Promise<CheckResult> => {
+const resultOf = async (lab: Lab, { name }: Mutant) => {
   const { rows } = await matrixOf(lab);
   const row = rows.find((each) => each.kind === 'mutant' && each.name === name);
-  const check = row?.first?.checks.at(-1);
-  if (check?.verdict !== 'fail') throw new Error(`${name} is not found out`);
+  return row!.first!;
+};
+
+/** The check that killed a mutant. */
+const killOf = async (lab: Lab, mutant: Mutant): Promise<CheckResult> => {
+  const check = (await resultOf(lab, mutant)).checks.find(({ verdict }) => verdict === 'fail');
+  if (!check) throw new Error(`${mutant.name} is not found out`);
   return check;
 };
 
-const linesOf = async (lab: Lab, mutant: Mutant) => printed(lab, await killOf(lab, mutant));
+const linesOf = async (lab: Lab, mutant: Mutant) => {
+  if (mutant.remark === undefined) return printed(lab, await killOf(lab, mutant));
+  const { checks, remarks } = await resultOf(lab, mutant);
+  const lines = printed(
+    lab,
+    checks.find(({ id }) => id === mutant.killedBy)!,
+    remarks,
+  );
+  const at = (label: string) => lines.findIndex((line) => line.startsWith(`     ${label}`));
+  return lines.slice(at('remark'), at('where') + 1);
+};
 
 /** A file of the solution with the edits of a mutant. */
 const edited = (lab: Lab, { edits }: Mutant, file: string): string =>
@@ -155,11 +174,14 @@ const known = new Set(sources.flatMap((file) => runsOf(readFileSync(file, 'utf8'
 describe.for(fields.map((field) => [field.lab.name, field] as const))(
   '%s',
   ([, { lab, checks, mutants }]) => {
+    const killed = mutants.filter(({ remark }) => remark === undefined);
+
     it('finds every subject as it should be, and no check idle', async () => {
-      const { rows, idle } = await matrixOf(lab);
+      const { rows, idle, unreached } = await matrixOf(lab);
       const wrong = rows.filter(({ problems }) => problems.length > 0);
       expect(wrong.map(({ name, problems }) => ({ name, problems }))).toEqual([]);
       expect(idle).toEqual([]);
+      expect(unreached).toEqual([]);
       const subjects = [...wheatsOf(lab), ...mutants.map(({ name }) => name)];
       expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(subjects));
     });
@@ -174,7 +196,7 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
     });
 
     it('gives the last mutant of a shared child the feedback that a new child gives it', async () => {
-      const mutant = mutants.at(-1)!;
+      const mutant = killed.at(-1)!;
       const [alone] = await gradeSeeds(
         { lab, subject: mutant.name, folder: solutionOf(lab), edits: mutant.edits },
         {
@@ -195,7 +217,18 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
       await expect(text).toMatchFileSnapshot(`feedback/${lab.number}.txt`);
     });
 
-    describe.each(mutants)('$name', (mutant) => {
+    it.each(mutants.filter(({ remark }) => remark))(
+      '$name gets a remark that fits 80 columns',
+      async (mutant) => {
+        const lines = await linesOf(lab, mutant);
+        expect(lines[0]).toMatch(/^ {5}remark {4}[ -~]{1,65}$/);
+        expect(lines[1]).toMatch(/^ {5}input/);
+        expect(lines.join('\n')).not.toMatch(BANNED);
+        expect(lines.join('\n')).not.toMatch(INSIDE);
+      },
+    );
+
+    describe.each(killed)('$name', (mutant) => {
       it('is told it shortly, with what was seen, where, and nothing of the kit', async () => {
         const lines = await linesOf(lab, mutant);
         const text = lines.join('\n');

@@ -54,6 +54,16 @@ const check = z.object({
   goal: z.object({ isMet: z.boolean(), text: z.string() }).exactOptional(),
 }) satisfies z.ZodType<CheckResult>;
 
+const remark = z.object({
+  check: z.string(),
+  name: z.string(),
+  text: z.string(),
+  input: z.string(),
+  finding: finding.exactOptional(),
+  reason: text,
+  where,
+});
+
 export const resultSchema = z.object({
   schema: z.literal('murmuration/result/1'),
   lab: z.string(),
@@ -68,6 +78,7 @@ export const resultSchema = z.object({
     })
     .exactOptional(),
   checks: z.array(check),
+  remarks: z.array(remark).exactOptional(),
   points: count,
   pointsMax: count,
   notCovered: z.string(),

@@ -12,7 +12,8 @@ import { gradeCheck, notPassed, type Terms } from './check.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
 import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
-import type { CheckResult, LoadProblem, Result } from './result.ts';
+import { remarksOn } from './remarks.ts';
+import type { CheckResult, LoadProblem, Remark, Result } from './result.ts';
 import { EditMismatch, hashOf, type Subject } from './subject.ts';
 import type { Runner } from './runner.ts';
 import { isProblem, load, type Loaded, openRunner, subjectOf, type Target } from './target.ts';
@@ -108,22 +109,39 @@ const gradeAll = async (
   const early = first && (await gradeFirst(first));
 
   const results: CheckResult[] = [];
+  const remarks: (readonly Remark[])[] = [];
   // The last ones cost most: begun first, they do not leave one child waiting for the other.
   const queue = [...checks.entries()].reverse().values();
   const nextTimeLimit = createTimeLimits(replyMs);
   const work = async (child: Loaded): Promise<void> => {
+    const passed = new Map<number, Check>();
     for (const [place, check] of queue) {
       if (terms.signal?.aborted) return;
       const timeLimit = nextTimeLimit();
       const result = early?.id === check.id ? early : await gradeWith(child, check, timeLimit);
       timeLimit.end();
       results[place] = result;
+      if (result.verdict === 'pass') passed.set(place, check);
       terms.onCheck?.(result);
+    }
+    // Probes come last, so that nothing which they do to a child can reach a check.
+    for (const [place, check] of passed) {
+      if (terms.signal?.aborted) return;
+      try {
+        remarks[place] = await remarksOn(child, check, replyMs);
+      } catch (error) {
+        // A computer that cannot run a probe loses the remark, and the points stay.
+        const result = unable(check, error);
+        if (result.verdict === 'defect') results[place] = result;
+      }
     }
   };
   await Promise.all(children.map(work));
   terms.signal?.throwIfAborted();
-  return results.map((result, place) => waiting(result, checks[place]!, results));
+  return {
+    results: results.map((result, place) => waiting(result, checks[place]!, results)),
+    remarks: remarks.flat(),
+  };
 };
 
 /** A grader that stays: what is bundled once is cheap to bundle again. */
@@ -168,6 +186,7 @@ export const createGrader = (target: Target): Grader => {
       code,
       ...(problem && { problem }),
       checks: results,
+      remarks: [],
       points: results.reduce((sum, { points }) => sum + points, 0),
       pointsMax: checks.reduce((sum, { points }) => sum + points, 0),
       notCovered: checkpoint.notCovered,
@@ -190,10 +209,15 @@ export const createGrader = (target: Target): Grader => {
       const whole = others.filter(isBundled);
       const loaded = await load(target, subject, bundler!, await spare!, whole);
       if (!loaded.ok) return fail(loaded.code, loaded.problem);
-      return finish(
-        loaded.bundle.code,
-        await gradeAll(loaded.children, others, checks, own, terms, target.limits?.replyMs),
+      const graded = await gradeAll(
+        loaded.children,
+        others,
+        checks,
+        own,
+        terms,
+        target.limits?.replyMs,
       );
+      return { ...finish(loaded.bundle.code, graded.results), remarks: graded.remarks };
     } catch (error) {
       if (error instanceof EditMismatch || error === terms.signal?.reason) throw error;
       return blame(error);

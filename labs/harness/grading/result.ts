@@ -57,6 +57,19 @@ export interface CheckResult {
   readonly goal?: Goal;
 }
 
+/** A failure that costs no points: what a probe of a passed check has found. */
+export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
+  /** The id of the check. */
+  readonly check: string;
+  /** The name of the probe. */
+  readonly name: string;
+  /** One line: what goes wrong with which input. */
+  readonly text: string;
+  /** That input in full, in words. */
+  readonly input: string;
+  readonly where: Where;
+}
+
 /** The code could not be loaded at all. */
 export interface LoadProblem {
   /** `syntax`, `import`: forbidden or not found; `threw`: a module threw; `export`: a name is missing. */
@@ -76,6 +89,8 @@ export interface Result {
   readonly code: string;
   readonly problem?: LoadProblem;
   readonly checks: readonly CheckResult[];
+  /** In the order of the checks. A result that an earlier release has stored has no such list. */
+  readonly remarks?: readonly Remark[];
   readonly points: number;
   readonly pointsMax: number;
   readonly notCovered: string;

@@ -4,7 +4,8 @@
  */
 import type { Check } from '#checkpoint';
 import { gradeCheck } from '../grading/check.ts';
-import type { CheckResult } from '../grading/result.ts';
+import { remarksOn } from '../grading/remarks.ts';
+import type { CheckResult, Remark } from '../grading/result.ts';
 import type { Runner } from '../grading/runner.ts';
 import { type Loaded, openRunner, type Target } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
@@ -13,6 +14,8 @@ import { withLoaded } from '../grading/with-loaded.ts';
 export interface SeedResult {
   readonly seed: string;
   readonly checks: readonly CheckResult[];
+  /** Of a subject that passes every check. */
+  readonly remarks: readonly Remark[];
 }
 
 /**
@@ -69,7 +72,11 @@ export const gradeSeeds = async (
         results.push(result);
         if (untilFirst && result.verdict !== 'pass') break;
       }
-      graded.push({ seed, checks: results });
+      const remarks: Remark[] = [];
+      if (results.every(({ verdict }) => verdict === 'pass')) {
+        for (const check of checks) remarks.push(...(await remarksOn(code, check)));
+      }
+      graded.push({ seed, checks: results, remarks });
     }
     return graded;
   };

@@ -25,6 +25,7 @@ import {
   isClean,
   isWellPlaced,
   runMatrix,
+  shownOf,
   type SubjectKind,
   type Matrix,
   type MatrixRow,
@@ -74,10 +75,11 @@ const readRequest = async (args: ParsedArgs): Promise<Request> => {
 
 const say = (...lines: readonly string[]): void => console.log(lines.join('\n'));
 
-const verdictOf = ({ kind, problems }: MatrixRow): string => {
+const verdictOf = ({ kind, problems, first }: MatrixRow): string => {
   if (problems.length > 0) return 'WRONG';
   if (kind === 'stub') return 'unfinished';
-  return kind === 'mutant' ? 'killed' : 'pass';
+  if (kind !== 'mutant') return 'pass';
+  return first?.remarks.length === 0 ? 'killed' : 'remarked';
 };
 
 const sayRow = (row: MatrixRow): void => {
@@ -132,7 +134,7 @@ const placesOf = ({ rows }: Matrix): string[] => {
   const mutants = rows.filter(({ kind }) => kind === 'mutant');
   const astray = mutants.filter((row) => !isWellPlaced(row));
   const names = astray.map(({ name, first }) => {
-    const shown = first?.checks.at(-1)?.where?.symbol;
+    const shown = first && shownOf(first)?.where?.symbol;
     return shown === undefined ? name : `${name} (${shown})`;
   });
   return [
@@ -167,7 +169,13 @@ const main = async (typed: readonly string[]): Promise<number> => {
     sayPair(pair);
   }
   const survivors = survivorsOf(matrix);
-  say('', ...(survivors === '' ? [] : [survivors]), ...placesOf(matrix), closing(matrix, pairs));
+  say(
+    '',
+    ...(survivors === '' ? [] : [survivors]),
+    ...matrix.unreached,
+    ...placesOf(matrix),
+    closing(matrix, pairs),
+  );
   const isFitting = pairs.every(({ problem }) => problem === undefined);
   return isClean(matrix) && isFitting ? EXIT.ok : EXIT.failed;
 };

@@ -4,15 +4,17 @@
  *   stub        nothing is written yet, and every check says so
  *   right       solution, reference and wheats pass under every seed
  *   mutants     each is caught first by the check that claims it, with the diagnosis that it declares
+ *   slips       no second check fails
  *   checks      none is idle: each catches a mutant that it claims
+ *   feedback    each diagnosis and each remark is that of a mutant
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
 import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './grade-seeds.ts';
-import { mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
+import { loadMutants, mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
 import { NO_RESULT, type Mutant } from './mutant.ts';
-import type { CheckResult } from '../grading/result.ts';
+import type { CheckResult, Remark } from '../grading/result.ts';
 import type { Target } from '../grading/target.ts';
 
 export type SubjectKind = 'stub' | 'solution' | 'reference' | 'wheat' | 'mutant';
@@ -53,6 +55,8 @@ export interface Matrix {
   readonly rows: readonly MatrixRow[];
   /** Checks that caught nothing that they claim. */
   readonly idle: readonly string[];
+  /** Diagnoses and remarks that no mutant reaches, in words. */
+  readonly unreached: readonly string[];
 }
 
 /** What a check says, for somebody who wrote it. */
@@ -67,15 +71,31 @@ const stubProblems = ({ checks }: SeedResult): string[] =>
 const rightProblems = ({ checks }: SeedResult): string[] =>
   checks.filter(({ verdict }) => verdict !== 'pass').map(wordsOf);
 
+/** Learners read the solution and the reference, so these get no remark either. */
+const modelProblems = (result: SeedResult): string[] => [
+  ...rightProblems(result),
+  ...result.remarks.map(({ check, name }) => `${check} remarks ${name}`),
+];
+
+/** What a learner who wrote this code reads first: a check that does not pass, or else a remark. */
+export const shownOf = ({ checks, remarks }: SeedResult): CheckResult | Remark | undefined =>
+  checks.find(({ verdict }) => verdict !== 'pass') ?? remarks[0];
+
 const mutantProblems =
-  ({ killedBy, diagnosis, place }: Mutant) =>
-  ({ checks }: SeedResult): string[] => {
-    const last = checks.at(-1);
-    if (!last || last.verdict === 'pass') return ['survives'];
-    const found = last.finding?.diagnosis ?? NO_RESULT;
-    const claimed = last.id === killedBy && last.verdict === 'fail' && found === diagnosis;
-    if (!claimed) return [`${wordsOf(last)}; declared are ${killedBy} and ${diagnosis}`];
-    const { file, symbol } = last.where ?? {};
+  ({ killedBy, remark, diagnosis, place }: Mutant) =>
+  (result: SeedResult): string[] => {
+    const shown = shownOf(result);
+    if (!shown) return ['survives'];
+    const [first, ...later] = modelProblems(result);
+    const found = shown.finding?.diagnosis ?? NO_RESULT;
+    const isClaimed =
+      'verdict' in shown
+        ? shown.id === killedBy && shown.verdict === 'fail' && remark === undefined
+        : shown.check === killedBy && shown.name === remark;
+    if (!isClaimed) return [`${first}; declared is ${killedBy} ${remark ?? 'fail'}`];
+    if (found !== diagnosis) return [`${killedBy} says ${found}; declared is ${diagnosis}`];
+    if (later.length > 0) return later.map((words) => `is charged again: ${words}`);
+    const { file, symbol } = shown.where ?? {};
     const isShown = !place || (place.file === file && place.symbol === symbol);
     return isShown ? [] : [`shows ${file} ${symbol}; declared is ${place.file} ${place.symbol}`];
   };
@@ -107,7 +127,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
     seeds,
     checks,
     untilFirst: true,
-    problemsOf: rightProblems,
+    problemsOf: kind === 'wheat' ? rightProblems : modelProblems,
     withTarget: (use) => use(target),
     ...more,
   });
@@ -153,6 +173,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
         },
         {
           seeds: mutantSeeds,
+          untilFirst: mutant.isSlip !== true,
           shares: mutant.diagnosis !== NO_RESULT,
           claimedBy: mutant.killedBy,
           edited: mutant.place ? [mutant.place] : editedBy(lab, checks, mutant.edits),
@@ -192,6 +213,12 @@ const gradeJob = async (job: Job, child: SharedChild): Promise<MatrixRow> => {
   }
 };
 
+const unreachedIn = async (lab: Lab): Promise<readonly string[]> => {
+  const { unreachedBy } = await import('./diagnoses.ts');
+  const { checks } = await lab.checkpoint();
+  return unreachedBy(await loadMutants(lab), checks).map((words) => `lab ${lab.number}: ${words}`);
+};
+
 /** Grades everything; rows come in the order of the labs and kinds, whatever finished first. */
 export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
   const { labs, only = () => true, without = [], atOnce, onRow } = terms;
@@ -211,18 +238,28 @@ export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
   };
   await Promise.all(Array.from({ length: atOnce }, work));
 
-  const busy = new Set(rows.map((row) => (row.problems.length === 0 ? row.claimedBy : undefined)));
+  const killed = rows.filter(
+    ({ problems, first }) => problems.length === 0 && first?.remarks.length === 0,
+  );
+  const busy = new Set(killed.map(({ claimedBy }) => claimedBy));
   const checkpoints = await Promise.all(labs.map((lab) => lab.checkpoint()));
   const ids = checkpoints.flatMap(({ checks }) => checks.map(({ id }) => id));
-  return { rows, idle: ids.filter((id) => !without.includes(id) && !busy.has(id)) };
+  return {
+    rows,
+    idle: ids.filter((id) => !without.includes(id) && !busy.has(id)),
+    unreached: (await Promise.all(labs.map(unreachedIn))).flat(),
+  };
 };
 
 /** Whether a learner who wrote this mutant is shown a function that it changes. */
 export const isWellPlaced = ({ first, edited = [] }: MatrixRow): boolean => {
-  const where = first?.checks.at(-1)?.where;
+  const where = first && shownOf(first)?.where;
   return edited.some(({ file, symbol }) => file === where?.file && symbol === where.symbol);
 };
 
 /** Whether everything is as it should be. */
-export const isClean = ({ rows, idle }: Matrix): boolean =>
-  rows.length > 0 && idle.length === 0 && rows.every(({ problems }) => problems.length === 0);
+export const isClean = ({ rows, idle, unreached }: Matrix): boolean =>
+  rows.length > 0 &&
+  idle.length === 0 &&
+  unreached.length === 0 &&
+  rows.every(({ problems }) => problems.length === 0);

@@ -13,14 +13,26 @@ export interface Mutant {
   /** What somebody believes who writes this, in one sentence of their own. */
   readonly misconception: string;
   readonly edits: readonly Edit[];
-  /** The first check, in order, that does not pass: `07.1`. */
+  /** The first check, in order, that does not pass: `07.1`. With `remark`, the check that has this probe. */
   readonly killedBy: string;
+  /** It passes every check, and gets one remark: that of the probe with this name. */
+  readonly remark?: string;
+  /** A small mistake beside the idea of the lab, such as `<` for `<=`: every other check must pass. */
+  readonly isSlip?: boolean;
   /** What it must take the mutant for. `NO_RESULT` if the mutant throws or does not return. */
   readonly diagnosis: string;
   /** The function that it must show, if that is declared. */
   readonly place?: Place;
   /** The first words of each "common mistake" of the lab page or the chapter that this mutant makes. */
   readonly listedAs?: readonly string[];
+}
+
+/** What a lab's file of mutants exports. */
+export interface Mutants {
+  /** In the order in which their checks come. */
+  readonly mutants: readonly Mutant[];
+  /** Folders, from the root of the kit: each diagnosis in them must be that of one of these mutants. */
+  readonly covers?: readonly string[];
 }
 
 /** The diagnosis of code that gives the check nothing to judge. */

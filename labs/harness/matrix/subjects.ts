@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Lab } from '#labs/catalog.ts';
-import type { Mutant } from './mutant.ts';
+import type { Mutant, Mutants } from './mutant.ts';
 import { built, ROOT } from '#start/built.mjs';
 import { programOf } from '#start/bundle.mjs';
 
@@ -28,16 +28,17 @@ export const solutionOf = ({ name }: Lab): string => path.join(ROOT, 'solutions'
 /** Where the stub of a lab is. */
 export const stubOf = ({ name }: Lab): string => path.join(ROOT, 'labs', name, 'stub');
 
-/** The mutants of a lab, in the order in which their checks come. */
-export const mutantsOf = async ({ name }: Lab): Promise<readonly Mutant[]> => {
+/** Loads the file of mutants of a lab. */
+export const loadMutants = async ({ name }: Lab): Promise<Mutants> => {
   const file = `solutions/${name}/mutants/mutants.ts`;
   // As a script: a program that is one itself cannot load TypeScript.
   const script = await built(programOf(file), `export * from './${file}';`);
-  const { mutants } = (await import(pathToFileURL(script).href)) as {
-    readonly mutants: readonly Mutant[];
-  };
-  return mutants;
+  return (await import(pathToFileURL(script).href)) as Mutants;
 };
+
+/** The mutants of a lab, in the order in which their checks come. */
+export const mutantsOf = async (lab: Lab): Promise<readonly Mutant[]> =>
+  (await loadMutants(lab)).mutants;
 
 const wheatsFolder = (lab: Lab): string => path.join(solutionOf(lab), 'wheats');
 

@@ -11,6 +11,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type {
   CheckResult,
   LoadProblem,
+  Remark,
   Result,
   CheckVerdict,
   Where,
@@ -333,8 +334,34 @@ export const firstOpen = <Check extends { readonly verdict: CheckVerdict }>(
   checks.find(({ verdict }) => verdict === 'unfinished') ??
   checks.find(({ verdict }) => verdict !== 'pass');
 
-const passed = ({ checks, notCovered }: Result, context: FeedbackContext): string[] => [
+/** A line for each remark. Where one check is graded alone, its remarks are shown in full. */
+const remarkLines = ({ checks, remarks = [] }: Result, context: FeedbackContext): string[] => {
+  if (remarks.length === 0) return [];
+  const isAlone = checks.length === 1;
+  const details = ({ finding, input, reason = '', where }: Remark): string[] => [
+    ...(finding
+      ? findingLines({ ...finding, input })
+      : [...inputLines(input, 3), ...field('reason', reason, 3)]),
+    ...eventLines(roomFor(finding?.trace ?? [], 0), context.paint, 2),
+    whereLine(where, context.pathOf),
+  ];
+  const more = isAlone ? '' : `; details: npm run lab ${remarks[0]!.check}${context.ofWords}`;
+  return [
+    ...remarks.flatMap((remark) => [
+      ...field('remark', `${remark.check} ${remark.text}`),
+      ...(isAlone ? details(remark) : []),
+    ]),
+    ...field('', `a remark costs no points${more}`),
+  ];
+};
+
+const passed = (
+  { checks, notCovered }: Result,
+  remarks: readonly string[],
+  context: FeedbackContext,
+): string[] => [
   context.paint.good(`PASS  ${counted(checks.length, 'check')}`),
+  ...remarks,
   ...checks.flatMap(({ id, proved }, index) =>
     proved === undefined ? [] : field(index === 0 ? 'proved' : '', `${id} ${proved}`),
   ),
@@ -381,8 +408,9 @@ export const feedback = (result: Result, context: FeedbackContext): string[] => 
   const head = header(result, context);
   if (problem) return [...head, ...loadLines(problem, context)];
   const open = firstOpen(checks);
-  const list = [...head, ...checkLines(checks, open, paint), ''];
-  if (!open) return [...list, ...passed(result, context)];
+  const list = [...head, ...checkLines(checks, open, paint)];
+  const remarks = remarkLines(result, context);
+  if (!open) return [...list, '', ...passed(result, remarks, context)];
   const onlyUnfinished = checks.every(
     ({ verdict }) => verdict === 'pass' || verdict === 'unfinished',
   );
@@ -391,6 +419,8 @@ export const feedback = (result: Result, context: FeedbackContext): string[] => 
     .map(({ id }) => id);
   return [
     ...list,
+    ...remarks,
+    '',
     ...(onlyUnfinished ? expectedRed(result, paint) : []),
     ...block(open, others, context),
   ];
