@@ -3,4 +3,5 @@
 /** The test that comes with a stub. A lab need not have one. */
 export const EXAMPLE_TEST = 'example.test.ts';
 
-export const isTestFile = (name: string): boolean => name.endsWith('.test.ts');
+/** The names that vitest runs by default, such as `NAME.test.ts`, `NAME.spec.ts` and `NAME.test.js`. */
+export const isTestFile = (name: string): boolean => /\.(?:test|spec)\.[cm]?[jt]sx?$/.test(name);

@@ -16,10 +16,10 @@ const POLL_MS = 250;
 const DOUBT_MS = 1_000;
 const DOUBT_SETTLE_MS = 100;
 
-/** Names, sizes and times of the TypeScript files in a folder. */
+/** Names, sizes and times of the TypeScript and JavaScript files in a folder. */
 const signatureOf = (folder: string): string =>
   filesIn(folder)
-    .filter((name) => name.endsWith('.ts'))
+    .filter((name) => /\.[cm]?[jt]sx?$/.test(name))
     .map((name) => {
       const found = statSync(join(folder, name), { throwIfNoEntry: false });
       return found ? `${name} ${found.size} ${found.mtimeMs} ${found.ino}` : name;

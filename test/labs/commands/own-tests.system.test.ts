@@ -56,6 +56,23 @@ it('says that a folder has no test', async () => {
   expect({ code, out }).toEqual({ code: 3, out: expect.stringContaining('NAME.test.ts') });
 });
 
+it('runs the usual names of test files, and writes no colours into a pipe', async () => {
+  const home = temporary();
+  const names = ['a.spec.ts', 'b.test.js', 'c.spec.mjs', 'd.test.mts'];
+  for (const name of names) {
+    writeFileSync(
+      join(home, name),
+      "import { expect, test } from 'vitest'; test('no', () => expect([1]).toEqual([2]));",
+    );
+  }
+  const words = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', '01', 'test', 'of', home];
+  const env = { NO_COLOR: undefined, TERM: 'xterm' };
+  const { code, out } = await within('the end', launch(process.execPath, words, { env }).ended);
+  expect(names.filter((name) => !out.includes(`${name} > no`))).toEqual([]);
+  expect(out).not.toContain('\u001B');
+  expect(code).toBe(1);
+});
+
 it('ends an endless loop, and names its test', async () => {
   write('for (;;);', 100);
   const { code, out } = await within('the end', start().ended);

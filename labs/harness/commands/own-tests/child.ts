@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { parseCLI, startVitest, type TestModule, type Vite } from 'vitest/node';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { ROOT } from '#start/built.mjs';
+import { isTestFile } from '../../context/own-tests.ts';
 import type { Running } from '../../test-setup.ts';
 
 export type Outcome =
@@ -33,7 +34,8 @@ const asGraded: Vite.Plugin = {
   resolveId(name) {
     return name.startsWith('#') ? this.resolve(name, inKit('labs/given.ts')) : undefined;
   },
-  load: (file) => (file.endsWith('.ts') ? unmarked(readFileSync(file)).toString() : undefined),
+  load: (file) =>
+    file.endsWith('.ts') || isTestFile(file) ? unmarked(readFileSync(file)).toString() : undefined,
 };
 
 const end = (outcome: Outcome): void => {
@@ -90,7 +92,6 @@ const { state } = await startVitest(
     config: false,
     watch: false,
     cache: false,
-    include: ['**/*.test.ts'],
     allowOnly: true,
     reporters: [['tree', { summary: false }]],
     // Threads end with this process, also in a loop. The watchdog follows one file at a time.

@@ -74,12 +74,13 @@ const verdictOf = (naming: Naming, { outcome, running }: TestRun, places: Places
 /** Runs the tests of one lab and prints their verdict, unless the signal ends the run. */
 const testOnce = async (
   naming: Naming,
-  { places, say }: CommandContext,
+  context: CommandContext,
   signal?: AbortSignal,
 ): Promise<Verdict> => {
+  const { places, say } = context;
   const { folder } = naming.subject;
   const verdict = hasTests(naming)
-    ? verdictOf(naming, await runTests(folder, places.here, signal), places)
+    ? verdictOf(naming, await runTests(folder, context, signal), places)
     : withoutTests(naming, places);
   if (!signal?.aborted) say(...verdict.lines);
   return verdict;
@@ -112,8 +113,7 @@ const labsToTest = ({ lab, of }: LabRequest, context: CommandContext): readonly 
     if (restored !== undefined) context.note(restored);
     addExample(each, context);
   }
-  const all = labs.map((each) => ({ lab: each, subject: mineOf(places, each) }));
-  return lab ? all : all.filter(hasTests);
+  return labs.map((each) => ({ lab: each, subject: mineOf(places, each) }));
 };
 
 /** Of several labs, the first of these exit codes counts, as with the verdicts of checks. */
@@ -122,7 +122,10 @@ const WORST_FIRST: readonly number[] = [EXIT.environment, EXIT.failed, EXIT.unfi
 /** Exit code 0 if no test fails, 1 if one does, 3 at a `todo` or without a test, and 4 if vitest cannot run. */
 export const test = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { say } = context;
-  const labs = labsToTest(request, context);
+  const install = missingTools(['vitest']);
+  const begun = labsToTest(request, context);
+  // Without vitest no folder has an example, and installing it comes first.
+  const labs = request.lab || install !== undefined ? begun : begun.filter(hasTests);
   if (labs.length === 0) {
     say(
       ...hanging('', 'no lab that you have begun has a file NAME.test.ts'),
@@ -130,7 +133,6 @@ export const test = async (request: LabRequest, context: CommandContext): Promis
     );
     return EXIT.unfinished;
   }
-  const install = missingTools(['vitest']);
   if (install !== undefined) {
     say(
       ...hanging('', 'your tests need vitest, which this project does not have'),

@@ -2,6 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { wordsToRun } from '#start/built.mjs';
+import type { CommandContext } from '../../context/context.ts';
+import { plain } from '../../context/layout.ts';
 import { signalsHandled } from '../../context/signals.ts';
 import type { Running } from '../../test-setup.ts';
 import type { Outcome, Report } from './child.ts';
@@ -17,18 +19,18 @@ export interface TestRun {
   readonly running: Running | undefined;
 }
 
-/**
- * @param root vitest names files from there.
- * @param signal ends the run at once.
- */
+/** @param signal ends the run at once. */
 export const runTests = async (
   folder: string,
-  root: string,
+  { places, paint }: CommandContext,
   signal?: AbortSignal,
 ): Promise<TestRun> => {
   const words = [...(await wordsToRun(CHILD)), `--dir=${folder}`];
   const child = spawn(process.execPath, words, {
-    cwd: root,
+    // Vitest names files from there.
+    cwd: places.here,
+    // By itself, vitest also writes colours into a file or a pipe.
+    env: { ...process.env, ...(paint === plain && { NO_COLOR: '1', FORCE_COLOR: undefined }) },
     // Vitest prints failures on standard error. Here they belong to the answer, as those of checks do.
     stdio: ['ignore', process.stdout, process.stdout, 'ipc'],
   });
