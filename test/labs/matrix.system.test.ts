@@ -12,6 +12,7 @@ import { describe, expect, it } from 'vitest';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { plain } from '#labs/harness/context/layout.ts';
+import { unreachedBy } from '#labs/harness/matrix/diagnoses.ts';
 import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
 import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
 import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
@@ -50,6 +51,17 @@ describe('the red control', () => {
     const claimed = mutants.filter(({ killedBy }) => killedBy === dropped);
     expect(missed).toEqual(claimed.map(({ name }) => name));
     expect(isClean({ rows, idle: [], unreached: [] })).toBe(false);
+  });
+
+  it('names a diagnosis and a remark that no mutant reaches', () => {
+    const { diagnosis } = mutants[0]!;
+    const others = mutants.filter((mutant) => mutant.diagnosis !== diagnosis);
+    const probes = [{ name: 'new', inputs: () => [], text: () => '' }];
+    const found = unreachedBy({ mutants: others, covers: [`labs/${lab.name}`] }, [
+      { ...checks[0]!, probes },
+    ]);
+    expect(found).toContain(`no mutant reaches the diagnosis ${diagnosis}`);
+    expect(found).toContain('no mutant gets the remark new of 07.1');
   });
 
   it('refuses an edit that does not apply exactly once', async () => {

@@ -58,6 +58,7 @@ const withoutRun = async (
     seed: seedFor(ownSeed, lab),
     code: hashOf(new Map()),
     checks: results,
+    remarks: [],
     ...totalsOf(results),
     notCovered,
   };

@@ -62,6 +62,9 @@ export const linesOf = (grade: Grade, options: SummaryOptions): readonly string[
   return [
     ...hanging('', `${whose}: ${sum(grade)} points`).map(paint.strong),
     ...begun.flatMap((result) => rowOf(result, paint)),
+    ...begun
+      .flatMap(({ remarks = [] }) => remarks)
+      .flatMap(({ check, text }) => field('remark', `${check} ${text}`)),
     ...(unbegun.length > 0 ? field('not begun', `lab ${listed(unbegun)}`) : []),
     ...[...grade.submission.notes, ...replaced].flatMap((note) => field('note', note)),
     ...(report === undefined ? [] : [fieldLine('open', report)]),

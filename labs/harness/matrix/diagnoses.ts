@@ -21,7 +21,7 @@ const namesOf = (value: ts.Expression): readonly string[] => {
 };
 
 /** What stands behind each `diagnosis:` of a source text. */
-export const diagnosesIn = (text: string): readonly string[] => {
+const diagnosesIn = (text: string): readonly string[] => {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isPropertyAssignment(node) && node.name.getText() === 'diagnosis') {

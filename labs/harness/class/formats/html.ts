@@ -5,7 +5,7 @@ import type { CheckResult, Result, CheckVerdict } from '../../grading/result.ts'
 import type { Grade, Totals } from '../document.ts';
 import { escaped, pageOf } from '../page.ts';
 import { plain } from './plain.ts';
-import { adviceFor, factsOf, headlineOf, isPass, reasonOfAll, WORDS } from './told.ts';
+import { adviceFor, factsOf, headlineOf, isPass, reasonOfAll, remarkText, WORDS } from './told.ts';
 
 const STYLE = `
 .check { border-top: 1px solid var(--line); padding: .5rem 0; }
@@ -76,13 +76,14 @@ const hasSection = (result: Result): boolean =>
   result.problem !== undefined || reasonOfAll(result) === undefined;
 
 const labOf = (result: Result): string => {
-  const { lab, checks, problem } = result;
+  const { lab, checks, problem, remarks = [] } = result;
   const body = problem
     ? `<p class="bad">${escaped(problem.reason)}</p>`
     : checks.map((check) => checkOf(check, checks)).join('\n');
+  const notes = remarks.map((remark) => `<p class="faint">${escaped(remarkText(remark))}</p>\n`);
   return `<section id="lab-${escaped(lab)}">
 <h2>${titleOf(lab)}: ${sum(result)} points</h2>
-${body}
+${notes.join('')}${body}
 </section>`;
 };
 

@@ -16,6 +16,7 @@ import {
   isUntried,
   nameOf,
   reasonOfAll,
+  remarkText,
   WORDS,
 } from './told.ts';
 
@@ -55,7 +56,7 @@ const unbegunLines = (labs: readonly Result[]): readonly string[] =>
   labs.length === 0 ? [] : [`Not begun: lab ${listed(labs.map(({ lab }) => lab))}`];
 
 const labLines = (result: Result): readonly string[] => {
-  const { lab, checks, points, pointsMax } = result;
+  const { lab, checks, points, pointsMax, remarks = [] } = result;
   const shared = reasonOfAll(result);
   const head = [`## ${titleOf(lab)}: ${points} of ${pointsMax} points`, ''];
   if (shared !== undefined) return [...head, code(shared), ''];
@@ -65,7 +66,12 @@ const labLines = (result: Result): readonly string[] => {
     `${check.points} of ${check.pointsMax}`,
   ]);
   const wrong = checks.filter((check) => !isPass(check) && !isUntried(check));
-  return [...head, ...table([['Check', 'Result', 'Points'], ...rows]), ...wrong.flatMap(detailsOf)];
+  return [
+    ...head,
+    ...table([['Check', 'Result', 'Points'], ...rows]),
+    ...remarks.flatMap((remark) => [words(remarkText(remark)), '']),
+    ...wrong.flatMap(detailsOf),
+  ];
 };
 
 export const markdown = (grade: Grade): string => {

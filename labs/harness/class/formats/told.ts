@@ -3,7 +3,7 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
 import { counted } from '../../context/layout.ts';
 import { firstOpen } from '../../commands/verdict/feedback.ts';
-import type { CheckResult, Result, CheckVerdict, Where } from '../../grading/result.ts';
+import type { CheckResult, Remark, Result, CheckVerdict, Where } from '../../grading/result.ts';
 
 /** `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
@@ -54,6 +54,10 @@ export const stateOf = ({ problem, checks }: Result): string => {
 
 const placeOf = ({ file, line, symbol }: Where): string =>
   `${file}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
+
+/** A remark in one sentence. */
+export const remarkText = ({ check, text }: Remark): string =>
+  `Remark on ${check}, which costs no points: ${text}`;
 
 export interface Advice {
   /** What the command does: `get a hint`. */
