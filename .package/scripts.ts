@@ -4,7 +4,9 @@ import path from 'node:path';
 import { decode, encode, type SourceMapLine } from '@jridgewell/sourcemap-codec';
 import { build, type Plugin } from 'esbuild';
 import { programOf, ROOT, scriptOptions } from '#start/bundle.mjs';
+import { LABS } from '#labs/catalog.ts';
 import { hashOfChecks } from '#labs/harness/class/checks.ts';
+import { editionOf } from '#labs/harness/context/edition.ts';
 import { KITS, LIBRARY, PROGRAMS } from './programs.ts';
 
 export const DIST = path.join(ROOT, 'dist');
@@ -39,7 +41,7 @@ const packed: Plugin = {
   },
 };
 
-/** The modules of `npm run grade` that need a clone, and the text that takes the place of each. */
+/** The modules of grading that need a clone, and the text that takes the place of each. */
 const grading: Plugin = {
   name: 'grading',
   setup({ onLoad }) {
@@ -49,6 +51,13 @@ const grading: Plugin = {
     onLoad({ filter: /[/\\]harness[/\\]class[/\\]teachers\.ts$/ }, () => ({
       contents: 'export const TEACHERS = {};',
     }));
+    onLoad({ filter: /[/\\]harness[/\\]context[/\\]edition\.ts$/ }, () => {
+      const folders = [...LABS.map(({ name }) => name), 'harness/gates', 'harness/capstone'];
+      const table = Object.fromEntries(folders.map((folder) => [folder, editionOf(folder)]));
+      return {
+        contents: `export const editionOf = (folder) => (${JSON.stringify(table)})[folder];`,
+      };
+    });
   },
 };
 

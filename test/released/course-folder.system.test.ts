@@ -58,7 +58,7 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
       readonly labs: readonly { points: number }[];
     };
     expect({ code, student }).toEqual({ code: 0, student: reported().student });
-    const begun = reported().labs.map(({ points }) => ({ points }));
+    const begun = reported().labs.map(({ points }) => ({ points, byEarlierChecks: true }));
     expect(labs.filter(({ points }) => points > 0)).toMatchObject(begun);
 
     const isOfLearner = (name: string): boolean =>
@@ -83,6 +83,17 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
       1,
       { check: id, verdict: 'fail', sameCode: true },
     ]);
+  });
+
+  it('gets no example test while it lacks vitest, and is told how to install that', async () => {
+    for (const lab of [reported().labs[0]!.lab, '13']) await type('lab', lab);
+    const files = readdirSync(course)
+      .filter((name) => name.startsWith('lab-'))
+      .flatMap(filesIn);
+    expect(files).toContain('lab-13-hierarchical-swarm/answers.ts');
+    expect(files.filter((name) => name.endsWith('.test.ts'))).toEqual([]);
+    const { code, out } = await type('lab', 'test');
+    expect([code, out]).toEqual([4, expect.stringContaining('npm install --save-dev')]);
   });
 
   it('resolves the imports of every program of the chapters, and the imports of those', async () => {

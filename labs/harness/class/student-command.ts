@@ -22,6 +22,7 @@ import { classNotes, classOf } from '../context/questions.ts';
 import { signalsHandled } from '../context/signals.ts';
 import { remember } from '../commands/grade-lab.ts';
 import { reasonOf } from '../commands/reason.ts';
+import { noteUpgrade } from '../commands/upgrade.ts';
 import { findSandbox } from '../grading/sandbox.ts';
 import { exitCodeOf } from '../grading/result.ts';
 import { termsOf } from './asked.ts';
@@ -142,13 +143,15 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
   };
   const grade = await gradeStudent({ ...terms, sandbox, onChange });
   await signalsHandled();
+  showProgress('');
   if (of === undefined && asked.as === undefined) {
     for (const [place, lab] of terms.labs.entries()) {
-      if (terms.folderOf(lab) !== undefined) remember(lab, grade.labs[place]!, context);
+      if (terms.folderOf(lab) === undefined) continue;
+      remember(lab, grade.labs[place]!, context);
+      noteUpgrade(lab, grade.labs[place]!, context);
     }
   }
   tryToWrite(() => files.finish(grade));
-  showProgress('');
 
   const checks = grade.labs.flatMap((result) => result.checks);
   const loading = grade.labs.find((result) => result.problem)?.problem;

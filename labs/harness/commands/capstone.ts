@@ -33,6 +33,7 @@ import {
 import { subjectOf } from '../context/places.ts';
 import { CAPSTONE, statusOf } from './map.ts';
 import type { LabRequest } from './request.ts';
+import { editionOfCapstone, passKeptLines } from './upgrade.ts';
 
 const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
   listed(labs.map(({ lab }) => lab.layer));
@@ -182,7 +183,11 @@ export const capstone = async (request: LabRequest, context: CommandContext): Pr
   const isPassed = outcomes.length === stages.length && !failure;
   const calls = mergedCalls(outcomes);
   const isWhole = ready.length === LABS.length && of === undefined;
-  if (isPassed && isWhole) state.update(CAPSTONE, { passed: true });
+  if (isPassed && isWhole) state.update(CAPSTONE, { passed: true, edition: editionOfCapstone() });
+  if (failure && of === undefined) {
+    for (const line of passKeptLines(state.progress(CAPSTONE), editionOfCapstone()))
+      context.note(line);
+  }
   if (json) {
     const stagesShown = outcomes.map(({ text, failure: found }, index) => ({
       stage: STAGES[index],

@@ -18,6 +18,7 @@ import { shown, type Places } from '../context/places.ts';
 import { SEED_FILE } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
 import { SCHEDULES_FILE } from '../gossip-world/own.ts';
+import { missingTools } from './verdict/tools.ts';
 
 /** Files besides tests that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
 const STAYS: readonly string[] = [SEED_FILE, SCHEDULES_FILE];
@@ -38,9 +39,13 @@ const takeOver = (places: Places, lab: Lab): string | undefined => {
   return moveWork(places, lab);
 };
 
-/** Whether the lab has an example test, and the learner has no file of that name. */
-const lacksExample = ({ learners, stub }: Places, lab: Lab): boolean =>
-  existsSync(join(stub(lab), EXAMPLE_TEST)) && !existsSync(join(learners(lab), EXAMPLE_TEST));
+/** The example test imports vitest. In a project without that package, an editor would show it as an error. */
+const offersExample = ({ stub }: Places, lab: Lab): boolean =>
+  existsSync(join(stub(lab), EXAMPLE_TEST)) && missingTools(['vitest']) === undefined;
+
+/** Whether there is an example test to give, and the learner has no file of that name. */
+const lacksExample = (places: Places, lab: Lab): boolean =>
+  offersExample(places, lab) && !existsSync(join(places.learners(lab), EXAMPLE_TEST));
 
 /** Puts the stub's file where the learner has none; a line that says so, if there were any. */
 export const restoreMissing = (places: Places, lab: Lab): string | undefined => {
@@ -63,7 +68,7 @@ export const restoreMissing = (places: Places, lab: Lab): string | undefined => 
  */
 export const addExample = (lab: Lab, { places, state, note }: CommandContext): void => {
   const [stub, folder] = [places.stub(lab), places.learners(lab)];
-  if (state.progress(lab.name).gotExample || !existsSync(join(stub, EXAMPLE_TEST))) return;
+  if (state.progress(lab.name).gotExample || !offersExample(places, lab)) return;
   const isBegun = existsSync(folder) || isWorkLeft(places, lab);
   if (isBegun && lacksExample(places, lab)) {
     try {
@@ -113,14 +118,19 @@ const swapped = ({
   verdicts = {},
   points = 0,
   passed = false,
+  code,
+  edition,
+  earlier,
   aside = {},
 }: LabProgress): LabProgress => ({
   verdicts: {},
   points: 0,
   passed: false,
   problem: '',
+  edition: undefined,
+  earlier: undefined,
   ...aside,
-  aside: { verdicts, points, passed },
+  aside: { verdicts, points, passed, edition, earlier, ...(code !== undefined && { code }) },
 });
 
 /** Back to the stub; the learner's files go to the attic first. */

@@ -13,6 +13,7 @@ import { field, fieldLine, hanging, listed, nextLine, type Paint } from '../cont
 import type { FolderSubject } from '../context/places.ts';
 import { gateName } from './map.ts';
 import { reasonOf } from './reason.ts';
+import { editionOfGate, noteUpgrade, passKeptLines } from './upgrade.ts';
 import { whereText } from '../naming.ts';
 import { eventLines, findingLines, firstOpen, headlineOf } from './verdict/feedback.ts';
 
@@ -152,9 +153,10 @@ const scenarioLines = (
 export const gate = async (
   phase: Phase,
   graded: readonly GradedLab[],
-  { say, paint, state }: CommandContext,
+  context: CommandContext,
   json: boolean,
 ): Promise<number> => {
+  const { say, paint, state } = context;
   const { number, name } = phase;
   const own = graded.filter(isSimulated).filter(isWritten);
   const scenario = own.length > 0 ? await playScenario(phase, own) : undefined;
@@ -164,7 +166,10 @@ export const gate = async (
   const code = culprit ? EXIT.failed : exitCodeOf({ checks, ...(problem && { problem }) });
   const isPassed = code === EXIT.ok;
   const isMine = graded.every(({ subject }) => subject.name === 'mine');
-  if (isPassed && isMine) state.update(gateName(phase), { passed: true });
+  if (isMine) {
+    for (const { lab, result } of graded) noteUpgrade(lab, result, context);
+    if (isPassed) state.update(gateName(phase), { passed: true, edition: editionOfGate(phase) });
+  }
   if (json) {
     const labs = graded.map(({ result }) => result);
     const layers = own.map(({ lab }) => lab.layer);
@@ -185,6 +190,9 @@ export const gate = async (
     ...labLines(graded, paint),
     '',
     ...scenarioLines(scenario, graded, paint),
+    ...(culprit && isMine
+      ? passKeptLines(state.progress(gateName(phase)), editionOfGate(phase))
+      : []),
     ...(isPassed ? [paint.good(`PASS  gate ${number}`)] : []),
     ...(scenario && !culprit && !isPassed ? hanging('NO FULL PASS  ', partly).map(paint.open) : []),
     nextLine(next ? `npm run lab ${next.lab.number}${next.subject.words}` : 'npm run lab'),

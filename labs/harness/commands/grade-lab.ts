@@ -6,6 +6,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
+import { editionOf } from '../context/edition.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
 import { field } from '../context/layout.ts';
@@ -16,6 +17,7 @@ import { signalsHandled } from '../context/signals.ts';
 import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
 import { afterPass } from './map.ts';
 import { reasonOf } from './reason.ts';
+import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
 import { startTypes, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
 
 /** Every check passed. */
@@ -34,8 +36,9 @@ export const remember = (lab: Lab, result: Result, { state }: CommandContext): v
   const turns = Object.values(labs).map(({ turn = 0 }) => turn);
   // A gate grades all labs again, and that is no work on them.
   const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
+  const earlier = earlierOf(lab, before, result);
   if (problem) {
-    state.update(lab.name, { problem: problem.reason, code, ...worked });
+    state.update(lab.name, { problem: problem.reason, code, earlier, ...worked });
     return;
   }
   state.update(lab.name, {
@@ -43,6 +46,8 @@ export const remember = (lab: Lab, result: Result, { state }: CommandContext): v
     points,
     pointsMax,
     code,
+    edition: editionOf(lab.name),
+    earlier,
     problem: '',
     ...worked,
     ...(isPass(result) ? { passed: true } : {}),
@@ -72,9 +77,10 @@ const readingLines = (lab: Lab, places: Places): string[] => {
 export const linesOf = (
   grading: Grading,
   result: Result,
-  { places, state, paint }: CommandContext,
+  context: CommandContext,
   watching: boolean,
 ): string[] => {
+  const { places, state, paint } = context;
   const { lab, subject, check } = grading;
   const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : 'npm run lab';
   const lines = feedback(result, {
@@ -88,6 +94,7 @@ export const linesOf = (
   if (check === undefined && isPass(result)) {
     return lines.toSpliced(-1, 0, ...readingLines(lab, places));
   }
+  if (subject.name === 'mine') return lines.toSpliced(-1, 0, ...upgradeLines(lab, result, context));
   return mayAnswerOthers(grading, result)
     ? lines.toSpliced(-1, 0, ...field('answers', OTHERS))
     : lines;
@@ -136,6 +143,7 @@ export const gradeLab = async (
   try {
     const result = await gradeOnce(grader, grading, context);
     if (json) {
+      if (subject.name === 'mine') noteUpgrade(grading.lab, result, context);
       printJson(result, context.say, 2);
       giveReason(reasonOf(result));
       return exitCodeOf(result);

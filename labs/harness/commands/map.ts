@@ -8,6 +8,7 @@ import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../c
 import { shown, type Places } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import type { LabProgress } from '../context/state.ts';
+import { editionOfCapstone, editionOfGate, isEarlierPass, keptOf } from './upgrade.ts';
 
 /** How far a lab is, by its last grading: nothing is graded here. */
 export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
@@ -51,6 +52,7 @@ interface Known {
   readonly assigned: readonly Lab[];
   readonly progressOf: (lab: Lab) => LabProgress;
   readonly hasPassed: (phase: Phase) => boolean;
+  readonly hasPassedEarlier: (phase: Phase) => boolean;
   /** A node with all layers of the learner's has passed. */
   readonly hasCapstone: boolean;
 }
@@ -58,18 +60,34 @@ interface Known {
 const labsIn = ({ labs }: Known, { number }: Phase): readonly Lab[] =>
   labs.filter(({ phase }) => phase === number);
 
+/** The star marks what earlier checks gave. */
+const starred = (text: string, byEarlierChecks: boolean): string =>
+  byEarlierChecks ? `${text}*` : text;
+
+const STAR = 'given by earlier checks, before an upgrade of the kit';
+
+/** A line for each lab that has lost points to an upgrade. */
+const lostLines = ({ labs, progressOf }: Known): string[] =>
+  labs.flatMap((lab) => {
+    const { earlier: { points: before = 0 } = {}, points = 0 } = progressOf(lab);
+    const text = `lab ${lab.number} had ${before} points by earlier checks, and gets ${points} now`;
+    return before > points ? field('upgrade', text) : [];
+  });
+
 /** The phases of which there are labs: each with a line a lab, in columns; a narrow terminal has no room for them. */
 const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
-  const { labs, progressOf, hasPassed } = known;
+  const { labs, progressOf, hasPassed, hasPassedEarlier } = known;
   const widths = {
     title: Math.max(...labs.map(({ title }) => title.length)),
     layer: Math.max(...labs.map(({ layer }) => layer.length)),
   };
   const rowOf = (lab: Lab) => {
-    const [lead, status] = [`     ${lab.number}  `, describe(progressOf(lab), lab.minutes)];
+    const kept = keptOf(lab, progressOf(lab));
+    const lead = `     ${lab.number}  `;
+    const status = starred(describe(kept, lab.minutes), kept.byEarlierChecks);
     const chapter = `chapter ${/\d+/.exec(basename(lab.chapter))?.[0] ?? lab.number}`;
     const columns = `${lab.title.padEnd(widths.title)}  ${chapter}  ${lab.layer.padEnd(widths.layer)}  `;
-    const isYours = statusOf(progressOf(lab)) === 'yours';
+    const isYours = statusOf(kept) === 'yours';
     return {
       lead,
       columns,
@@ -86,6 +104,7 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
     if (rows.length === 0) return [];
     const gate = `     gate ${phase.number}: `;
     const isPassed = hasPassed(phase);
+    const passed = starred('passed', hasPassedEarlier(phase));
     return [
       strong(`phase ${phase.number}  ${phase.name}`),
       ...rows.flatMap(({ lead, columns, title, status, dye }) =>
@@ -94,8 +113,8 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
           : hanging(lead, `${title}: ${status}`).map((line) => dye(line)),
       ),
       ...(phase.gate
-        ? hanging(gate, isPassed ? 'passed' : 'all of your layers so far in one node').map(
-            (line) => (isPassed ? good(line) : line),
+        ? hanging(gate, isPassed ? passed : 'all of your layers so far in one node').map((line) =>
+            isPassed ? good(line) : line,
           )
         : []),
     ];
@@ -204,22 +223,38 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   const progressOf = (lab: Lab): LabProgress => remembered[lab.name] ?? {};
   const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
   const hasCapstone = remembered[CAPSTONE]?.passed === true;
+  const hasPassedEarlier = (phase: Phase): boolean =>
+    hasPassed(phase) && isEarlierPass(remembered[gateName(phase)]!, editionOfGate(phase));
+  const hasEarlierCapstone = isEarlierPass(remembered[CAPSTONE] ?? {}, editionOfCapstone());
   const counting = labs.filter(({ number }) => classFile?.labs?.includes(number));
   const assigned = counting.length > 0 ? counting : labs;
-  const known: Known = { labs, assigned, progressOf, hasPassed, hasCapstone };
+  const known: Known = { labs, assigned, progressOf, hasPassed, hasPassedEarlier, hasCapstone };
   const { next, note: above } = stepOf(known, places);
   if (json) {
+    const mark = (byEarlierChecks: boolean): object => (byEarlierChecks ? { byEarlierChecks } : {});
     const rows = labs.map((lab) => {
-      const { points = 0, pointsMax } = progressOf(lab);
-      const standing = statusOf(progressOf(lab));
+      const kept = keptOf(lab, progressOf(lab));
+      const { points = 0, pointsMax } = kept;
+      const standing = statusOf(kept);
       const { name, layer, phase, minutes, chapter } = lab;
-      return { lab: name, layer, standing, points, pointsMax, phase, minutes, chapter };
+      return {
+        lab: name,
+        layer,
+        standing,
+        points,
+        pointsMax,
+        phase,
+        minutes,
+        chapter,
+        ...mark(kept.byEarlierChecks),
+      };
     });
     const gates = PHASES.filter(({ gate }) => gate).map((phase) => ({
       gate: phase.number,
       passed: hasPassed(phase),
+      ...mark(hasPassedEarlier(phase)),
     }));
-    const capstone = { passed: hasCapstone };
+    const capstone = { passed: hasCapstone, ...mark(hasEarlierCapstone) };
     const member = classFile && {
       class: classFile.class,
       ...(classFile.due !== undefined && { due: classFile.due }),
@@ -242,9 +277,14 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   for (const note of classNotes(context)) say(...hanging('     ', note).map(paint.open));
   const capstone = hanging(
     'capstone  ',
-    hasCapstone ? 'passed' : 'all of your layers in one real node',
+    hasCapstone ? starred('passed', hasEarlierCapstone) : 'all of your layers in one real node',
   );
   say('', ...rowsOf(known, paint), ...(hasCapstone ? capstone.map(paint.good) : capstone));
-  say('', ...(above ? field(...above) : []), nextLine(next));
+  const hasStar =
+    hasEarlierCapstone ||
+    PHASES.some(hasPassedEarlier) ||
+    labs.some((lab) => keptOf(lab, progressOf(lab)).byEarlierChecks);
+  say('', ...(hasStar ? field('*', STAR) : []), ...lostLines(known));
+  say(...(above ? field(...above) : []), nextLine(next));
   return 0;
 };

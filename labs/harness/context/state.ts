@@ -11,6 +11,9 @@ import { makeStateFolder } from '#start/state-folder.mjs';
 import { PROJECT } from '#start/typed-in-clone.mjs';
 import type { CheckVerdict } from './verdict.ts';
 
+/** A grading by checks that an upgrade has replaced since. */
+export type Earlier = Pick<LabProgress, 'code' | 'verdicts' | 'points'>;
+
 /** Of one lab. */
 export interface LabProgress {
   /** Of the last grading. */
@@ -19,6 +22,10 @@ export interface LabProgress {
   readonly pointsMax?: number;
   /** Hash of the code that was graded. */
   readonly code?: string;
+  /** Of the checks that gave the verdicts, or the pass of a gate. The first releases stored none. */
+  readonly edition?: string | undefined;
+  /** Kept while the files fail a check that they passed before an upgrade. */
+  readonly earlier?: Earlier | undefined;
   /** Why the files did not load at the last grading; empty if they did. The verdicts are then older. */
   readonly problem?: string;
   /** Of all labs, the one with the highest number here was worked on last. */
@@ -35,7 +42,10 @@ export interface LabProgress {
   /** Number of the copy that `undo` brings back. */
   readonly attic?: number;
   /** What was known of the files in it. */
-  readonly aside?: Pick<LabProgress, 'verdicts' | 'points' | 'passed'>;
+  readonly aside?: Pick<
+    LabProgress,
+    'verdicts' | 'points' | 'passed' | 'code' | 'edition' | 'earlier'
+  >;
 }
 
 export interface LearnerState {
@@ -72,6 +82,8 @@ const TYPES: {
   points: 'number',
   pointsMax: 'number',
   code: 'string',
+  edition: 'string',
+  earlier: 'object',
   problem: 'string',
   turn: 'number',
   passed: 'boolean',

@@ -41,7 +41,7 @@ export const inputOf = (
 };
 
 const HELD =
-  'held this time: it was too slow before, or a variable outside the function remembered earlier inputs';
+  'held this time: it was too slow before, or a variable outside the function remembered earlier inputs, or an upgrade has changed the checks';
 
 /** All that happened, with the bad line of a finding marked, or put where the finding has it. */
 const marked = (

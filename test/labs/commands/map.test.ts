@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { findLab, LABS } from '#labs/catalog.ts';
+import { findLab, LABS, PHASES } from '#labs/catalog.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
 import { giveUp, hint } from '#labs/harness/commands/hints.ts';
 import { afterPass, map, statusOf } from '#labs/harness/commands/map.ts';
+import { editionOfCapstone, editionOfGate } from '#labs/harness/commands/upgrade.ts';
 import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
+import { editionOf } from '#labs/harness/context/edition.ts';
 import { fitTerminal } from '#labs/harness/context/layout.ts';
 import type { LabProgress } from '#labs/harness/context/state.ts';
 import { errorOutputOf } from '#labs/harness/context/trouble.ts';
@@ -38,7 +40,12 @@ describe('the map', () => {
     expect(context.said()).toMatch(
       /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 3.5 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}next {6}npm run lab 07$/,
     );
-    context.state.update(LAB.name, { verdicts: { a: 'pass', b: 'fail' }, points: 4, pointsMax: 9 });
+    context.state.update(LAB.name, {
+      verdicts: { a: 'pass', b: 'fail' },
+      points: 4,
+      pointsMax: 9,
+      edition: editionOf(LAB.name),
+    });
     await map(context, false, [LAB]);
     expect(context.said()).toContain('gossip  4 of 9 points');
     giveUp(LAB, context);
@@ -54,7 +61,7 @@ describe('the map', () => {
     context.state.update(LAB.name, { grafted: true });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/\n {5}next {6}npm run lab capstone$/);
-    context.state.update('capstone', { passed: true });
+    context.state.update('capstone', { passed: true, edition: editionOfCapstone() });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
       /\ncapstone {2}passed\n[^]*\n {5}done {6}every layer here is yours[^]*lab 07 diff$/,
@@ -79,6 +86,7 @@ describe('the map', () => {
       layer: index === 12 ? 'reconciliation' : `layer ${index + 1}`,
     }));
     context.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
+    context.state.update('lab-1', { edition: editionOf('lab-1') });
     context.state.update('lab-2', { verdicts: { a: 'fail' }, points: 95, pointsMax: 100 });
     fitTerminal({ columns }, {});
     await map(context, false, labs).finally(() => fitTerminal({}, {}));
@@ -98,7 +106,7 @@ describe('the map', () => {
     expect(context.said()).toMatch(
       /\n {5}gate 1: all of your layers[^]*next {6}npm run lab gate 1$/,
     );
-    context.state.update('gate-1', { passed: true });
+    context.state.update('gate-1', { passed: true, edition: editionOfGate(PHASES[0]!) });
     await map(context, false, labs);
     expect(context.said()).toMatch(/\n {5}gate 1: passed\n[^]*next {6}npm run lab 07$/);
     // What was begun comes first.

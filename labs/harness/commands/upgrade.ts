@@ -1,0 +1,70 @@
+/** After an upgrade of the kit: which points came from earlier checks, and what a learner is told who loses any. */
+import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
+import type { CommandContext } from '../context/context.ts';
+import { editionOf } from '../context/edition.ts';
+import { field, listed } from '../context/layout.ts';
+import type { Earlier, LabProgress } from '../context/state.ts';
+import type { Result } from '../grading/result.ts';
+
+/** A gate changes with its scenario, and with each lab that it grades. */
+export const editionOfGate = ({ number }: Phase): string => {
+  const labs = LABS.filter(({ phase }) => phase <= number).map(({ name }) => name);
+  return ['harness/gates', ...labs].map(editionOf).join(' ');
+};
+
+export const editionOfCapstone = (): string => editionOf('harness/capstone');
+
+/** The ids of the checks that passed then, and that the code does not pass now. */
+const lostSince = ({ verdicts = {} }: Earlier, { checks }: Result): readonly string[] =>
+  checks
+    .filter(
+      ({ id, verdict }) => verdicts[id] === 'pass' && ['fail', 'unfinished'].includes(verdict),
+    )
+    .map(({ id }) => id);
+
+/** The grading to keep beside this result: from when unchanged files lose a check, until they pass it again. */
+export const earlierOf = (lab: Lab, before: LabProgress, result: Result): Earlier | undefined => {
+  const { code, verdicts = {}, points = 0, problem, edition } = before;
+  const isUpgraded = code === result.code && !problem && edition !== editionOf(lab.name);
+  return [before.earlier, isUpgraded ? { code, verdicts, points } : undefined].find(
+    (earlier) => earlier && lostSince(earlier, result).length > 0,
+  );
+};
+
+/** Explains why the learner's unchanged files fail checks that they had passed. No lines if they do not. */
+export const upgradeLines = (lab: Lab, result: Result, { state }: CommandContext): string[] => {
+  const earlier = earlierOf(lab, state.progress(lab.name), result);
+  if (earlier?.code !== result.code) return [];
+  const lost = listed(lostSince(earlier, result));
+  return field(
+    'upgrade',
+    `the checks have changed since these same files passed ${lost}. The map keeps your earlier points; gates and reports use the new checks`,
+  );
+};
+
+/** The same as a note, beside an answer that has no place for it. */
+export const noteUpgrade = (lab: Lab, result: Result, context: CommandContext): void => {
+  for (const line of upgradeLines(lab, result, context)) context.note(line);
+};
+
+/** Whether a gate or the capstone was passed with other checks than those of this edition. */
+export const isEarlierPass = (progress: LabProgress, edition: string): boolean =>
+  progress.passed === true && progress.edition !== edition;
+
+/** For a gate or the capstone that fails now. */
+export const passKeptLines = (progress: LabProgress, edition: string): string[] =>
+  isEarlierPass(progress, edition)
+    ? field('upgrade', 'the checks have changed since you passed. The map keeps that pass')
+    : [];
+
+/** A lab as the map shows it: files keep the points that earlier checks gave them. */
+export const keptOf = (
+  lab: Lab,
+  progress: LabProgress,
+): LabProgress & { readonly byEarlierChecks: boolean } => {
+  const { earlier = {}, code, points = 0, problem, edition } = progress;
+  const pointsNow = problem ? 0 : points;
+  return earlier.code === code && (earlier.points ?? 0) > pointsNow
+    ? { ...progress, ...earlier, problem: '', byEarlierChecks: true }
+    : { ...progress, byEarlierChecks: pointsNow > 0 && edition !== editionOf(lab.name) };
+};

@@ -1,0 +1,30 @@
+/**
+ * The edition of some checks: a short hash of their source, which an upgrade may change. The npm package lacks these
+ * sources: there, a table takes the place of this module.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '#start/built.mjs';
+import { filesIn } from './folder.ts';
+
+/** Checks that import from one of these folders change with it. */
+const SHARED = ['harness/checks', 'harness/gossip-world'];
+
+const decides = (file: string): boolean =>
+  file.endsWith('.ts') && file !== 'hints.ts' && !file.startsWith('stub/');
+
+const sourceIn = (folder: string): string =>
+  filesIn(join(ROOT, 'labs', folder))
+    .filter(decides)
+    .map((file) => readFileSync(join(ROOT, 'labs', folder, file), 'latin1'))
+    .join('');
+
+/** @param folder below `labs/`: the name of a lab, `harness/gates` or `harness/capstone`. */
+export const editionOf = (folder: string): string => {
+  const own = sourceIn(folder);
+  const shared = SHARED.filter((name) => own.includes(name)).map(sourceIn);
+  // Git may have changed the ends of lines.
+  const text = [own, ...shared].join('').replaceAll('\r', '');
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
+};
