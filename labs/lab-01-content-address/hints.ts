@@ -19,7 +19,7 @@ export const hints: Hints = {
   ],
   '01.4': [
     'Parse your string with JSON.parse. What is different from the value?',
-    'Every string needs escapes, and keys are strings too. Nothing else may change: no trim, no rounding, no normalize.',
+    'Every string needs escapes, and keys are strings too. Nothing else may change: no trim, no rounding, no normalize, no added space.',
     'JSON.stringify of a single string or number gives exactly its canonical form.',
   ],
   '01.5': [

@@ -4,7 +4,16 @@ import type { Json } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { contentOf, given, type Given } from '../parts.ts';
-import { judgeNoText, judgeText, shown, shownGiven, textOf } from './texts.ts';
+import {
+  givenBy,
+  judgeNoText,
+  judgeOrder,
+  judgeSpelling,
+  judgeValue,
+  shown,
+  shownGiven,
+  textOf,
+} from './texts.ts';
 import {
   AWKWARD_VALUES,
   drawFlat,
@@ -87,7 +96,7 @@ const orderCheck = check({
 
 // --- 01.2 -------------------------------------------------------------------------------------------
 
-/** Pairs in which a careless serialization loses something, the most frequent first. */
+/** Pairs in which a careless serialization loses something, the most frequent first. Odd values belong to 01.4. */
 const DIFFERENT: readonly Pair[] = [
   [
     '{"kind":"pay","body":{"to":"ben","hours":5}}',
@@ -96,13 +105,7 @@ const DIFFERENT: readonly Pair[] = [
   ['{"hours":[1,2]}', '{"hours":[2,1]}'],
   ['{"lines":[{"hours":5}]}', '{"lines":[{"hours":500}]}'],
   ['{"hours":5}', '{"hours":"5"}'],
-  ['{"memo":null}', '{"memo":"null"}'],
-  ['{"memo":null}', '{}'],
-  ['{"lines":[]}', '{"lines":{}}'],
   ['[[1],2]', '[1,[2]]'],
-  // Quotes that nobody escapes end a string early, and begin the next key.
-  [String.raw`{"memo":"roof\",\"to\":\"ben"}`, '{"memo":"roof","to":"ben"}'],
-  [String.raw`{"hours\":5,\"rate":2}`, '{"hours":5,"rate":2}'],
 ];
 
 /** The same value with another leaf somewhere. */
@@ -168,30 +171,15 @@ const valueOf = (typed: string): unknown => {
 const valueText = (typed: string): string =>
   shown(typed) + (isShared(typed) ? ', where value.from === value.to' : '');
 
-/** A check of the string itself: it is the one that RFC 8785 prescribes. */
-const textCheck = (
-  asked: Pick<Check, 'id' | 'law' | 'points' | 'proves'> & {
-    readonly typed: (random: Random) => readonly string[];
-  },
-): Check => {
-  const { typed, ...rest } = asked;
-  return check({
-    ...rest,
-    place,
-    inputs: ({ random }) => typed(random),
-    observe: (parts, each: string) => canonicalOf(parts, valueOf(each)),
-    judge(each: string, saw: Given): Finding | undefined {
-      const finding = judgeText(each, saw);
-      return finding && { ...finding, input: valueText(each) };
-    },
-    smaller: smallerThan,
-    inputText: valueText,
-  });
-};
-
-const KEY_ORDERS: readonly string[] = [
+const ORDINARY: readonly string[] = [
   '{"kind":"pay","body":{"to":"ben","hours":5}}',
   '{"lines":[{"to":"ben","hours":5}]}',
+];
+
+const AWKWARD = [...AWKWARD_VALUES, ...LARGE_VALUES].map((value) => JSON.stringify(value));
+
+const KEY_ORDERS: readonly string[] = [
+  ...ORDINARY,
   '{"9":"ann","10":"ben"}',
   '{"to":"ben","Zone":3}',
   '{"z":1,"\u00e9":2}',
@@ -210,11 +198,28 @@ const drawKeyOrder = (random: Random): string => {
   return JSON.stringify(random.next() < 0.5 ? object : { body: [object] });
 };
 
-const keysCheck = textCheck({
+/** It judges only the order. If an odd value is refused or changed, 01.4 reports that. */
+const keysCheck = check<string, Given>({
   id: '01.3',
   law: 'Keys stand in the order of their UTF-16 code units, at every depth',
   points: 12,
-  typed: (random) => [...KEY_ORDERS, ...Array.from({ length: 40 }, () => drawKeyOrder(random))],
+  place,
+  inputs: ({ random }) => [
+    ...KEY_ORDERS,
+    ...Array.from({ length: 40 }, () => drawKeyOrder(random)),
+    ...[...EXACT, ...AWKWARD].filter((typed) => typed.split('":').length > 2),
+  ],
+  observe: (parts, typed) =>
+    ORDINARY.includes(typed)
+      ? canonicalOf(parts, JSON.parse(typed))
+      : givenBy(() => contentOf(parts).canonical(JSON.parse(typed))),
+  judge(typed, saw): Finding | undefined {
+    const lost = judgeValue(typed, saw);
+    if (!lost) return judgeOrder(typed, saw);
+    return ORDINARY.includes(typed) ? lost : undefined;
+  },
+  smaller: smallerThan,
+  inputText: shown,
   proves: (tried) =>
     `${tried} objects with keys such as "10" and "9", "Z" and "a", accents and emoji`,
 });
@@ -223,6 +228,8 @@ const keysCheck = textCheck({
 const EXACT: readonly string[] = [
   String.raw`{"memo":"a \"new\" roof"}`,
   String.raw`{"memo":"roof\ndoor"}`,
+  String.raw`{"a \"new\" key":5}`,
+  '{"memo":null}',
   '{"memo":" roof "}',
   '{"hours":0.30000000000000004}',
   '{"hours":-0}',
@@ -277,19 +284,30 @@ const CHARACTERS = [
 const drawString = (random: Random): string =>
   JSON.stringify(Array.from({ length: 4 }, () => random.pick(CHARACTERS)).join(''));
 
-const exactCheck = textCheck({
+/** It judges everything except the order of the keys. */
+const exactCheck = check<string, Given>({
   id: '01.4',
-  law: 'Parsing a canonical form gives the original value back',
+  law: 'A canonical form is spelled as in RFC 8785, and parses to its value',
   points: 12,
-  typed: (random) => [
+  place,
+  inputs: ({ random }) => [
     ...EXACT,
     ...Array.from({ length: 30 }, () => drawNumber(random)),
     ...Array.from({ length: 30 }, () => drawString(random)),
     ...SHARED_OBJECTS,
-    ...[...AWKWARD_VALUES, ...LARGE_VALUES].map((value) => JSON.stringify(value)),
+    ...KEY_ORDERS,
+    ...AWKWARD,
     '-0',
     '[-0]',
   ],
+  observe: (parts, typed) => canonicalOf(parts, valueOf(typed)),
+  judge(typed, saw): Finding | undefined {
+    const finding =
+      judgeValue(typed, saw) ?? (judgeOrder(typed, saw) ? undefined : judgeSpelling(typed, saw));
+    return finding && { ...finding, input: valueText(typed) };
+  },
+  smaller: smallerThan,
+  inputText: valueText,
   proves: (tried) => `${tried} values: numbers, escapes, empty values, and letters that look alike`,
 });
 

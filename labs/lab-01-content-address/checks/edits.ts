@@ -1,17 +1,20 @@
 /** One record that its owner edits between calls. A result depends on the argument alone, never on an earlier call. */
-import type { Finding } from '#checkpoint';
+import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { given, type Given } from '../parts.ts';
-import { shownGiven } from './texts.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { create } from '#reference/layers/content/content.ts';
+import { contentOf } from '../parts.ts';
+import { givenBy, shownGiven } from './texts.ts';
 
-type Fields = { readonly [key: string]: unknown };
+const { hash: sha256 } = create();
 
-/** The input that stands for these calls. */
-export const EDITS = { isEdited: true } as const;
-export type Edits = typeof EDITS;
+/** The input that stands for these calls of one function. */
+export interface Edits {
+  readonly symbol: 'canonical' | 'nameOf';
+}
 
 export const isEdits = (input: unknown): input is Edits =>
-  Object.hasOwn(Object(input) as object, 'isEdited');
+  Object.hasOwn(Object(input) as object, 'symbol');
 
 interface Edited {
   readonly id: string;
@@ -39,33 +42,37 @@ const editsText = (count: number): string =>
 
 export const EDITS_TEXT = editsText(STEPS.length);
 
-/** What `call` returns after each edit. It should come from a fresh copy of the code, so that no other call matters. */
-export const observeEdits = (call: (record: Fields) => unknown): readonly Given[] => {
-  const record = { id: 'a1', body: { hours: null, lines: [] } };
+/** The result after each edit, and that of a fresh copy of the code. */
+export type Calls = readonly { readonly saw: string; readonly alone: string }[];
+
+export const observeEdits = (load: () => Parts, { symbol }: Edits): Calls => {
+  const resultOf = (parts: Parts, value: Edited): string => {
+    const { canonical, nameOf } = contentOf(parts);
+    return shownGiven(
+      givenBy(() => (symbol === 'nameOf' ? nameOf(value, sha256) : canonical(value))),
+    );
+  };
+  const kept = load();
+  const record: Edited = { id: 'a1', body: { hours: null, lines: [] } };
   return STEPS.map(([, edit], index) => {
     edit(record);
-    return named(`call ${index + 1}`, () => given(call(record)));
+    return {
+      saw: named(`call ${index + 1}`, () => resultOf(kept, record)),
+      alone: quietly(() => resultOf(load(), record)),
+    };
   });
 };
 
-/** Compares each result with that of `right`. */
-export const judgeEdits = (
-  symbol: string,
-  results: readonly Given[],
-  right: (record: Fields) => unknown,
-): Finding | undefined => {
-  const saw = results.map(shownGiven);
-  const expected = observeEdits(right).map(shownGiven);
-  const index = expected.findIndex((text, call) => text !== saw[call]);
+export const judgeEdits = ({ symbol }: Edits, calls: Calls): Finding | undefined => {
+  const index = calls.findIndex(({ saw, alone }) => saw !== alone);
   if (index < 0) return undefined;
-  const earlier = saw.indexOf(saw[index]!);
-  const repeats = earlier < index ? `, as call ${earlier + 1} did` : '';
   return {
     diagnosis: 'depends-on-earlier-calls',
     headline: `Call ${index + 1} of ${symbol} is wrong, for an object that changes between the calls`,
     input: editsText(index + 1),
-    saw: `after ${STEPS[index]![0]} it gives ${saw[index]}${repeats}`,
-    expected: expected[index]!,
+    saw: `after ${STEPS[index]![0]} it gives ${calls[index]!.saw}`,
+    expected: calls[index]!.alone,
+    place: { file: 'content.ts', symbol },
     because:
       'a result depends only on what the argument contains now, whatever earlier calls got or refused',
     call: `call ${index + 1}`,

@@ -89,7 +89,6 @@ export const AWKWARD_JSON: readonly string[] = [
   '[-1e400]',
   String.raw`{"\ud83d":5}`,
   String.raw`"\uDE00"`,
-  '"\uD83D"',
   String.raw`{"\ud83d":1,"\ude00":2}`,
   String.raw`["\ud83d","\ude00"]`,
   // These are harmless, and each has a value that a hand-written parser can get wrong.

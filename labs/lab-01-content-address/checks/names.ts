@@ -1,15 +1,15 @@
 /** 01.6: what the hash of a record covers. */
 import { inspect } from 'node:util';
 import { check, type Check, type Finding } from '#checkpoint';
-import { EMPTY_VALUES } from '#labs/harness/checks/awkward.ts';
+import { EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { create } from '#reference/layers/content/content.ts';
 import { isPlainObject } from '../given.ts';
 import * as reference from '../reference.ts';
 import { contentOf, given, type Content, type Given } from '../parts.ts';
-import { EDITS, EDITS_TEXT, isEdits, judgeEdits, observeEdits, type Edits } from './edits.ts';
+import { EDITS_TEXT, isEdits, judgeEdits, observeEdits, type Calls, type Edits } from './edits.ts';
 import { codeOf, HALF_EMOJI, valueOf, type Nesting, type Odd } from './odd-values.ts';
-import { shown, shownGiven } from './texts.ts';
+import { givenBy, judgeValue, parsed, shown, shownGiven } from './texts.ts';
 import { AWKWARD_VALUES, drawRecord, smallerThan } from './values.ts';
 
 const { hash: sha256 } = create();
@@ -43,13 +43,16 @@ interface Hashed {
   readonly changed?: string;
 }
 
+/** The first record and its content. No mistake of `canonical` excuses a hash that loses this content. */
+const ORDINARY = { record: '{"id":"a1","signature":"s1","hours":5}', content: '{"hours":5}' };
+
 const RECORDS: readonly string[] = [
-  '{"id":"a1","signature":"s1","hours":5}',
+  ORDINARY.record,
   '{"hours":5}',
   '{"id":"a1","body":{"id":"b7","hours":5}}',
   '{"body":{"signature":"s7","hours":5}}',
   '{"id":"a1","lines":[{"id":"b7"}]}',
-  '{"__proto__":500,"hours":5}',
+  '{"body":{"__proto__":500,"hours":5}}',
   // An integer that may be rounded: there is no canonical form, so there is no hash.
   '{"id":"a1","hours":9007199254740992}',
 ];
@@ -75,9 +78,6 @@ const AWKWARD_RECORDS: readonly unknown[] = [
   {},
   { id: 'a1', signature: 's1' },
   { hours: 5, signature: 's1' },
-  { id: '', signature: '', hours: 5 },
-  { id: null, signature: null, hours: 5 },
-  { id: 0, signature: ['s1'], hours: 5 },
   // The content has the same values as the two fields, and looks like them.
   {
     id: 'a1',
@@ -88,7 +88,15 @@ const AWKWARD_RECORDS: readonly unknown[] = [
   },
   Object.fromEntries(SIMILAR_KEYS.map((key) => [key, 5])),
   Object.fromEntries(EMPTY_VALUES.map((value, index) => [`note${index}`, value])),
-  ...AWKWARD_VALUES.filter((value) => isPlainObject(value)),
+  ...AWKWARD_VALUES.filter((value) => isPlainObject(value) && !Object.hasOwn(value, '__proto__')),
+];
+
+/** The node refuses records with such fields before it hashes them. */
+const MALFORMED: readonly string[] = [
+  ...[...INHERITED_NAMES, ''].map((key) => `{"${key}":500,"hours":5}`),
+  '{"id":"","signature":"","hours":5}',
+  '{"id":null,"signature":null,"hours":5}',
+  '{"id":0,"signature":["s1"],"hours":5}',
 ];
 
 /** A copy by way of JSON or `structuredClone` changes these values, or throws. */
@@ -103,13 +111,17 @@ const LOST_IN_A_COPY: readonly Odd[] = [
 
 /** Unlike JSON, this shows a key whose value is `undefined`. */
 const printedAs = (record: Fields): string =>
-  inspect(record, { depth: null, breakLength: Infinity });
+  inspect(record, { depth: null, sorted: true, breakLength: Infinity });
 
-const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed => {
+/** Null if `canonical` throws for the content, which 01.4 or 01.5 reports. */
+const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed | null => {
+  const { id: _id, signature: _signature, ...content } = recordOf(source);
+  let form = quietly(() => givenBy(() => canonical(content)));
+  if (source === ORDINARY.record && judgeValue(ORDINARY.content, form))
+    form = given(ORDINARY.content);
+  if (form.kind === 'error') return null;
   const record = recordOf(source);
-  const stateOf = () =>
-    Object.keys(record).join() + (typeof source === 'string' ? JSON.stringify(record) : '');
-  const before = stateOf();
+  const before = printedAs(record);
   if (source === HASHED_BEFORE)
     quietly(() => nameOf(record, () => 'the result of the other sha256'));
   let hashed: Given = given(undefined);
@@ -117,22 +129,8 @@ const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed => 
     hashed = given(text);
     return sha256(hashed.text ?? hashed.kind);
   });
-  const { id: _id, signature: _signature, ...content } = recordOf(source);
-  return {
-    hash: given(hash),
-    hashed,
-    form: given(quietly(() => canonical(content))),
-    ...(stateOf() !== before && { changed: printedAs(record) }),
-  };
-};
-
-/** The value of a string; undefined if it is not JSON. */
-const parsed = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  const after = printedAs(record);
+  return { hash: given(hash), hashed, form, ...(after !== before && { changed: after }) };
 };
 
 /** How the string that was hashed differs from the right one. */
@@ -176,13 +174,14 @@ const judgeHash = (
       input,
       saw: `afterwards the record is ${shown(changed)}`,
       expected: shown(printedAs(recordOf(source))),
-      because: 'the caller still needs the record as it was, with all its keys, and in their order',
+      because: 'the caller still needs the record as it was, with all its keys',
     };
   }
   const isHash = hash.text === sha256(hashed.text ?? hashed.kind);
   const saw = isHash ? `the hash of ${shownGiven(hashed)}` : shownGiven(hash) || 'an empty string';
   if (form.text === undefined) {
-    if (hash.kind === 'undefined') return undefined;
+    // If canonical refuses with another value, such as null, 01.5 reports that.
+    if (hash.kind === 'undefined' || form.kind !== 'undefined') return undefined;
     return {
       diagnosis: 'names-what-has-no-text',
       headline: 'nameOf does not refuse a record that has no canonical form',
@@ -194,14 +193,6 @@ const judgeHash = (
   }
   if (hash.text === sha256(form.text)) return undefined;
   const common = { input, saw, expected: `the hash of ${shown(form.text)}` };
-  if (hash.kind === 'undefined') {
-    return {
-      ...common,
-      diagnosis: 'no-name',
-      headline: 'nameOf refuses a record that has a canonical form',
-      because: 'a record without an id cannot be sent, and no other record can reference it',
-    };
-  }
   if (isHash) return { ...common, ...wordsFor(hashed.text ?? '', form.text) };
   return {
     ...common,
@@ -211,7 +202,7 @@ const judgeHash = (
   };
 };
 
-export const nameCheck: Check = check<Source | Edits, Hashed | readonly Given[]>({
+export const nameCheck: Check = check<Source | Edits, Hashed | Calls | null>({
   id: '01.6',
   law: "A record's hash covers everything except its own id and signature",
   points: 12,
@@ -220,21 +211,33 @@ export const nameCheck: Check = check<Source | Edits, Hashed | readonly Given[]>
     ...RECORDS,
     ...Array.from({ length: 30 }, () => JSON.stringify(drawRecord(random))),
     ...AWKWARD_RECORDS.map((record) => JSON.stringify(record)),
-    ...LOST_IN_A_COPY.map((odd): Source => ({ odd })),
-    EDITS,
-    HASHED_BEFORE,
-    ...LOST_IN_A_COPY.map((odd): Source => ({ odd, nesting: 'innerId' })),
     { odd: HALF_EMOJI, nesting: 'key' },
   ],
-  observe(parts, input, _others, load = () => parts) {
-    if (!isEdits(input)) return observeHash(contentOf(parts), input);
-    const { nameOf } = contentOf(load());
-    return observeEdits((record) => nameOf(record, sha256));
+  observe: (parts, input, _others, load = () => parts) =>
+    isEdits(input) ? observeEdits(load, input) : observeHash(contentOf(parts), input),
+  judge(input, observed): Finding | undefined {
+    if (isEdits(input)) return judgeEdits(input, observed as Calls);
+    return observed ? judgeHash(input, observed as Hashed) : undefined;
   },
-  judge: (input, observed) =>
-    isEdits(input)
-      ? judgeEdits('nameOf', observed as readonly Given[], reference.nameOf)
-      : judgeHash(input, observed as Hashed),
+  probes: [
+    {
+      name: 'malformed-record',
+      inputs: () => [
+        ...MALFORMED,
+        ...LOST_IN_A_COPY.map((odd): Source => ({ odd })),
+        { odd: 'NaN', nesting: 'innerId' },
+      ],
+      text: (source: Source) => `nameOf fails for ${sourceText(source)}`,
+    },
+    {
+      name: 'earlier-calls',
+      inputs: () => [{ symbol: 'canonical' }, { symbol: 'nameOf' }, HASHED_BEFORE],
+      text: (input) =>
+        isEdits(input)
+          ? `${input.symbol} fails for an object that changes between calls`
+          : 'nameOf fails for the same record with another sha256',
+    },
+  ],
   // A short record says more if it is whole.
   smaller: (input) =>
     typeof input === 'string' && input.length > 40

@@ -107,5 +107,24 @@ const ALL = Object.keys(ODD) as readonly Odd[];
 
 /** Two lone surrogates that would be a pair if they were joined. They are tried after the single ones. */
 export const SPLIT_PAIRS = ALL.filter((odd) => reasonOf(odd) === HALVES);
-export const ODDS = ALL.filter((odd) => !SPLIT_PAIRS.includes(odd));
+
+/** No parser gives these values, and the node builds its messages without them. */
+export const EXOTIC: readonly Odd[] = [
+  'new Map([["hours", 5]])',
+  'new Date(0)',
+  'new Set([5])',
+  'new Uint8Array([5])',
+  '5n',
+  '/roof/',
+  'new Error("roof")',
+  '() => 5',
+  'Symbol()',
+  'new Number(5)',
+  'new String("a")',
+  '{ toJSON: () => 5 }',
+  'new ArrayBuffer(1)',
+  'Promise.resolve(5)',
+];
+
+export const ODDS = ALL.filter((odd) => !SPLIT_PAIRS.includes(odd) && !EXOTIC.includes(odd));
 export const LONE_SURROGATES = ODDS.filter((odd) => reasonOf(odd) === HALF);

@@ -14,10 +14,10 @@ import {
   type Reading,
   type Writing,
 } from './handwriting.ts';
-import { contentOf } from '../parts.ts';
+import { contentOf, given } from '../parts.ts';
 import { AWKWARD_JSON, AWKWARD_NO_JSON, PLAIN_JSON, PLAIN_NO_JSON } from './inputs-to-read.ts';
 import { FAMILIES, type Family } from './families.ts';
-import { shown } from './texts.ts';
+import { givenBy, parsed, shown } from './texts.ts';
 import { AWKWARD_VALUES, drawRecord } from './values.ts';
 
 interface Input {
@@ -32,8 +32,8 @@ interface Read {
   readonly isRefused: boolean;
   /** What came, as JSON. */
   readonly value?: string;
-  /** What was thrown for a text of a family. */
-  readonly threw?: string;
+  /** The mistake is one of `canonical`, which an earlier check reports. */
+  readonly isExcused?: boolean;
 }
 
 const written = (writing: Writing, hand: Hand): Input => ({
@@ -89,24 +89,15 @@ const inputText = ({ text, isRepeated }: Input): string => {
 
 const judge = (
   input: Input,
-  { isRefused, value = 'undefined', threw }: Read,
+  { isRefused, value = 'undefined', isExcused }: Read,
 ): Finding | undefined => {
+  if (isExcused) return undefined;
   const { text, reading } = input;
   const common = {
     input: inputText(input),
     ...(input.isRepeated && { call: 'call 2' }),
     saw: isRefused ? 'undefined' : `accepted as ${shown(value)}`,
   };
-  if (threw !== undefined) {
-    return {
-      ...common,
-      diagnosis: 'throws',
-      headline: 'read throws',
-      saw: shown(threw),
-      expected: 'a value, or undefined',
-      because: 'the input is untrusted, so read never throws',
-    };
-  }
   if (isRefused) {
     if (!isCanonical(input)) return undefined;
     return {
@@ -170,7 +161,7 @@ const smaller = ({ text, reading, isRepeated }: Input): readonly Input[] => {
   return all.filter((each) => each.text.length < text.length);
 };
 
-const observe = (parts: Parts, { text, isRepeated }: Input): Read => {
+const callRead = (parts: Parts, { text, isRepeated }: Input): Read => {
   const { read } = contentOf(parts);
   if (isRepeated) {
     const first = Object(named('call 1', () => read(text))) as { body?: object };
@@ -188,18 +179,37 @@ const refusedIn = (observations: readonly Read[], inputs: readonly Input[]): rea
     .sort((left, right) => left.text.length - right.text.length);
 
 /** `JSON.parse` follows the grammar of RFC 8259. */
-const isJson = (text: string): boolean => {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-};
+const isJson = (text: string): boolean => parsed(text) !== undefined;
 
 const inputOf = (text: string): Input => (isJson(text) ? json(text) : noJson(text));
 const isCanonicalText = (text: string): boolean =>
   isJson(text) && reference.canonical(JSON.parse(text)) === text;
+
+/** Whether `canonical` is wrong about the value of a text. A `read` that relies on it then cannot be right. */
+const isFaultOfCanonical = (load: () => Parts, text: string): boolean =>
+  isJson(text) &&
+  quietly(() => {
+    const { canonical, read } = contentOf(load());
+    const form = givenBy(() => canonical(parsed(text)));
+    const right = given(reference.canonical(parsed(text)));
+    if (form.kind === right.kind && form.text === right.text) return false;
+    // Code that refuses everything must fail, so the first value must be accepted in some form.
+    return text !== PLAIN_JSON[0] || givenBy(() => read(form.text!)).kind === 'object';
+  });
+
+const observe = (parts: Parts, input: Input, load: () => Parts): Read => {
+  const { text } = input;
+  try {
+    const read = callRead(parts, input);
+    const isSuspect = read.isRefused
+      ? isCanonicalText(text)
+      : reference.canonical(parsed(text)) === undefined;
+    return isSuspect && isFaultOfCanonical(load, text) ? { ...read, isExcused: true } : read;
+  } catch (error) {
+    if (!isFaultOfCanonical(load, text)) throw error;
+    return { isRefused: true, isExcused: true };
+  }
+};
 
 /** The first text of a family for which `read` is wrong. */
 interface Slip {
@@ -209,11 +219,14 @@ interface Slip {
   readonly isRightAlone: boolean;
 }
 
-const attempt = (parts: Parts, input: Input): Read => {
+/** Reads one text of a family. An error gets the text into its message, because the input names only the family. */
+const attempt = (parts: Parts, text: string, load: () => Parts): Read => {
   try {
-    return observe(parts, input);
+    return observe(parts, { text }, load);
   } catch (error) {
-    return { isRefused: true, threw: String(error) };
+    if (error instanceof Error)
+      Reflect.set(error, 'message', `${error.message}, for ${shown(text)}`);
+    throw error;
   }
 };
 
@@ -221,12 +234,12 @@ const attempt = (parts: Parts, input: Input): Read => {
 const findSlip = (load: () => Parts, family: Family): Slip | null => {
   const parts = load();
   for (const [index, text] of FAMILIES[family]().entries()) {
-    const read = quietly(() => attempt(parts, { text }));
+    const read = quietly(() => attempt(parts, text, load));
     // Most texts are refused, and that is wrong only for a canonical form.
-    if (read.isRefused && read.threw === undefined && !isCanonicalText(text)) continue;
+    if (read.isRefused && !isCanonicalText(text)) continue;
     const input = inputOf(text);
     if (!judge(input, read)) continue;
-    return { index, read, isRightAlone: !judge(input, attempt(load(), input)) };
+    return { index, read, isRightAlone: !judge(input, attempt(load(), text, load)) };
   }
   return null;
 };
@@ -263,16 +276,29 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
     ...AWKWARD_VALUES.map(canonicalInput),
     ...AWKWARD_JSON.map(json),
     ...AWKWARD_NO_JSON.map(noJson),
-    ...[{ hours: 5 }, { body: { hours: 5 } }].map((value) => ({
-      ...canonicalInput(value),
-      isRepeated: true,
-    })),
     ...(Object.keys(FAMILIES) as Family[]),
   ],
   observe: (parts, tried, _others, load = () => parts) =>
-    isText(tried) ? observe(parts, tried) : findSlip(load, tried),
+    isText(tried) ? observe(parts, tried, load) : findSlip(load, tried),
   judge: (tried, seen) =>
     isText(tried) ? judge(tried, seen as Read) : judgeSlip(tried, seen as Slip | null),
+  probes: [
+    {
+      name: 'changed-result',
+      inputs: () =>
+        [{ hours: 5 }, { body: { hours: 5 } }].map((value) => ({
+          ...canonicalInput(value),
+          isRepeated: true,
+        })),
+      text: ({ text }: Input) => `two calls of read share the value of ${text}`,
+    },
+    {
+      // The node decodes UTF-8, so a lone surrogate reaches it only as an escape.
+      name: 'unescaped-surrogate',
+      inputs: () => [json('"\uD83D"')],
+      text: ({ text }: Input) => `read does not refuse the lone surrogate in ${shown(text)}`,
+    },
+  ],
   smaller: (tried) => (isText(tried) ? smaller(tried) : []),
   inputText: (tried) => (isText(tried) ? inputText(tried) : `one of many ${tried}`),
   goal(observations, tried) {
@@ -285,13 +311,16 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
   },
   proves(_, observations, tried) {
     const inputs = tried.filter(isText);
+    const ambiguous = inputs.filter(
+      (input, at) => isAmbiguous(input) && (observations[at] as Read).isRefused,
+    );
     const clear = inputs.filter(isClear);
     const refused = refusedIn(observations as Read[], inputs);
     const [inFiles, inMessages] = [isReadInFiles, isCanonical].map(
       (accepts) => clear.filter((input) => !accepts(input)).length,
     );
     return (
-      `${inputs.filter(isAmbiguous).length} inputs with two meanings, all refused. ` +
+      `${ambiguous.length} inputs with two meanings, all refused. ` +
       `Of ${clear.length} inputs with one meaning you refuse ${refused.length}. ` +
       `The reference refuses ${inFiles} in files, which people write, and ${inMessages} in messages`
     );

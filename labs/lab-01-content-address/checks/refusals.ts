@@ -3,10 +3,9 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { contentOf, given, type Content, type Given } from '../parts.ts';
-import * as reference from '../reference.ts';
-import { EDITS, EDITS_TEXT, isEdits, judgeEdits, observeEdits, type Edits } from './edits.ts';
 import {
   codeOf,
+  EXOTIC,
   HALF_EMOJI,
   LONE_SURROGATES,
   ODDS,
@@ -16,7 +15,7 @@ import {
   type Nesting,
   type Odd,
 } from './odd-values.ts';
-import { shownGiven } from './texts.ts';
+import { givenBy, judgeNoText, shownGiven } from './texts.ts';
 
 /** Values that are tried one after the other. */
 interface Refusals {
@@ -30,13 +29,8 @@ interface Observed {
   readonly accepted?: readonly Odd[];
 }
 
-const isAccepted = ({ canonical }: Content, value: unknown): boolean => {
-  try {
-    return typeof quietly(() => canonical(value)) === 'string';
-  } catch {
-    return false;
-  }
-};
+const isAccepted = ({ canonical }: Content, value: unknown): boolean =>
+  quietly(() => givenBy(() => canonical(value))).kind === 'string';
 
 const observeRefusals = (content: Content, { odds, nesting }: Refusals): Observed => {
   const results: Given[] = [];
@@ -81,12 +75,14 @@ const fewer = ({ odds, nesting }: Refusals): readonly Refusals[] =>
       odds.map((_, index) => ({ odds: odds.slice(index, index + count), nesting })),
     );
 
-export const refusalCheck: Check = check<Refusals | Edits, Observed>({
+/** An input that is a string is the JSON of an ordinary value, so that code which refuses everything fails. */
+export const refusalCheck: Check = check<Refusals | string, Observed>({
   id: '01.5',
   law: 'A value that parsing would not restore has no canonical form',
   points: 12,
   place: { file: 'content.ts', symbol: 'canonical' },
   inputs: () => [
+    '{"hours":5}',
     { odds: ODDS, nesting: 'member' },
     { odds: ODDS, nesting: 'item' },
     { odds: ODDS, nesting: 'alone' },
@@ -95,20 +91,29 @@ export const refusalCheck: Check = check<Refusals | Edits, Observed>({
     { odds: ODDS, nesting: 'first' },
     { odds: ODDS, nesting: 'between' },
     { odds: LONE_SURROGATES, nesting: 'innerKey' },
-    EDITS,
-    ...(['deepest', 'innerId', 'emptyKey'] as const).map((nesting) => ({ odds: ODDS, nesting })),
+    ...(['deepest', 'emptyKey'] as const).map((nesting) => ({ odds: ODDS, nesting })),
     { odds: ['undefined', 'NaN', HALF_EMOJI], nesting: 'far' },
     { odds: SPLIT_PAIRS, nesting: 'alone' },
   ],
-  observe: (parts, input, _others, load = () => parts) =>
-    isEdits(input)
-      ? { results: observeEdits(contentOf(load()).canonical) }
+  observe: (parts, input) =>
+    typeof input === 'string'
+      ? { results: [given(contentOf(parts).canonical(JSON.parse(input)))] }
       : observeRefusals(contentOf(parts), input),
   judge: (input, observed) =>
-    isEdits(input)
-      ? judgeEdits('canonical', observed.results, reference.canonical)
+    typeof input === 'string'
+      ? judgeNoText(input, observed.results[0]!)
       : judgeRefusals(input, observed),
-  smaller: (input) => (isEdits(input) ? [] : fewer(input)),
-  inputText: (input) => (isEdits(input) ? EDITS_TEXT : refusalsText(input)),
+  probes: [
+    {
+      name: 'exotic-value',
+      inputs: () =>
+        (['member', 'item', 'alone'] as const).flatMap((nesting) =>
+          EXOTIC.map((odd) => ({ odds: [odd], nesting })),
+        ),
+      text: (input: Refusals) => `canonical should refuse ${refusalsText(input)}`,
+    },
+  ],
+  smaller: (input) => (typeof input === 'string' ? [] : fewer(input)),
+  inputText: (input) => (typeof input === 'string' ? input : refusalsText(input)),
   proves: () => `${ODDS.length} values without a canonical form, alone and inside other values`,
 });

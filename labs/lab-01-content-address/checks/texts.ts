@@ -1,7 +1,16 @@
 /** What canonical gave: shown to people, and compared with the form that RFC 8785 prescribes. */
 import type { Finding } from '#checkpoint';
-import type { Given } from '../parts.ts';
+import { given, type Given } from '../parts.ts';
 import * as reference from '../reference.ts';
+
+/** What a call gives, with the kind `error` if it throws. It is for calls whose errors another check reports. */
+export const givenBy = (call: () => unknown): Given => {
+  try {
+    return given(call());
+  } catch {
+    return { kind: 'error' };
+  }
+};
 
 const SHOWN_MAX = 300;
 
@@ -32,75 +41,81 @@ const keysIn = (text: string): readonly string[] =>
 
 const withoutSpace = (text: string): string => text.replaceAll(/("(?:[^"\\]|\\.)*")|\s+/g, '$1');
 
-type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
-
-/** What is wrong with a string that is not the expected one. */
-const wordsFor = (text: string, expected: string): Words => {
-  let back: unknown;
+/** The value of a string; undefined if it is not JSON. */
+export const parsed = (text: string): unknown => {
   try {
-    back = JSON.parse(text);
+    return JSON.parse(text);
   } catch {
+    return undefined;
+  }
+};
+
+const compared = (typed: string, saw: Given): Pick<Finding, 'input' | 'saw' | 'expected'> => ({
+  input: shown(typed),
+  saw: shownGiven(saw),
+  expected: shown(textOf(typed)),
+});
+
+/** What is wrong if canonical gave no string for a value that has a canonical form. */
+export const judgeNoText = (typed: string, saw: Given): Finding | undefined => {
+  if (saw.text !== undefined) return undefined;
+  return {
+    ...compared(typed, saw),
+    diagnosis: 'refuses-a-plain-value',
+    headline: 'canonical gives no string for a value that has a canonical form',
+    because: 'only a value that parsing would not restore is refused',
+  };
+};
+
+/** What is wrong if parsing the result does not give the value back. */
+export const judgeValue = (typed: string, saw: Given): Finding | undefined => {
+  if (saw.text === undefined) return judgeNoText(typed, saw);
+  const back = parsed(saw.text);
+  if (back === undefined) {
     return {
+      ...compared(typed, saw),
       diagnosis: 'text-is-no-json',
       headline: 'The string for this value is not valid JSON',
       because: 'parsing a canonical form must give the value back',
     };
   }
-  if (reference.canonical(back) !== expected) {
-    return {
-      diagnosis: 'reads-back-as-another',
-      headline: 'Parsing this string gives another value back',
-      because: 'a canonical form stands for its value: nothing may be added, lost or tidied up',
-    };
-  }
-  const [keys, right] = [keysIn(text), keysIn(expected)];
+  if (reference.canonical(back) === textOf(typed)) return undefined;
+  return {
+    ...compared(typed, saw),
+    diagnosis: 'reads-back-as-another',
+    headline: 'Parsing this string gives another value back',
+    because: 'a canonical form stands for its value: nothing may be added, lost or tidied up',
+  };
+};
+
+/** What is wrong with the order of the keys, in a result that `judgeValue` accepts. */
+export const judgeOrder = (typed: string, saw: Given): Finding | undefined => {
+  const [keys, right] = [keysIn(saw.text!), keysIn(textOf(typed))];
   const place = keys.findIndex((key, index) => JSON.parse(key) !== JSON.parse(right[index] ?? key));
-  if (place !== -1) {
-    return {
-      diagnosis: 'keys-out-of-order',
-      headline: `The key ${shown(keys[place]!)} comes before ${shown(right[place]!)}`,
-      because: 'every node sorts the keys of every object as strings, by their UTF-16 code units',
-    };
-  }
-  return withoutSpace(text) === expected
+  if (place < 0) return undefined;
+  return {
+    ...compared(typed, saw),
+    diagnosis: 'keys-out-of-order',
+    headline: `The key ${shown(keys[place]!)} comes before ${shown(right[place]!)}`,
+    because: 'every node sorts the keys of every object as strings, by their UTF-16 code units',
+  };
+};
+
+/** What is wrong with the spelling, in a result that `judgeValue` and `judgeOrder` accept. */
+export const judgeSpelling = (typed: string, saw: Given): Finding | undefined => {
+  const expected = textOf(typed);
+  if (saw.text === expected) return undefined;
+  return withoutSpace(saw.text!) === expected
     ? {
+        ...compared(typed, saw),
         diagnosis: 'white-space',
         headline: 'This string has white space that other nodes do not write',
         because: 'one more space gives another hash',
       }
     : {
+        ...compared(typed, saw),
         diagnosis: 'spelled-otherwise',
         headline: 'Other nodes spell this value in another way',
         because: 'every node spells numbers and strings as JSON.stringify does',
       };
-};
-
-/** canonical gave no canonical form for a value that has one. */
-export const judgeNoText = (typed: string, saw: Given): Finding | undefined => {
-  if (saw.text !== undefined) return undefined;
-  const isRefused = saw.kind === 'undefined';
-  return {
-    diagnosis: isRefused ? 'refuses-a-plain-value' : 'gives-no-text',
-    headline: isRefused
-      ? 'canonical refuses a value that has a canonical form'
-      : 'canonical must return a string, or undefined',
-    input: shown(typed),
-    saw: saw.kind,
-    expected: shown(textOf(typed)),
-    because: 'only a value that parsing would not restore is refused',
-  };
-};
-
-/** What is wrong with the string that canonical gave for a value. */
-export const judgeText = (typed: string, saw: Given): Finding | undefined => {
-  const expected = textOf(typed);
-  const { text } = saw;
-  if (text === undefined) return judgeNoText(typed, saw);
-  if (text === expected) return undefined;
-  return {
-    ...wordsFor(text, expected),
-    input: shown(typed),
-    saw: shown(text),
-    expected: shown(expected),
-  };
 };

@@ -9,19 +9,8 @@ import {
 import type { Random } from '#reference/sim/random.ts';
 
 const KEYS = ['account', 'body', 'from', 'hours', 'kind', 'lines', 'memo', 'note', 'to', 'Zone'];
-const PLAIN: readonly Json[] = [
-  'ann',
-  'ben',
-  'roof repair',
-  '',
-  5,
-  500,
-  0.25,
-  -1,
-  true,
-  false,
-  null,
-];
+const PLAIN: readonly Json[] = ['ann', 'ben', 'roof repair', 5, 500];
+const LEAVES: readonly Json[] = [...PLAIN, '', 0.25, -1, true, false, null];
 
 /** Strings that code takes for something else: for a failure, for a lone surrogate, for a number, or for syntax. */
 const LOOKALIKES = [
@@ -94,6 +83,8 @@ export const AWKWARD_VALUES: readonly Json[] = [
 export const LARGE_VALUES: readonly Json[] = [
   Object.fromEntries([...Array(1_025).keys()].map((index) => [`a${2_000 - index}`, index])),
   [...Array(1_025).keys()],
+  // A count of the depth must go down after an empty part too.
+  ...[[], {}].map((empty) => Array<Json>(1_100).fill(empty)),
   // An emoji lies across the border of any block.
   'a\u{1F426}'.repeat(22_000),
 ];
@@ -105,14 +96,15 @@ export const drawFlat = (random: Random): { readonly [key: string]: Json } =>
     random
       .shuffle(KEYS)
       .slice(0, 2 + random.integer(3))
-      // null comes later: it takes a line of its own.
-      .map((key) => [key, random.pick(PLAIN.filter((value) => value !== null))]),
+      .map((key) => [key, drawPlain(random)]),
   );
 
 /** A value whose arrays and objects are up to so deep. */
-export const drawValue = (random: Random, depth: number): Json => {
-  if (depth === 0 || random.next() < 0.2) return drawPlain(random);
-  const parts = Array.from({ length: 1 + random.integer(3) }, () => drawValue(random, depth - 1));
+export const drawValue = (random: Random, depth: number, leaves = PLAIN): Json => {
+  if (depth === 0 || random.next() < 0.2) return random.pick(leaves);
+  const parts = Array.from({ length: 1 + random.integer(3) }, () =>
+    drawValue(random, depth - 1, leaves),
+  );
   if (random.next() < 0.3) return parts;
   const keys = random.shuffle(KEYS);
   return Object.fromEntries(parts.map((part, index) => [keys[index]!, part]));
@@ -132,7 +124,7 @@ export const drawRecord = (random: Random): Json => {
     random.next() < 0.5 ? {} : { id: random.pick(['b7', 'b8']), signature: 's7' };
   return {
     author: random.pick(['ann', 'ben']),
-    body: { ...owner(), note: drawValue(random, 2), tags: drawKeys(random) },
+    body: { ...owner(), note: drawValue(random, 2, LEAVES), tags: drawKeys(random) },
     ...(random.next() < 0.8 && { id: 'a1', signature: 's1' }),
     network: 'corner',
     parents: random.pick([[], ['b7']]),

@@ -1,6 +1,6 @@
-/** Mutants of `canonical`, for the checks 01.1 to 01.5. */
+/** Mutants of `canonical`. */
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inContent = inFile('content.ts');
 
@@ -26,39 +26,11 @@ export const canonicalMutants: readonly Mutant[] = [
     diagnosis: 'two-values-one-text',
   },
   {
-    name: 'quotes-by-hand',
-    listedAs: ['A string is its'],
-    misconception: 'A string is its letters between quotes.',
-    edits: inContent(
-      'return JSON.stringify(value);',
-      'return typeof value === \'string\' ? `"${value}"` : JSON.stringify(value);',
-    ),
-    killedBy: '01.2',
-    diagnosis: 'two-values-one-text',
-  },
-  {
-    name: 'keys-by-hand',
-    misconception: 'Keys are names, and names need no escapes.',
-    edits: inContent('${JSON.stringify(key)}:', '"${key}":'),
-    killedBy: '01.2',
-    diagnosis: 'two-values-one-text',
-  },
-  {
     name: 'sorts-lists',
     misconception: 'Order must not matter, so I sort lists as well.',
     edits: inContent(
       "value.map((item) => write(item)).join(',')",
       "value.map((item) => write(item)).sort().join(',')",
-    ),
-    killedBy: '01.2',
-    diagnosis: 'two-values-one-text',
-  },
-  {
-    name: 'leaves-out-null',
-    misconception: 'null means that nothing is there, so the key can go.',
-    edits: inContent(
-      'Object.keys(value).sort();',
-      'Object.keys(value).filter((key) => value[key] !== null).sort();',
     ),
     killedBy: '01.2',
     diagnosis: 'two-values-one-text',
@@ -82,6 +54,7 @@ export const canonicalMutants: readonly Mutant[] = [
     ),
     killedBy: '01.3',
     diagnosis: 'keys-out-of-order',
+    isSlip: true,
   },
   {
     name: 'sorts-entries',
@@ -100,6 +73,7 @@ export const canonicalMutants: readonly Mutant[] = [
     edits: inContent('.sort();', '.sort((left, right) => left.localeCompare(right));'),
     killedBy: '01.3',
     diagnosis: 'keys-out-of-order',
+    isSlip: true,
   },
   {
     name: 'code-points',
@@ -112,11 +86,51 @@ export const canonicalMutants: readonly Mutant[] = [
     diagnosis: 'keys-out-of-order',
   },
   {
+    name: 'quotes-by-hand',
+    listedAs: ['A string is its'],
+    misconception: 'A string is its letters between quotes.',
+    edits: inContent(
+      'return JSON.stringify(value);',
+      'return typeof value === \'string\' ? `"${value}"` : JSON.stringify(value);',
+    ),
+    killedBy: '01.4',
+    diagnosis: 'text-is-no-json',
+    isSlip: true,
+  },
+  {
+    name: 'keys-by-hand',
+    misconception: 'Keys are names, and names need no escapes.',
+    edits: inContent('${JSON.stringify(key)}:', '"${key}":'),
+    killedBy: '01.4',
+    diagnosis: 'text-is-no-json',
+    isSlip: true,
+  },
+  {
+    name: 'leaves-out-null',
+    misconception: 'null means that nothing is there, so the key can go.',
+    edits: inContent(
+      'Object.keys(value).sort();',
+      'Object.keys(value).filter((key) => value[key] !== null).sort();',
+    ),
+    killedBy: '01.4',
+    diagnosis: 'reads-back-as-another',
+    isSlip: true,
+  },
+  {
     name: 'spaces-for-people',
     misconception: 'A space after the colon does no harm, and people can read it.',
     edits: inContent('${JSON.stringify(key)}:$', '${JSON.stringify(key)}: $'),
-    killedBy: '01.3',
+    killedBy: '01.4',
     diagnosis: 'white-space',
+    isSlip: true,
+  },
+  {
+    name: 'null-has-keys',
+    misconception: 'Whatever has the type object has keys.',
+    edits: inContent('if (!isPlainObject(value)) return', "if (typeof value !== 'object') return"),
+    killedBy: '01.4',
+    diagnosis: NO_RESULT,
+    isSlip: true,
   },
   {
     name: 'normalizes',
@@ -172,6 +186,7 @@ export const canonicalMutants: readonly Mutant[] = [
     ],
     killedBy: '01.4',
     diagnosis: 'refuses-a-plain-value',
+    isSlip: true,
   },
   {
     name: 'one-place-is-enough',
@@ -222,6 +237,7 @@ export const canonicalMutants: readonly Mutant[] = [
     ],
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
+    remark: 'exotic-value',
   },
   {
     name: 'lists-what-is-odd',
@@ -238,6 +254,7 @@ export const canonicalMutants: readonly Mutant[] = [
     ],
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
+    remark: 'exotic-value',
   },
   {
     name: 'first-halves-only',
@@ -257,6 +274,14 @@ export const canonicalMutants: readonly Mutant[] = [
     diagnosis: 'text-for-what-is-lost',
   },
   {
+    name: 'one-integer-more',
+    misconception: '2 ** 53 is the last exact integer.',
+    edits: inContent('< 2 ** 53', '<= 2 ** 53'),
+    killedBy: '01.5',
+    diagnosis: 'text-for-what-is-lost',
+    isSlip: true,
+  },
+  {
     name: 'half-an-emoji',
     misconception: 'Every string can be sent.',
     edits: inContent('return isWholeText(value);', 'return true;'),
@@ -269,6 +294,7 @@ export const canonicalMutants: readonly Mutant[] = [
     edits: inContent('isWholeText(key) && ', ''),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
+    isSlip: true,
   },
   {
     name: 'undefined-in-the-string',
@@ -288,7 +314,8 @@ export const canonicalMutants: readonly Mutant[] = [
         'survives(value) ? known.get(value) ?? known.set(value, write(value)).get(value) : undefined',
       ),
     ],
-    killedBy: '01.5',
+    killedBy: '01.6',
     diagnosis: 'depends-on-earlier-calls',
+    remark: 'earlier-calls',
   },
 ];

@@ -9,6 +9,8 @@ const strip = 'const { id: _id, signature: _signature, ...named } = record;';
 
 const accepts = 'return canonical(value) === text ? value : undefined;';
 
+export const covers = ['labs/lab-01-content-address'];
+
 export const mutants: readonly Mutant[] = [
   ...canonicalMutants,
 
@@ -55,6 +57,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '01.6',
     diagnosis: 'name-leaves-out-more',
+    remark: 'malformed-record',
   },
   {
     name: 'hashes-nothing',
@@ -71,6 +74,13 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'hashes-another-text',
   },
   {
+    name: 'forgets-to-hash',
+    misconception: 'The canonical form identifies the record.',
+    edits: inContent(': sha256(text)', ': text'),
+    killedBy: '01.6',
+    diagnosis: 'name-is-no-hash',
+  },
+  {
     name: 'copies-by-json',
     misconception: 'JSON.parse of JSON.stringify is an exact copy.',
     edits: inContent(
@@ -79,6 +89,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '01.6',
     diagnosis: 'names-what-has-no-text',
+    remark: 'malformed-record',
   },
 
   // 01.7 to 01.9: untrusted input, and answers.
@@ -177,6 +188,35 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'refuses-canonical-text',
   },
   {
+    name: 'trims-the-input',
+    misconception: 'trim removes only what JSON takes for white space.',
+    edits: inContent('  try {', '  text = text.trim(); try {'),
+    killedBy: '01.7',
+    diagnosis: 'takes-what-is-no-json',
+  },
+  {
+    name: 'remembers-texts',
+    misconception: 'The same text has the same value, so I parse it once.',
+    edits: [
+      ...inContent('export const read', 'const known = new Map<string, Json>(); export const read'),
+      ...inContent(
+        '=== text ? value',
+        '=== text ? known.get(text) ?? known.set(text, value).get(text)',
+      ),
+    ],
+    killedBy: '01.7',
+    diagnosis: 'reads-another-value',
+    remark: 'changed-result',
+  },
+  {
+    name: 'only-escapes-are-odd',
+    misconception: 'A string without escapes is harmless.',
+    edits: inContent('=== text ?', String.raw`=== text || /^"[^\\]*"$/.test(text) ?`),
+    killedBy: '01.7',
+    diagnosis: 'takes-what-two-readers-understand-differently',
+    remark: 'unescaped-surrogate',
+  },
+  {
     name: 'all-pairs-alike',
     misconception: 'Records that look alike share a hash.',
     edits: inAnswers(
@@ -199,5 +239,19 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('`roof","${second}":"ben`', "'door'"),
     killedBy: '01.9',
     diagnosis: 'witness-too-weak',
+  },
+  {
+    name: 'one-value-is-enough',
+    misconception: 'One value with unsorted keys shows the fault.',
+    edits: inAnswers('{ [first]: { a: 1, b: 2 }, [second]: 3 },', ''),
+    killedBy: '01.9',
+    diagnosis: 'no-witness',
+  },
+  {
+    name: 'keys-of-my-own',
+    misconception: 'Any keys will do.',
+    edits: inAnswers("[first = '', second = '']", "_, first = 'a', second = 'b'"),
+    killedBy: '01.9',
+    diagnosis: 'witness-of-another-harm',
   },
 ];
