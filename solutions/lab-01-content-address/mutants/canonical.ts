@@ -114,7 +114,6 @@ export const canonicalMutants: readonly Mutant[] = [
     ),
     killedBy: '01.4',
     diagnosis: 'reads-back-as-another',
-    isSlip: true,
   },
   {
     name: 'spaces-for-people',
@@ -130,7 +129,6 @@ export const canonicalMutants: readonly Mutant[] = [
     edits: inContent('if (!isPlainObject(value)) return', "if (typeof value !== 'object') return"),
     killedBy: '01.4',
     diagnosis: NO_RESULT,
-    isSlip: true,
   },
   {
     name: 'normalizes',
