@@ -1,15 +1,29 @@
 /** The checkpoint of lab 02, frames: writing a frame, finding frames in any chunks, and two questions. */
 import { comparison, withHints, type Checkpoint } from '#checkpoint';
 import { decodingChecks } from './checks/decoding.ts';
-import { endingCheck } from './checks/ending.ts';
+import { endingCheck, type Ending } from './checks/ending.ts';
 import { explainCheck } from './checks/explain.ts';
 import { framingCheck } from './checks/framing.ts';
 import { withLongStreams } from './checks/long-streams.ts';
 import { priceCheck } from './checks/prices.ts';
 import { refusingCheck } from './checks/refusing.ts';
 import { fedText, feedAll } from './checks/feeding.ts';
-import { AT_THE_LIMIT, LATE_ENDS, MANY_CHUNKS, ONE_CHUNK, REUSED_CHUNKS } from './checks/sizes.ts';
-import { drawStreams, smallerThan, streamText, type Stream } from './checks/streams.ts';
+import { withSizeOnce } from './checks/size-once.ts';
+import {
+  AT_THE_LIMIT,
+  LATE_ENDS,
+  MANY_CHUNKS,
+  ONE_CHUNK,
+  ONE_LONG_FRAME,
+  REUSED_CHUNKS,
+} from './checks/sizes.ts';
+import {
+  drawStreams,
+  hasLongLength,
+  smallerThan,
+  streamText,
+  type Stream,
+} from './checks/streams.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints } from './hints.ts';
 import { createDecoder, frame } from './reference.ts';
@@ -20,11 +34,13 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     oneFrame,
     framingCheck,
-    withLongStreams(severalFrames, ONE_CHUNK),
+    withSizeOnce(withLongStreams(severalFrames, ONE_CHUNK), hasLongLength, [ONE_LONG_FRAME]),
     withLongStreams(anyCuts, MANY_CHUNKS),
-    withLongStreams(ownBytes, REUSED_CHUNKS),
-    withLongStreams(refusingCheck, AT_THE_LIMIT),
-    withLongStreams(endingCheck, LATE_ENDS),
+    withSizeOnce(withLongStreams(ownBytes, REUSED_CHUNKS), hasLongLength),
+    withSizeOnce(withLongStreams(refusingCheck, AT_THE_LIMIT), hasLongLength),
+    withSizeOnce(withLongStreams(endingCheck, LATE_ENDS), ({ stream }: Ending) =>
+      hasLongLength(stream),
+    ),
     priceCheck,
     traceCheck,
     explainCheck,

@@ -24,7 +24,7 @@ export const hints: Hints = {
   ],
   '02.5': [
     'Two variables can mean the same memory. Which bytes do you keep or return, and who else can write there?',
-    '`subarray` and `new Uint8Array(x.buffer)` are views: they share the memory. So is `slice` of a Buffer. `set` and `new Uint8Array(x)` always copy.',
+    '`subarray` and `new Uint8Array(x.buffer)` are views: they share the memory. So is `slice` of a Buffer. `set` and `new Uint8Array(x)` always copy. All decoders share a variable outside createDecoder.',
     'Copy what you keep for the next call. Copy also what you return, if it is a view of `bytes`, or of memory that you will write to again. `new Uint8Array(view)` makes a copy.',
   ],
   '02.6': [

@@ -1,16 +1,17 @@
 /** 02.1 and 02.3 to 02.5: the bodies that a decoder finds, however the stream is cut. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import {
   judgeWith,
   observeStream,
+  SHARED_STATE,
   traceUntil,
   viewsOf,
   type Mistake,
   type Observed,
   type Wrong,
 } from './judging.ts';
-import { linesOf, type Fed } from './feeding.ts';
+import { linesOf } from './feeding.ts';
 import { FRAMES_TRIED_MAX } from './long-streams.ts';
 import {
   bodyOf,
@@ -18,7 +19,7 @@ import {
   bytesIn,
   bytesOf,
   cutAt,
-  drawLengths,
+  drawOrdinary,
   edgesOf,
   isStatus,
   LENGTH_BYTES,
@@ -33,7 +34,8 @@ import {
 
 interface Decoding extends Pick<Check, 'id' | 'law' | 'points' | 'after' | 'proves'> {
   /** What else is judged, where all that was found is right. */
-  readonly judgeLater?: (stream: Stream, fed: readonly Fed[]) => Finding | undefined;
+  readonly judgeLater?: (stream: Stream, observed: Observed) => Finding | undefined;
+  readonly probes?: readonly Probe<Stream, Observed>[];
   readonly streams: (random: Random) => readonly Stream[];
   readonly mistakeOf: (wrong: Wrong) => Mistake;
 }
@@ -43,9 +45,9 @@ const decoding = ({ streams, mistakeOf, judgeLater, ...rest }: Decoding): Check 
     ...rest,
     place: { file: 'frames.ts', symbol: 'push' },
     inputs: ({ random }) => streams(random),
-    observe: (parts, stream, _others, load) => observeStream(parts, stream, load),
+    observe: (parts, stream, _others, load = () => parts) => observeStream(load, stream),
     judge: (stream, observed) =>
-      judgeWith(mistakeOf)(stream, observed) ?? judgeLater?.(stream, observed.fed),
+      judgeWith(mistakeOf)(stream, observed) ?? judgeLater?.(stream, observed),
     smaller: smallerThan,
     inputText: streamText,
     describe: (stream, { fed }) => linesOf(cutAt(bytesOf(stream), stream.cuts), fed),
@@ -55,18 +57,10 @@ const decoding = ({ streams, mistakeOf, judgeLater, ...rest }: Decoding): Check 
 
 const ANOTHER_BODY: Mistake = {
   diagnosis: 'another-body',
-  headline: 'The body is not the one in the frame',
-  because: 'a body is given as it was sent: all of its bytes, in their order',
+  headline: 'push does not give exactly the bodies that this chunk contains',
+  because:
+    'a body is given as soon as its last byte has come, with all of its bytes in their order',
 };
-
-const oneFrame = ({ found }: Wrong): Mistake =>
-  found.length > 0
-    ? ANOTHER_BODY
-    : {
-        diagnosis: 'gives-nothing',
-        headline: 'The whole frame is here, and push does not give its body',
-        because: 'a body is given as soon as its last byte has come',
-      };
 
 /** The second body has the length of the first, and should have another. */
 const isFirstLengthAgain = ({ found, completed }: Wrong): boolean => {
@@ -89,16 +83,6 @@ const severalFrames = (wrong: Wrong): Mistake => {
       because: 'the length says how many bytes the body has; what follows is the next frame',
     };
   }
-  if (
-    bytesIn(stream.bodies[index]!).length > 255 &&
-    found[index]?.length !== completed[index]!.length
-  ) {
-    return {
-      diagnosis: 'length-in-one-byte',
-      headline: 'A body of more than 255 bytes is decoded wrongly',
-      because: 'all 4 bytes of the length count: 00 00 01 00 means 256',
-    };
-  }
   if (isFirstLengthAgain(wrong)) {
     return {
       diagnosis: 'first-length-again',
@@ -106,14 +90,7 @@ const severalFrames = (wrong: Wrong): Mistake => {
       because: prefix,
     };
   }
-  if (isStatus(found[index])) {
-    return {
-      diagnosis: 'length-at-another-place',
-      headline: `Frame ${index + 1} has a valid length, and push refuses it`,
-      because: prefix,
-    };
-  }
-  if (found.length >= completed.length) return ANOTHER_BODY;
+  if (found.length >= completed.length && !isStatus(found[index])) return ANOTHER_BODY;
   return {
     diagnosis: 'frame-lost',
     headline: `Frame ${index + 1} of ${completed.length} in this chunk is lost`,
@@ -128,12 +105,12 @@ const LIKE_A_LENGTH = '00 00 00 01';
 const LIKE_A_FRAME: readonly Stream[] = [
   { bodies: [`${LIKE_A_LENGTH} a1`], cuts: [4] },
   { bodies: [`a1 ${LIKE_A_LENGTH} a2`], cuts: [5] },
-  { bodies: ['a1', `b1 ${LIKE_A_LENGTH} b2 b3`], cuts: [10, 15] },
+  { bodies: ['a1 a2', `b1 ${LIKE_A_LENGTH} b2 b3`], cuts: [11, 16] },
   { bodies: [`00 00 01 ${bodyOf(0, 253)}`], cuts: [3, 8] },
 ].map((stream) => streamOf([], stream));
 
 /** Bodies that look like no bytes at all, and two that are equal. */
-const ZEROS: Stream = { ...streamOf([]), bodies: ['00', 'ff 00', 'ff 00'] };
+const ZEROS: Stream = { ...streamOf([]), bodies: ['00 00', 'ff 00', 'ff 00'] };
 
 // --- 02.4, 02.5: any cuts ------------------------------------------------------------------------------
 
@@ -150,6 +127,13 @@ const placesOf = ({ bodies, cuts }: Stream): ReadonlySet<'length' | 'body' | 'ed
 };
 
 const anyCuts = ({ stream }: Wrong): Mistake => {
+  if (stream.cuts.length === 0 && stream.bodies.some((body) => bytesIn(body).length > 255)) {
+    return {
+      diagnosis: 'length-in-one-byte',
+      headline: 'A body of more than 255 bytes is decoded wrongly',
+      because: 'all 4 bytes of the length count: 00 00 01 00 means 256',
+    };
+  }
   const [place, ...others] = placesOf(stream);
   if (place === 'length' && others.length === 0) {
     return {
@@ -185,24 +169,28 @@ const allCuts = (stream: Stream): readonly Stream[] => {
 };
 
 const cutEverywhere = (random: Random, more: Partial<Stream>): readonly Stream[] => {
-  const three = streamOf(drawLengths(random, 3, 4), more);
-  const two = streamOf([1, 2], more);
+  const three = streamOf(drawOrdinary(random, 3, 4), more);
+  const two = streamOf([2, 3], more);
   return [...allCuts(two), ...allCuts(three), byteByByte(three)];
 };
 
-/** Bodies that were right, and are not any more. */
-const judgeChanged = (stream: Stream, fed: readonly Fed[]): Finding | undefined => {
-  const at = fed.findIndex(({ later }) => later !== undefined);
+/** Bodies, or lists of them, that were right, and are not any more. */
+const judgeChanged = (
+  stream: Stream,
+  { fed }: Observed,
+  key: 'later' | 'laterList',
+): Finding | undefined => {
+  const at = fed.findIndex((each) => each[key] !== undefined);
   const changed = fed[at];
   if (changed === undefined) return undefined;
-  const [before, after] = [changed.found, changed.later!].map(listText);
+  const [before, after] = [changed.found, changed[key]!].map(listText);
   const common = {
     input: streamText(stream),
     saw: `push ${at + 1} gave ${before}; later the same list is ${after}`,
     expected: `${before}, also later`,
     ...traceUntil(stream, fed, at, 'changed later'),
   };
-  if (changed.later!.length !== changed.found.length) {
+  if (key === 'laterList') {
     return {
       ...common,
       diagnosis: 'gives-one-list',
@@ -220,13 +208,30 @@ const judgeChanged = (stream: Stream, fed: readonly Fed[]): Finding | undefined 
   };
 };
 
+const judgeOtherEnd = (stream: Stream, { otherEnd }: Observed): Finding | undefined =>
+  otherEnd && {
+    ...SHARED_STATE,
+    input: streamText(stream),
+    saw: `end() gives ${otherEnd.saw}`,
+    expected: otherEnd.alone,
+  };
+
+const WITH_NEIGHBOURS: readonly Stream[] = [
+  ...allCuts(streamOf([2], { neighbour: NEIGHBOUR })),
+  streamOf([2], { neighbour: NEIGHBOUR }),
+  // The other decoder has a higher limit, or only one of the two meets an impossible length.
+  streamOf([2], { bodyBytesMax: 5, wrongLength: 9, cuts: [6], neighbour: NEIGHBOUR }),
+  streamOf([], { bodyBytesMax: 5, wrongLength: 20, cuts: [4], neighbour: NEIGHBOUR }),
+  streamOf([2, 3], { cuts: [6], neighbour: ['00 00 07 d0'] }),
+];
+
 export const decodingChecks = {
   oneFrame: decoding({
     id: '02.1',
     law: 'A frame that arrives in one chunk gives its body',
     points: 5,
-    streams: (random) => [3, 1, 1 + random.integer(12)].map((length) => streamOf([length])),
-    mistakeOf: oneFrame,
+    streams: (random) => [3, 2, 2 + random.integer(11)].map((length) => streamOf([length])),
+    mistakeOf: () => ANOTHER_BODY,
     proves: (count) => `${count} frames, each in one chunk`,
   }),
   severalFrames: decoding({
@@ -235,13 +240,11 @@ export const decodingChecks = {
     law: 'One chunk may complete several frames',
     points: 12,
     streams: (random) => [
-      streamOf([1, 2]),
-      streamOf([1, 3, 2]),
-      { ...streamOf([2, 1]), bodies: [LIKE_A_LENGTH, 'b1'] },
-      ...Array.from({ length: 8 }, () => streamOf(drawLengths(random, 2 + random.integer(5), 8))),
-      streamOf([256, 1]),
+      streamOf([2, 3]),
+      streamOf([2, 5, 3]),
+      { ...streamOf([]), bodies: [LIKE_A_LENGTH, 'b1 b2'] },
+      ...Array.from({ length: 8 }, () => streamOf(drawOrdinary(random, 2 + random.integer(5), 8))),
       streamOf([2, 2]),
-      ZEROS,
     ],
     mistakeOf: severalFrames,
     proves: (count) => `${count} chunks with up to ${thousands(FRAMES_TRIED_MAX)} frames`,
@@ -249,16 +252,16 @@ export const decodingChecks = {
   anyCuts: decoding({
     id: '02.4',
     after: ['02.2'],
-    law: 'The frames do not depend on how the stream was cut',
+    law: 'Frames of any size are found, however the stream is cut',
     points: 18,
     streams: (random) => [
       streamOf([2], { form: 'view' }),
       ...cutEverywhere(random, {}),
-      byteByByte(streamOf([3, 1], { form: 'view' })),
-      ...allCuts(streamOf([2], { neighbour: NEIGHBOUR })),
-      ...eachCut(streamOf([1, 2], { form: 'view' })),
-      ...eachCut(streamOf([1, 2], { form: 'buffer' })),
+      byteByByte(streamOf([3, 2], { form: 'view' })),
+      ...eachCut(streamOf([2, 3], { form: 'view' })),
+      ZEROS,
       byteByByte(ZEROS),
+      streamOf([256, 2]),
       // The first bytes of this length are not all 0.
       ...[1, 2, 3, 4, 5].map((cut) => streamOf([258], { cuts: [cut] })),
       // The bytes of a body look like frames, and like an impossible length.
@@ -271,17 +274,38 @@ export const decodingChecks = {
   ownBytes: decoding({
     id: '02.5',
     after: ['02.2', '02.4'],
-    law: 'After push has returned, the bytes belong to the caller again',
+    law: 'A decoder shares no memory with its caller or with another decoder',
     points: 10,
     streams: (random) => [
       ...cutEverywhere(random, { form: 'reused' }),
       ...eachCut(streamOf([2, 2], { form: 'reused' })),
-      streamOf([2], { form: 'reusedBuffer' }),
-      ...eachCut(streamOf([2, 2], { form: 'reusedBuffer' })),
-      streamOf([2], { neighbour: NEIGHBOUR }),
+      streamOf([2], { form: 'reused' }),
+      streamOf([2, 2, 8, 3, 3, 5], { form: 'reused' }),
+      ...WITH_NEIGHBOURS,
     ],
     mistakeOf: anyCuts,
-    judgeLater: judgeChanged,
-    proves: (count) => `${count} streams whose chunks were overwritten after each call`,
+    judgeLater: (stream, observed) =>
+      judgeChanged(stream, observed, 'later') ?? judgeOtherEnd(stream, observed),
+    // The adapter passes no Buffer, and reads each list at once.
+    probes: [
+      {
+        name: 'chunk-in-a-buffer',
+        inputs: () => [
+          streamOf([2], { form: 'reusedBuffer' }),
+          ...eachCut(streamOf([2, 2], { form: 'reusedBuffer' })),
+          ...[[], [4], [4_500]].map((cuts) =>
+            streamOf([5_000], { form: 'reusedBuffer', bodyBytesMax: 9_000, cuts }),
+          ),
+        ],
+        text: () => 'push fails for a chunk that is a Buffer',
+      },
+      {
+        name: 'kept-list',
+        inputs: () => [streamOf([2, 3], { cuts: [2, 6] })],
+        text: () => 'push of a later chunk changes the list of an earlier one',
+        judge: (stream, observed) => judgeChanged(stream, observed, 'laterList'),
+      },
+    ],
+    proves: (count) => `${count} streams with overwritten chunks, or beside a second decoder`,
   }),
 };

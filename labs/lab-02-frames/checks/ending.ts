@@ -4,23 +4,20 @@ import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import * as given from '../given.ts';
 import { decoderFor } from './feeding.ts';
-import { SHARED_STATE } from './judging.ts';
 import {
   byteByByte,
   bytesOf,
-  circumstancesOf,
   cutAt,
-  drawLengths,
+  drawOrdinary,
   edgesOf,
   LENGTH_BYTES,
-  NEIGHBOUR,
   shownBytes,
   streamOf,
   type Stream,
 } from './streams.ts';
 
 /** A stream that ends after so many of its bytes. */
-interface Ending {
+export interface Ending {
   readonly stream: Stream;
   readonly bytes: number;
 }
@@ -33,7 +30,7 @@ const piecesUntil = ({ stream, bytes }: Ending) =>
 
 const endText = (ending: Ending): string => {
   const pieces = piecesUntil(ending).map((piece) => shownBytes(piece));
-  return [...pieces, 'end'].join(' | ') + circumstancesOf(ending.stream);
+  return [...pieces, 'end'].join(' | ');
 };
 
 const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
@@ -48,21 +45,11 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
     expected: String(isClean),
     call: 'end',
   };
-  // The same ending without a neighbour came first, and was right.
-  if (stream.neighbour) return { ...common, ...SHARED_STATE };
-  if (typeof saw !== 'boolean') {
-    return {
-      ...common,
-      diagnosis: 'no-answer',
-      headline: 'end must return true or false',
-      because: 'the node asks whether the last message was cut off',
-    };
-  }
   if (isClean) {
     return {
       ...common,
       diagnosis: 'end-between-frames-refused',
-      headline: 'The stream ended between two frames, and end() says that it did not',
+      headline: 'The stream ended between two frames, and end() does not give true',
       because: 'every frame that has begun is complete',
     };
   }
@@ -89,21 +76,20 @@ export const endingCheck: Check = check({
   points: 8,
   place: { file: 'frames.ts', symbol: 'end' },
   inputs({ random }): readonly Ending[] {
-    const streams = [streamOf([2]), streamOf(drawLengths(random, 3, 5))];
+    const streams = [streamOf([2]), streamOf(drawOrdinary(random, 3, 5))];
     return [
       ...streams.flatMap((stream) => [stream, byteByByte(stream)].flatMap(everyEnd)),
       // The second chunk completes one frame and begins the next, and zeros are buffered like any other byte.
-      ...everyEnd({ ...streamOf([], { cuts: [5] }), bodies: ['00 00', '00'] }),
+      ...everyEnd({ ...streamOf([], { cuts: [5] }), bodies: ['00 00', '00 00'] }),
       ...[3, 4, 259, 260].map((bytes) => ({ stream: streamOf([256], { cuts: [100] }), bytes })),
-      ...everyEnd(streamOf([2], { neighbour: NEIGHBOUR })),
       // The last chunk begins anywhere in the first frame, and ends anywhere in the second.
-      ...[1, 4, 5, 6].flatMap((cut) => everyEnd(streamOf([2, 1], { cuts: [cut] })).slice(6)),
+      ...[1, 4, 5, 6].flatMap((cut) => everyEnd(streamOf([2, 2], { cuts: [cut] })).slice(6)),
       // A body is as long as a length, so a count of missing bytes does not say which of them is being read.
       ...around(LENGTH_BYTES).flatMap((length) => everyEnd(streamOf([length]))),
     ];
   },
-  observe(parts, ending: Ending): unknown {
-    const decoder = decoderFor(parts, ending.stream);
+  observe(parts, ending: Ending, _others, load = () => parts): unknown {
+    const decoder = decoderFor(load(), ending.stream);
     for (const [index, piece] of piecesUntil(ending).entries()) {
       named(`push ${index + 1}`, () => decoder.push(given.bytesOf(piece.join(' '))));
     }

@@ -12,12 +12,10 @@ export interface Fed {
   readonly found: readonly string[];
   /** What came back, if that is no list of bodies and statuses. */
   readonly strange?: string;
-  /** A body is a part of a larger memory. */
-  readonly hasView?: boolean;
-  /** Two of the bodies lie in the same memory. */
-  readonly hasOverlap?: boolean;
   /** The same bodies after the last chunk, if they have changed. */
   readonly later?: readonly string[];
+  /** The list itself after the last chunk, if it has changed. */
+  readonly laterList?: readonly string[];
   readonly printed?: readonly string[];
 }
 
@@ -36,24 +34,14 @@ const nameOf = (value: unknown): string => {
   return `an object (${value.constructor?.name ?? 'without a class'})`;
 };
 
-const overlap = (left: Uint8Array, right: Uint8Array): boolean =>
-  left.buffer === right.buffer &&
-  left.byteOffset < right.byteOffset + right.length &&
-  right.byteOffset < left.byteOffset + left.length;
-
 /** What a call of `push` gave, in words. */
 const wordsOf = (returned: unknown): Fed => {
   if (!Array.isArray(returned)) return { found: [], strange: nameOf(returned) };
   const items = returned as readonly unknown[];
   const strange = items.find((item) => !(item instanceof Uint8Array) && !isKnown(item));
   if (items.includes(strange)) return { found: [], strange: `a list with ${nameOf(strange)}` };
-  const bodies = items.filter((item) => item instanceof Uint8Array);
-  const hasOverlap = bodies.some((body, index) =>
-    bodies.slice(0, index).some((other) => overlap(body, other)),
-  );
-  const hasView = bodies.some(({ length, buffer }) => length < buffer.byteLength);
   const found = items.map((item) => (item instanceof Uint8Array ? hexOf(item) : String(item)));
-  return { found, ...(hasView && { hasView }), ...(hasOverlap && { hasOverlap }) };
+  return { found };
 };
 
 /** Where the limit does not matter. */
@@ -62,9 +50,12 @@ const HIGH_LIMIT = 1_000;
 export const decoderOf = (parts: Parts, bodyBytesMax = HIGH_LIMIT): Decoder =>
   (parts['frames']!['createDecoder'] as (bodyBytesMax: number) => Decoder)(bodyBytesMax);
 
+const copyOf = <Value>(list: Value): Value => (Array.isArray(list) ? ([...list] as Value) : list);
+
 /** Feeds a decoder with the chunks. Looks at each result before the next chunk comes, and again at the end. */
 export const feed = (decoder: Decoder, { form }: Stream, pieces: readonly Bytes[]): Fed[] => {
   const returned: unknown[] = [];
+  const copies: unknown[] = [];
   const fed = pieces.map((piece) => {
     const printed: string[] = [];
     const hear = (values: readonly unknown[]): string => {
@@ -74,24 +65,28 @@ export const feed = (decoder: Decoder, { form }: Stream, pieces: readonly Bytes[
     let words: Fed = { found: [] };
     handOver(given.bytesOf(piece.join(' ')), form, (bytes) => {
       returned.push(whileHearing<unknown>(hear, () => decoder.push(bytes)));
+      copies.push(copyOf(returned.at(-1)));
       words = wordsOf(returned.at(-1));
     });
     return { ...words, ...(printed.length > 0 && { printed }) };
   });
   return fed.map((each, index) => {
-    const { found: later } = wordsOf(returned[index]);
-    return listText(later) === listText(each.found) ? each : { ...each, later };
+    const isSame = (found: readonly string[]) => listText(found) === listText(each.found);
+    const [later, laterList] = [wordsOf(copies[index]).found, wordsOf(returned[index]).found];
+    return { ...each, ...(!isSame(later) && { later }), ...(!isSame(laterList) && { laterList }) };
   });
 };
 
 /** The decoder for a stream. If the stream has a neighbour, a second decoder works after each chunk. */
 export const decoderFor = (parts: Parts, { bodyBytesMax, neighbour }: Stream): Decoder => {
+  if (!neighbour) return decoderOf(parts, bodyBytesMax);
+  // The first decoder that is made must not set anything for later ones either.
+  attempt(() => decoderOf(parts));
   const decoder = decoderOf(parts, bodyBytesMax);
-  if (!neighbour) return decoder;
   return {
     push(bytes) {
-      const found = decoder.push(bytes);
-      quietly(() => {
+      const found = copyOf(decoder.push(bytes));
+      attempt(() => {
         const other = decoderOf(parts);
         for (const chunk of neighbour) other.push(given.bytesOf(chunk));
       });
@@ -99,6 +94,15 @@ export const decoderFor = (parts: Parts, { bodyBytesMax, neighbour }: Stream): D
     },
     end: () => decoder.end(),
   };
+};
+
+/** Makes an experiment whose prints and errors are not shown. Undefined if it throws. */
+export const attempt = <Value>(act: () => Value): Value | undefined => {
+  try {
+    return quietly(act);
+  } catch {
+    return undefined;
+  }
 };
 
 export const feedAll = (parts: Parts, stream: Stream): Fed[] =>

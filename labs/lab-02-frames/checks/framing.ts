@@ -16,7 +16,7 @@ import { LENGTH_BYTES, thousands } from './streams.ts';
 interface Body {
   readonly bytes: number;
   readonly form: ByteForm;
-  /** So many other bodies of this length get a frame afterwards, and not only one. */
+  /** So many other bodies of this length get a frame afterwards. */
   readonly laterCalls?: number;
   /** The same array got a frame before, with another byte in its middle. */
   readonly isRefilled?: true;
@@ -125,34 +125,48 @@ const judge = (body: Body, framed: Framed): Finding | undefined => {
   };
 };
 
-export const framingCheck: Check = check({
+export const framingCheck: Check = check<Body, Framed>({
   id: '02.2',
   law: 'The length prefix counts the bytes of the body',
   points: 10,
   place: { file: 'frames.ts', symbol: 'frame' },
-  inputs: ({ random }): readonly Body[] => [
-    ...[
+  inputs: ({ random }): readonly Body[] =>
+    [
       1,
       3,
       255,
       256,
       70_000,
-      ...Array.from({ length: 10 }, () => 2 + random.integer(2_000)),
+      ...Array.from({ length: 10 }, () => 3 + random.integer(2_000)),
       65_536,
       BEYOND.spread,
       ...[128, 1_024, 4_096, 8_192].flatMap(around),
       FRAME_BYTES_MAX,
     ].map((bytes) => ({ bytes, form: 'plain' as const })),
-    { bytes: 3, form: 'view' },
-    { bytes: 3, form: 'buffer' },
-    { bytes: 70_000, form: 'view' },
-    ...[3, 2_000].map((bytes) => ({ bytes, form: 'plain', isRefilled: true }) as const),
-    // A pool of memory for frames runs out.
-    { bytes: 20, form: 'plain', laterCalls: 3_000 },
-    { bytes: 1_000, form: 'plain', laterCalls: 1_100 },
-    { bytes: 20_000, form: 'plain', laterCalls: 20 },
+  // The adapter passes each body in a new array of its own, and a transport copies a frame when it queues it.
+  probes: [
+    {
+      name: 'body-in-shared-memory',
+      inputs: (): readonly Body[] => [
+        { bytes: 3, form: 'view' },
+        { bytes: 3, form: 'buffer' },
+        { bytes: 70_000, form: 'view' },
+        ...[3, 2_000].map((bytes) => ({ bytes, form: 'plain', isRefilled: true }) as const),
+      ],
+      text: ({ isRefilled }) =>
+        `frame fails for ${isRefilled ? 'an array that was filled again' : BYTE_FORMS.view}`,
+    },
+    {
+      name: 'kept-frame',
+      inputs: (): readonly Body[] => [
+        { bytes: 20, form: 'plain', laterCalls: 3_000 },
+        { bytes: 1_000, form: 'plain', laterCalls: 1_100 },
+        { bytes: 20_000, form: 'plain', laterCalls: 20 },
+      ],
+      text: ({ bytes }) => `later calls of frame overwrite a frame of ${thousands(bytes)} bytes`,
+    },
   ],
-  observe(parts, { bytes, form, laterCalls = 1, isRefilled }): Framed {
+  observe(parts, { bytes, form, laterCalls = 0, isRefilled }): Framed {
     const body = bodyOf(bytes);
     const frame = parts['frames']!['frame'] as (body: Uint8Array) => unknown;
     const framed = handOver(body, form, (array) => {

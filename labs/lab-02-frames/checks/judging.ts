@@ -1,12 +1,14 @@
 /** What is wrong with what a decoder found: the first chunk that differs, and the mistake that the run shows. */
 import type { Finding, Parts } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
-import { fedText, feedAll, linesOf, type Fed } from './feeding.ts';
+import { attempt, decoderFor, fedText, feed, feedAll, linesOf, type Fed } from './feeding.ts';
 import {
   bytesOf,
   completedIn,
   cutAt,
+  edgesOf,
   frameOf,
+  isReused,
+  isStatus,
   listText,
   streamText,
   type Stream,
@@ -18,6 +20,10 @@ export interface Observed {
   readonly fed: readonly Fed[];
   /** After a failure: the same chunks are decoded correctly as plain arrays, and without a neighbour. */
   readonly isRightAlone?: boolean;
+  /** After a failure: the wrong body is right if the stream ends with it. */
+  readonly isOverwritten?: boolean;
+  /** With a neighbour: what `end` gives, if it gives something else without the neighbour. */
+  readonly otherEnd?: { readonly saw: string; readonly alone: string };
 }
 
 /** The first chunk for which something else was found than it completes. */
@@ -38,13 +44,56 @@ const firstWrong = (stream: Stream, fed: readonly Fed[]): number => {
   );
 };
 
-/** Feeds the stream. If that fails, a fresh copy of the code shows whether the circumstances are the cause. */
-export const observeStream = (parts: Parts, stream: Stream, load = () => parts): Observed => {
-  const fed = feedAll(parts, stream);
-  const { neighbour, ...alone } = stream;
-  if ((stream.form === 'plain' && !neighbour) || firstWrong(stream, fed) < 0) return { fed };
-  const control = quietly(() => feedAll(load(), { ...alone, form: 'plain' }));
-  return { fed, isRightAlone: firstWrong(stream, control) < 0 };
+/** Whether the code decodes this stream correctly. */
+export const decodes = (parts: Parts, stream: Stream): boolean =>
+  attempt(() => firstWrong(stream, feedAll(parts, stream))) === -1;
+
+/** Whether the first wrong body has the right length, and is right if no bytes follow it. */
+const isRightAsLast = (parts: Parts, stream: Stream, fed: readonly Fed[]): boolean => {
+  const [found, sent] = [fed.flatMap((each) => each.found), completedIn(stream).flat()];
+  const index = sent.findIndex((body, at) => body !== found[at]);
+  if (
+    index < 0 ||
+    isStatus(sent[index]) ||
+    isStatus(found[index]) ||
+    found[index]?.length !== sent[index]!.length
+  )
+    return false;
+  const { wrongLength: _, bodies, cuts, ...rest } = stream;
+  const end = edgesOf(bodies)[index]!;
+  return decodes(parts, {
+    ...rest,
+    bodies: bodies.slice(0, index + 1),
+    cuts: cuts.filter((cut) => cut < end),
+  });
+};
+
+/** Feeds a stream that has a neighbour, unless the code is wrong without it: that belongs to another check. */
+const observeBeside = (load: () => Parts, stream: Stream): Observed => {
+  const { neighbour: _, ...lonely } = stream;
+  if (!decodes(load(), lonely)) return { fed: [] };
+  const run = (each: Stream) => {
+    const decoder = decoderFor(load(), each);
+    const fed = feed(decoder, each, cutAt(bytesOf(each), each.cuts));
+    return { fed, end: String(each.wrongLength === undefined && attempt(() => decoder.end())) };
+  };
+  const [{ fed, end: saw }, { end: alone }] = [run(stream), attempt(() => run(lonely))!];
+  return { fed, isRightAlone: true, ...(saw !== alone && { otherEnd: { saw, alone } }) };
+};
+
+/**
+ * Feeds the stream to a fresh copy of the code, so that only a neighbour shows state outside `createDecoder`. After a
+ * failure, further copies show the cause.
+ */
+export const observeStream = (load: () => Parts, stream: Stream): Observed => {
+  if (stream.neighbour) return observeBeside(load, stream);
+  const fed = feedAll(load(), stream);
+  if (firstWrong(stream, fed) < 0) return { fed };
+  return {
+    fed,
+    isRightAlone: decodes(load(), { ...stream, form: 'plain' }),
+    isOverwritten: isRightAsLast(load(), stream, fed),
+  };
 };
 
 export const SHARED_STATE: Mistake = {
@@ -58,7 +107,7 @@ export const SHARED_STATE: Mistake = {
 /** The mistake of a decoder that is right with plain arrays, and without a neighbour. */
 const circumstantialMistake = ({ form, neighbour }: Stream): Mistake => {
   if (neighbour) return SHARED_STATE;
-  if (form === 'reused' || form === 'reusedBuffer') {
+  if (isReused({ form })) {
     return {
       diagnosis: 'keeps-the-callers-bytes',
       headline: 'Buffered bytes have changed after push returned',
@@ -76,47 +125,17 @@ const circumstantialMistake = ({ form, neighbour }: Stream): Mistake => {
 export const viewsOf = (form: Stream['form']): string =>
   form === 'buffer' || form === 'reusedBuffer' ? 'a `slice` of a Buffer' : 'a `subarray`';
 
-/** Mistakes that look the same in every check. */
-const commonMistake = (
-  { found, completed }: Wrong,
-  { hasView, hasOverlap }: Fed,
-): Mistake | undefined => {
-  const pairs = completed.map((body, index) => [body, found[index] ?? ''] as const);
-  if (pairs.some(([body, saw]) => saw === frameOf(body).join(' '))) {
-    return {
-      diagnosis: 'length-in-body',
-      headline: 'The body begins with its own length',
-      because: 'the length prefix belongs to the frame, and not to the body',
-    };
-  }
-  const hasRightSizes =
-    found.length === completed.length && pairs.every(([body, saw]) => saw.length === body.length);
-  if (hasRightSizes && hasOverlap) {
-    return {
-      diagnosis: 'body-overwritten',
-      headline: 'Two bodies in the list share their memory',
-      because:
-        'the caller keeps each body, so each needs memory of its own, which push never uses again',
-    };
-  }
-  const isOverwritten = ([body, saw]: readonly [string, string], index: number): boolean =>
-    saw !== body && completed.slice(index + 1).some((later) => saw.startsWith(later));
-  if (hasRightSizes && pairs.some(isOverwritten)) {
-    return {
-      diagnosis: 'body-overwritten',
-      headline: 'A body begins with the bytes of a later frame',
-      because: 'each body needs memory of its own, which push never uses again',
-    };
-  }
-  if (hasRightSizes && hasView) {
-    return {
-      diagnosis: 'body-overwritten',
-      headline: 'A body has the right length and other bytes',
-      because:
-        'it is a view into a larger buffer: other bytes were written there, or it begins at the wrong offset',
-    };
-  }
-  return undefined;
+export const OVERWRITTEN: Mistake = {
+  diagnosis: 'body-overwritten',
+  headline: 'The bytes that follow a body overwrite it',
+  because:
+    'it is right if the stream ends with it; each body needs memory of its own, which push never uses again',
+};
+
+const LENGTH_IN_BODY: Mistake = {
+  diagnosis: 'length-in-body',
+  headline: 'The body begins with its own length',
+  because: 'the length prefix belongs to the frame, and not to the body',
 };
 
 const NO_LIST: Mistake = {
@@ -142,15 +161,22 @@ export const traceUntil = (
 
 export const judgeWith =
   (mistakeOf: (wrong: Wrong) => Mistake) =>
-  (stream: Stream, { fed, isRightAlone }: Observed): Finding | undefined => {
+  (stream: Stream, { fed, isRightAlone, isOverwritten }: Observed): Finding | undefined => {
     const at = firstWrong(stream, fed);
     const saw = fed[at];
-    if (saw === undefined) return undefined;
+    // Only 02.5 asks what becomes of a body that was right.
+    if (saw === undefined || (isOverwritten && !isRightAlone && !isReused(stream)))
+      return undefined;
     const pushedBytes = stream.cuts[at] ?? bytesOf(stream).length;
     const wrong = { stream, pushedBytes, found: saw.found, completed: completedIn(stream)[at]! };
     const mistake = (): Mistake => {
       if (isRightAlone) return circumstantialMistake(stream);
-      return saw.strange === undefined ? (commonMistake(wrong, saw) ?? mistakeOf(wrong)) : NO_LIST;
+      if (saw.strange !== undefined) return NO_LIST;
+      if (isOverwritten) return OVERWRITTEN;
+      const hasLength = wrong.completed.some(
+        (body, index) => saw.found[index] === frameOf(body).join(' '),
+      );
+      return hasLength ? LENGTH_IN_BODY : mistakeOf(wrong);
     };
     const expected = listText(wrong.completed);
     return {

@@ -4,9 +4,9 @@ import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
-import { decoderOf, hexOf } from './feeding.ts';
-import { SHARED_STATE } from './judging.ts';
-import { circumstancesOf, LENGTH_BYTES, thousands } from './streams.ts';
+import { attempt, decoderOf, hexOf } from './feeding.ts';
+import { OVERWRITTEN, SHARED_STATE } from './judging.ts';
+import { circumstancesOf, isReused, LENGTH_BYTES, thousands } from './streams.ts';
 
 export interface LongStream {
   readonly frames: number;
@@ -23,7 +23,7 @@ export interface LongStream {
   readonly missingBytes?: number;
 }
 
-const isLong = (input: unknown): input is LongStream => 'frames' in (input as object);
+export const isLong = (input: unknown): input is LongStream => 'frames' in (input as object);
 
 /** The first thing that was wrong. */
 interface Difference {
@@ -33,8 +33,10 @@ interface Difference {
   readonly call: string;
   readonly saw: string;
   readonly expected: string;
-  /** The same stream is decoded correctly with bodies that are 1 byte shorter, and 1 byte longer. */
-  readonly isRightBeside?: boolean;
+  /** Of a body with other bytes: its index. */
+  readonly index?: number;
+  /** That body is right if the stream ends with it. */
+  readonly isOverwritten?: boolean;
 }
 
 const inTurn = (sizes: readonly number[], index: number): number => sizes[index % sizes.length]!;
@@ -75,7 +77,7 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
     }
     const at = body.findIndex((byte, offset) => byte !== sent[offset]);
     const saw = `${which} with ${hexOf(body.subarray(at, at + 4))} from offset ${thousands(at)} on`;
-    return { kind: 'bytes', call, saw, expected: hexOf(sent.subarray(at, at + 4)) };
+    return { kind: 'bytes', index, call, saw, expected: hexOf(sent.subarray(at, at + 4)) };
   };
 
   const decoder = decoderOf(parts, bodyBytesMax);
@@ -115,22 +117,9 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
       return { kind: 'end', call: 'end', saw: `${saw}`, expected: `${expected}` };
   }
   // Only 02.5 asks what becomes of a body afterwards, and only it overwrites its chunks.
-  if (!form.startsWith('reused')) return null;
+  if (!isReused(long)) return null;
   const changed = found.map((_, index) => differenceAt(index)).find(Boolean);
   return changed ? { ...changed, kind: 'later' } : null;
-};
-
-/** After a failure with one frame: whether its exact length is the cause. An experiment that throws shows nothing. */
-const isRightBeside = (parts: Parts, long: LongStream): boolean => {
-  const bytes = long.bodyBytes[0]!;
-  if (long.frames > 1 || bytes === 1 || long.bodyBytesMax) return false;
-  try {
-    return [bytes - 1, bytes + 1].every(
-      (other) => !quietly(() => decode(parts, { ...long, bodyBytes: [other] })),
-    );
-  } catch {
-    return false;
-  }
 };
 
 /** More frames in one chunk would time out a correct decoder that copies the rest of the chunk for each frame. */
@@ -143,11 +132,8 @@ const BALLAST = 95_000;
  * Very many frames are there to find a recursion for each frame. A smaller number on a small stack finds it too, so
  * only code that overflows that stack gets all of the frames.
  */
-const observeLong = (parts: Parts, long: LongStream): Difference | null => {
-  if (long.frames <= FRAMES_TRIED_MAX) {
-    const difference = decode(parts, long);
-    return difference && { ...difference, isRightBeside: isRightBeside(parts, long) };
-  }
+const decodeOnStack = (parts: Parts, long: LongStream): Difference | null => {
+  if (long.frames <= FRAMES_TRIED_MAX) return decode(parts, long);
   const decodeFewer = () => decode(parts, { ...long, frames: FRAMES_TRIED_MAX });
   try {
     return Reflect.apply(decodeFewer, undefined, { length: BALLAST }) as Difference | null;
@@ -155,6 +141,16 @@ const observeLong = (parts: Parts, long: LongStream): Difference | null => {
     if (!(error instanceof RangeError)) throw error;
     return decode(parts, long);
   }
+};
+
+/** What is wrong with a fresh copy of the code. A body that later bytes overwrite counts only in 02.5. */
+export const observeLong = (load: () => Parts, long: LongStream): Difference | null => {
+  const difference = decodeOnStack(load(), long);
+  if (difference?.kind !== 'bytes') return difference;
+  const { missingBytes: _, ...whole } = long;
+  const asLast = attempt(() => decode(load(), { ...whole, frames: difference.index! + 1 }));
+  if (asLast !== null) return difference;
+  return isReused(long) ? { ...difference, isOverwritten: true } : null;
 };
 
 const sizesText = (sizes: readonly number[]): string =>
@@ -181,14 +177,7 @@ const judgeLong = (long: LongStream, difference: Difference | null): Finding | u
   const common = { input: longText(long), saw: `${call} gives ${saw}`, expected, call };
   // The same stream without a twin came first, and was right.
   if (long.hasTwin) return { ...common, ...SHARED_STATE };
-  if (kind === 'end') {
-    return {
-      ...common,
-      diagnosis: 'end-of-a-long-stream',
-      headline: 'end() is right for short streams, but not for this longer one',
-      because: 'end() is true exactly if the last byte that has come completes a frame',
-    };
-  }
+  if (difference.isOverwritten) return { ...common, ...OVERWRITTEN };
   if (kind === 'later') {
     return {
       ...common,
@@ -210,17 +199,12 @@ const judgeLong = (long: LongStream, difference: Difference | null): Finding | u
           : `bodyBytesMax is the longest length that is accepted, and it can be up to ${thousands(FRAME_BYTES_MAX)}`,
     };
   }
-  const law =
-    kind === 'bytes'
-      ? `a body has the bytes that were sent${long.frames > 1 || long.chunkBytes ? ': a buffer that grows must keep them, and no later frame or chunk may overwrite them' : ', however long it is'}`
-      : 'all 4 bytes of a length count, and a chunk or a stream can have any size and any number of frames';
   return {
     ...common,
     diagnosis: 'long-frame-lost',
     headline: 'Short streams are decoded correctly, but this longer one is not',
-    because: difference.isRightBeside
-      ? 'a body that is 1 byte shorter or longer is decoded correctly: look at what is exactly full at this length'
-      : law,
+    because:
+      'size changes no rule: all 4 bytes of a length count, and a buffer that grows or is exactly full keeps its bytes',
   };
 };
 
@@ -251,8 +235,8 @@ const shorterThan = (long: LongStream): readonly LongStream[] => {
 export const withLongStreams = (own: Check, streams: readonly LongStream[]): Check => ({
   ...own,
   inputs: (draw) => [...own.inputs(draw), ...streams],
-  observe: (parts, input, others, load) =>
-    isLong(input) ? observeLong(parts, input) : own.observe(parts, input, others, load),
+  observe: (parts, input, others, load = () => parts) =>
+    isLong(input) ? observeLong(load, input) : own.observe(parts, input, others, load),
   judge: (input, seen) =>
     isLong(input) ? judgeLong(input, seen as Difference | null) : own.judge(input, seen),
   smaller: (input) => (isLong(input) ? shorterThan(input) : (own.smaller?.(input) ?? [])),

@@ -12,7 +12,9 @@ import type { Decoder, Found } from '../given.ts';
 import * as reference from '../reference.ts';
 import { allocatedBy, heldBytes } from '#labs/harness/checks/memory.ts';
 import { decoderOf } from './feeding.ts';
-import { LENGTH_BYTES, thousands } from './streams.ts';
+import { decodes } from './judging.ts';
+import { failsLong } from './size-once.ts';
+import { byteByByte, LENGTH_BYTES, streamOf as framesOf, thousands } from './streams.ts';
 
 type Case = 'copying' | 'waiting' | 'idle' | 'announced';
 
@@ -76,7 +78,8 @@ function* pushes(decoder: Decoder, slow: Slow, hear: (found: Found) => void = ()
 
 const allocatedFor = (parts: Parts, slow: Slow) => {
   let isFound = false;
-  const decoder = decoderOf(parts, slow.bodyBytes);
+  // A body at the limit belongs to 02.6.
+  const decoder = decoderOf(parts, Math.min(slow.bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
   const steps = pushes(decoder, slow, ({ length }) => (isFound = length === slow.bodyBytes));
   // Above twice the limit nothing more is to be learned, and it takes long.
   return { bytes: allocatedBy(steps, 2 * MOST.copying * slow.bytes), isFound };
@@ -110,6 +113,22 @@ const priceOf = (learners: Parts, slow: Slow): Price => {
   }
   const [yours, other] = heldFor(programs, slow);
   return { yours: yours!, reference: other ?? 0, isFound: false };
+};
+
+/** Whether the frame had to be found, and was not. The hidden one is too close to the limit for that. */
+const isLost = (slow: Slow, { isFound }: Price): boolean =>
+  slow.case === 'copying' && !slow.isHidden && !isFound;
+
+/** The price, or null if the code decodes only short frames, which 02.4 reports. */
+const observe = (parts: Parts, slow: Slow, _others: unknown, load = () => parts): Price | null => {
+  const isExcused = () => decodes(load(), byteByByte(framesOf([3]))) && failsLong(load);
+  try {
+    const price = priceOf(parts, slow);
+    return isLost(slow, price) && isExcused() ? null : price;
+  } catch (error) {
+    if (isExcused()) return null;
+    throw error;
+  }
 };
 
 /** With the largest unit of which there is about one: `1.4 MiB`. */
@@ -172,12 +191,13 @@ const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'inp
   }
 };
 
-const judge = (slow: Slow, { yours, isFound }: Price): Finding | undefined => {
+const judge = (slow: Slow, price: Price | null): Finding | undefined => {
   const { case: name, bytes } = slow;
-  if (name === 'announced') return undefined;
+  if (!price || name === 'announced') return undefined;
+  const { yours } = price;
   const input = inputText(slow);
   if (yours > MOST[name] * bytes) return { input, ...tooMuch(slow, yours) };
-  if (name !== 'copying' || isFound) return undefined;
+  if (!isLost(slow, price)) return undefined;
   return {
     diagnosis: 'long-frame-lost',
     headline: 'A long frame in small chunks is not found',
@@ -224,17 +244,18 @@ export const priceCheck: Check = check({
       { case: 'announced', bodyBytes: FRAME_BYTES_MAX, bytes: LENGTH_BYTES + 1, pieceBytes: 1 },
     ];
   },
-  observe: priceOf,
+  observe,
   judge,
   inputText,
   goal(prices, slows) {
-    const { yours } = prices[slows.findIndex((slow) => slow.case === 'announced')]!;
+    const yours = prices[slows.findIndex((slow) => slow.case === 'announced')]?.yours ?? Infinity;
     return {
       isMet: 1_000 * yours <= GOAL_BYTES,
       text: `1 000 peers that announce 1 MiB and then stop cost at most ${sizeText(GOAL_BYTES)}`,
     };
   },
   proves(_, prices, slows) {
+    if (prices.includes(null)) return 'no price: long frames are not decoded, see 02.4';
     const lineOf = (slow: Slow, { yours, reference }: Price): string => {
       if (slow.case === 'copying') {
         return `${caseText(slow)}: this code allocates ${sizeText(yours)}, reference ${sizeText(reference)}`;

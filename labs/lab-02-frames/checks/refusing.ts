@@ -15,7 +15,6 @@ import {
   isStatus,
   LENGTH_BYTES,
   listText,
-  NEIGHBOUR,
   smallerThan,
   streamOf,
   streamText,
@@ -32,19 +31,18 @@ const wrongLength = ({ stream, pushedBytes, found, completed }: Wrong): Mistake 
   const status = found.findIndex(isStatus);
   const wanted = completed.findIndex(isStatus);
   const lengthBytes = pushedBytes - (edgesOf(stream.bodies).at(-1) ?? 0);
-  if (0 < lengthBytes && lengthBytes < LENGTH_BYTES && status === completed.length) {
-    return {
-      diagnosis: 'refuses-early',
-      headline: `push refuses a length when only ${lengthBytes} of its 4 bytes have come`,
-      because: 'the status belongs to the chunk that completes the length',
-    };
-  }
+  const general = {
+    diagnosis: 'another-status',
+    headline: `push does not report the length ${length} correctly`,
+    because: `0 is frame_empty, and more than ${bodyBytesMax} is frame_too_large, from the chunk that completes the length`,
+  };
+  if (0 < lengthBytes && lengthBytes < LENGTH_BYTES && status === completed.length) return general;
   if (length === undefined || lengthBytes < LENGTH_BYTES) {
     return {
       diagnosis: 'refuses-the-longest',
       headline: 'push does not give a body that is within the limit',
       because:
-        'bodyBytesMax is the longest length that is accepted, for each body by itself and without its prefix',
+        'every length from 1 to bodyBytesMax is accepted, for each body by itself and without its prefix',
     };
   }
   // Smaller lengths come first, and were understood.
@@ -95,11 +93,7 @@ const wrongLength = ({ stream, pushedBytes, found, completed }: Wrong): Mistake 
       because: 'they were complete and correct before the stream went wrong',
     };
   }
-  return {
-    diagnosis: 'another-status',
-    headline: `The length ${length} has another status`,
-    because: `0 is frame_empty, and more than ${bodyBytesMax} is frame_too_large`,
-  };
+  return general;
 };
 
 const judgeWrongLength = judgeWith(wrongLength);
@@ -127,6 +121,10 @@ const BORDERS: readonly Stream[] = [
     const stream = streamOf([bodyBytesMax, bodyBytesMax, bodyBytesMax], { bodyBytesMax });
     return [stream, { ...stream, cuts: [2, 9] }, byteByByte(stream)];
   }),
+  // The shortest body, with each cut.
+  ...byteByByte(streamOf([1, 1])).cuts.map((cut) =>
+    streamOf([], { bodies: ['a1', '00'], bodyBytesMax: 5, cuts: [cut] }),
+  ),
   streamOf([256], { bodyBytesMax: 256 }),
   ...[1, 256, 65_536].map((bodyBytesMax) =>
     streamOf([1], { bodyBytesMax, wrongLength: bodyBytesMax + 1 }),
@@ -141,10 +139,6 @@ const BORDERS: readonly Stream[] = [
       streamOf([1], { bodyBytesMax: 5, wrongLength: length, cuts }),
     ),
   ),
-  // Another decoder has a higher limit, or meets an impossible length.
-  streamOf([1], { bodyBytesMax: 5, wrongLength: 6, cuts: [5], neighbour: NEIGHBOUR }),
-  streamOf([], { bodyBytesMax: 5, wrongLength: 0, cuts: [4], neighbour: NEIGHBOUR }),
-  streamOf([1, 1], { bodyBytesMax: 5, cuts: [5], neighbour: ['00 00 00 00'] }),
   // A second impossible length and a frame follow the first one.
   ...[0, 6].flatMap((wrongLength) =>
     [[], [4], [4, 8], [2, 4, 8], [2, 8], [6, 8]].map((cuts) =>
@@ -165,13 +159,13 @@ const BORDERS: readonly Stream[] = [
 export const refusingCheck: Check = check({
   id: '02.6',
   after: ['02.2', '02.4'],
-  law: 'An impossible length ends the stream, and frames before it still count',
+  law: 'Only an impossible length ends the stream, and earlier frames count',
   points: 12,
   place: { file: 'frames.ts', symbol: 'push' },
   inputs: ({ random }) => [...withWrongLengths(random), ...BORDERS],
-  observe(parts, stream: Stream, _others, load): Attempt {
+  observe(parts, stream: Stream, _others, load = () => parts): Attempt {
     try {
-      return observeStream(parts, stream, load);
+      return observeStream(load, stream);
     } catch (error) {
       // Code that refuses by throwing throws a plain Error. Every other error is reported with its line.
       if (!(error instanceof Error) || error.name !== 'Error') throw error;

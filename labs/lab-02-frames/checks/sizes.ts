@@ -20,7 +20,7 @@ const unevenly: Cutting = (_, border) => [3, (border >> 1) + 3, 2 * border - 1];
 /** For each border: bodies and whole frames at it and beside it, with short ones between them. */
 const atBorders = (cutting: Cutting, form: ByteForm): readonly LongStream[] =>
   BORDERS.map((border) => {
-    const bodyBytes = [border, 1, border - LENGTH_BYTES, border + 1, 2, border - 1];
+    const bodyBytes = [border, 3, border - LENGTH_BYTES, border + 1, 2, border - 1];
     return { frames: bodyBytes.length, bodyBytes, chunkBytes: cutting(bodyBytes, border), form };
   });
 
@@ -29,31 +29,35 @@ const TWO_LONG_FRAMES = { frames: 2, bodyBytes: [BEYOND.bits16], chunkBytes: [40
 
 /** 02.3 */
 export const ONE_CHUNK: readonly LongStream[] = [
-  { frames: 2, bodyBytes: [255] },
-  { frames: 1, bodyBytes: [BEYOND.spread] },
-  { frames: BEYOND.recursion, bodyBytes: [1] },
-].map((sizes) => ({ ...sizes, form: 'plain' }));
+  { frames: BEYOND.recursion, bodyBytes: [2], form: 'plain' },
+];
+
+export const ONE_LONG_FRAME: LongStream = { frames: 1, bodyBytes: [BEYOND.spread], form: 'plain' };
 
 /** 02.4 Whatever buffer a decoder has, it must grow, and be used again. */
 export const MANY_CHUNKS: readonly LongStream[] = [
+  { frames: 2, bodyBytes: [255], form: 'plain' },
+  ONE_LONG_FRAME,
   { ...TWO_LONG_FRAMES, form: 'plain' },
   { ...MANY_FRAMES, form: 'plain' },
   ...atBorders(evenly, 'plain'),
   ...atBorders(unevenly, 'view'),
   { frames: 1, bodyBytes: [1_100], chunkBytes: [1], form: 'plain' },
   { frames: 2, bodyBytes: [BEYOND.spread], chunkBytes: [5, BEYOND.spread], form: 'plain' },
-  { ...TWO_LONG_FRAMES, form: 'plain', hasTwin: true },
-  { ...MANY_FRAMES, form: 'plain', hasTwin: true },
 ];
 
 /** 02.5 */
 export const REUSED_CHUNKS: readonly LongStream[] = [
-  { frames: 3, bodyBytes: [BEYOND.bits16], chunkBytes: [100_000], form: 'reusedBuffer' },
-  { ...MANY_FRAMES, form: 'reusedBuffer' },
-  ...atBorders(byFrames, 'reusedBuffer'),
+  { frames: 3, bodyBytes: [BEYOND.bits16], chunkBytes: [100_000], form: 'reused' },
+  { ...MANY_FRAMES, form: 'reused' },
+  ...atBorders(byFrames, 'reused'),
   ...atBorders(byParts, 'reused'),
-  ...atBorders(unevenly, 'reusedBuffer'),
+  ...atBorders(evenly, 'reused'),
+  ...atBorders(unevenly, 'reused'),
   { frames: 600, bodyBytes: [1_000, 20], chunkBytes: [30_000], form: 'reused' },
+  { ...TWO_LONG_FRAMES, form: 'reused' },
+  { ...TWO_LONG_FRAMES, form: 'plain', hasTwin: true },
+  { ...MANY_FRAMES, form: 'plain', hasTwin: true },
 ];
 
 /** 02.6 The longest body that a limit allows. */
@@ -75,9 +79,9 @@ export const AT_THE_LIMIT: readonly LongStream[] = [
 
 /** 02.7 The stream ends after a long frame, in its body, or in the short frame behind it. */
 export const LATE_ENDS: readonly LongStream[] = [256, 4_096, BEYOND.bits16].flatMap((bytes) =>
-  [0, 1, 3, 5, 6].map((missingBytes) => ({
+  [0, 1, 2, 4, 6, 7].map((missingBytes) => ({
     frames: 2,
-    bodyBytes: [bytes, 1],
+    bodyBytes: [bytes, 2],
     chunkBytes: [bytes],
     form: 'plain',
     missingBytes,

@@ -19,6 +19,13 @@ export const findingMutants: readonly Mutant[] = [
     diagnosis: 'no-list',
   },
   {
+    name: 'drops-the-last-byte',
+    misconception: 'subarray includes its end.',
+    edits: inFrames('found.push(whole);', 'found.push(whole.subarray(0, wanted - 1));'),
+    killedBy: '02.1',
+    diagnosis: 'another-body',
+  },
+  {
     name: 'loops-without-bytes',
     listedAs: ['A `while`'],
     misconception: 'A loop ends by itself when nothing is left to take.',
@@ -28,6 +35,13 @@ export const findingMutants: readonly Mutant[] = [
     ],
     killedBy: '02.1',
     diagnosis: NO_RESULT,
+  },
+  {
+    name: 'frame-as-a-list',
+    misconception: 'A list of numbers is as good as bytes.',
+    edits: inFrames('return bytes;', 'return [...bytes] as unknown as Uint8Array;'),
+    killedBy: '02.2',
+    diagnosis: 'no-frame',
   },
   {
     name: 'length-counts-itself',
@@ -71,6 +85,17 @@ export const findingMutants: readonly Mutant[] = [
     diagnosis: 'one-frame-for-all',
   },
   {
+    name: 'one-frame-for-each-length',
+    misconception: 'A frame of the same length can be used again.',
+    edits: [
+      ...inFrames('export const frame', 'const made: Uint8Array[] = []; export const frame'),
+      ...inFrames('const bytes = new', 'const bytes = made[body.length] ??= new'),
+    ],
+    killedBy: '02.2',
+    diagnosis: 'one-frame-for-all',
+    remark: 'kept-frame',
+  },
+  {
     name: 'frames-the-buffer',
     misconception: 'The buffer of a body contains only the body.',
     edits: inFrames(
@@ -79,6 +104,7 @@ export const findingMutants: readonly Mutant[] = [
     ),
     killedBy: '02.2',
     diagnosis: 'no-body',
+    remark: 'body-in-shared-memory',
   },
   {
     name: 'one-frame-a-piece',
@@ -110,20 +136,6 @@ export const findingMutants: readonly Mutant[] = [
     diagnosis: 'next-frame-in-body',
   },
   {
-    name: 'one-room-for-all-bodies',
-    misconception: 'What I have given away lies somewhere else.',
-    edits: inFrames('        waiting = new Uint8Array(LENGTH_BYTES);\n', ''),
-    killedBy: '02.3',
-    diagnosis: 'body-overwritten',
-  },
-  {
-    name: 'reads-the-last-byte',
-    misconception: 'The first three bytes are always 0.',
-    edits: inFrames('getUint32(0);', 'getUint8(3);'),
-    killedBy: '02.3',
-    diagnosis: 'length-in-one-byte',
-  },
-  {
     name: 'recursion-for-each-frame',
     misconception: 'A chunk has only a few frames.',
     edits: inFrames(
@@ -134,25 +146,20 @@ export const findingMutants: readonly Mutant[] = [
     diagnosis: NO_RESULT,
   },
   {
+    name: 'reads-the-last-byte',
+    misconception: 'The first three bytes are always 0.',
+    edits: inFrames('getUint32(0);', 'getUint8(3);'),
+    killedBy: '02.4',
+    diagnosis: 'length-in-one-byte',
+    isSlip: true,
+  },
+  {
     name: 'reads-two-bytes',
     misconception: 'No body has 64 KiB.',
     edits: inFrames('getUint32(0);', 'getUint16(2);'),
-    killedBy: '02.3',
-    diagnosis: 'long-frame-lost',
-  },
-  {
-    name: 'one-room-for-all-streams',
-    listedAs: ['State outside'],
-    misconception: 'A buffer is expensive, so I make it once.',
-    edits: [
-      ...inFrames(
-        'export const createDecoder',
-        'let waiting = new Uint8Array(LENGTH_BYTES);\n\nexport const createDecoder',
-      ),
-      ...inFrames('  let waiting = new Uint8Array(LENGTH_BYTES);\n  /** How', '  /** How'),
-    ],
     killedBy: '02.4',
-    diagnosis: 'one-memory-for-all',
+    diagnosis: 'long-frame-lost',
+    isSlip: true,
   },
   {
     name: 'length-in-one-piece',
@@ -161,6 +168,16 @@ export const findingMutants: readonly Mutant[] = [
     edits: inFrames('if (used < wanted) break;', 'if (used < wanted && bodyBytes > 0) break;'),
     killedBy: '02.4',
     diagnosis: 'length-in-pieces',
+  },
+  {
+    name: 'one-list-that-grows',
+    misconception: 'push returns all that was found so far.',
+    edits: [
+      ...inFrames('const found: Found[] = [];', ''),
+      ...inFrames('let used = 0;', 'let used = 0; const found: Found[] = [];'),
+    ],
+    killedBy: '02.4',
+    diagnosis: 'frames-in-pieces',
   },
   {
     name: 'drops-half-a-body',
@@ -189,13 +206,35 @@ export const findingMutants: readonly Mutant[] = [
       '      let rest = bytes;\n',
       `      let rest = bytes;
       const isWhole = frame(bytes.subarray(4)).every((byte, at) => byte === bytes[at]);
-      if (used === 0 && bodyBytes === 0 && bytes.length > 4 && isWhole) {
-        return [new Uint8Array(bytes.buffer, 4, bytes.length - 4)];
+      if (!isOver && used === 0 && bodyBytes === 0 && bytes.length > 4 && bytes.length <= bodyBytesMax && isWhole) {
+        return [new Uint8Array(bytes.buffer, 4, bytes.length - 4).slice()];
       }
 `,
     ),
     killedBy: '02.4',
     diagnosis: 'reads-beside-the-piece',
+  },
+  {
+    name: 'one-room-for-all-bodies',
+    misconception: 'What I have given away lies somewhere else.',
+    edits: inFrames('        waiting = new Uint8Array(LENGTH_BYTES);\n', ''),
+    killedBy: '02.5',
+    diagnosis: 'body-overwritten',
+  },
+  {
+    name: 'one-room-for-all-streams',
+    listedAs: ['State outside'],
+    misconception: 'A buffer is expensive, so I make it once.',
+    edits: [
+      ...inFrames(
+        'export const createDecoder',
+        'let waiting = new Uint8Array(LENGTH_BYTES);\n\nexport const createDecoder',
+      ),
+      ...inFrames('  let waiting = new Uint8Array(LENGTH_BYTES);\n  /** How', '  /** How'),
+    ],
+    killedBy: '02.5',
+    diagnosis: 'one-memory-for-all',
+    isSlip: true,
   },
   {
     name: 'keeps-a-view',
@@ -226,11 +265,12 @@ export const findingMutants: readonly Mutant[] = [
       '      let rest = bytes;\n',
       `      let rest = bytes;
       const isWhole = frame(bytes.subarray(4)).every((byte, at) => byte === bytes[at]);
-      if (used === 0 && bodyBytes === 0 && bytes.length > 4 && isWhole) return [bytes.subarray(4)];
+      if (!isOver && used === 0 && bodyBytes === 0 && bytes.length > 4 && bytes.length <= bodyBytesMax && isWhole) return [bytes.subarray(4)];
 `,
     ),
     killedBy: '02.5',
     diagnosis: 'gives-what-changes',
+    isSlip: true,
   },
   {
     name: 'slices-a-buffer',
@@ -245,5 +285,17 @@ export const findingMutants: readonly Mutant[] = [
     ],
     killedBy: '02.5',
     diagnosis: 'gives-what-changes',
+    remark: 'chunk-in-a-buffer',
+  },
+  {
+    name: 'one-list-for-all-calls',
+    misconception: 'The caller has read the list before the next chunk comes.',
+    edits: [
+      ...inFrames('const found: Found[] = [];', 'found.length = 0;'),
+      ...inFrames('let used = 0;', 'let used = 0; const found: Found[] = [];'),
+    ],
+    killedBy: '02.5',
+    diagnosis: 'gives-one-list',
+    remark: 'kept-list',
   },
 ];

@@ -5,6 +5,8 @@ import { findingMutants } from './finding-frames.ts';
 const inFrames = inFile('frames.ts');
 const inAnswers = inFile('answers.ts');
 
+export const covers = ['labs/lab-02-frames'];
+
 export const mutants: readonly Mutant[] = [
   ...findingMutants,
   {
@@ -17,8 +19,9 @@ export const mutants: readonly Mutant[] = [
       ),
       ...inFrames('  let isOver = false;\n\n  const keep', '  const keep'),
     ],
-    killedBy: '02.6',
-    diagnosis: 'waits-for-the-impossible',
+    killedBy: '02.5',
+    diagnosis: 'one-memory-for-all',
+    isSlip: true,
   },
   {
     name: 'one-limit-for-all',
@@ -28,13 +31,22 @@ export const mutants: readonly Mutant[] = [
       ...inFrames('let used = 0;', 'let used = 0; limit = bodyBytesMax;'),
       ...inFrames('bodyBytes > bodyBytesMax', 'bodyBytes > limit'),
     ],
-    killedBy: '02.6',
+    killedBy: '02.5',
     diagnosis: 'one-memory-for-all',
+    isSlip: true,
   },
   {
     name: 'limit-is-too-large',
     misconception: 'The limit is the first length that is too large.',
     edits: inFrames('bodyBytes > bodyBytesMax', 'bodyBytes >= bodyBytesMax'),
+    killedBy: '02.6',
+    diagnosis: 'refuses-the-longest',
+    isSlip: true,
+  },
+  {
+    name: 'one-byte-is-too-short',
+    misconception: 'A body has more than 1 byte.',
+    edits: inFrames('isOver = bodyBytes === 0', 'isOver = bodyBytes <= 1'),
     killedBy: '02.6',
     diagnosis: 'refuses-the-longest',
   },
@@ -71,6 +83,13 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '02.6',
     diagnosis: 'waits-for-the-impossible',
+  },
+  {
+    name: 'one-status-for-both',
+    misconception: 'Every impossible length is too large.',
+    edits: inFrames("bodyBytes === 0 ? 'frame_empty' : ", ''),
+    killedBy: '02.6',
+    diagnosis: 'another-status',
   },
   {
     name: 'throws',
@@ -118,6 +137,13 @@ export const mutants: readonly Mutant[] = [
     edits: inFrames('.getUint32(0);\n          isOver', '.getInt32(0);\n          isOver'),
     killedBy: '02.6',
     diagnosis: 'length-with-a-sign',
+  },
+  {
+    name: 'asks-the-buffer',
+    misconception: 'The length of my buffer says how many bytes are in it.',
+    edits: inFrames('end: () => used === 0', 'end: () => waiting.length === 0'),
+    killedBy: '02.7',
+    diagnosis: 'end-between-frames-refused',
   },
   {
     name: 'nothing-waits',
@@ -202,6 +228,13 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('ends[loses - 2]! + 2', 'ends[loses - 2]! + 4'),
     killedBy: '02.10',
     diagnosis: 'witness-too-weak',
+  },
+  {
+    name: 'cuts-behind-the-stream',
+    misconception: 'There is a cut after every frame, also after the last.',
+    edits: inAnswers('...ends.slice(0, -1)', '...ends'),
+    killedBy: '02.10',
+    diagnosis: 'witness-no-cuts',
   },
   {
     name: 'cuts-only-the-length',
