@@ -34,7 +34,7 @@ export const hints: Hints = {
   ],
   '04.7': [
     'A peer has emptied its bucket, and you evict it. What happens at its next message? And whom can one person evict with a thousand keys?',
-    'Two decisions are yours, and each has several answers. The first: whom do you evict? A peer whose bucket is full again loses nothing by it. A stranger can always make a new key, but a friend cannot. The second: with how many tokens does a stranger begin, if your memory is full of busy peers?',
+    'Two decisions are yours, and each has several answers. The first: whom do you evict? Prefer a stranger, and give a stranger the place of a friend only after a long idle time. A full bucket is not enough: a busy friend has one after a few milliseconds, returns, and evicts an empty one, so each turn brings strangers new tokens. The second: with how many tokens does a stranger begin, if your memory is full of busy peers?',
     'One way: if the Map has peersMax peers and a new one comes, evict the stranger that was idle longest; if there is no stranger, the friend that was idle longest. But a new stranger does not evict a friend that has sent something in the last second: drop the message, and evict nobody. (A time in the future comes from a clock that was set back, and does not count.) A new stranger inherits the whole bucket of the evicted peer, with its tokens and its time. A new friend always gets in, with a full bucket. A Map keeps the order in which keys were set, so delete and set a peer at each message, and the first one was idle longest.',
   ],
   '04.8': [

@@ -15,11 +15,11 @@ export interface Account {
   note(isHeard: boolean): void;
 }
 
-/** `isOld`: the peer has sent something before, and nobody knows how much. */
-export const createAccount = (trust: TrustClass, isOld = false): Account => {
+/** `isOld`: the peer has sent something before, and nobody knows how much. `slack`: see `Story`. */
+export const createAccount = (trust: TrustClass, isOld = false, slack = 0): Account => {
   const { perSecond, burst } = RATES[trust];
-  let least = isOld ? 0 : burst;
-  let most = burst;
+  let least = isOld ? 0 : burst - slack;
+  let most = burst + slack;
   let at: number | undefined;
   return {
     expects(now) {
@@ -27,12 +27,12 @@ export const createAccount = (trust: TrustClass, isOld = false): Account => {
       at = now;
       const refill = (Math.max(0, passedMs) * perSecond) / 1000;
       if (refill > 0) {
-        const isFull = least + refill > burst + ROUNDING;
-        least = isFull ? burst : least + refill - ROUNDING;
-        most = Math.min(burst, most + refill + ROUNDING);
+        const isFull = least + refill > burst - slack + ROUNDING;
+        least = isFull ? burst - slack : least + refill - ROUNDING;
+        most = Math.min(burst + slack, most + refill + ROUNDING);
       }
       // Nobody knows how long ago the last message came: to begin with nothing is right, and so is a whole burst.
-      if (passedMs < 0) [least, most] = [0, burst];
+      if (passedMs < 0) [least, most] = [0, burst + slack];
       if (least >= 1) return true;
       return most < 1 ? false : undefined;
     },

@@ -16,7 +16,7 @@ const PAIRS = TRUST_CLASSES.flatMap((lower, rank) =>
 const MODEST_MS = 260;
 
 /** Judges a story with plenty of free memory, in which classes change. */
-export const judgeChanges = (story: Story, answers: Answers): Finding | undefined => {
+const judgeChanges = (story: Story, answers: Answers): Finding | undefined => {
   const odd = noAnswer(story, answers);
   const found = firstBreach(story, answers);
   if (odd || !found) return odd;
@@ -127,5 +127,12 @@ export const classCheck: Check = storyCheck({
     ...changingStories(30, 1),
   ],
   judge: judgeChanges,
+  probes: [
+    {
+      name: 'change-after-a-jump',
+      inputs: () => changingStories(20, 3, true),
+      text: () => 'createLimiter fails if classes change and the clock jumps',
+    },
+  ],
   proves: (count) => `${count} runs of a peer whose class changes again and again`,
 });

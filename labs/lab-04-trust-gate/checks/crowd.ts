@@ -1,106 +1,103 @@
 /** 04.7: one person with many keys. The learner decides whom the limiter evicts. */
-import { check, type Check, type Finding } from '#checkpoint';
-import { RATES, TRUST_CLASSES, type CreateLimiter } from '#given/lab-04-trust-gate';
+import { check, type Check, type Finding, type Probe } from '#checkpoint';
+import { TRUST_CLASSES, type CreateLimiter } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
 import { FLOOD_MS, floodText, judgeFlood, NEWCOMERS, playFlood } from './flood.ts';
 import type { Flood, Heard } from './flood.ts';
-import { friendsText, judgeFriends, playFriends, type Friends } from './friends.ts';
 import { judgeMemory, memoryText, playMemory, smallerMemory, type Memory } from './memory.ts';
-import { judgeRing, playRing, ringText, type Ring } from './ring.ts';
-import { judgeChanges } from './classes.ts';
-import { changingStories, crowdedStories } from './dense.ts';
-import { EVICTIONS } from './evictions.ts';
-import { judgeLimits } from './limits.ts';
-import {
-  createOf,
-  PEERS_MAX,
-  play,
-  smaller,
-  storyText,
-  type Answers,
-  type Story,
-} from './story.ts';
+import { crowdedStories } from './dense.ts';
+import * as stories from './evictions.ts';
+import { judgeLimits, type LimitName } from './limits.ts';
+import { createOf, play, smaller, storyText, type Answers, type Story } from './story.ts';
+import { slackOf, type Played } from './story-check.ts';
 
-/** Any messages. They are judged by 04.3 to 04.6 if there is plenty of memory, and otherwise by the limits of 04.7. */
+/** A story, and the limits that it is about. */
 interface Told extends Story {
   readonly kind: 'story';
+  readonly limits: readonly LimitName[];
 }
 
-type Crowd = Memory | Ring | Friends | Flood | Told;
+type Crowd = Memory | Flood | Told;
+type Seen = number | Answers | Heard;
 
-const told = (story: Story): Told => ({ ...story, kind: 'story' });
+const told = (all: readonly Story[], ...limits: readonly LimitName[]): readonly Told[] =>
+  all.map((story) => ({ ...story, kind: 'story', limits }));
 
 /** The goal: so many messages of newcomers are admitted in the first flood. */
 const NEWCOMERS_GOAL = NEWCOMERS / 2;
 
-const AWKWARD = { hasEmptyKey: true, isSetBack: true };
-
-const drawRing = (random: Random): Ring => {
+const drawRing = (random: Random): Story => {
   const peersMax = 3 + random.integer(20);
-  return { kind: 'ring', peersMax, keys: peersMax + 1 + random.integer(10) };
+  return stories.ring(peersMax, peersMax + 1 + random.integer(10));
 };
 
 const drawCrowds = (random: Random): readonly Crowd[] => [
-  { kind: 'memory', classes: ['Isolated'], peersMax: 4, keys: 10, ...AWKWARD },
-  { kind: 'memory', classes: [...TRUST_CLASSES, 'Isolated'], peersMax: 6, keys: 14, ...AWKWARD },
-  { kind: 'ring', peersMax: 2, keys: 3 },
-  { kind: 'ring', peersMax: 2, keys: 3, isAmongFriends: true },
-  { kind: 'ring', peersMax: 2, keys: 3, isSetBack: true },
-  { kind: 'ring', peersMax: 2, keys: 3, isAmongFriends: true, isSetBack: true },
-  // A friend has free keys as well.
-  {
-    kind: 'friends',
-    peersMax: 2,
-    friends: 1,
-    keys: 3,
-    rounds: 3,
-    everyMs: 0,
-    atOnce: 1,
-    wereStrangers: true,
-  },
-  // She comes when memory is full, and is idle for almost as long as a whole burst takes to come back.
-  { kind: 'friends', peersMax: 2, friends: 1, keys: 3, rounds: 3, everyMs: 48, atOnce: 10 },
-  // More friends than there is memory for, and none of them sends much.
-  { kind: 'friends', peersMax: 2, friends: 3, keys: 0, rounds: 4, everyMs: 600, atOnce: 1 },
+  { kind: 'memory', classes: ['Isolated'], peersMax: 4, keys: 10 },
+  { kind: 'memory', classes: [...TRUST_CLASSES, 'Isolated'], peersMax: 6, keys: 10 },
+  ...told(
+    [stories.ring(2, 3), drawRing(random), drawRing(random)],
+    'strangersShareALimit',
+    'peersComeInAtOnce',
+  ),
+  // A stranger that inherits the bucket of a friend changes its class, and a mistake in that belongs to 04.6.
+  ...told(stories.AMONG_FRIENDS, 'strangersShareALimit', 'peersComeInAgain'),
+  ...told(stories.FRIEND_STAYS, 'friendsGetNoNewTokens'),
+  ...told(stories.FRIEND_COMES, 'friendsGetThrough'),
+  ...told(
+    [stories.TWO_ATTACKS, ...stories.WAVES, ...crowdedStories(false)],
+    'strangersShareALimit',
+  ),
+  // Floods come last, because they show only totals.
   { kind: 'flood', peersMax: 64, keys: 1_000, atOnce: 1 },
   { kind: 'flood', peersMax: 64, keys: 100, atOnce: 1 },
   // Each key sends its burst, and never comes back. It is evicted after 128 ms, or after 192 ms.
   { kind: 'flood', peersMax: 64, keys: FLOOD_MS, atOnce: 2 },
   { kind: 'flood', peersMax: 64, keys: FLOOD_MS, atOnce: 3 },
-  drawRing(random),
-  drawRing(random),
-  // A second attack gets no more than the first, and a friend comes in after the clock was set back.
-  { kind: 'ring', peersMax: 4, keys: 9, isRepeated: true },
-  { kind: 'ring', peersMax: 2, keys: 3, isAmongFriends: true, isSetBack: true, late: 'Known' },
-  // Friends of every class keep their buckets.
-  ...(['Partner', 'Federated'] as const).map((trust): Crowd => ({
-    kind: 'friends',
-    trust,
-    peersMax: 2,
-    friends: 1,
-    keys: 3,
-    rounds: 3,
-    everyMs: 36,
-    atOnce: RATES[trust].burst,
-  })),
-  // Friends fill the memory. Then one more comes, when the bucket of the first has been full for a moment.
-  { kind: 'friends', peersMax: 4, friends: 4, keys: 0, rounds: 2, everyMs: 0, atOnce: 1 },
-  { kind: 'friends', peersMax: 2, friends: 3, keys: 0, rounds: 2, everyMs: 260, atOnce: 1 },
-  // The limit of all strangers still holds after the clock was set back.
-  { kind: 'ring', peersMax: 4, keys: 9, isRepeated: true, isSetBack: true },
-  ...[...EVICTIONS, ...crowdedStories(), ...changingStories(20, 3, true)].map(told),
 ];
 
-const observe = (create: CreateLimiter, crowd: Crowd): number | Answers | Heard => {
+const EVERY_LIMIT = ['strangersShareALimit', 'friendsGetThrough', 'friendsGetNoNewTokens'] as const;
+
+/** What a good eviction policy does beyond the law, and a key that is no DID. */
+const probes: readonly Probe<Crowd, Played<Seen>>[] = [
+  {
+    name: 'dropped-when-full',
+    inputs: () =>
+      told(
+        [...stories.ROOM_FOR_A_FRIEND, ...stories.AMONG_FRIENDS],
+        'friendsGetThrough',
+        'peersComeInAtOnce',
+      ),
+    text: ({ peersMax }) => `createLimiter(${peersMax}) drops a new peer, but could make room`,
+  },
+  {
+    name: 'friend-evicted-early',
+    inputs: () => told([...stories.ALMOST_IDLE, ...crowdedStories(false)], 'friendsGetNoNewTokens'),
+    text: ({ peersMax }) => `createLimiter(${peersMax}) gives a friend new tokens in an attack`,
+  },
+  {
+    name: 'change-when-full',
+    inputs: () => [
+      ...told(stories.CHANGES_WHEN_FULL, ...EVERY_LIMIT),
+      ...told(crowdedStories(true), 'strangersShareALimit'),
+    ],
+    text: ({ peersMax }) => `createLimiter(${peersMax}) fails if it is full and a class changes`,
+  },
+  {
+    name: 'empty-key',
+    inputs: () => [
+      { kind: 'memory', classes: ['Isolated'], peersMax: 2, keys: 4, hasEmptyKey: true },
+      ...told([stories.EMPTY_KEY], ...EVERY_LIMIT, 'peersComeInAtOnce'),
+    ],
+    text: () => "createLimiter fails for the key ''",
+  },
+];
+
+const observe = (create: CreateLimiter, crowd: Crowd): Seen => {
   switch (crowd.kind) {
     case 'memory':
       return playMemory(create, crowd);
-    case 'ring':
-      return playRing(create, crowd);
-    case 'friends':
-      return playFriends(create, crowd);
     case 'flood':
       return playFlood(create, crowd);
     case 'story':
@@ -110,48 +107,41 @@ const observe = (create: CreateLimiter, crowd: Crowd): number | Answers | Heard 
 
 const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate, flood));
 
-const firstFlood = (observations: readonly unknown[], crowds: readonly Crowd[]) => {
+const firstFlood = (observations: readonly Played<Seen>[], crowds: readonly Crowd[]) => {
   const at = crowds.findIndex(({ kind }) => kind === 'flood');
-  return { flood: crowds[at] as Flood, yours: observations[at] as Heard };
+  return { flood: crowds[at] as Flood, yours: observations[at]!.seen as Heard };
 };
 
-export const crowdCheck: Check = check({
+export const crowdCheck: Check = check<Crowd, Played<Seen>>({
   id: '04.7',
   law: 'In a Sybil attack, memory is bounded, strangers share a limit, and friends get through',
   points: 22,
   place: { file: 'trust.ts', symbol: 'createLimiter' },
   after: ['04.3'],
   inputs: ({ random }) => drawCrowds(random),
-  observe: (parts, crowd: Crowd) => observe(createOf(parts), crowd),
-  judge(crowd, observed): Finding | undefined {
+  probes,
+  observe: (parts, crowd, _others, load = () => parts) => ({
+    seen: observe((peersMax) => createOf(load())(peersMax), crowd),
+    slack: slackOf(load()),
+  }),
+  judge(crowd, { seen, slack }): Finding | undefined {
     switch (crowd.kind) {
       case 'memory':
-        return judgeMemory(crowd, observed as number);
-      case 'ring':
-        return judgeRing(crowd, observed as Answers);
-      case 'friends':
-        return judgeFriends(crowd, observed as Answers);
+        return judgeMemory(crowd, seen as number);
       case 'flood':
-        return judgeFlood(crowd, observed as Heard);
+        return judgeFlood(crowd, seen as Heard, slack);
       case 'story':
-        return (crowd.peersMax === PEERS_MAX ? judgeChanges : judgeLimits)(
-          crowd,
-          observed as Answers,
-        );
+        return judgeLimits({ ...crowd, slack }, seen as Answers, crowd.limits);
     }
   },
   smaller(crowd): readonly Crowd[] {
     if (crowd.kind === 'memory') return smallerMemory(crowd);
-    return crowd.kind === 'story' ? smaller(crowd).map(told) : [];
+    return crowd.kind === 'story' ? told(smaller(crowd), ...crowd.limits) : [];
   },
   inputText(crowd) {
     switch (crowd.kind) {
       case 'memory':
         return memoryText(crowd);
-      case 'ring':
-        return ringText(crowd);
-      case 'friends':
-        return friendsText(crowd);
       case 'flood':
         return floodText(crowd);
       case 'story':

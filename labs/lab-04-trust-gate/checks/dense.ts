@@ -3,14 +3,14 @@
  * so no verdict depends on the seed of a run.
  */
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
-import { combinations, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
+import { combinations } from '#labs/harness/checks/awkward.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Message, Story } from './story.ts';
 import { every, many, sends, storyOf } from './story-check.ts';
 
 const TURNS = 10;
 /** Around the time of one token, of a whole burst, of a change of class, and of a quiet time. */
-const PAUSES_MS = [0, 0, 0, 0, 0.5, 11, 45, 110, 195, 245, 255, 255, 600, 1_001, 2_000];
+const PAUSES_MS = [0, 0, 0, 0, 1, 11, 45, 110, 195, 245, 255, 255, 600, 1_001, 2_000];
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil', 'fay', 'gus', 'hana', 'ivo'];
 const FRIENDLY = TRUST_CLASSES.slice(1);
 
@@ -51,12 +51,12 @@ const CROWDS = combinations({
   /** One friend, enough to fill half of the memory, or more than all of it. */
   friendsShare: [0, 0.5, 2],
   isChanging: [false, true],
-  startMs: [0, WALL_CLOCK_MS],
+  draw: [1, 2],
 });
 
 /** Friends and Zoe's keys compete for a small memory. */
 const drawCrowd = (random: Random, crowd: (typeof CROWDS)[number]): Story => {
-  const { peersMax, friendsShare, isChanging, startMs } = crowd;
+  const { peersMax, friendsShare, isChanging } = crowd;
   const friends = Math.min(peersMax + 1, Math.floor(friendsShare * peersMax)) || 1;
   const classes = many(friends, () => random.pick(FRIENDLY)).slice();
   const friendSends = (who: number, atMs: number) => {
@@ -77,11 +77,13 @@ const drawCrowd = (random: Random, crowd: (typeof CROWDS)[number]): Story => {
       random.next() < 0.4 ? zoeSends(atMs) : friendSends(random.integer(friends), atMs),
     ).flat(),
   );
-  return { peersMax, messages, startMs };
+  return { peersMax, messages };
 };
 
-/** One story for each kind of crowd. */
-export const crowdedStories = (): readonly Story[] => {
+/** Two stories for each kind of crowd, with or without changes of class. */
+export const crowdedStories = (isChanging: boolean): readonly Story[] => {
   const random = createRandom('crowded');
-  return CROWDS.map((crowd) => drawCrowd(random, crowd));
+  return CROWDS.map((crowd) => drawCrowd(random, crowd)).filter(
+    (_, index) => CROWDS[index]!.isChanging === isChanging,
+  );
 };

@@ -93,10 +93,10 @@ export const findingOf = (story: Story, answers: Answers, breach: Breach): Findi
   };
 };
 
-/** The limiter returned something else than an answer. */
+/** The limiter returned something else than an answer. One that has slack has failed 04.3 already. */
 export const noAnswer = (story: Story, answers: Answers): Finding | undefined => {
   const index = answers.findIndex((answer) => typeof answer !== 'boolean');
-  if (index === -1) return undefined;
+  if (index === -1 || story.slack) return undefined;
   return {
     diagnosis: 'no-answer',
     headline: 'The limiter returns neither true nor false',

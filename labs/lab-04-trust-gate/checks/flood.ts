@@ -1,7 +1,8 @@
 /** Half a minute in which one person with many keys sends without a pause, while friends and newcomers send as well. */
 import type { Finding, TraceLine } from '#checkpoint';
 import { RATES, type CreateLimiter, type TrustClass } from '#given/lab-04-trust-gate';
-import { WHY_OPEN } from './ring.ts';
+import { WHY_OPEN, WHY_SHARED } from './limits.ts';
+import { STARTED_MS } from './story.ts';
 
 export interface Flood {
   readonly kind: 'flood';
@@ -47,21 +48,21 @@ export const playFlood = (create: CreateLimiter, { peersMax, keys, atOnce }: Flo
   let zoe = 0;
   let newcomers = 0;
   const friends = FRIENDS.map(() => 0);
-  for (let now = 0; now < FLOOD_MS; now++) {
+  for (let atMs = 0; atMs < FLOOD_MS; atMs++) {
     for (const [index, { name, trust, everyMs, fromMs }] of FRIENDS.entries()) {
-      const isTime = now >= fromMs && now % everyMs === 0;
-      if (isTime && isHeard(now, name, trust)) friends[index]! += 1;
+      const isTime = atMs >= fromMs && atMs % everyMs === 0;
+      if (isTime && isHeard(STARTED_MS + atMs, name, trust)) friends[index]! += 1;
     }
-    const messages = now % atOnce === 0 ? atOnce : 0;
+    const messages = atMs % atOnce === 0 ? atOnce : 0;
     for (let sent = 0; sent < messages; sent++) {
-      if (isHeard(now, `zoe-${(now / atOnce) % keys}`, 'Isolated')) zoe += 1;
+      if (isHeard(STARTED_MS + atMs, `zoe-${(atMs / atOnce) % keys}`, 'Isolated')) zoe += 1;
     }
-    const isNew = now % NEWCOMER_EVERY_MS === 0;
-    if (isNew && isHeard(now, `new-${now}`, 'Isolated')) newcomers += 1;
+    const isNew = atMs % NEWCOMER_EVERY_MS === 0;
+    if (isNew && isHeard(STARTED_MS + atMs, `new-${atMs}`, 'Isolated')) newcomers += 1;
   }
   let later = 0;
   for (let sent = 0; sent < RATES.Isolated.burst; sent++) {
-    if (isHeard(FLOOD_MS + LATER_MS, 'dora', 'Isolated')) later += 1;
+    if (isHeard(STARTED_MS + FLOOD_MS + LATER_MS, 'dora', 'Isolated')) later += 1;
   }
   return { zoe, newcomers, friends, later };
 };
@@ -76,10 +77,10 @@ export const floodText = ({ peersMax, keys, atOnce }: Flood): string =>
     atOnce === 1 ? 'one' : atOnce
   } with each of her ${keys} keys in turn`;
 
-export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
+export const judgeFlood = (flood: Flood, heard: Heard, slack: number): Finding | undefined => {
   const { peersMax } = flood;
   const { perSecond, burst } = RATES.Isolated;
-  const allowed = peersMax * (burst + (FLOOD_MS / 1_000) * perSecond);
+  const allowed = peersMax * (burst + slack + (FLOOD_MS / 1_000) * perSecond);
   const strangers = heard.zoe + heard.newcomers;
   const lines = [
     `admitted from Zoe: ${heard.zoe} of ${FLOOD_MS}`,
@@ -99,8 +100,7 @@ export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
       input,
       saw: `${strangers} messages of strangers are admitted`,
       expected: `at most ${allowed}: ${peersMax} times as much as one stranger`,
-      because:
-        'keys are free, so new keys must not bring tokens beyond this limit, whomever they evict',
+      because: WHY_SHARED,
       trace: marked(0, 'too many'),
     };
   }
@@ -119,7 +119,7 @@ export const judgeFlood = (flood: Flood, heard: Heard): Finding | undefined => {
       trace: marked(2 + locked, 'a friend'),
     };
   }
-  if (heard.later === burst) return undefined;
+  if (heard.later >= burst - slack) return undefined;
   return {
     diagnosis: 'closed-for-good',
     headline: 'The attack is over, and a new stranger does not get its burst',

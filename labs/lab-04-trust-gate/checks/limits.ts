@@ -1,6 +1,6 @@
 /**
- * The limits of 04.7, judged on any story in which the clock does not jump. Whom a limiter remembers cannot be seen,
- * so each limit is applied only where every lawful policy must keep it.
+ * The limits of a limiter whose memory is full. Whom it remembers cannot be seen, so each limit is applied only where
+ * every policy that keeps it must give the same answer.
  */
 import type { Finding } from '#checkpoint';
 import {
@@ -13,13 +13,20 @@ import {
 import { createAccount, ROUNDING, type Account } from './accounts.ts';
 import { traceTo, upTo, within } from './feedback.ts';
 import { SETTLED_MS } from './model.ts';
-import { WHY_OPEN } from './ring.ts';
 import { callText, nameOf, storyText, type Answers, type Message, type Story } from './story.ts';
 
-/** A friend is busy for so long after a message. */
+/** After so long without a message, the bucket of any class is full. */
 const BUSY_MS = 250;
 /** After so long without any message, a limiter has room again. */
-const QUIET_MS = 2_000;
+export const QUIET_MS = 2_000;
+
+/** Why strangers together have a limit, and how an eviction breaks it. */
+export const WHY_SHARED =
+  'keys are free, so no eviction may add tokens for strangers, not even by way of a friend';
+
+/** Why a new peer must be admitted if nobody else has sent anything for a while. */
+export const WHY_OPEN =
+  'a peer that has been idle for so long must make room, even a friend; go by its idle time, because the bucket of a busy friend is often full too';
 
 /** A message with its answer, and with what the earlier messages say about it. */
 interface Step extends Message {
@@ -58,9 +65,9 @@ const excessOf = (interval: Interval, atMs: number, rate: Rate): string | undefi
   return `${interval.count} times ${within(atMs - interval.fromMs)}, where ${allowed} are allowed`;
 };
 
-const strangersShareALimit: Limit = ({ peersMax }) => {
+const strangersShareALimit: Limit = ({ peersMax, slack = 0 }) => {
   const { burst, perSecond } = RATES.Isolated;
-  const rate = { burst: peersMax * burst, perSecond: peersMax * perSecond };
+  const rate = { burst: peersMax * (burst + slack), perSecond: peersMax * perSecond };
   let interval: Interval | undefined;
   return ({ atMs, trust, isHeard, isChanging }) => {
     // A peer may take its tokens along into its new class.
@@ -70,17 +77,17 @@ const strangersShareALimit: Limit = ({ peersMax }) => {
     const excess = excessOf(interval, atMs, rate);
     if (excess === undefined) return undefined;
     return {
-      diagnosis: 'crowd-without-limit',
+      diagnosis: 'keys-in-turn',
       headline: `Strangers are admitted ${excess}`,
-      because: `in every interval, all strangers together get at most ${peersMax} times as much as one, whoever is evicted meanwhile`,
+      because: WHY_SHARED,
     };
   };
 };
 
-const friendsGetThrough: Limit = ({ peersMax }) => {
+const friendsGetThrough: Limit = ({ peersMax, slack }) => {
   const accounts = new Map<Peer, Account>();
   /** Friends that are not remembered may share the bucket of their class. */
-  const shared = new Map(TRUST_CLASSES.map((trust) => [trust, createAccount(trust)]));
+  const shared = new Map(TRUST_CLASSES.map((trust) => [trust, createAccount(trust, false, slack)]));
   const sentAtMs = new Map<Peer, number>();
   return ({ atMs, peer, trust, isHeard, isChanging }) => {
     sentAtMs.delete(peer);
@@ -88,7 +95,7 @@ const friendsGetThrough: Limit = ({ peersMax }) => {
     const busy = [...sentAtMs.values()].filter((each) => atMs - each <= BUSY_MS).length;
     sentAtMs.set(peer, atMs);
     const isOpen = isChanging || busy >= peersMax;
-    const own = (!isOpen && accounts.get(peer)) || createAccount(trust, isOpen);
+    const own = (!isOpen && accounts.get(peer)) || createAccount(trust, isOpen, slack);
     accounts.set(peer, own);
     const both = [own, shared.get(trust)!];
     const isDue = both.map((account) => account.expects(atMs)).every(Boolean);
@@ -97,7 +104,10 @@ const friendsGetThrough: Limit = ({ peersMax }) => {
     return {
       diagnosis: 'friends-are-refused',
       headline: `${nameOf(peer)} is a friend, keeps to the rate, and is dropped`,
-      because: `a friend gets its whole burst and its rate unless ${peersMax} other friends have sent something in the last ${BUSY_MS} ms, and here ${busy === 1 ? '1 has' : `${busy} have`}`,
+      because:
+        sentAtMs.size === 1
+          ? 'a friend gets its burst and its rate during an attack too, and does not pay for what strangers have sent'
+          : 'a new friend can have a full bucket in place of a stranger, or of a friend that is idle',
     };
   };
 };
@@ -108,7 +118,7 @@ interface Kept {
   readonly isSure: boolean;
 }
 
-const friendsGetNoNewTokens: Limit = ({ peersMax, messages }) => {
+const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = 0 }) => {
   const friends = new Set(
     messages.filter(({ trust }) => trust !== 'Isolated').map(({ peer }) => peer),
   );
@@ -132,44 +142,62 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages }) => {
     if (!isHeard) return undefined;
     const interval = withOneMore(kept?.interval, atMs, RATES[trust]);
     buckets.set(peer, { interval, isSure: kept?.isSure ?? (hasRoom || isFirst) });
-    const excess = excessOf(interval, atMs, RATES[trust]);
+    const excess = excessOf(interval, atMs, { ...RATES[trust], burst: RATES[trust].burst + slack });
     if (excess === undefined) return undefined;
     const fillMs = (1_000 * RATES[trust].burst) / RATES[trust].perSecond;
     return {
       diagnosis: 'friend-with-keys',
       headline: `${nameOf(peer)} is admitted ${excess}`,
-      because: `strangers must not evict a friend whose bucket is not full, and an empty ${trust} bucket takes ${fillMs} ms to fill`,
+      because: `a friend that strangers evict comes back with new tokens; an empty ${trust} bucket takes ${fillMs} ms to fill`,
     };
   };
 };
 
-const strangersComeInAgain: Limit = () => {
-  let first: Step | undefined;
-  let sent = 0;
-  return (step) => {
-    if (step.isFirst) [first, sent] = [step, 0];
-    if (step.peer !== first?.peer || step.atMs !== first.atMs || step.isChanging) first = undefined;
-    sent += 1;
-    if (first?.trust !== 'Isolated' || sent > RATES.Isolated.burst || step.isHeard)
-      return undefined;
-    return {
-      diagnosis: 'closed-for-good',
-      headline: `Nobody has sent anything for ${QUIET_MS / 1_000} s, and a stranger does not get its burst`,
-      because: WHY_OPEN,
+/** After a quiet time a peer gets in. Unless `isAtOnce`, it may be dropped first, and gets in after the next one. */
+const comingIn =
+  (isAtOnce: boolean): Limit =>
+  ({ jumps = [], slack = 0 }) => {
+    let last: Step | undefined;
+    let due = 0;
+    return (step) => {
+      const isSame = step.peer === last?.peer;
+      if (step.isFirst) due = isAtOnce || isSame ? RATES.Isolated.burst - slack : 0;
+      else due = isSame && step.atMs === last?.atMs ? due - 1 : 0;
+      last = step;
+      if (due <= 0 || step.isChanging || step.isHeard) return undefined;
+      const who = step.trust === 'Isolated' ? 'stranger' : 'friend';
+      return jumps.length > 0
+        ? {
+            diagnosis: 'closed-by-the-clock',
+            headline: `The clock was set back, and a new ${who} is locked out`,
+            because:
+              'times from before the jump now lie in the future, and must not keep an idle peer in memory',
+          }
+        : {
+            diagnosis: 'closed-for-good',
+            headline: `Nobody has sent anything for ${QUIET_MS / 1_000} s, and a new ${who} is locked out`,
+            because: WHY_OPEN,
+          };
     };
   };
-};
 
-const LIMITS = [
+const LIMITS = {
   strangersShareALimit,
   friendsGetThrough,
   friendsGetNoNewTokens,
-  strangersComeInAgain,
-];
+  peersComeInAtOnce: comingIn(true),
+  peersComeInAgain: comingIn(false),
+};
 
-/** The first message whose answer breaks a limit. */
-export const judgeLimits = (story: Story, answers: Answers): Finding | undefined => {
-  const limits = LIMITS.map((limit) => limit(story));
+export type LimitName = keyof typeof LIMITS;
+
+/** The first message whose answer breaks one of these limits. */
+export const judgeLimits = (
+  story: Story,
+  answers: Answers,
+  names: readonly LimitName[],
+): Finding | undefined => {
+  const limits = names.map((name) => LIMITS[name](story));
   const classes = new Map<Peer, { readonly trust: TrustClass; readonly sinceMs: number }>();
   let lastMs = -Infinity;
   for (const [index, { atMs, peer, trust }] of story.messages.entries()) {

@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 import type { Finding } from '#checkpoint';
 import type { CreateLimiter, Limiter, TrustClass } from '#given/lab-04-trust-gate';
 import { heldBytes } from '#labs/harness/checks/memory.ts';
+import { STARTED_MS } from './story.ts';
 import { many } from './story-check.ts';
 
 /** In several waves, so many keys of each class come at one moment. */
@@ -12,9 +13,7 @@ export interface Memory {
   readonly peersMax: number;
   readonly keys: number;
   /** In the first wave, the empty key comes before the others. */
-  readonly hasEmptyKey: boolean;
-  /** The clock is set back before the third wave. */
-  readonly isSetBack: boolean;
+  readonly hasEmptyKey?: boolean;
 }
 
 /** Keys so long that each one is seen among everything else on the heap. Node.js keeps longer ones outside of it. */
@@ -24,25 +23,25 @@ const KEY_BYTES = 2 ** 17;
  * many limiters, these are less than one key.
  */
 const LIMITERS = 10;
-const WAVES = 4;
+const WAVES = 2;
 const PAUSE_MS = 2_000;
-const HOUR_MS = 3_600_000;
 /** One more than a stranger's burst, so that some are dropped. */
 const MESSAGES = 3;
 
 /** The keys are made here, so that only the limiter has them afterwards. */
-const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey, isSetBack }: Memory): void => {
+const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey }: Memory): void => {
   // A string of its own: one that is put together would share its memory with the others.
   const peers = many(keys, (key) => Buffer.alloc(KEY_BYTES, `${key} `).toString('latin1')).slice();
   for (let wave = 0; wave < WAVES; wave++) {
-    const now = wave * PAUSE_MS + (isSetBack && wave < 2 ? HOUR_MS : 0);
+    const now = STARTED_MS + wave * PAUSE_MS;
     // Each wave begins with other keys.
     peers.push(...peers.splice(0, 3));
     for (const trust of classes) {
       if (hasEmptyKey && wave === 0) isHeard(now, '', trust);
       for (const [key, peer] of peers.entries()) {
         if (key % 2 === 1) isHeard(now, peer, 'Isolated');
-        for (let sent = 0; sent < MESSAGES; sent++) isHeard(now, peer, trust);
+        const messages = trust === 'Isolated' ? MESSAGES : 1;
+        for (let sent = 0; sent < messages; sent++) isHeard(now, peer, trust);
       }
     }
   }
@@ -66,25 +65,21 @@ export const playMemory = (create: CreateLimiter, memory: Memory): number => {
   return Math.floor(keys + 0.2);
 };
 
-/** Without the empty key, without the jump, or with fewer classes: what remains is what it takes. */
-export const smallerMemory = (memory: Memory): readonly Memory[] => [
-  { ...memory, hasEmptyKey: false },
-  { ...memory, isSetBack: false },
-  ...(memory.classes.length > 1
+/** With one class fewer. */
+export const smallerMemory = (memory: Memory): readonly Memory[] =>
+  memory.classes.length > 1
     ? memory.classes.map((_, index) => ({ ...memory, classes: memory.classes.toSpliced(index, 1) }))
-    : []),
-];
+    : [];
 
-export const memoryText = ({ peersMax, keys, classes, hasEmptyKey, isSetBack }: Memory): string =>
+export const memoryText = ({ peersMax, keys, classes, hasEmptyKey }: Memory): string =>
   [
     `memory for ${peersMax} peers`,
     ...(hasEmptyKey ? ["the first key is ''"] : []),
-    `${keys} keys send ${MESSAGES} messages each as ${classes.join(', then as ')}`,
+    `${keys} keys send as ${classes.join(', then as ')}`,
     ...(classes.some((trust) => trust !== 'Isolated')
-      ? ['every second key sends one as Isolated before that']
+      ? ['every second key sends as Isolated before that']
       : []),
     `they do it ${WAVES} times, ${PAUSE_MS / 1_000} s apart`,
-    ...(isSetBack ? ['the clock is set back once'] : []),
   ].join('; ');
 
 export const judgeMemory = (memory: Memory, kept: number): Finding | undefined => {

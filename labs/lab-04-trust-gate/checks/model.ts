@@ -29,6 +29,7 @@ interface Count {
 
 /** What is known about one peer. Classes are given by their rank. */
 interface History {
+  readonly slack: number;
   rank: number;
   lastAt: number;
   changedAt: number;
@@ -43,24 +44,31 @@ interface History {
   sent: readonly (Count | undefined)[];
 }
 
-const countOf = (rank: number, from: number, isOld = false): Count => ({
-  account: createAccount(TRUST_CLASSES[rank]!, isOld),
+const countOf = (rank: number, from: number, slack: number, isOld = false): Count => ({
+  account: createAccount(TRUST_CLASSES[rank]!, isOld, slack),
   from,
 });
 
-const countsFrom = (from: number): readonly Count[] =>
-  TRUST_CLASSES.map((_, rank) => countOf(rank, from));
+const countsFrom = (from: number, slack: number): readonly Count[] =>
+  TRUST_CLASSES.map((_, rank) => countOf(rank, from, slack));
 
 /** A peer that never changes its class needs only one count. */
-const createHistory = (rank: number, now: number, index: number, mayChange: boolean): History => ({
+const createHistory = (
+  rank: number,
+  now: number,
+  index: number,
+  mayChange: boolean,
+  slack: number,
+): History => ({
+  slack,
   rank,
   lastAt: now,
   changedAt: -Infinity,
   better: rank,
   lower: rank,
-  only: countOf(rank, index),
-  admitted: mayChange ? countsFrom(index) : [],
-  sent: mayChange ? countsFrom(index) : [],
+  only: countOf(rank, index, slack),
+  admitted: mayChange ? countsFrom(index, slack) : [],
+  sent: mayChange ? countsFrom(index, slack) : [],
 });
 
 /** After a jump back, a bucket may be empty or full, and a change of class may take its whole second again. */
@@ -68,8 +76,8 @@ const afterJump = (history: History, now: number, index: number): History => ({
   ...history,
   lastAt: now,
   changedAt: history.lastAt - history.changedAt < SETTLED_MS ? now : -Infinity,
-  only: countOf(history.rank, index, true),
-  admitted: countsFrom(index),
+  only: countOf(history.rank, index, history.slack, true),
+  admitted: countsFrom(index, history.slack),
   sent: [],
 });
 
@@ -78,7 +86,7 @@ const advance = (history: History, rank: number, now: number, index: number): vo
   if (now - history.changedAt >= SETTLED_MS) history.better = history.rank;
   if (now - history.lastAt >= SETTLED_MS) {
     history.lower = history.rank;
-    history.sent = countsFrom(index);
+    history.sent = countsFrom(index, history.slack);
   }
   if (rank !== history.rank) history.changedAt = now;
   history.rank = rank;
@@ -89,7 +97,7 @@ const advance = (history: History, rank: number, now: number, index: number): vo
 
 /** Counts a message. Returns the rate that its answer breaks, if there is one. */
 const count = (history: History, now: number, index: number, isHeard: boolean) => {
-  const { rank, better, lower, only } = history;
+  const { rank, better, lower, only, slack } = history;
   history.sent = history.sent.map((each) => {
     if (!each?.account.expects(now)) return undefined;
     each.account.note(true);
@@ -97,7 +105,7 @@ const count = (history: History, now: number, index: number, isHeard: boolean) =
   });
   // What the better class has allowed is no debt in a lower one.
   history.admitted = history.admitted.map((each, at) =>
-    at < better ? countOf(at, index + 1) : each,
+    at < better ? countOf(at, index + 1, slack) : each,
   );
   const isTooMuch = history.admitted.map(({ account }) => account.expects(now) === false)[better];
   if (isHeard) for (const { account } of history.admitted.slice(better)) account.note(true);
@@ -108,7 +116,7 @@ const count = (history: History, now: number, index: number, isHeard: boolean) =
     return isWrong ? ({ role: 'only', rank, from: only.from } as const) : undefined;
   }
   // Nobody knows how much is left when the second is over.
-  history.only = countOf(rank, index + 1, true);
+  history.only = countOf(rank, index + 1, slack, true);
   history.only.account.expects(now);
   if (isHeard && isTooMuch) {
     return { role: 'better', rank: better, from: history.admitted[better]!.from } as const;
@@ -134,7 +142,8 @@ export const firstBreach = (story: Story, answers: Answers): Breach | undefined 
     const rank = TRUST_CLASSES.indexOf(trust);
     if (now < lastAt) sinceJump = new Set();
     lastAt = now;
-    let history = histories.get(peer) ?? createHistory(rank, now, index, changing.has(peer));
+    let history =
+      histories.get(peer) ?? createHistory(rank, now, index, changing.has(peer), story.slack ?? 0);
     if (sinceJump && !sinceJump.has(peer)) history = afterJump(history, now, index);
     sinceJump?.add(peer);
     histories.set(peer, history);

@@ -5,13 +5,14 @@ import {
   AWKWARD_STRINGS,
   BEYOND,
   CONFUSABLE,
-  INHERITED_NAMES,
   WALL_CLOCK_MS,
 } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { JUMPS_WHEN_FULL } from './evictions.ts';
+import { judgeLimits } from './limits.ts';
 import { firstBreach } from './model.ts';
-import { nameOf, type Answers, type Story } from './story.ts';
-import { between, every, many, sends, storyOf, storyCheck } from './story-check.ts';
+import { nameOf, quoted, type Answers, type Story } from './story.ts';
+import { between, every, LAST_TOKEN, many, sends, storyOf, storyCheck } from './story-check.ts';
 import { findingOf, noAnswer, rateText } from './feedback.ts';
 
 const HOUR_MS = 3_600_000;
@@ -46,76 +47,81 @@ const rateCheck = storyCheck({
   id: '04.3',
   law: 'A peer gets the rate and the burst of its class, and no more',
   points: 16,
-  stories: ({ random }) => {
-    const atOnce = storyOf(sends('ann', 'Isolated', [0, 0, 0]));
-    return [
-      atOnce,
-      { ...atOnce, beside: { aheadMs: 0 } },
-      // After a pause there is one burst, however long it was.
-      storyOf(sends('ann', 'Isolated', [0, 0, 5_000, 5_000, 5_000])),
-      // Around the end of a second, nothing special happens.
-      storyOf(sends('ann', 'Isolated', [0, 990, 990, 1_010, 1_010])),
-      // An eager peer is dropped most of the time, and admitted in between.
-      storyOf(
-        sends(
-          'ann',
-          'Isolated',
-          // So long that a limiter which looks back only a second is found out.
-          many(2_000, (index) => 5 * index),
-        ),
+  stories: ({ random }) => [
+    LAST_TOKEN,
+    // After a pause there is one burst, however long it was.
+    storyOf(sends('ann', 'Isolated', [0, 0, 5_000, 5_000, 5_000])),
+    // Around the end of a second, nothing special happens.
+    storyOf(sends('ann', 'Isolated', [0, 990, 990, 1_010, 1_010])),
+    // An eager peer is dropped most of the time, and admitted in between.
+    storyOf(
+      sends(
+        'ann',
+        'Isolated',
+        // So long that a limiter which looks back only a second is found out.
+        many(2_000, (index) => 5 * index),
       ),
-      storyOf(
-        sends(
-          'ann',
-          'Known',
-          many(60, (index) => 25 * index),
-        ),
+    ),
+    storyOf(
+      sends(
+        'ann',
+        'Known',
+        many(60, (index) => 25 * index),
       ),
-      ...TRUST_CLASSES.map((trust) => {
-        const { burst, perSecond } = RATES[trust];
-        const tooMany = many(burst + 1, () => 0);
-        const later = tooMany.map(() => 5_000);
-        const atRate = many(60, (index) => 5_001 + ((index + 1) * 1_000) / perSecond);
-        return storyOf(sends('ann', trust, [...tooMany, ...later, ...atRate]));
-      }),
-      ...many(9, (index) => {
-        const trust = TRUST_CLASSES[index % TRUST_CLASSES.length]!;
-        return storyOf(sends('ann', trust, drawTimes(random, between(random, 60, 200), 400)));
-      }),
-      // The clock shows 0, or the time of day; times have fractions; a pause lasts for weeks.
-      ...[0, WALL_CLOCK_MS].map((startMs) => ({
-        ...storyOf(sends('ann', 'Isolated', [0, 0, 0, 60, 130, 130, 900, 900, 900])),
-        startMs,
-      })),
-      storyOf(sends('ann', 'Federated', every(0.75, 150))),
-      storyOf(sends('ann', 'Isolated', [0, 0, ...every(0, 3, BEYOND.bits31)])),
-      // A bucket that is almost full does not run over, and an empty one is not full too early.
-      ...TRUST_CLASSES.map((trust) => {
-        const { burst, perSecond } = RATES[trust];
-        const almostMs = (1_000 * burst) / perSecond - 2;
-        const times = [0, ...every(0, burst + 1, 153), ...every(0, burst, 153 + almostMs)];
-        return storyOf(sends('ann', trust, times));
-      }),
-    ];
-  },
-  judge: judgeRates,
+    ),
+    ...TRUST_CLASSES.map((trust) => {
+      const { burst, perSecond } = RATES[trust];
+      const tooMany = many(burst + 1, () => 0);
+      const later = tooMany.map(() => 5_000);
+      const atRate = many(60, (index) => 5_001 + ((index + 1) * 1_000) / perSecond);
+      return storyOf(sends('ann', trust, [...tooMany, ...later, ...atRate]));
+    }),
+    ...many(9, (index) => {
+      const trust = TRUST_CLASSES[index % TRUST_CLASSES.length]!;
+      return storyOf(sends('ann', trust, drawTimes(random, between(random, 60, 200), 400)));
+    }),
+    // Times have fractions, and a pause lasts for weeks.
+    storyOf(sends('ann', 'Federated', every(0.75, 150))),
+    storyOf(sends('ann', 'Isolated', [0, 0, ...every(0, 3, BEYOND.bits31)])),
+    // A bucket that is almost full does not run over, and an empty one is not full too early.
+    ...TRUST_CLASSES.map((trust) => {
+      const { burst, perSecond } = RATES[trust];
+      const almostMs = (1_000 * burst) / perSecond - 2;
+      const times = [0, ...every(0, burst + 1, 153), ...every(0, burst, 153 + almostMs)];
+      return storyOf(sends('ann', trust, times));
+    }),
+  ],
+  judge: (story, answers) => judgeRates({ ...story, slack: 0 }, answers),
+  probes: [
+    {
+      name: 'odd-time',
+      inputs: () =>
+        [0, WALL_CLOCK_MS].map((startMs) => ({
+          ...storyOf(sends('ann', 'Isolated', [0, 0, 0, 60, 130, 130, 900, 900, 900])),
+          startMs,
+        })),
+      text: ({ startMs }) => `createLimiter fails if now begins at ${startMs}`,
+    },
+  ],
   proves: (count) => `${count} runs of one peer: bursts, pauses, and an eager one`,
 });
 
-/** Keys that careless code takes for one, or for a property of every object. */
-const AWKWARD_PEERS: readonly (readonly Peer[])[] = [
-  INHERITED_NAMES,
-  CONFUSABLE.prefix,
-  CONFUSABLE.letterCase,
+/** Keys that are equal if they are shortened or hashed. A peer can search for such a key. */
+const SIMILAR_PEERS: readonly (readonly Peer[])[] = [
   ['did:key:z6MkAnnAnnAnnAnn1zzzzzzzz', 'did:key:z6MkAnnAnnAnnAnn2zzzzzzzz'],
-  AWKWARD_STRINGS,
-  CONFUSABLE.accent,
-  ['ann', ' ann', 'ann '],
-  ['1', '01', '1.0'],
   ['ab', 'ba'],
   // The usual hash of a string, 31 * hash + code, is equal for these two.
   ['Aa', 'BB'],
-  ['1', '2'].map((last) => `${'k'.repeat(BEYOND.bits8)}${last}`),
+];
+
+/** Keys that no peer of the node has, because there a key is a DID. */
+const ODD_PEERS: readonly (readonly Peer[])[] = [
+  ...AWKWARD_STRINGS.filter((peer) => peer !== '').map((peer) => [peer]),
+  CONFUSABLE.prefix,
+  CONFUSABLE.letterCase,
+  CONFUSABLE.accent,
+  ['ann', ' ann', 'ann '],
+  ['1', '01', '1.0'],
 ];
 
 /** More than the round numbers that a program might have in place of `peersMax`. */
@@ -139,7 +145,7 @@ const THREE_PEERS = eager(['ann', 'ben', 'cleo']);
 
 const othersCheck = storyCheck({
   id: '04.4',
-  law: 'The messages of one peer take nothing from another',
+  law: 'The messages of one peer take nothing from another, and limiters share nothing',
   points: 8,
   after: ['04.3'],
   stories: ({ random }) => [
@@ -167,7 +173,7 @@ const othersCheck = storyCheck({
       );
       return storyOf(flood, ...others);
     }),
-    ...AWKWARD_PEERS.map(eager),
+    ...SIMILAR_PEERS.map(eager),
     THREE_PEERS,
     ...[0, 5_000].map((aheadMs) => ({ ...THREE_PEERS, beside: { aheadMs } })),
     // One peer sends more than all strangers together may.
@@ -189,14 +195,25 @@ const othersCheck = storyCheck({
     }),
     // Several peers of one class use their whole rate for a long time.
     ...(['Isolated', 'Known'] as const).map((trust) => {
-      const times = every(1_010 / RATES[trust].perSecond, 60);
+      const times = every(1_050 / RATES[trust].perSecond, 60);
       return {
         ...storyOf(...many(4, (index) => sends(`peer-${index + 1}`, trust, times))),
         peersMax: 16,
       };
     }),
-    amongMany('Isolated'),
-    amongMany('Known'),
+  ],
+  probes: [
+    {
+      name: 'odd-key',
+      inputs: () => ODD_PEERS.map(eager),
+      text: ({ messages }) =>
+        `createLimiter fails for the key ${[...new Set(messages.map(({ peer }) => quoted(peer)))].join(', ')}`,
+    },
+    {
+      name: 'large-memory',
+      inputs: () => [amongMany('Isolated'), amongMany('Known')],
+      text: ({ peersMax }) => `createLimiter(${peersMax}) has no room for ${MANY_PEERS + 1} peers`,
+    },
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);
@@ -215,8 +232,7 @@ const othersCheck = storyCheck({
         'each key has a bucket of its own, and no message of another key, admitted or dropped, takes from it',
     };
   },
-  proves: (count) =>
-    `${count} runs of 2 to ${MANY_PEERS + 1} peers, some of which send without a pause`,
+  proves: (count) => `${count} runs of several peers, some of which send without a pause`,
 });
 
 /** ann sends nothing while the clock is set back. ben does, so a limiter has met the new time before ann comes. */
@@ -248,7 +264,7 @@ const setTwice = (trust: TrustClass, firstMs: number, secondMs: number): Story =
 /** ann and ben empty their buckets, the clock is set, and both go on sending more than they may. */
 const setOnce = (trust: TrustClass, byMs: number): Story => {
   const { burst, perSecond } = RATES[trust];
-  const times = [...every(0, burst), ...every(0, burst + 1, 1), ...every(625 / perSecond, 12, 2)];
+  const times = [...every(0, burst), ...every(0, burst + 1, 1), ...every(600 / perSecond, 12, 2)];
   const messages = ['ann', 'ben'].map((peer) => sends(peer, trust, times));
   return { ...storyOf(...messages), jumps: [{ atMs: 1, byMs }] };
 };
@@ -280,12 +296,18 @@ const clockCheck = storyCheck({
     setTwice('Isolated', -HOUR_MS, -2 * HOUR_MS),
     setTwice('Isolated', HOUR_MS, -HOUR_MS),
     setTwice('Federated', -HOUR_MS, HOUR_MS),
-    // The jump is short, leads to 0, or is one of decades.
+    // The jump is short.
     ...[-40, -400].map((byMs) => setOnce('Federated', byMs)),
     setOnce('Isolated', -400),
-    { ...setOnce('Known', -HOUR_MS - 1), startMs: HOUR_MS },
-    { ...setOnce('Isolated', -WALL_CLOCK_MS), startMs: WALL_CLOCK_MS },
-    setOnce('Partner', WALL_CLOCK_MS),
+  ],
+  probes: [
+    {
+      name: 'jump-when-full',
+      inputs: () => JUMPS_WHEN_FULL,
+      text: () => 'createLimiter fails if memory is full and the clock jumps',
+      judge: (story, { seen, slack }) =>
+        judgeLimits({ ...story, slack }, seen, ['strangersShareALimit', 'peersComeInAgain']),
+    },
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);

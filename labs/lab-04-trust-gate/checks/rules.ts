@@ -8,7 +8,7 @@ import {
   INHERITED_NAMES,
 } from '#labs/harness/checks/awkward.ts';
 import { classOf, mayEnter } from '../reference.ts';
-import { nameOf } from './story.ts';
+import { nameOf, quoted } from './story.ts';
 
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined').slice(0, 80);
@@ -71,31 +71,25 @@ const later = (rule: object): Rule => rule as Rule;
 const RULES: readonly (Rule | undefined)[] = [
   { access: 'Public' },
   { access: 'Private', allowed: ['ann', 'ben'] },
-  { access: 'Private', allowed: ['anna', 'ben'] },
   { access: 'Private', allowed: [] },
   ...TRUST_CLASSES.map((minTrust): Rule => ({ access: 'TrustGated', minTrust })),
   undefined,
   later({ access: 'Members' }),
-  later({ access: 'Members', allowed: ['ann'] }),
-  later({ access: 'Elected', minTrust: 'Known' }),
-  later({ access: 'TrustGated', minTrust: 'Steward' }),
   { access: 'Private', allowed: ['zoe', 'dora', 'cleo'] },
-  { access: 'Private', allowed: ['Ann', 'cle', ''] },
-  later({ access: 'public' }),
-  later({ access: 'PublicRead' }),
-  later({ access: 'TrustGated', minTrust: '' }),
-  ...INHERITED_NAMES.flatMap((name) => [
-    later({ access: name }),
-    later({ access: 'TrustGated', minTrust: name }),
-  ]),
 ];
 
-/** No list has these names, but every object has. */
-const INHERITED_GUESTS = INHERITED_NAMES.map((peer): Guest => ({
-  rule: { access: 'Private', allowed: ['ann'] },
-  peer,
-  trust: 'Known',
-}));
+/** Unknown rules that look like known ones. The node validates its rules, so these never reach the gate. */
+const ODD_RULES: readonly Rule[] = [
+  ...['Steward', '', 'known', 'Know', 'KnownWell', '0', 'length', ...INHERITED_NAMES].map(
+    (minTrust) => ({ access: 'TrustGated', minTrust }),
+  ),
+  ...['public', 'PublicRead', ...INHERITED_NAMES].map((access) => ({ access })),
+  ...['Members', '', 'private', 'PrivateVote'].map((access) => ({ access, allowed: ['ann'] })),
+  ...['Elected', 'trustgated', 'TrustGatedPaid'].map((access) => ({
+    access,
+    minTrust: 'Isolated',
+  })),
+].map(later);
 
 const guestOf = (peer: Peer, ...allowed: readonly Peer[]): Guest => ({
   rule: { access: 'Private', allowed },
@@ -105,11 +99,11 @@ const guestOf = (peer: Peer, ...allowed: readonly Peer[]): Guest => ({
 
 const MEMBERS = Array.from({ length: BEYOND.bits8 }, (_, index) => `member-${index + 1}`);
 
-const AWKWARD_GUESTS: readonly Guest[] = [
+/** In the node, every name is a DID, and all DIDs have the same length. */
+const ODD_GUESTS: readonly Guest[] = [
   ...AWKWARD_STRINGS.flatMap((peer): readonly Guest[] => [
     guestOf(peer, peer),
     guestOf(peer, 'ann', 'ben'),
-    guestOf(peer),
     { rule: { access: 'Public' }, peer, trust: 'Isolated' },
     { rule: { access: 'TrustGated', minTrust: 'Known' }, peer, trust: 'Known' },
   ]),
@@ -125,22 +119,9 @@ const AWKWARD_GUESTS: readonly Guest[] = [
   guestOf('ann', 'ann,ben'),
   guestOf('ann', '*'),
   guestOf('ann', 'ann', 'ann'),
-  guestOf(MEMBERS.at(-1)!, ...MEMBERS),
-  // Words that are almost known ones.
-  ...[
-    ...['known', 'Know', 'KnownWell', '0', 'length'].map((minTrust) => ({
-      access: 'TrustGated',
-      minTrust,
-    })),
-    ...['', 'private', 'PrivateVote'].map((access) => ({ access, allowed: ['ann'] })),
-    ...['trustgated', 'TrustGatedPaid'].map((access) => ({ access, minTrust: 'Isolated' })),
-  ].map((rule): Guest => ({ rule: later(rule), peer: 'ann', trust: 'Federated' })),
 ];
 
 const NAMES_TOLD_MAX = 4;
-
-/** A string as code. */
-const quoted = (text: string): string => (nameOf(text) === text ? `'${text}'` : nameOf(text));
 
 const ruleText = (rule: Rule | undefined): string => {
   if (!rule) return 'undefined';
@@ -157,21 +138,30 @@ const ruleText = (rule: Rule | undefined): string => {
 const guestText = ({ rule, peer, trust }: Guest): string =>
   `mayEnter(${ruleText(rule)}, ${quoted(peer)}, '${trust}')`;
 
-const whyOf = ({ rule, peer }: Guest): readonly [diagnosis: string, because: string] => {
+const whyOf = ({ rule, peer }: Guest): Pick<Finding, 'diagnosis' | 'because'> => {
   switch (rule?.access) {
     case 'Public':
-      return ['public-is-closed', 'a public topic is open to everybody'];
+      return { diagnosis: 'public-is-closed', because: 'a public topic is open to everybody' };
     case 'Private':
-      return [
-        'private-by-class',
-        `only the names in the list count, and ${nameOf(peer)} is ${rule.allowed.includes(peer) ? '' : 'not '}one of them`,
-      ];
+      return {
+        diagnosis: 'private-by-class',
+        because: `only the names in the list count, and ${nameOf(peer)} is ${rule.allowed.includes(peer) ? '' : 'not '}one of them`,
+      };
     case 'TrustGated':
       return TRUST_CLASSES.includes(rule.minTrust)
-        ? ['wrong-order-of-classes', `it is open from ${rule.minTrust} upwards`]
-        : ['unknown-class-is-open', `your version knows no class ${nameOf(rule.minTrust)}`];
+        ? {
+            diagnosis: 'wrong-order-of-classes',
+            because: `it is open from ${rule.minTrust} upwards`,
+          }
+        : {
+            diagnosis: 'unknown-class-is-open',
+            because: `your version knows no class ${nameOf(rule.minTrust)}`,
+          };
     default:
-      return ['unknown-rule-is-open', 'without a rule that your version knows, nobody is allowed'];
+      return {
+        diagnosis: 'unknown-rule-is-open',
+        because: 'without a rule that your version knows, nobody is allowed',
+      };
   }
 };
 
@@ -186,8 +176,20 @@ const topicCheck: Check = check({
         TRUST_CLASSES.map((trust): Guest => ({ ...(rule && { rule }), peer, trust })),
       ),
     ),
-    ...INHERITED_GUESTS,
-    ...AWKWARD_GUESTS,
+    guestOf(MEMBERS.at(-1)!, ...MEMBERS),
+  ],
+  probes: [
+    {
+      name: 'odd-rule',
+      inputs: () => ODD_RULES.map((rule): Guest => ({ rule, peer: 'ann', trust: 'Federated' })),
+      text: ({ rule }) =>
+        `mayEnter fails for the unknown ${rule?.access === 'TrustGated' ? `class '${rule.minTrust}'` : `access '${rule?.access}'`}`,
+    },
+    {
+      name: 'odd-name',
+      inputs: () => ODD_GUESTS,
+      text: ({ peer }) => `mayEnter mistakes the name ${quoted(peer)}`,
+    },
   ],
   observe: (parts, { rule, peer, trust }: Guest) =>
     textOf((parts['trust']!['mayEnter'] as (...given: unknown[]) => unknown)(rule, peer, trust)),
@@ -195,7 +197,7 @@ const topicCheck: Check = check({
     const { rule, peer, trust } = guest;
     const right = mayEnter(rule, peer, trust);
     if (shown === String(right)) return undefined;
-    const [diagnosis, because] = whyOf(guest);
+    const { diagnosis, because } = whyOf(guest);
     const input = guestText(guest);
     if (shown !== 'true' && shown !== 'false') {
       return {

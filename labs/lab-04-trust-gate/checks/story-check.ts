@@ -1,8 +1,9 @@
-/** Shared by the checks of a few peers: how a story is drawn, and how it is played. */
-import { check, type Check, type Draw, type Finding } from '#checkpoint';
-import type { Peer, TrustClass } from '#given/lab-04-trust-gate';
+/** Shared by the checks of the limiter: how a story is drawn, and how it is played. */
+import { check, type Check, type Draw, type Finding, type Parts, type Probe } from '#checkpoint';
+import { RATES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { createOf, PEERS_MAX, play, smaller, storyText, timeLine } from './story.ts';
+import { createOf, PEERS_MAX, play, smaller, STARTED_MS, storyText, timeLine } from './story.ts';
 import type { Answers, Message, Story } from './story.ts';
 
 /** A whole number, both ends included. */
@@ -30,20 +31,48 @@ export const storyOf = (...messages: readonly (readonly Message[])[]): Story => 
 export const every = (pauseMs: number, count: number, fromMs = 0): readonly number[] =>
   many(count, (index) => fromMs + index * pauseMs);
 
+/** A stranger sends with two tokens, with one, with none, and with a half. */
+export const LAST_TOKEN = storyOf(sends('ann', 'Isolated', [0, 0, 0, 50]));
+
+/**
+ * 1 for a limiter that gets `LAST_TOKEN` wrong, and 0 for any other. No story about rates can avoid the last token of a
+ * bucket, so the later checks allow such a limiter one token either way, and only 04.3 charges for the slip.
+ */
+export const slackOf = (parts: Parts): number =>
+  quietly(() => {
+    const isHeard = createOf(parts)(PEERS_MAX);
+    const isExact = LAST_TOKEN.messages.every(
+      ({ atMs, peer, trust }, sent) =>
+        isHeard(STARTED_MS + atMs, peer, trust) === sent < RATES[trust].burst,
+    );
+    return isExact ? 0 : 1;
+  });
+
+/** What a limiter did in a story, and its slack. */
+export interface Played<Seen = Answers> {
+  readonly seen: Seen;
+  readonly slack: number;
+}
+
 interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
   readonly stories: (draw: Draw) => readonly Story[];
   readonly judge: (story: Story, answers: Answers) => Finding | undefined;
+  readonly probes: readonly Probe<Story, Played>[];
   readonly proves: (count: number) => string;
 }
 
-/** A check that plays stories to the limiter. */
-export const storyCheck = ({ stories, ...task }: Task): Check =>
-  check({
+/** A check that plays each story to a new copy of the code, so that state outside `createLimiter` does no harm. */
+export const storyCheck = ({ stories, judge, ...task }: Task): Check =>
+  check<Story, Played>({
     ...task,
     place: { file: 'trust.ts', symbol: 'createLimiter' },
     inputs: stories,
-    observe: (parts, story: Story): Answers => play(createOf(parts), story),
+    observe: (parts, story, _others, load = () => parts) => ({
+      seen: play(createOf(load()), story),
+      slack: slackOf(load()),
+    }),
+    judge: (story, { seen, slack }) => judge({ ...story, slack }, seen),
     smaller: (story) => smaller(story),
     inputText: storyText,
-    describe: timeLine,
+    describe: (story, { seen }) => timeLine(story, seen),
   });

@@ -24,6 +24,8 @@ export interface Story {
   readonly jumps?: readonly Jump[];
   /** Before each message, a small limiter of the same program is flooded. Its clock is ahead by so much. */
   readonly beside?: { readonly aheadMs: number };
+  /** For the judge: a bucket may hold so many tokens more or fewer than the burst of its class. */
+  readonly slack?: number;
 }
 
 /** `true` and `false` as they came back, anything else as text. */
@@ -34,7 +36,7 @@ export const createOf = (parts: Parts): CreateLimiter =>
   parts['trust']!['createLimiter'] as CreateLimiter;
 
 /** By default a story begins at ten hours, so that the clock can be set back. */
-const STARTED_MS = 36_000_000;
+export const STARTED_MS = 36_000_000;
 
 /** The time that the clock shows. */
 export const clockAt = ({ startMs = STARTED_MS, jumps = [] }: Story, atMs: number): number =>
@@ -59,6 +61,10 @@ export const nameOf = (peer: Peer): string => {
   const escape = (each: string) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `'${peer.replaceAll(/[^ -~]/g, escape)}'`;
 };
+
+/** A string as code. */
+export const quoted = (text: string): string =>
+  nameOf(text) === text ? `'${text}'` : nameOf(text);
 
 /** The name of a call, for the lines that it prints. */
 export const callText = ({ messages }: Story, index: number): string =>

@@ -3,7 +3,7 @@
  *
  * The comments say what must be true, not how to get there. Two facts hold for the whole file:
  *
- *   - A peer is a key, which can be any string. Everybody can make as many keys as they like, at no cost.
+ *   - A peer is a key. Everybody can make as many keys as they like, at no cost.
  *   - A class above Isolated costs something: somebody must have vouched for this key.
  */
 import { todo } from '#checkpoint';
@@ -29,21 +29,21 @@ export const classOf = (score: number): TrustClass => todo('04.1');
  *     { access: 'Private', allowed: ['ann', 'ben'] }    only these peers, whatever their class is
  *     { access: 'TrustGated', minTrust: 'Partner' }     peers of this class or a higher one
  *
- * A rule can also come from a newer version of the node, with another `access` or a class that yours does not know.
- * A topic can also have no rule at all. Fail closed: refuse everybody who is not known to be allowed.
+ * A rule can also come from a newer version of the node, with another `access`, and a topic can have no rule at all.
+ * Fail closed: refuse everybody who is not known to be allowed.
  */
 export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass): boolean =>
   todo('04.2');
 
 /**
  * Makes a limiter, which is called with each message: `true` admits it, and `false` drops it. `now` is the wall clock
- * in milliseconds. It can be 0, have a fraction, or be as large as `Date.now()`. A program can have several limiters,
- * and they share nothing. 04.3 to 04.6 hold with plenty of memory: for 8 peers or more, and twice as many as send.
+ * in milliseconds. It can be large, and have a fraction. 04.3 to 04.6 hold with plenty of memory: for 8 peers or more,
+ * and twice as many as send.
  *
  * 04.3 In every interval of t seconds, at most `burst + perSecond * t` messages of a peer are admitted. A message that
  * keeps to this is admitted.
  *
- * 04.4 The messages of one peer take nothing from another peer.
+ * 04.4 The messages of one peer take nothing from another peer. A program can have several limiters, which share nothing.
  *
  * 04.5 People set the wall clock, forwards and back. No peer is locked out by a jump, and none gains more than one
  * burst from it. After a jump back, nobody knows how long a peer has been idle, so its next message may find its bucket
@@ -57,15 +57,12 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
  * 04.7 You remember at most `peersMax` peers (2 or more), strangers (Isolated) and friends (all others) together.
  *
  *   - In every interval, all strangers together get at most `peersMax` times as much as one stranger.
- *   - A friend gets its burst and its rate however many strangers send, also if it is new and memory is full. Friends
- *     that you do not remember may share one bucket for each class.
+ *   - A friend gets its burst and its rate however many strangers send, also if it is new and they have filled the memory.
  *   - Strangers get a friend no new tokens: while friends take at most half of the memory, a new stranger does not
- *     evict a friend whose bucket is not full. A new friend may evict anybody.
- *   - A new friend may be dropped only if `peersMax` other friends have sent something in the last 250 ms.
- *   - When nobody has sent anything for 2 s, a new stranger gets its burst. 04.5 holds for new peers too.
+ *     evict a friend that has emptied its bucket and still waits for it to fill.
+ *   - When nobody has sent anything for 2 s, a new peer gets its burst, whoever has filled the memory.
  *
- * In the second after a peer becomes a friend or a stranger, only the limit on memory applies to it. Within these
- * limits you decide whom you evict, and how many tokens a new stranger gets when memory is full.
+ * Within these limits you decide whom you evict, and how many tokens a new stranger gets when memory is full.
  */
 export const createLimiter: CreateLimiter = (peersMax) => {
   return (now, peer, trust) => todo('04.3');

@@ -6,9 +6,11 @@
  * always has the worse class.
  *
  * Keys cost nothing and memory is bounded, so an eviction must not add tokens either (a Sybil attack would use that).
- * A full bucket can be evicted freely, because a new one is the same. If no bucket is known to be full, a new peer
- * evicts one of the lowest class, and inherits its tokens if their classes are equal. A thousand keys in turn thus get
- * no more than the remembered ones. A busy peer is never evicted for a peer of a lower class.
+ * A new peer gets a full bucket in place of one that has been idle for as long as any empty bucket takes to fill. A
+ * full bucket alone is not enough: a busy peer of a high class has one within milliseconds, and each time it left and
+ * returned, strangers would trade an empty bucket for a full one. If nobody is idle, a new peer evicts one of the lowest
+ * class, and inherits its tokens if their classes are equal. A thousand keys in turn thus get no more than the
+ * remembered ones. A busy peer is never evicted for a peer of a lower class.
  */
 import { BUDGETS, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
 import type { Did } from '#contracts/identifiers.ts';

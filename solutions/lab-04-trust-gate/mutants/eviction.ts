@@ -1,4 +1,4 @@
-/** Mutants of lab 04: more keys than there is memory for (04.7). */
+/** Mutants of lab 04: more keys than there is memory for. */
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inTrust = inFile('trust.ts');
@@ -76,7 +76,7 @@ export const evictionMutants: readonly Mutant[] = [
       "return trust === 'Isolated' && now - left.at < 100 ? left : full;",
     ),
     killedBy: '04.7',
-    diagnosis: 'crowd-without-limit',
+    diagnosis: 'keys-in-turn',
   },
   {
     name: 'silent-by-the-clock',
@@ -85,8 +85,9 @@ export const evictionMutants: readonly Mutant[] = [
       'return (now, peer, trust) => {',
       "return (now, peer, trust) => {\n    const isBusy = ![...buckets.values()].some(({ at }) => now - at >= 1000);\n    const isFull = !buckets.has(peer) && buckets.size >= peersMax;\n    if (isFull && isBusy && trust === 'Isolated') return false;",
     ),
-    killedBy: '04.7',
+    killedBy: '04.5',
     diagnosis: 'closed-by-the-clock',
+    remark: 'jump-when-full',
   },
   {
     name: 'strangers-drive-out-friends',
@@ -152,6 +153,7 @@ export const evictionMutants: readonly Mutant[] = [
     ),
     killedBy: '04.7',
     diagnosis: 'friend-with-keys',
+    remark: 'friend-evicted-early',
   },
   {
     name: 'empty-key-stays',
@@ -159,6 +161,7 @@ export const evictionMutants: readonly Mutant[] = [
     edits: inTrust('buckets.delete(leaving);', 'if (leaving) buckets.delete(leaving);'),
     killedBy: '04.7',
     diagnosis: 'remembers-everybody',
+    remark: 'empty-key',
   },
   {
     name: 'one-peer-too-many',
@@ -166,6 +169,7 @@ export const evictionMutants: readonly Mutant[] = [
     edits: inTrust('buckets.size < peersMax', 'buckets.size <= peersMax'),
     killedBy: '04.7',
     diagnosis: 'remembers-everybody',
+    isSlip: true,
   },
   {
     name: 'a-limit-for-each-kind',
@@ -184,6 +188,45 @@ export const evictionMutants: readonly Mutant[] = [
     edits: inTrust("trust === 'Isolated' && left.trust", 'left.trust'),
     killedBy: '04.7',
     diagnosis: 'friends-are-refused',
-    listedAs: ['Protecting a friend'],
+    remark: 'dropped-when-full',
+  },
+  {
+    name: 'evicts-any-full-bucket',
+    misconception: 'A full bucket can always be evicted, because a new one is the same.',
+    edits: inTrust(
+      ROOM,
+      `${ROOM}\n    for (const [peer, each] of buckets) {\n      const { burst, perSecond } = RATES[each.trust];\n      if (each.tokens + ((now - each.at) * perSecond) / 1000 >= burst && buckets.delete(peer)) return full;\n    }`,
+    ),
+    killedBy: '04.7',
+    diagnosis: 'keys-in-turn',
+    listedAs: ['Giving a stranger'],
+  },
+  {
+    name: 'clears-a-large-map',
+    misconception: 'When many peers have filled the Map, I drop all strangers and begin again.',
+    edits: inTrust(
+      ROOM,
+      `if (buckets.size >= Math.max(peersMax, 50)) {\n      for (const [peer, each] of buckets) if (each.trust === 'Isolated') buckets.delete(peer);\n    }\n    ${ROOM}`,
+    ),
+    killedBy: '04.7',
+    diagnosis: 'crowd-without-limit',
+  },
+  {
+    name: 'once-a-friend',
+    misconception: 'A peer that came as a friend keeps its place while it sends.',
+    edits: [
+      ...inTrust('  tokens: number;', '  first?: TrustClass;\n  tokens: number;'),
+      ...inTrust(
+        STAY,
+        `${STAY}\n    if (left.first !== 'Isolated' && Math.abs(now - left.at) < 250) return undefined;`,
+      ),
+      ...inTrust(
+        'bucket.trust = trust;',
+        'bucket.trust = trust;\n    if (!buckets.has(peer)) bucket.first = trust;',
+      ),
+    ],
+    killedBy: '04.7',
+    diagnosis: 'friends-are-refused',
+    remark: 'change-when-full',
   },
 ];

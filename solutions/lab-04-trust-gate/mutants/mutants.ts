@@ -6,6 +6,8 @@ import { ruleMutants } from './rules.ts';
 
 const inAnswers = inFile('answers.ts');
 
+export const covers = ['labs/lab-04-trust-gate'];
+
 export const mutants: readonly Mutant[] = [
   ...ruleMutants,
   ...rateMutants,
@@ -42,5 +44,12 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('...others.map(', '...others.slice(1).map('),
     killedBy: '04.9',
     diagnosis: 'witness-too-weak',
+  },
+  {
+    name: 'counts-from-zero',
+    misconception: 'The first message has number 0.',
+    edits: inAnswers('[index + 1]', '[index]'),
+    killedBy: '04.8',
+    diagnosis: 'no-list',
   },
 ];

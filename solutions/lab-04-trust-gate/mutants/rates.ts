@@ -109,8 +109,9 @@ export const rateMutants: readonly Mutant[] = [
         'const buckets = new Map<Peer, Bucket>();\n\nexport const createLimiter',
       ),
     ],
-    killedBy: '04.3',
+    killedBy: '04.4',
     diagnosis: 'state-outside-create',
+    isSlip: true,
     listedAs: ['State outside'],
     place: { file: 'trust.ts', symbol: 'buckets' },
   },
@@ -163,6 +164,7 @@ export const rateMutants: readonly Mutant[] = [
     edits: inTrust('Math.max(0, now - bucket.at)', 'now - bucket.at'),
     killedBy: '04.5',
     diagnosis: 'silenced-by-the-clock',
+    isSlip: true,
     listedAs: ['The wall clock'],
   },
   {
@@ -205,6 +207,7 @@ export const rateMutants: readonly Mutant[] = [
     ),
     killedBy: '04.6',
     diagnosis: 'class-brings-a-burst',
+    isSlip: true,
     listedAs: ['A new class'],
   },
   {
@@ -256,6 +259,7 @@ export const rateMutants: readonly Mutant[] = [
     ),
     killedBy: '04.6',
     diagnosis: 'silenced-by-the-class',
+    isSlip: true,
   },
   {
     name: 'first-class-for-good',
@@ -306,6 +310,7 @@ export const rateMutants: readonly Mutant[] = [
     ),
     killedBy: '04.3',
     diagnosis: 'heard-too-often',
+    remark: 'odd-time',
   },
   {
     name: 'one-correction-is-enough',
@@ -319,5 +324,70 @@ export const rateMutants: readonly Mutant[] = [
     ],
     killedBy: '04.5',
     diagnosis: 'silenced-by-the-clock',
+  },
+  {
+    name: 'keeps-the-last-token',
+    misconception: 'A message needs more than one token.',
+    edits: inTrust('bucket.tokens < 1', 'bucket.tokens <= 1'),
+    killedBy: '04.3',
+    diagnosis: 'refused-within-the-rate',
+    isSlip: true,
+  },
+  {
+    name: 'half-a-token-is-enough',
+    misconception: 'A bucket that is not empty admits a message.',
+    edits: inTrust('bucket.tokens < 1', 'bucket.tokens <= 0'),
+    killedBy: '04.3',
+    diagnosis: 'heard-too-often',
+    isSlip: true,
+  },
+  {
+    name: 'drops-without-an-answer',
+    misconception: 'A dropped message needs no answer.',
+    edits: inTrust('< 1) return false;', '< 1) return undefined as never;'),
+    killedBy: '04.3',
+    diagnosis: 'no-answer',
+    isSlip: true,
+  },
+  {
+    name: 'keys-in-lower-case',
+    misconception: 'Ann and ann are the same peer.',
+    edits: inTrust(
+      'return (now, peer, trust) => {',
+      'return (now, key, trust) => {\n    const peer = key.toLowerCase();',
+    ),
+    killedBy: '04.4',
+    diagnosis: 'takes-from-others',
+    remark: 'odd-key',
+  },
+  {
+    name: 'a-thousand-are-enough',
+    misconception: 'No node needs more than a thousand buckets.',
+    edits: inTrust('buckets.size < peersMax', 'buckets.size < Math.min(peersMax, 1000)'),
+    killedBy: '04.4',
+    diagnosis: 'takes-from-others',
+    remark: 'large-memory',
+  },
+  {
+    name: 'distance-from-the-latest-time',
+    misconception:
+      'Time has passed, in whichever direction, since the latest time that I have seen.',
+    edits: [
+      ...inTrust('Math.max(0, now - bucket.at)', 'Math.abs(now - bucket.at)'),
+      ...inTrust('bucket.at = now;', 'bucket.at = Math.max(bucket.at, now);'),
+    ],
+    killedBy: '04.5',
+    diagnosis: 'more-by-the-clock',
+  },
+  {
+    name: 'change-trusts-the-clock',
+    misconception: 'A change of class has a refill of its own, which needs no care for the clock.',
+    edits: inTrust(
+      'Math.max(0, now - bucket.at)',
+      'buckets.has(peer) && trust !== bucket.trust ? now - bucket.at : Math.max(0, now - bucket.at)',
+    ),
+    killedBy: '04.6',
+    diagnosis: 'silenced-by-the-class',
+    remark: 'change-after-a-jump',
   },
 ];

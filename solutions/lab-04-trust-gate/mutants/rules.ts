@@ -38,6 +38,7 @@ export const ruleMutants: readonly Mutant[] = [
     edits: inTrust(' || !TRUST_CLASSES.includes(rule.minTrust)', ''),
     killedBy: '04.2',
     diagnosis: 'unknown-class-is-open',
+    remark: 'odd-rule',
   },
   {
     name: 'private-for-friends-too',
@@ -65,6 +66,7 @@ export const ruleMutants: readonly Mutant[] = [
     edits: inTrust("rule?.access === 'Private'", "rule && 'allowed' in rule"),
     killedBy: '04.2',
     diagnosis: 'unknown-rule-is-open',
+    remark: 'odd-rule',
   },
   {
     name: 'names-as-text',
@@ -72,6 +74,7 @@ export const ruleMutants: readonly Mutant[] = [
     edits: inTrust('rule.allowed.includes(peer)', "rule.allowed.join(' ').includes(peer)"),
     killedBy: '04.2',
     diagnosis: 'private-by-class',
+    remark: 'odd-name',
   },
   {
     name: 'empty-list-is-open',
@@ -92,5 +95,12 @@ export const ruleMutants: readonly Mutant[] = [
     ),
     killedBy: '04.2',
     diagnosis: 'no-answer',
+  },
+  {
+    name: 'public-for-friends',
+    misconception: 'An Isolated peer gets in nowhere.',
+    edits: inTrust("'Public') return true;", "'Public') return trust !== 'Isolated';"),
+    killedBy: '04.2',
+    diagnosis: 'public-is-closed',
   },
 ];
