@@ -1,11 +1,16 @@
 /** The answers, computed: they must be right for every learner. */
-import { createLimiter } from './trust.ts';
-import type { Explain, Trace } from '#given/lab-04-trust-gate';
+import { RATES, type Explain, type Trace } from '#given/lab-04-trust-gate';
 
-/** The messages that the limiter admits. */
+/** The messages that find a whole token. */
 export const trace: Trace = ({ trust, sentAtMs }) => {
-  const isHeard = createLimiter(1);
-  return sentAtMs.flatMap((atMs, index) => (isHeard(atMs, 'ann', trust) ? [index + 1] : []));
+  const { burst, perSecond } = RATES[trust];
+  let tokens = burst;
+  return sentAtMs.flatMap((atMs, index) => {
+    tokens = Math.min(burst, tokens + ((atMs - (sentAtMs[index - 1] ?? 0)) * perSecond) / 1000);
+    if (tokens < 1) return [];
+    tokens -= 1;
+    return [index + 1];
+  });
 };
 
 export const explain: Explain = (fault, { peer }) => {

@@ -59,7 +59,7 @@ const drawCrowds = (random: Random): readonly Crowd[] => [
 
 const EVERY_LIMIT = ['strangersShareALimit', 'friendsGetThrough', 'friendsGetNoNewTokens'] as const;
 
-/** What a good eviction policy does beyond the law, and a key that is no DID. */
+/** What a good eviction policy does beyond the law, and inputs that the node cannot bring. */
 const probes: readonly Probe<Crowd, Played<Seen>>[] = [
   {
     name: 'dropped-when-full',
@@ -83,6 +83,11 @@ const probes: readonly Probe<Crowd, Played<Seen>>[] = [
       ...told(crowdedStories(true), 'strangersShareALimit'),
     ],
     text: ({ peersMax }) => `createLimiter(${peersMax}) fails if it is full and a class changes`,
+  },
+  {
+    name: 'jump-when-full',
+    inputs: () => told(stories.JUMPS_WHEN_FULL, 'strangersShareALimit', 'peersComeInAgain'),
+    text: ({ peersMax }) => `createLimiter(${peersMax}) fails if it is full and the clock jumps`,
   },
   {
     name: 'empty-key',

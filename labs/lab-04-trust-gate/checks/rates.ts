@@ -8,8 +8,6 @@ import {
   WALL_CLOCK_MS,
 } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { JUMPS_WHEN_FULL } from './evictions.ts';
-import { judgeLimits } from './limits.ts';
 import { firstBreach } from './model.ts';
 import { nameOf, quoted, type Answers, type Story } from './story.ts';
 import { between, every, LAST_TOKEN, many, sends, storyOf, storyCheck } from './story-check.ts';
@@ -299,15 +297,6 @@ const clockCheck = storyCheck({
     // The jump is short.
     ...[-40, -400].map((byMs) => setOnce('Federated', byMs)),
     setOnce('Isolated', -400),
-  ],
-  probes: [
-    {
-      name: 'jump-when-full',
-      inputs: () => JUMPS_WHEN_FULL,
-      text: () => 'createLimiter fails if memory is full and the clock jumps',
-      judge: (story, { seen, slack }) =>
-        judgeLimits({ ...story, slack }, seen, ['strangersShareALimit', 'peersComeInAgain']),
-    },
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);

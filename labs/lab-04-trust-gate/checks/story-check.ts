@@ -57,7 +57,7 @@ export interface Played<Seen = Answers> {
 interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
   readonly stories: (draw: Draw) => readonly Story[];
   readonly judge: (story: Story, answers: Answers) => Finding | undefined;
-  readonly probes: readonly Probe<Story, Played>[];
+  readonly probes?: readonly Probe<Story, Played>[];
   readonly proves: (count: number) => string;
 }
 

@@ -59,7 +59,7 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
  *   - In every interval, all strangers together get at most `peersMax` times as much as one stranger.
  *   - A friend gets its burst and its rate however many strangers send, also if it is new and they have filled the memory.
  *   - Strangers get a friend no new tokens: while friends take at most half of the memory, a new stranger does not
- *     evict a friend that has emptied its bucket and still waits for it to fill.
+ *     evict a friend whose bucket is far from full.
  *   - When nobody has sent anything for 2 s, a new peer gets its burst, whoever has filled the memory.
  *
  * Within these limits you decide whom you evict, and how many tokens a new stranger gets when memory is full.

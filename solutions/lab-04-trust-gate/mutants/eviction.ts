@@ -85,7 +85,7 @@ export const evictionMutants: readonly Mutant[] = [
       'return (now, peer, trust) => {',
       "return (now, peer, trust) => {\n    const isBusy = ![...buckets.values()].some(({ at }) => now - at >= 1000);\n    const isFull = !buckets.has(peer) && buckets.size >= peersMax;\n    if (isFull && isBusy && trust === 'Isolated') return false;",
     ),
-    killedBy: '04.5',
+    killedBy: '04.7',
     diagnosis: 'closed-by-the-clock',
     remark: 'jump-when-full',
   },

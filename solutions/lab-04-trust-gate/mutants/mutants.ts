@@ -17,17 +17,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'refused-ones-count',
     misconception: 'Two messages in 200 ms are allowed, and each message counts.',
-    edits: inAnswers("isHeard(atMs, 'ann', trust)", 'atMs - (sentAtMs[index - 2] ?? -200) >= 200'),
+    edits: inAnswers('tokens < 1', 'atMs - (sentAtMs[index - 2] ?? -200) < 200'),
     killedBy: '04.8',
     diagnosis: 'trace-heard',
   },
   {
     name: 'a-pause-saves-up',
     misconception: 'After half a second, five messages are free.',
-    edits: inAnswers(
-      "isHeard(atMs, 'ann', trust)",
-      "sentAtMs.some((each, at) => at < index && sentAtMs[at + 1]! - each >= 400) || isHeard(atMs, 'ann', trust)",
-    ),
+    edits: inAnswers('Math.min(burst, ', 'Math.min(Infinity, '),
     killedBy: '04.8',
     diagnosis: 'trace-refused',
   },
