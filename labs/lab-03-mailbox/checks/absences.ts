@@ -13,29 +13,29 @@ type Law = (number: number, message: Message, model: Model, story: Story) => Abs
 const whyIgnored = (
   sinceMs: number,
   { accepted, closedAtMs, patienceMs }: Model,
-): Pick<Breach, 'kind' | 'symbol' | 'because'> => {
-  if (closedAtMs.some((atMs) => atMs <= sinceMs)) {
-    const because = "after close('finish'), accepted messages are still handled";
-    return { kind: 'drops-at-close', symbol: 'close', because };
-  }
+): Pick<Breach, 'diagnosis' | 'symbol' | 'because'> => {
   const [number, last] = [...accepted].findLast(([, { doneAtMs }]) => doneAtMs! <= sinceMs) ?? [];
   if (last?.isFailed) {
     const because = `the handler threw for message ${number}, and is free again`;
-    return { kind: 'stuck-after-a-failure', symbol: 'done', because };
+    return { diagnosis: 'stuck-after-a-failure', symbol: 'done', because };
   }
   if (last && last.doneAtMs! >= last.postedAtMs + patienceMs) {
     const because = `the handler came back late from message ${number}, and is free again`;
-    return { kind: 'never-begins', symbol: 'done', because };
+    return { diagnosis: 'never-begins', symbol: 'done', because };
+  }
+  if (closedAtMs.some((atMs) => atMs <= sinceMs)) {
+    const because = "after close('finish'), accepted messages are still handled";
+    return { diagnosis: 'drops-at-close', symbol: 'close', because };
   }
   const because = 'a free handler gets the oldest waiting message from the first call of next';
-  return { kind: 'never-begins', symbol: 'next', because };
+  return { diagnosis: 'never-begins', symbol: 'next', because };
 };
 
 const neverBegins: Law = (number, { postedAtMs, begunAtMs, end, ignoredSinceMs }, model) => {
   const isForgotten = begunAtMs === undefined && !end && model.busyWith === undefined;
   if (isForgotten && model.closed === 'give up') return undefined;
   const sinceMs = isForgotten ? Math.max(model.freeSinceMs, postedAtMs) : ignoredSinceMs;
-  if (sinceMs === undefined) return undefined;
+  if (sinceMs === undefined || sinceMs >= postedAtMs + model.patienceMs) return undefined;
   const mayShed = isForgotten && !model.isFast;
   return {
     ...whyIgnored(sinceMs, model),
@@ -50,7 +50,7 @@ const noAnswerAfterWork: Law = (number, { postedAtMs, doneAtMs, isFailed, end },
   if (doneAtMs === undefined || doneAtMs >= postedAtMs + model.patienceMs) return undefined;
   if (end && end.atMs <= doneAtMs) return undefined;
   return {
-    kind: 'no-answer-after-the-work',
+    diagnosis: 'no-answer-after-the-work',
     symbol: 'done',
     headline: `The caller of message ${number} gets no answer when the work is done`,
     saw: end ? `${end.as}, ${ms(end.atMs - doneAtMs)} later` : 'no answer',
@@ -65,26 +65,27 @@ const gaveUpAt = ({ closes }: Story): number | undefined =>
 
 const noAnswerByDeadline: Law = (number, { postedAtMs, begunAtMs, end }, { patienceMs }, story) => {
   const dueMs = postedAtMs + patienceMs;
-  if (gaveUpAt(story)! <= dueMs || (end && end.atMs <= dueMs)) return undefined;
+  if (gaveUpAt(story)! < dueMs || (end && end.atMs <= dueMs)) return undefined;
   const place = begunAtMs! < dueMs ? 'which has begun' : 'which waits in the queue';
   return {
-    kind: 'too-late',
+    diagnosis: 'too-late',
     symbol: 'next',
     headline: `The caller of message ${number} waits longer than ${ms(patienceMs)}`,
     saw: end ? `${end.as}, ${ms(end.atMs - postedAtMs)} after the post` : 'no answer at all',
     expected: `{ end: ${number}, as: 'deadline_exceeded' } at ${postedAtMs} + ${patienceMs} = ${ms(dueMs)}`,
     because:
-      'next is called once, exactly at the deadline, and must end every message whose deadline is now',
+      'next is called exactly at the deadline, and must end every message whose deadline is now',
     missing: { atMs: dueMs, text: `next does not end message ${number}, ${place}` },
   };
 };
 
-const noAnswerAtClose: Law = (number, { postedAtMs, end }, _model, story) => {
+const noAnswerAtClose: Law = (number, { postedAtMs, end }, { patienceMs }, story) => {
   const gaveUpAtMs = gaveUpAt(story);
   if (gaveUpAtMs === undefined || postedAtMs > gaveUpAtMs) return undefined;
+  if (postedAtMs + patienceMs <= gaveUpAtMs) return undefined;
   if (end && end.atMs <= gaveUpAtMs) return undefined;
   return {
-    kind: 'silent-at-close',
+    diagnosis: 'silent-at-close',
     symbol: 'close',
     headline: `The caller of message ${number} is not told that the mailbox gave up`,
     saw: end ? `${end.as}, ${ms(end.atMs - gaveUpAtMs)} after it gave up` : 'no answer',

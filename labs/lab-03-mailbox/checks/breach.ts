@@ -1,26 +1,30 @@
 /** What can be wrong with a mailbox, and the form in which a law reports it. */
 import type { Finding } from '#checkpoint';
 
-/** The kinds of breach, by subject. Each check looks at some of them, and reports the kind as its diagnosis. */
+/** The kinds of breach, by subject. Each check looks at some of them. */
 export const KINDS = {
-  form: ['no-effects', 'no-answer-to-a-post'],
-  order: ['begins-unaccepted', 'begins-twice', 'never-begins', 'begins-while-busy', 'out-of-order'],
-  capacity: ['more-than-the-places', 'full-with-room', 'refuses-when-idle'],
-  answers: ['no-answer-after-the-work', 'another-answer', 'answers-twice', 'stuck-after-a-failure'],
-  deadlines: [
-    'too-late',
-    'gives-up-too-early',
-    'begins-after-the-answer',
-    'begins-after-the-deadline',
+  /** After one of these the model cannot follow the mailbox, so nothing more is judged. */
+  fatal: ['no-answer-to-a-post', 'begins-twice'],
+  order: ['no-effects', 'begins-unaccepted', 'never-begins', 'begins-while-busy', 'out-of-order'],
+  capacity: ['more-than-the-places', 'full-with-room', 'refuses-when-idle', 'stopped-when-open'],
+  answers: [
+    'no-answer-after-the-work',
+    'another-answer',
+    'answers-twice',
+    'answers-unposted',
+    'stuck-after-a-failure',
   ],
+  deadlines: ['too-late', 'gives-up-too-early', 'begins-after-the-answer'],
   close: ['accepts-after-close', 'begins-after-giving-up', 'drops-at-close', 'silent-at-close'],
+  /** Only probes look at these. */
+  practice: ['begins-after-the-deadline', 'sheds-while-busy'],
 } as const;
 
 export type BreachKind = (typeof KINDS)[keyof typeof KINDS][number];
 
 /** A broken law, in the words of a finding. */
 export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 'because'> {
-  readonly kind: BreachKind;
+  readonly diagnosis: BreachKind;
   /** The function of the mailbox to look at. */
   readonly symbol: 'post' | 'done' | 'close' | 'next';
   /** What did not happen, and when it was due. */

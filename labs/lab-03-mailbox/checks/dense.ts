@@ -2,7 +2,7 @@
  * Stories in which all times are small multiples of one tick, so that posts, deadlines, closes and the ends of work
  * coincide in many ways. Their seed is fixed, so no verdict depends on the seed of a run.
  */
-import { combinations, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
+import { combinations } from '#labs/harness/checks/awkward.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Call, Story } from './play.ts';
 
@@ -14,7 +14,7 @@ const WORK_TICKS = [0, 1, 1, 1, 2, 3, 4, 5, 9];
 /** With these ticks, no sum of times is rounded. */
 const SETTINGS = combinations({
   tickMs: [10, 0.125, 25_000],
-  startMs: [0, WALL_CLOCK_MS],
+  startMs: [1, 2],
   placesMax: [1, 2, 3, 5],
 });
 
@@ -27,7 +27,9 @@ export const denseStories = (seed: string, closesMax = 0): readonly Story[] => {
       if (index > 0) atMs += tickMs * random.pick(GAP_TICKS);
       const isStuck = index > CALLS / 2 && random.next() < 0.1;
       const workMs = isStuck ? null : tickMs * random.pick(WORK_TICKS);
-      return { atMs, workMs, isFailing: random.next() < 0.3 };
+      // Only a late handler throws here: the answer to a failure belongs to 03.4.
+      const isFailing = random.next() < 0.3 && workMs! > tickMs * TIMEOUT_TICKS;
+      return { atMs, workMs, isFailing };
     });
     let closedAtMs = random.pick(calls).atMs;
     const closes = Array.from({ length: closesMax && 1 + random.integer(closesMax) }, () => {

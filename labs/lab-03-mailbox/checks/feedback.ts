@@ -1,6 +1,6 @@
 /** What a learner is told of a story: the story in a sentence, its time line, and the first breach of a law. */
 import { TOP, type Finding, type TraceLine } from '#checkpoint';
-import { KINDS, type BreachKind } from './breach.ts';
+import type { BreachKind } from './breach.ts';
 import { breachesIn } from './laws.ts';
 import { callText, type Event, type Story, type Work } from './play.ts';
 import { LONG_MS } from './stories.ts';
@@ -32,6 +32,7 @@ export const storyText = (story: Story): string => {
     ...(patienceMs !== LONG_MS ? [`timeout ${patienceMs} ms`] : []),
     ...(startMs ? [`now is ${startMs} at 0 ms`] : []),
     ...(beside ? ['a second mailbox is in use'] : []),
+    ...(story.sharesTimers ? ['one call of next for equal deadlines'] : []),
     ...callsText(calls),
     ...closes.map(({ atMs, how }) => `close('${how}') at ${atMs} ms`),
   ].join('; ');
@@ -67,6 +68,7 @@ const BESIDE = {
   begin: 'after a message was begun in another one',
   close: 'after another one gave up',
   turns: 'if another one, with a slow handler, is called between its calls',
+  always: 'if another one is called before each call of next',
 } as const;
 
 /** The same story went well before anything happened to another mailbox. */
@@ -85,9 +87,9 @@ const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
 export const judgeBy =
   (kinds: readonly BreachKind[]) =>
   (story: Story, events: readonly Event[]): Finding | undefined => {
-    const found = breachesIn(story, events).find(({ kind }) => kinds.includes(kind));
+    const found = breachesIn(story, events).find(({ diagnosis }) => kinds.includes(diagnosis));
     if (!found) return undefined;
-    const { kind, index, headline, saw, expected, because, symbol, missing } = found;
+    const { diagnosis, index, headline, saw, expected, because, symbol, missing } = found;
     const lines = timeLine(events);
     const bad: TraceLine = missing
       ? { ...missing, inMs: true, bad: true, mark: 'missing here' }
@@ -103,7 +105,7 @@ export const judgeBy =
       !missing && event?.on === 'post' ? `post ${event.message}` : isDecided ? symbol : 'next';
     const place = { file: 'mailbox.ts', symbol };
     return {
-      diagnosis: kind,
+      diagnosis,
       headline,
       input: storyText(story),
       saw,
@@ -114,6 +116,3 @@ export const judgeBy =
       place,
     };
   };
-
-/** The same for a check that looks at every property. */
-export const judgeAll = judgeBy(Object.values(KINDS).flat());

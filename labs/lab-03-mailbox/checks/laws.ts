@@ -3,14 +3,14 @@
  * It returns its breach, or undefined if it holds. The laws about what never happened are in `absences.ts`.
  */
 import { absencesIn } from './absences.ts';
-import { ms, type Breach, type BreachKind, type LocatedBreach } from './breach.ts';
+import { KINDS, ms, type Breach, type LocatedBreach } from './breach.ts';
 import { apply, createModel, type EventOf, type Message, type Model } from './model.ts';
 import type { Event, Story } from './play.ts';
 
 type Law<On extends Event['on']> = (event: EventOf<On>, model: Model) => Breach | undefined;
 
 const noEffects = ({ text }: EventOf<'odd'>): Breach => ({
-  kind: 'no-effects',
+  diagnosis: 'no-effects',
   symbol: 'next',
   headline: 'next must return a list of effects',
   saw: text,
@@ -23,7 +23,7 @@ const noEffects = ({ text }: EventOf<'odd'>): Breach => ({
 const noAnswer: Law<'post'> = ({ answer }) => {
   if (['accepted', 'full', 'stopped'].includes(answer)) return undefined;
   return {
-    kind: 'no-answer-to-a-post',
+    diagnosis: 'no-answer-to-a-post',
     symbol: 'post',
     headline: 'post must return accepted, full or stopped',
     saw: answer,
@@ -35,7 +35,7 @@ const noAnswer: Law<'post'> = ({ answer }) => {
 const acceptsAfterClose: Law<'post'> = ({ message, answer }, { closed, closedAtMs }) => {
   if (closed === undefined || answer === 'stopped') return undefined;
   return {
-    kind: 'accepts-after-close',
+    diagnosis: 'accepts-after-close',
     symbol: closedAtMs.length > 1 ? 'close' : 'post',
     headline: `Message ${message} came after close, and post says ${answer}`,
     saw: answer,
@@ -48,7 +48,7 @@ const refusesWhenIdle: Law<'post'> = ({ message, answer }, model) => {
   const isIdle = model.busyWith === undefined && model.waiting.size === 0;
   if (model.closed !== undefined || answer === 'accepted' || !isIdle) return undefined;
   return {
-    kind: 'refuses-when-idle',
+    diagnosis: 'refuses-when-idle',
     symbol: 'post',
     headline: `An idle mailbox refuses message ${message}`,
     saw: answer,
@@ -63,20 +63,20 @@ const fullWithRoom: Law<'post'> = ({ message, answer }, model) => {
   if (closed !== undefined || answer === 'accepted' || taken >= placesMax || !isFast)
     return undefined;
   return {
-    kind: 'full-with-room',
+    diagnosis: 'full-with-room',
     symbol: 'post',
     headline: `Message ${message} is refused, and there is a free slot`,
     saw: `${answer}, while ${taken} of ${placesMax} slots are taken`,
     expected: 'accepted',
     because:
-      'only waiting messages take a slot, and no load may be shed: a full queue takes this handler less than a tenth of the timeout',
+      'only waiting messages take a slot, and this handler is so fast that there is no load to shed',
   };
 };
 
 const stopsWhenOpen: Law<'post'> = ({ message, answer }, { closed }) => {
   if (closed !== undefined || answer !== 'stopped') return undefined;
   return {
-    kind: 'no-answer-to-a-post',
+    diagnosis: 'stopped-when-open',
     symbol: 'post',
     headline: `post says stopped to message ${message}, and the mailbox is not closed`,
     saw: answer,
@@ -93,7 +93,7 @@ const acceptsWhenFull: Law<'post'> = ({ message, answer, atMs }, model) => {
   const taken = [...waiting].filter(isInTime).length;
   if (taken < placesMax) return undefined;
   return {
-    kind: 'more-than-the-places',
+    diagnosis: 'more-than-the-places',
     symbol: 'post',
     headline: `Message ${message} is accepted, and all slots are taken`,
     saw: `${taken + 1} messages wait`,
@@ -107,7 +107,7 @@ const acceptsWhenFull: Law<'post'> = ({ message, answer, atMs }, model) => {
 const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted, refused }) => {
   if (accepted.has(message)) return undefined;
   return {
-    kind: 'begins-unaccepted',
+    diagnosis: 'begins-unaccepted',
     symbol: refused.has(message) ? 'post' : 'next',
     headline: `Message ${message} begins, and it was not accepted`,
     saw: `begin ${message}`,
@@ -121,7 +121,7 @@ const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted, refused }) => {
 const beginsTwice: Law<'begin'> = ({ message }, { accepted }) => {
   if (accepted.get(message)?.begunAtMs === undefined) return undefined;
   return {
-    kind: 'begins-twice',
+    diagnosis: 'begins-twice',
     symbol: 'next',
     headline: `Message ${message} begins a second time`,
     saw: `begin ${message}, again`,
@@ -133,7 +133,7 @@ const beginsTwice: Law<'begin'> = ({ message }, { accepted }) => {
 const beginsAfterGivingUp: Law<'begin'> = ({ message }, { closed }) => {
   if (closed !== 'give up') return undefined;
   return {
-    kind: 'begins-after-giving-up',
+    diagnosis: 'begins-after-giving-up',
     symbol: 'close',
     headline: `Message ${message} begins after the mailbox gave up`,
     saw: `begin ${message}`,
@@ -146,7 +146,7 @@ const beginsAfterAnswer: Law<'begin'> = ({ message }, { accepted }) => {
   const end = accepted.get(message)?.end;
   if (!end) return undefined;
   return {
-    kind: 'begins-after-the-answer',
+    diagnosis: 'begins-after-the-answer',
     symbol: 'next',
     headline: `Message ${message} begins after its caller got an answer`,
     saw: `begin ${message}, after ${end.as}`,
@@ -159,7 +159,7 @@ const beginsAfterDeadline: Law<'begin'> = ({ message, atMs }, { accepted, patien
   const dueMs = accepted.get(message)!.postedAtMs + patienceMs;
   if (atMs < dueMs) return undefined;
   return {
-    kind: 'begins-after-the-deadline',
+    diagnosis: 'begins-after-the-deadline',
     symbol: 'next',
     headline: `Message ${message} begins at ${ms(atMs)}, and its deadline is ${ms(dueMs)}`,
     saw: `begin ${message}`,
@@ -172,7 +172,7 @@ const beginsAfterDeadline: Law<'begin'> = ({ message, atMs }, { accepted, patien
 const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
   if (busyWith === undefined) return undefined;
   return {
-    kind: 'begins-while-busy',
+    diagnosis: 'begins-while-busy',
     symbol: 'next',
     headline: `Message ${message} begins while the handler has message ${busyWith}`,
     saw: `begin ${message}, before ${busyWith} is done`,
@@ -185,7 +185,7 @@ const beginsOutOfOrder: Law<'begin'> = ({ message }, { waiting }) => {
   const [first] = waiting;
   if (first === message || !waiting.has(message)) return undefined;
   return {
-    kind: 'out-of-order',
+    diagnosis: 'out-of-order',
     symbol: 'next',
     headline: `Message ${message} begins before message ${first}, which came earlier`,
     saw: `begin ${message}`,
@@ -206,7 +206,7 @@ const sourceOf = (first: string, second: string, isAtDone: boolean): Breach['sym
 const answersUnposted: Law<'end'> = ({ message, as }, { accepted, refused }) => {
   if (accepted.has(message) || refused.has(message)) return undefined;
   return {
-    kind: 'another-answer',
+    diagnosis: 'answers-unposted',
     symbol: 'next',
     headline: `Message ${message} gets an answer, and nobody has posted it`,
     saw: `{ end: ${message}, as: '${as}' }`,
@@ -221,7 +221,7 @@ const answersTwice: Law<'end'> = ({ message, as, atMs }, { accepted }) => {
   const { doneAtMs, end } = accepted.get(message) ?? {};
   const isAtDone = doneAtMs === atMs && end?.atMs !== atMs;
   return {
-    kind: 'answers-twice',
+    diagnosis: 'answers-twice',
     symbol: sourceOf(earlier, as, isAtDone),
     headline: `The caller of message ${message} gets a second answer`,
     saw: `${earlier}, then ${as}`,
@@ -254,7 +254,7 @@ const wrongAnswer: Law<'end'> = ({ message, as, atMs }, model) => {
   const isOfHandler = as === 'handled' || as === 'failed';
   const isOfClose = as === 'aborted' && model.closed !== undefined;
   return {
-    kind: 'another-answer',
+    diagnosis: 'another-answer',
     symbol: isOfHandler ? 'done' : isOfClose ? 'close' : right.symbol,
     headline: `The caller of message ${message} is told ${as}, and ${right.reason}`,
     saw: as,
@@ -266,32 +266,21 @@ const wrongAnswer: Law<'end'> = ({ message, as, atMs }, model) => {
   };
 };
 
-/** A caller may be told before its deadline only to shed load: in place of a begin, when a slow handler is free. */
+/** A caller may be told before its deadline only to shed load: while its message waits for a slow handler. */
 const timesOutEarly: Law<'end'> = ({ message, as, atMs }, model) => {
   const { accepted, patienceMs, busyWith, isFast } = model;
   const { postedAtMs, begunAtMs } = accepted.get(message)!;
   if (as !== 'deadline_exceeded' || atMs >= postedAtMs + patienceMs) return undefined;
   const isFree = busyWith === undefined || accepted.get(busyWith)!.begunAtMs === atMs;
-  if (begunAtMs === undefined && isFree && !isFast) return undefined;
-  const [state, because] =
-    begunAtMs !== undefined
-      ? ['the handler has the message', 'the handler may still be done in time']
-      : isFree
-        ? [
-            'the handler is free',
-            'no load may be shed: a full queue takes this handler less than a tenth of the timeout',
-          ]
-        : [
-            'the handler is busy',
-            'a waiting message may be shed early only when the handler is free',
-          ];
+  const mayShed = begunAtMs === undefined && !isFast;
+  if (mayShed && isFree) return undefined;
   return {
-    kind: 'gives-up-too-early',
+    diagnosis: mayShed ? 'sheds-while-busy' : 'gives-up-too-early',
     symbol: 'next',
     headline: `The caller of message ${message} is told ${as} after ${ms(atMs - postedAtMs)}`,
-    saw: `${as} at ${ms(atMs)}, while ${state}`,
+    saw: `${as} at ${ms(atMs)}, while the message ${begunAtMs === undefined ? 'waits' : 'runs'}`,
     expected: `no timeout before its own deadline, ${postedAtMs} + ${patienceMs} = ${ms(postedAtMs + patienceMs)}`,
-    because,
+    because: 'the handler may still be done with it in time',
   };
 };
 
@@ -332,9 +321,6 @@ const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[]
   }
 };
 
-/** After one of these the model cannot follow the mailbox, so nothing more is judged. */
-const FATAL: readonly BreachKind[] = ['no-effects', 'no-answer-to-a-post', 'begins-twice'];
-
 /** Returns every breach in the events of a story, in the order in which they show. */
 export const breachesIn = (story: Story, events: readonly Event[]): readonly LocatedBreach[] => {
   const model = createModel(story);
@@ -343,7 +329,7 @@ export const breachesIn = (story: Story, events: readonly Event[]): readonly Loc
     for (const breach of judgeEvent(event, model)) {
       if (!breach) continue;
       found.push({ ...breach, index });
-      if (FATAL.includes(breach.kind)) return found;
+      if (KINDS.fatal.some((kind) => kind === breach.diagnosis)) return found;
     }
     apply(model, event);
   }

@@ -3,7 +3,7 @@ import type { Finding, TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
 import { createRandom } from '#reference/sim/random.ts';
 import { play, type Event, type Story } from './play.ts';
-import { judgeAll, timeLine } from './feedback.ts';
+import { timeLine } from './feedback.ts';
 
 export interface Load {
   readonly name: string;
@@ -28,8 +28,6 @@ export interface Load {
     readonly everyMs: number;
     readonly workMs: number;
   };
-  /** All other properties are judged too, for mistakes that show only after many messages. */
-  readonly isJudgedWhole?: boolean;
   /** What `now` is at 0 ms. */
   readonly startMs?: number;
 }
@@ -71,8 +69,6 @@ const couldServe = ({ calls, patienceMs }: Story): number => {
 };
 
 export interface Served {
-  /** The first breach of a property that holds under every load. */
-  readonly breach?: Finding;
   readonly served: number;
   /** How many the handler could serve. */
   readonly could: number;
@@ -88,8 +84,6 @@ export interface Served {
   readonly last?: readonly Event[];
   /** What happened to the first message that was begun too late. */
   readonly wasted?: readonly Event[];
-  /** The post that an idle mailbox refused, and what was before it. */
-  readonly refused?: readonly Event[];
   /** Callers whose message was ended before its deadline, in place of being begun. */
   readonly dropped: number;
   /** The last of these endings, and what was before it. */
@@ -101,7 +95,6 @@ export interface Served {
 export const serve = (create: CreateQueue, load: Load): Served => {
   const story = storyOf(load);
   const events = play(create, story);
-  const breach = load.isJudgedWhole && judgeAll(story, events);
   const postedAt = new Map<number, number>();
   const begun = new Set<number>();
   const told: number[] = [];
@@ -113,7 +106,6 @@ export const serve = (create: CreateQueue, load: Load): Served => {
   let waiting = 0;
   let underWay = 0;
   let late: number | undefined;
-  let refusedAt: number | undefined;
   let dropped = 0;
   let dropAt: number | undefined;
   const inFront = new Map<number, string>();
@@ -127,7 +119,6 @@ export const serve = (create: CreateQueue, load: Load): Served => {
         turnedAway += 1;
         firstRefused ??= event.message;
         lastAt = index;
-        if (waiting === 0 && underWay === 0) refusedAt ??= index;
       }
     } else if (event.on === 'begin') {
       begun.add(event.message);
@@ -155,7 +146,6 @@ export const serve = (create: CreateQueue, load: Load): Served => {
   }
   const upTo = (index: number): readonly Event[] => events.slice(Math.max(0, index - 5), index + 1);
   return {
-    ...(breach && { breach }),
     served,
     could: couldServe(story),
     turnedAway,
@@ -168,9 +158,6 @@ export const serve = (create: CreateQueue, load: Load): Served => {
     ...(late !== undefined && {
       wasted: events.filter((event) => 'message' in event && event.message === late),
       inFront: inFront.get(late)!,
-    }),
-    ...(refusedAt !== undefined && {
-      refused: upTo(refusedAt),
     }),
   };
 };
@@ -203,22 +190,9 @@ const marked = (
 };
 
 export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
-  const { served, turnedAway, tooLate, dropped, wasted = [], refused, last = [] } = found;
+  const { served, turnedAway, tooLate, dropped, wasted = [], last = [] } = found;
   const { drop = [], inFront = '', firstRefused = 0 } = found;
   const input = loadText(load);
-  if (refused) {
-    return {
-      diagnosis: 'refuses-when-idle',
-      headline: 'An idle mailbox refuses a message',
-      input,
-      saw: 'full, while nobody waits and the handler is free',
-      expected: 'accepted',
-      because:
-        'a message that can begin at once is the best chance to find out how fast the handler is now',
-      trace: marked(refused, (event) => event === refused.at(-1), 'nobody waits'),
-    };
-  }
-  if (found.breach) return { ...found.breach, input };
   const { could } = found;
   if (served >= could / 2) return undefined;
   const common = {

@@ -18,7 +18,7 @@ export interface Message {
 export interface Model {
   readonly placesMax: number;
   readonly patienceMs: number;
-  /** A full queue takes the handler less than a tenth of the timeout, so no load may be shed. */
+  /** A full queue takes the handler less than a tenth of the timeout, so there is no load to shed. */
   readonly isFast: boolean;
   /** The accepted messages by number, in the order of their posts. */
   readonly accepted: Map<number, Message>;

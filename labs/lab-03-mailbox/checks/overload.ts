@@ -1,27 +1,25 @@
 /** 03.7: more messages than the handler can do. Which load to shed is the learner's decision. */
 import { check, type Check } from '#checkpoint';
-import { WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
+import {
+  judgeSubject,
+  playWithControls,
+  withoutTimeouts,
+  type Played,
+  type Subject,
+} from './blame.ts';
 import { denseStories } from './dense.ts';
-import { judgeAll, storyText } from './feedback.ts';
+import { storyText } from './feedback.ts';
 import { judgeLoad, loadText, serve, type Load, type Served } from './load.ts';
-import { createOf, play, type Event, type Story } from './play.ts';
-import { smaller } from './queue.ts';
-import { OVERLOADS } from './stories.ts';
+import { createOf, type Story } from './play.ts';
+import { afterZero, smaller } from './queue.ts';
+import { ONE_TOO_MANY, OVERLOADS } from './stories.ts';
 
 /** The loads of the chapter, which are always tried. */
 const LOADS: readonly Omit<Load, 'seed'>[] = [
-  {
-    name: '10 ms',
-    messages: 2_000,
-    placesMax: 32,
-    patienceMs: 200,
-    everyMs: 9,
-    worksMs: [10],
-    isJudgedWhole: true,
-  },
+  { name: '10 ms', messages: 2_000, placesMax: 32, patienceMs: 200, everyMs: 9, worksMs: [10] },
   { name: '10 ms', messages: 1_000, placesMax: 32, patienceMs: 200, everyMs: 5, worksMs: [10] },
   {
     name: '1 ms, and 40 ms for one of four',
@@ -85,46 +83,54 @@ const EXTREMES: readonly Omit<Load, 'seed'>[] = [
   { name: '20 ms', messages: 400, placesMax: 128, patienceMs: 580, everyMs: 7, worksMs: [20] },
 ];
 
+/** A steady load and one of bursts, with all times multiplied. */
+const scaledBy = (scale: number): readonly Omit<Load, 'seed'>[] => {
+  const workMs = 10 * scale;
+  const scaled = {
+    name: `${workMs} ms`,
+    placesMax: 32,
+    patienceMs: 200 * scale,
+    worksMs: [workMs],
+  };
+  return [
+    { ...scaled, messages: 300, everyMs: 5 * scale },
+    { ...scaled, messages: 50, everyMs: 400 * scale, burst: 10, apartMs: scale },
+  ];
+};
+
 /** Loads like those above, with one thing changed that a policy might take for granted. */
 const VARIANTS: readonly Omit<Load, 'seed'>[] = [
-  // All times are much shorter, or much longer.
-  ...[1 / 16, 100].flatMap((scale) => {
-    const workMs = 10 * scale;
-    const scaled = {
-      name: `${workMs} ms`,
-      placesMax: 32,
-      patienceMs: 200 * scale,
-      worksMs: [workMs],
-    };
-    return [
-      { ...scaled, messages: 300, everyMs: 5 * scale },
-      { ...scaled, messages: 50, everyMs: 400 * scale, burst: 10, apartMs: scale },
-    ];
-  }),
-  // The clock shows the time of day.
-  { ...LOADS[1]!, messages: 300, startMs: WALL_CLOCK_MS },
+  ...scaledBy(100),
+  // The node has run for a day.
+  { ...LOADS[1]!, messages: 300, startMs: 86_400_000 },
   // The handler becomes slower while the queue is long.
   { ...LOADS[5]!, messages: 700, everyMs: 30, opening: { messages: 45, everyMs: 5, workMs: 10 } },
   // One message is slow, and still in time.
   { ...LOADS[6]!, name: '10 ms, and once 190 ms', messages: 300, slowMs: 190 },
 ];
 
+/** The short stories are about what `post` says during and after an overload. */
+const POSTS: Subject = {
+  own: ['refuses-when-idle'],
+  borrowed: ['more-than-the-places', 'stopped-when-open'],
+  controls: (story) => [withoutTimeouts(story), ONE_TOO_MANY],
+};
+
 type Input = Load | Story;
-type Observation = Served | readonly Event[];
+type Observation = Served | Played;
 
 const isLoad = (input: Input): input is Load => 'messages' in input;
-const servedByReference = remembering((load: Load) =>
-  serve(referenceCreate, { ...load, isJudgedWhole: false }),
-);
+const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
 
 const percentOf = ({ served, could }: Served): number =>
   Math.min(100, Math.floor((100 * served) / could));
 
-/** The load with the lowest goodput. The loads come first among the inputs. */
+/** The load with the lowest goodput. */
 const worstOf = (observations: readonly Observation[], inputs: readonly Input[]) =>
   inputs
-    .filter(isLoad)
-    .map((load, index) => ({ load, percent: percentOf(observations[index] as Served) }))
+    .flatMap((load, index) =>
+      isLoad(load) ? [{ load, percent: percentOf(observations[index] as Served) }] : [],
+    )
     .reduce((worst, each) => (each.percent < worst.percent ? each : worst));
 
 export const overloadCheck: Check = check<Input, Observation>({
@@ -134,22 +140,32 @@ export const overloadCheck: Check = check<Input, Observation>({
   place: { file: 'mailbox.ts', symbol: 'post' },
   after: ['03.2', '03.4', '03.5'],
   inputs: ({ random }) => [
+    // A single slot is a border of 03.3.
+    ...[...OVERLOADS, ...denseStories('overloads')]
+      .filter(({ placesMax }) => placesMax > 1)
+      .map(afterZero),
     ...[...LOADS, drawLoad(random), ...EXTREMES, ...VARIANTS].map((load, index) => ({
       ...load,
       seed: `${index} ${random.integer(1_000_000)}`,
     })),
-    ...OVERLOADS,
-    ...denseStories('overloads'),
   ],
-  observe: (parts, input) =>
-    isLoad(input) ? serve(createOf(parts), input) : play(createOf(parts), input),
+  probes: [
+    {
+      name: 'tiny-times',
+      inputs: () => scaledBy(1 / 16).map((load) => ({ ...load, seed: 'tiny' })),
+      text: ({ placesMax, patienceMs }) =>
+        `create(${placesMax}, ${patienceMs}) serves too few if work is below 1 ms`,
+    },
+  ],
+  observe: (parts, input, _others, load = () => parts) =>
+    isLoad(input) ? serve(createOf(load()), input) : playWithControls(POSTS, load, input),
   judge: (input, seen) =>
-    isLoad(input) ? judgeLoad(input, seen as Served) : judgeAll(input, seen as readonly Event[]),
+    isLoad(input) ? judgeLoad(input, seen as Served) : judgeSubject(POSTS, input, seen as Played),
   smaller: (input) => (isLoad(input) ? [] : smaller(input)),
   inputText: (input) => (isLoad(input) ? loadText(input) : storyText(input)),
   proves(count, observations, inputs) {
-    const first = inputs[0] as Load;
-    const yours = observations[0] as Served;
+    const first = inputs.find(isLoad)!;
+    const yours = observations[inputs.indexOf(first)] as Served;
     const reference = servedByReference(first);
     const { load, percent } = worstOf(observations, inputs);
     return [

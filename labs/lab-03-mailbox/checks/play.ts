@@ -30,8 +30,13 @@ export interface Story {
   readonly startMs?: number;
   /** The story is played only up to this time, so answers may be missing at its end. */
   readonly untilMs?: number;
-  /** Another mailbox of the same program gets this call before the story, or works between any two calls of it. */
-  readonly beside?: 'post' | 'begin' | 'close' | 'turns';
+  /**
+   * Another mailbox of the same program gets this call before the story, or takes turns with this one. With `always`
+   * it works even between `done` and `next`, where the shell lets nothing else run.
+   */
+  readonly beside?: 'post' | 'begin' | 'close' | 'turns' | 'always';
+  /** Messages with the same deadline share one call of `next`. The shell has a timer for each. */
+  readonly sharesTimers?: boolean;
 }
 
 export type Event = { readonly atMs: number } & (
@@ -83,6 +88,7 @@ const disturb = (other: Queue, beside: Story['beside']): void => {
   if (beside !== 'close') return;
   try {
     other.close('give up');
+    other.next(0);
   } catch {
     // 03.6 reports that close is not written yet.
   }
@@ -104,20 +110,20 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
   } = story;
   const clock = createScheduler(0);
   const queue = create(placesMax, patienceMs);
-  const takeTurn = beside === 'turns' ? createTurns(create) : undefined;
+  const takeTurn = beside === 'turns' || beside === 'always' ? createTurns(create) : undefined;
   if (beside && !takeTurn) disturb(create(placesMax, patienceMs), beside);
   const events: Event[] = [];
   /** Works that were accepted and not begun, by message. */
   const open = new Map<number, Work>();
   /** Handlers that wait for the answer to a message. */
   const asking = new Map<number, () => void>();
-  /** The deadlines so far. Messages with the same deadline share one call of `next`. */
   const deadlines = new Set<number>();
   let posted = calls.length;
   let isLookDue = false;
 
   const call = <Value>(name: string, act: (now: number) => Value): Value => {
-    if (takeTurn && events.length > 0) named('the other mailbox', takeTurn);
+    const isTurn = beside === 'always' || events.at(-1)?.on !== 'done';
+    if (takeTurn && isTurn && events.length > 0) named('the other mailbox', takeTurn);
     return named(callText(name, clock.now()), () => act(startMs + clock.now()));
   };
 
@@ -167,7 +173,7 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
     open.set(message, work);
     if (answered) asking.set(message, answered);
     const deadlineMs = clock.now() + patienceMs;
-    if (!deadlines.has(deadlineMs)) clock.at(deadlineMs, look);
+    if (!story.sharesTimers || !deadlines.has(deadlineMs)) clock.at(deadlineMs, look);
     deadlines.add(deadlineMs);
     // All posts of one moment come before the call of `next`.
     if (!isLookDue) {

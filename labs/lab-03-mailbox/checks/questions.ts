@@ -124,8 +124,8 @@ const storyOf = (steps: readonly string[]): Story => {
 };
 
 const harmsIn = (story: Story, events: readonly Event[]): readonly string[] =>
-  breachesIn(story, events).flatMap(({ kind, headline }) =>
-    ['too-late', 'begins-while-busy'].includes(kind) ? [headline] : [],
+  breachesIn(story, events).flatMap(({ diagnosis, headline }) =>
+    ['too-late', 'begins-while-busy'].includes(diagnosis) ? [headline] : [],
   );
 
 /** How long the caller of a message waits for its answer. */

@@ -1,11 +1,37 @@
 /** 03.1 to 03.6: stories of a few messages, and the laws that each check looks at. */
-import { check, type Check, type Draw } from '#checkpoint';
+import { check, type Check, type Draw, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
+import {
+  judgeSubject,
+  playWithControls,
+  withoutTimeouts,
+  type Played,
+  type Subject,
+} from './blame.ts';
 import { KINDS, type BreachKind } from './breach.ts';
 import { denseStories } from './dense.ts';
-import { createOf, play, type Call, type Event, type Story } from './play.ts';
+import type { Call, Story } from './play.ts';
 import { judgeBy, storyText, timeLine } from './feedback.ts';
-import { CAPACITY, CLOSES, DEADLINES, ENDINGS, LONG_MS, ORDER, SLOTS_MAX } from './stories.ts';
+import {
+  CAPACITY,
+  CLOSES,
+  DEADLINES,
+  ENDINGS,
+  EQUAL_DEADLINES,
+  FAST_HANDLERS,
+  FREE_AT_A_DEADLINE,
+  GIVEN_UP,
+  IN_TURNS,
+  LATE_HANDLER,
+  LONG_MS,
+  NEW_AT_A_DEADLINE,
+  ODD_TIMES,
+  ONE_FAILURE,
+  ONE_TOO_MANY,
+  ORDER,
+  OVERLOADS,
+  TWELVE,
+} from './stories.ts';
 
 const between = (random: Random, least: number, most: number): number =>
   least + random.integer(most - least + 1);
@@ -31,12 +57,10 @@ const drawCalls = (
 const CALLS_MAX = 40;
 
 /**
- * Without some of the messages, with fewer closes, or with a plainer handler or clock. A story with a second mailbox
- * stays as it is, because only that one is known to go well alone.
+ * Without some of the messages, with fewer closes, or with a plainer handler or clock.
  */
 export const smaller = (story: Story): readonly Story[] => {
-  const { calls, closes = [], startMs, beside } = story;
-  if (beside) return [];
+  const { calls, closes = [], startMs } = story;
   if (calls.length > CALLS_MAX) {
     return [0.5, 0.9].map((share) => ({ ...story, calls: calls.slice(0, share * calls.length) }));
   }
@@ -49,33 +73,53 @@ export const smaller = (story: Story): readonly Story[] => {
   ].filter((each) => each.calls.length > 0);
 };
 
+/** The clock of a node never shows 0, so only a probe begins there. */
+export const afterZero = (story: Story): Story => ({ startMs: 1, ...story });
+
 interface Task extends Pick<Check, 'id' | 'law' | 'points'> {
   readonly symbol: string;
   readonly after?: readonly string[];
-  readonly breaches: readonly BreachKind[];
+  readonly subject: Subject;
+  readonly probes?: readonly Probe<Story, Played>[];
   readonly stories: (draw: Draw) => readonly Story[];
   readonly proves: (count: number) => string;
 }
 
-const storyCheck = ({ symbol, breaches, stories, ...task }: Task): Check =>
-  check({
+const lookingAt =
+  (...kinds: readonly BreachKind[]) =>
+  (story: Story, { events }: Played) =>
+    judgeBy(kinds)(story, events);
+
+const storyCheck = ({ symbol, subject, stories, ...task }: Task): Check =>
+  check<Story, Played>({
     ...task,
     place: { file: 'mailbox.ts', symbol },
-    inputs: stories,
-    observe: (parts, story: Story): readonly Event[] => play(createOf(parts), story),
-    judge: judgeBy([...KINDS.form, ...breaches]),
+    inputs: (draw) => stories(draw).map(afterZero),
+    observe: (parts, story, _others, load = () => parts) => playWithControls(subject, load, story),
+    judge: (story, played) => judgeSubject(subject, story, played),
     smaller,
     inputText: storyText,
-    describe: (_, events) => timeLine(events),
+    describe: (_, { events }) => timeLine(events),
   });
 
 export const queueChecks: readonly Check[] = [
   storyCheck({
     id: '03.1',
-    law: 'An accepted message is begun once, while its caller waits',
+    law: 'An accepted message is begun once, and mailboxes share nothing',
     points: 6,
     symbol: 'next',
-    breaches: ['begins-unaccepted', 'begins-twice', 'never-begins', 'refuses-when-idle'],
+    subject: {
+      own: ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
+      borrowed: [],
+      controls: ({ beside, ...alone }) => (beside ? [alone] : []),
+    },
+    probes: [
+      {
+        name: 'shared-until-next',
+        inputs: () => [...IN_TURNS, GIVEN_UP].map((each) => ({ ...each, beside: 'always' })),
+        text: () => 'next fails if another mailbox runs between done and next',
+      },
+    ],
     stories: ({ random }) => {
       const stories = [1, 2, 3, 3].map((count) => ({
         placesMax: 4,
@@ -90,16 +134,24 @@ export const queueChecks: readonly Check[] = [
         ...stories[0]!,
         beside: each,
       }));
-      return [...stories, ...beside];
+      return [
+        ...stories,
+        ...beside,
+        ...IN_TURNS.map((each): Story => ({ ...each, beside: 'turns' })),
+      ];
     },
-    proves: (count) => `${count} runs of up to 3 messages, each done before the next`,
+    proves: (count) => `${count} runs of a few messages, some beside a second mailbox`,
   }),
   storyCheck({
     id: '03.2',
     law: 'The handler has one message at a time, in the order of the posts',
     points: 14,
     symbol: 'next',
-    breaches: KINDS.order,
+    subject: {
+      own: ['never-begins', 'begins-while-busy', 'out-of-order'],
+      borrowed: KINDS.order,
+      controls: (story) => [{ ...story, calls: story.calls.slice(0, 1) }],
+    },
     stories: ({ random }) => [
       { placesMax: 8, patienceMs: LONG_MS, calls: [0, 5].map((atMs) => ({ atMs, workMs: 10 })) },
       { placesMax: 8, patienceMs: LONG_MS, calls: [0, 0, 0].map((atMs) => ({ atMs, workMs: 10 })) },
@@ -110,7 +162,7 @@ export const queueChecks: readonly Check[] = [
       })),
       ...ORDER,
     ],
-    proves: (count) => `${count} runs of up to 12 messages`,
+    proves: (count) => `${count} runs of up to 1100 messages`,
   }),
   storyCheck({
     id: '03.3',
@@ -118,7 +170,20 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'post',
     after: ['03.2'],
-    breaches: [...KINDS.order, ...KINDS.capacity],
+    subject: {
+      own: [...KINDS.capacity, 'never-begins'],
+      borrowed: [...KINDS.order, 'answers-twice'],
+      controls: (story) => [{ ...story, placesMax: story.calls.length + 1 }],
+    },
+    probes: [
+      {
+        name: 'sheds-without-need',
+        inputs: () => FAST_HANDLERS,
+        text: ({ placesMax, patienceMs }) =>
+          `create(${placesMax}, ${patienceMs}) sheds load for a fast handler`,
+        judge: lookingAt('full-with-room', 'gives-up-too-early'),
+      },
+    ],
     stories: ({ random }) => [
       ...many(10, (index) => {
         const placesMax = index === 0 ? 1 : between(random, 1, 8);
@@ -133,7 +198,7 @@ export const queueChecks: readonly Check[] = [
       }),
       ...CAPACITY,
     ],
-    proves: (count) => `${count} runs with bursts, for 1 to ${SLOTS_MAX} slots`,
+    proves: (count) => `${count} runs with bursts, for 1 to 8 slots`,
   }),
   storyCheck({
     id: '03.4',
@@ -141,17 +206,16 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'done',
     after: ['03.2'],
-    breaches: [...KINDS.order, ...KINDS.answers],
+    subject: {
+      own: [...KINDS.answers, 'never-begins'],
+      borrowed: KINDS.order,
+      controls: (story) => [
+        { ...story, calls: story.calls.map((call) => ({ ...call, isFailing: false })) },
+      ],
+    },
     stories: ({ random }) => [
       { placesMax: 8, patienceMs: LONG_MS, calls: [{ atMs: 0, workMs: 10 }] },
-      {
-        placesMax: 8,
-        patienceMs: LONG_MS,
-        calls: [
-          { atMs: 0, workMs: 10, isFailing: true },
-          { atMs: 5, workMs: 10 },
-        ],
-      },
+      ONE_FAILURE,
       ...many(10, () => ({
         placesMax: 10,
         patienceMs: LONG_MS,
@@ -170,10 +234,41 @@ export const queueChecks: readonly Check[] = [
     points: 16,
     symbol: 'next',
     after: ['03.2', '03.4'],
-    breaches: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines],
+    subject: {
+      own: KINDS.deadlines,
+      borrowed: [...KINDS.order, ...KINDS.answers],
+      controls: (story) => [withoutTimeouts(story), ...[TWELVE, ONE_FAILURE].map(afterZero)],
+    },
+    probes: [
+      {
+        name: 'odd-time',
+        inputs: () => ODD_TIMES,
+        text: ({ startMs, patienceMs }) =>
+          `next fails for now = ${startMs} and a timeout of ${patienceMs}`,
+        judge: lookingAt(...KINDS.deadlines),
+      },
+      {
+        name: 'equal-deadlines',
+        inputs: () => [EQUAL_DEADLINES],
+        text: () => 'next needs several calls for 4 messages with one deadline',
+        judge: lookingAt('too-late'),
+      },
+      {
+        name: 'begins-at-the-deadline',
+        inputs: () => [FREE_AT_A_DEADLINE],
+        text: () => 'next(160) begins a message whose deadline is 160',
+        judge: lookingAt('begins-after-the-deadline'),
+      },
+      {
+        name: 'sheds-a-new-message',
+        inputs: () => [NEW_AT_A_DEADLINE],
+        text: () => 'next ends a message that has 95 of its 100 ms left',
+        judge: lookingAt('sheds-while-busy'),
+      },
+    ],
     stories: ({ random }) => [
       { placesMax: 4, patienceMs: 100, calls: [{ atMs: 0, workMs: null }] },
-      { placesMax: 4, patienceMs: 100, calls: [{ atMs: 0, workMs: 150 }] },
+      LATE_HANDLER,
       {
         placesMax: 4,
         patienceMs: 100,
@@ -227,6 +322,7 @@ export const queueChecks: readonly Check[] = [
         };
       }),
       ...DEADLINES,
+      ...OVERLOADS,
       ...denseStories('deadlines'),
     ],
     proves: (count) => `${count} runs with a handler that comes back late, or never`,
@@ -237,7 +333,19 @@ export const queueChecks: readonly Check[] = [
     points: 10,
     symbol: 'close',
     after: ['03.2', '03.4', '03.5'],
-    breaches: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines, ...KINDS.close],
+    subject: {
+      own: KINDS.close,
+      borrowed: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines],
+      controls: ({ closes = [], ...open }) => [
+        {
+          ...open,
+          calls: open.calls.filter((call) => closes.every(({ atMs }) => call.atMs <= atMs)),
+        },
+        // A timeout, like giving up, answers a message that still runs.
+        afterZero(LATE_HANDLER),
+        afterZero(ONE_TOO_MANY),
+      ],
+    },
     stories: ({ random }) => [
       ...(['finish', 'give up'] as const).map((how) => ({
         placesMax: 4,

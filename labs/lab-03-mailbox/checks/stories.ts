@@ -6,7 +6,7 @@ import type { Call, Story } from './play.ts';
 export const LONG_MS = 60_000;
 
 /** More than the round numbers that a program might have in place of the capacity. */
-export const SLOTS_MAX = 1_025;
+const SLOTS_MAX = 1_025;
 
 type Close = NonNullable<Story['closes']>[number];
 
@@ -23,14 +23,20 @@ const story = (placesMax: number, patienceMs: number, ...calls: readonly Call[])
   calls,
 });
 
-/** Alone, and then in turns with another mailbox. If only the second fails, the two share their state. */
-const alsoInTurns = (alone: Story): readonly Story[] => [alone, { ...alone, beside: 'turns' }];
+/** As strings, 10 comes before 9. */
+export const TWELVE = story(12, LONG_MS, ...posts(12, 0, 1));
+
+/** A refused message does not begin, and gets no other answer. */
+export const ONE_TOO_MANY = story(1, LONG_MS, post(0, 10), post(0, 10), post(20, 10));
+
+export const ONE_FAILURE = story(8, LONG_MS, fail(0, 10), post(5, 10));
 
 export const ORDER: readonly Story[] = [
   // The work takes no time, and a message comes at the moment when another is done.
   story(8, LONG_MS, post(0, 0), post(0, 0), post(0, 10), post(10, 10)),
-  // As strings, 10 comes before 9.
-  story(12, LONG_MS, ...posts(12, 0, 1)),
+  TWELVE,
+  // Some mistakes show only after many messages.
+  story(128, LONG_MS, ...posts(1_100, 0, 10, 9)),
 ];
 
 export const CAPACITY: readonly Story[] = [
@@ -38,15 +44,11 @@ export const CAPACITY: readonly Story[] = [
   story(2, LONG_MS, ...[0, 100, 200].flatMap((atMs) => posts(4, atMs, 10))),
   // A slot is free as soon as its message begins, however the one before it ended.
   story(1, LONG_MS, fail(0, 10), ...posts(6, 3, 10, 5)),
-  { ...story(SLOTS_MAX, LONG_MS, post(0, 1), ...posts(SLOTS_MAX + 1, 5, 1)), untilMs: 40 },
-  ...alsoInTurns(story(3, LONG_MS, ...posts(4, 0, 10))),
+  ONE_TOO_MANY,
 ];
 
 export const ENDINGS: readonly Story[] = [
   story(8, LONG_MS, fail(0, 0), fail(0, 10), fail(0, 10), post(0, 0), post(50, 10)),
-  // A refused message gets no other answer.
-  story(1, LONG_MS, post(0, 10), post(0, 10), post(20, 10)),
-  ...alsoInTurns(story(4, LONG_MS, post(0, 10), fail(5, 10))),
 ];
 
 const TWO_DEADLINES = story(4, 100, post(0, 250), post(30, 10), post(200, 10));
@@ -65,15 +67,40 @@ export const DEADLINES: readonly Story[] = [
   story(4, 100, post(0, 150), post(200, 10), post(300, 150)),
   story(4, 1, post(0, 5), post(2, 5)),
   story(4, 100, post(0.5, null), post(20.25, 10), post(100.25, 10)),
-  { ...TWO_DEADLINES, startMs: WALL_CLOCK_MS },
-  ...alsoInTurns(TWO_DEADLINES),
-  story(4, BEYOND.bits32, post(0, null), post(10, 10)),
+  { ...TWO_DEADLINES, startMs: BEYOND.bits32 },
   // Many deadlines fall on one moment.
   story(BEYOND.bits8, 100, post(0, null), ...posts(BEYOND.bits8, 10, 10)),
 ];
 
+/** The handler comes back after its caller was told. */
+export const LATE_HANDLER = story(4, 100, post(0, 150));
+
+/** Times that the clock and the settings of a node do not have. */
+export const ODD_TIMES: readonly Story[] = [
+  ...[0, WALL_CLOCK_MS].map((startMs) => ({ ...TWO_DEADLINES, startMs })),
+  { ...story(4, BEYOND.bits32, post(0, null), post(10, 10)), startMs: 1 },
+];
+
+export const EQUAL_DEADLINES: Story = {
+  ...story(8, 100, post(10, null), ...posts(3, 10, 10)),
+  sharesTimers: true,
+};
+
+export const FREE_AT_A_DEADLINE = story(4, 100, post(10, 150), post(60, 10));
+
+export const NEW_AT_A_DEADLINE = story(4, 100, post(10, 105), post(105, 10));
+
 const BUSY = story(4, 100, post(0, 50), fail(5, 10), post(5, 10), post(40, 10), post(300, 10));
 const LATE = story(4, 100, post(0, 180), post(10, 10), post(110, 10), post(170, 10));
+
+/** Together these use every variable that a mailbox has before it is closed. */
+export const IN_TURNS: readonly Story[] = [
+  story(4, LONG_MS, post(0, 10), fail(5, 10)),
+  story(4, LONG_MS, post(0, 10), ...posts(5, 20, 10)),
+  TWO_DEADLINES,
+];
+
+export const GIVEN_UP: Story = { ...BUSY, closes: [giveUp(10)] };
 
 export const CLOSES: readonly Story[] = [
   ...[finish, giveUp].flatMap((close) => [
@@ -89,7 +116,6 @@ export const CLOSES: readonly Story[] = [
   ]),
   // A mailbox that would shed the message says stopped all the same.
   { ...story(4, 100, post(0, 90), post(80, 50), post(85, 10), post(95, 10)), closes: [finish(92)] },
-  ...alsoInTurns({ ...BUSY, closes: [giveUp(10)] }),
   { ...story(BEYOND.bits8, 100, ...posts(BEYOND.bits8, 0, 10)), closes: [giveUp(5)] },
 ];
 
@@ -100,25 +126,27 @@ const barelyFast = (placesMax: number, workMs: number): Story => {
   return story(placesMax, timeoutMs, ...bursts.flat());
 };
 
-/** Short overloads, in which a policy that sheds load must keep all other properties. */
+/** Short overloads, after which a caller finds the mailbox idle. */
 export const OVERLOADS: readonly Story[] = [
   story(2, 100, post(0, 150), post(300, 10), post(400, 10)),
   // Callers that time out in the queue give their slots back.
-  story(1, 100, post(0, 300), post(10, 10), post(400, 10)),
   story(4, 100, post(0, 300), ...posts(4, 10, 10), ...posts(2, 400, 10)),
   story(2, 100, ...posts(30, 0, 15, 4), post(500, 10)),
   story(16, 100, ...posts(30, 0, 30, 11), post(900, 10)),
-  // A fast handler is not taken for a slow one: not after a pause, and not because another mailbox is slow.
+  story(32, 200, ...posts(250, 0, 10, 9), post(3_000, 10)),
+  story(32, 200, ...posts(20, 0, 10, 12), post(240, 5_000), ...posts(5, 5_500, 10, 12)),
+];
+
+/** There is no load to shed in these. */
+export const FAST_HANDLERS: readonly Story[] = [
+  // A fast handler is not taken for a slow one after a pause.
   story(4, LONG_MS, post(0, 10), ...posts(4, 10 * LONG_MS, 10), ...posts(4, 11 * LONG_MS, 10)),
-  ...alsoInTurns({
-    ...story(4, LONG_MS, post(0, 10), ...posts(4, 20, 10)),
-    startMs: WALL_CLOCK_MS,
-  }),
+  { ...story(4, LONG_MS, post(0, 10), ...posts(4, 20, 10)), startMs: 10 * LONG_MS },
   // Nor because its messages have waited, are short or long by some constant, or have failed.
   barelyFast(3, 0.125),
   barelyFast(3, 2_000),
   barelyFast(48, 1),
-  { ...barelyFast(3, 1), startMs: WALL_CLOCK_MS },
+  { ...barelyFast(3, 1), startMs: 10 * LONG_MS },
   story(
     3,
     100,
@@ -128,4 +156,5 @@ export const OVERLOADS: readonly Story[] = [
   story(4, 1_000, ...posts(8, 0, 1, 2_000), ...posts(4, 16_000, 1)),
   // Nor because it is never idle for many timeouts.
   story(3, 100, ...posts(2, 0, 2), ...posts(150, 1, 2, 2)),
+  { ...story(SLOTS_MAX, LONG_MS, post(0, 1), ...posts(SLOTS_MAX + 1, 5, 1)), untilMs: 40 },
 ];

@@ -6,10 +6,10 @@
  *
  * The comments say what must be true, not how to get there. Three properties hold for the whole file:
  *
- *   - A message is a number: 1, 2, 3 and so on. Times are in milliseconds, and `now` never goes back. It can be 0,
- *     be as large as `Date.now()`, or have a fraction such as 0.25, with which no sum or difference is rounded.
+ *   - A message is a number: 1, 2, 3 and so on. Times are in milliseconds, and `now` never goes back. It can be
+ *     large, or have a fraction such as 0.25, with which no sum or difference is rounded.
  *   - An accepted message gets one answer. A refused message gets no other answer than the one of `post`.
- *   - All state is inside `create`, because one program has several mailboxes.
+ *   - All state is inside `create`, because one program has several mailboxes (03.1).
  */
 import { todo } from '#checkpoint';
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
@@ -30,10 +30,9 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
      * handler has, takes no slot.
      *
      * 03.7 Under overload, serve at least half of the callers that the handler could serve in time. Which load you
-     * shed for that is your decision. You may say 'full' although a slot is free. And when the handler is free, `next`
-     * may end waiting messages early, with 'deadline_exceeded', in place of beginning them. Do neither if the
-     * handler has always been so fast that a full queue takes less than a tenth of the timeout. An idle mailbox always
-     * accepts.
+     * shed for that is your decision. You may say 'full' although a slot is free. And `next` may end waiting messages
+     * early, with 'deadline_exceeded'. Do neither if the handler is so fast that no caller comes near its timeout. An
+     * idle mailbox always accepts.
      */
     post(now, message) {
       waiting.push(message);

@@ -7,6 +7,8 @@ const inAnswers = inFile('answers.ts');
 const REFUSAL =
   "if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';";
 
+export const covers = ['labs/lab-03-mailbox'];
+
 export const mutants: readonly Mutant[] = [
   {
     name: 'begins-the-first-again',
@@ -24,8 +26,46 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '03.1',
     diagnosis: 'state-outside-create',
+    isSlip: true,
     listedAs: ['State outside'],
     place: { file: 'mailbox.ts', symbol: 'waiting' },
+  },
+  {
+    name: 'effects-outside-create',
+    misconception: 'next empties the list of effects, so one list serves all mailboxes.',
+    edits: [
+      ...inMailbox('  let effects: Effect[] = [];\n', ''),
+      ...inMailbox('export const create', 'let effects: Effect[] = [];\n\nexport const create'),
+    ],
+    killedBy: '03.1',
+    diagnosis: 'state-outside-create',
+    remark: 'shared-until-next',
+    place: { file: 'mailbox.ts', symbol: 'effects' },
+  },
+  {
+    name: 'nothing-to-return',
+    misconception: 'If nothing is to be done, next returns nothing.',
+    edits: inMailbox(
+      'return decided;',
+      'return decided.length > 0 ? decided : (undefined as never);',
+    ),
+    killedBy: '03.1',
+    diagnosis: 'no-effects',
+    isSlip: true,
+  },
+  {
+    name: 'post-returns-nothing',
+    misconception: 'Only a refusal needs an answer.',
+    edits: inMailbox("return 'accepted';", 'return undefined as never;'),
+    killedBy: '03.1',
+    diagnosis: 'no-answer-to-a-post',
+  },
+  {
+    name: 'busy-for-good',
+    misconception: 'done only has to answer the caller.',
+    edits: inMailbox('current = undefined;\n    },', '},'),
+    killedBy: '03.1',
+    diagnosis: 'never-begins',
   },
   {
     name: 'newest-first',
@@ -59,6 +99,33 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('waiting.length >= placesMax', 'waiting.length > placesMax'),
     killedBy: '03.3',
     diagnosis: 'more-than-the-places',
+    isSlip: true,
+  },
+  {
+    name: 'waiting-counts-as-work',
+    misconception: 'A message has taken the time from its post until it is done.',
+    edits: inMailbox('workMs = now - begunAt;', 'workMs = now - current!.until + patienceMs;'),
+    killedBy: '03.3',
+    diagnosis: 'full-with-room',
+    remark: 'sheds-without-need',
+  },
+  {
+    name: 'full-is-stopped',
+    misconception: 'A caller that is refused is stopped.',
+    edits: inMailbox("placesMax) return 'full'", "placesMax) return 'stopped'"),
+    killedBy: '03.3',
+    diagnosis: 'stopped-when-open',
+    isSlip: true,
+  },
+  {
+    name: 'refused-and-kept',
+    misconception: 'I add the message first, and then look whether it was one too many.',
+    edits: inMailbox(
+      'if (waiting.length >= placesMax)',
+      'if (waiting.length >= placesMax && waiting.push({ message, until: now + patienceMs, isAnswered: false }))',
+    ),
+    killedBy: '03.3',
+    diagnosis: 'begins-unaccepted',
   },
   {
     name: 'busy-after-a-failure',
@@ -69,6 +136,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.4',
     diagnosis: 'stuck-after-a-failure',
+    isSlip: true,
     listedAs: ['A handler that threw'],
   },
   {
@@ -77,6 +145,25 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('if (current) end(current, as);', "if (current) end(current, 'handled');"),
     killedBy: '03.4',
     diagnosis: 'another-answer',
+    isSlip: true,
+  },
+  {
+    name: 'failure-is-silent',
+    misconception: 'A handler that threw has no result to send.',
+    edits: inMailbox(
+      'if (current) end(current, as);',
+      "if (current && as === 'handled') end(current, as);",
+    ),
+    killedBy: '03.4',
+    diagnosis: 'no-answer-after-the-work',
+    isSlip: true,
+  },
+  {
+    name: 'answers-by-position',
+    misconception: 'An effect names a message by its position, and the running one is the first.',
+    edits: inMailbox('end(current, as);', 'end({ ...current, message: 0 }, as);'),
+    killedBy: '03.4',
+    diagnosis: 'answers-unposted',
   },
   {
     name: 'counts-from-the-begin',
@@ -106,6 +193,7 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('if (!each.isAnswered) effects.push', 'effects.push'),
     killedBy: '03.5',
     diagnosis: 'answers-twice',
+    isSlip: true,
     listedAs: ['The handler has returned'],
     place: { file: 'mailbox.ts', symbol: 'done' },
   },
@@ -128,17 +216,6 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'out-of-order',
   },
   {
-    name: 'effects-outside-create',
-    misconception: 'next empties the list of effects, so one list serves all mailboxes.',
-    edits: [
-      ...inMailbox('  let effects: Effect[] = [];\n', ''),
-      ...inMailbox('export const create', 'let effects: Effect[] = [];\n\nexport const create'),
-    ],
-    killedBy: '03.4',
-    diagnosis: 'state-outside-create',
-    place: { file: 'mailbox.ts', symbol: 'effects' },
-  },
-  {
     name: 'begins-before-the-deadlines',
     misconception: 'A free handler comes first, and the deadlines after it.',
     edits: inMailbox(
@@ -147,7 +224,7 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.5',
     diagnosis: 'begins-after-the-deadline',
-    listedAs: ['Beginning a message before'],
+    remark: 'begins-at-the-deadline',
   },
   {
     name: 'removes-inside-the-loop',
@@ -161,7 +238,7 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '03.5',
     diagnosis: 'too-late',
-    listedAs: ['Removing from a list'],
+    remark: 'equal-deadlines',
   },
   {
     name: 'one-deadline-for-all',
@@ -171,7 +248,8 @@ export const mutants: readonly Mutant[] = [
       "if (late.length > 0) for (const each of waiting.splice(0)) end(each, 'deadline_exceeded');\n      waiting = waiting.filter(",
     ),
     killedBy: '03.5',
-    diagnosis: 'gives-up-too-early',
+    diagnosis: 'sheds-while-busy',
+    remark: 'sheds-a-new-message',
   },
   {
     name: 'deadline-in-32-bits',
@@ -179,6 +257,33 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox('until: now + patienceMs', 'until: (now + patienceMs) | 0'),
     killedBy: '03.5',
     diagnosis: 'gives-up-too-early',
+    isSlip: true,
+  },
+  {
+    name: 'late-after-the-deadline',
+    misconception: 'A caller is late when its deadline has passed.',
+    edits: [
+      ...inMailbox('until <= now', 'until < now'),
+      ...inMailbox('until > now', 'until >= now'),
+    ],
+    killedBy: '03.5',
+    diagnosis: 'too-late',
+    isSlip: true,
+  },
+  {
+    name: 'answered-and-kept',
+    misconception: 'A message that has timed out needs only its answer.',
+    edits: inMailbox('waiting = waiting.filter(({ until }) => until > now);', ''),
+    killedBy: '03.5',
+    diagnosis: 'begins-after-the-answer',
+  },
+  {
+    name: 'zero-is-never',
+    misconception: 'A time of 0 means that there is no time.',
+    edits: inMailbox('until: now + patienceMs', 'until: now ? now + patienceMs : Infinity'),
+    killedBy: '03.5',
+    diagnosis: 'too-late',
+    remark: 'odd-time',
   },
   {
     name: 'no-deadline-after-finish',
@@ -211,6 +316,14 @@ export const mutants: readonly Mutant[] = [
     edits: inMailbox("if (isClosed) return 'stopped';", "if (isClosed) return 'full';"),
     killedBy: '03.6',
     diagnosis: 'accepts-after-close',
+  },
+  {
+    name: 'aborted-and-kept',
+    misconception: 'To give up, it is enough to tell every caller.',
+    edits: inMailbox('      waiting = [];\n', ''),
+    killedBy: '03.6',
+    diagnosis: 'begins-after-giving-up',
+    isSlip: true,
   },
   {
     name: 'full-by-places-only',
@@ -258,13 +371,6 @@ export const mutants: readonly Mutant[] = [
     place: { file: 'mailbox.ts', symbol: 'next' },
   },
   {
-    name: 'waiting-counts-as-work',
-    misconception: 'A message has taken the time from its post until it is done.',
-    edits: inMailbox('workMs = now - begunAt;', 'workMs = now - current!.until + patienceMs;'),
-    killedBy: '03.7',
-    diagnosis: 'full-with-room',
-  },
-  {
     name: 'late-work-is-not-timed',
     misconception: 'If its caller has an answer, done has nothing more to do with a message.',
     edits: inMailbox(
@@ -273,6 +379,14 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.7',
     diagnosis: 'serves-too-few',
+  },
+  {
+    name: 'whole-milliseconds',
+    misconception: 'Work is timed in whole milliseconds.',
+    edits: inMailbox('workMs = now - begunAt;', 'workMs = Math.floor(now - begunAt);'),
+    killedBy: '03.7',
+    diagnosis: 'serves-too-few',
+    remark: 'tiny-times',
   },
   {
     name: 'the-second-begins-later',
