@@ -4,6 +4,7 @@ import { balanceCheck, theftCheck } from './checks/lines.ts';
 import { pastChecks } from './checks/past.ts';
 import { questionChecks } from './checks/questions.ts';
 import { sameCheck } from './checks/same.ts';
+import { CHANGED_ARGUMENT, ODD_ACCOUNT, REAL_SAMPLES, withSamples } from './checks/samples.ts';
 import { sumCheck } from './checks/sums.ts';
 import { verdictCheck } from './checks/verdicts.ts';
 import { versus } from './checks/versus.ts';
@@ -14,13 +15,13 @@ import * as past from './reference/past.ts';
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
-    sumCheck,
+    withSamples(sumCheck, ODD_ACCOUNT),
     balanceCheck,
     theftCheck,
     ...pastChecks,
     verdictCheck,
     waitingCheck,
-    sameCheck,
+    withSamples(sameCheck, CHANGED_ARGUMENT, REAL_SAMPLES),
     ...questionChecks,
   ]),
   notCovered:

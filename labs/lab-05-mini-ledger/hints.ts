@@ -39,7 +39,7 @@ export const hints: Hints = {
   ],
   '05.8': [
     'Which entries are in the balances of a ledger? Which are not?',
-    'Accepted entries are in them, once each. Waiting ones, refused ones and copies are not.',
+    'Accepted entries are in them, once each. Waiting ones, refused ones and copies are not. Sums stay exact if no amount becomes a number.',
     'Keep a list of accepted entries, and return balancesOf of this list. In add, ignore an entry that has a verdict or waits already.',
   ],
   '05.9': [

@@ -1,11 +1,10 @@
 /** Gives a history to the `past` under test, and asks it for balances while the entries come and afterwards. */
 import type { Parts } from '#checkpoint';
-import type { Past } from '#given/lab-05-mini-ledger';
+import type { Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createPast as createReference } from '../reference/past.ts';
-import { accountOf, unquoted } from './accounts.ts';
-import { amountText, changeIn, type Changed } from './arguments.ts';
+import { amountText, copyOf } from './arguments.ts';
 import { entriesOf, hashed, pays, shownEntriesOf, type Move } from './history.ts';
 
 /** An input of 05.4 and 05.5. */
@@ -13,8 +12,10 @@ export interface Asked {
   readonly moves: readonly Move[];
   /** In place of the entries, if there are many. */
   readonly text?: string;
-  /** Another past of the same program keeps other entries, before and in between. */
+  /** Another past of the same program keeps other entries, before and in between. They have short ids. */
   readonly isBeside?: boolean;
+  /** The one account that is asked about. Each call then gets copies, and `undefined` and `0` pass for `0n`. */
+  readonly only?: string;
   /** Ids are hashes, as in a node. */
   readonly isHashed?: boolean;
   /** Only the parents of the last entry are asked about. */
@@ -44,7 +45,8 @@ export interface Wrong {
 }
 
 export interface Observed {
-  readonly changed?: Changed;
+  /** The function that had removed parents before the wrong balance, if one had. */
+  readonly emptiedBy?: string | undefined;
   readonly wrong?: Wrong;
 }
 
@@ -55,47 +57,45 @@ export const createPastOf = (parts: Parts): (() => Past) =>
 export const callText = (moves: readonly Move[], { place, account }: Question): string => {
   const parents = shownEntriesOf(moves)[place]!.links.map((id) => `'${id}'`);
   const listed = parents.length > 5 ? [parents[0], '...', parents.at(-1)] : parents;
-  return `balance([${listed.join(', ')}], ${accountOf(account) === account ? `'${account}'` : account})`;
+  return `balance([${listed.join(', ')}], '${account}')`;
 };
 
-const questionsOf = ({ moves, isAskedLast }: Asked): readonly Question[] => {
+const questionsOf = ({ moves, isAskedLast, only }: Asked): readonly Question[] => {
   // The balance of dora says most, because she gets all hours. cleo is in no line of some histories.
-  const accounts = [...new Set(['dora', 'ann', 'ben', 'cleo', moves[0]!.author])];
+  const accounts = only ? [only] : [...new Set(['dora', 'ann', 'ben', 'cleo', moves[0]!.author])];
   const about = (place: number, kept: number) =>
     accounts.map((account) => ({ place, account, kept }));
   if (isAskedLast) return about(moves.length - 1, moves.length - 1);
   const entries = shownEntriesOf(moves);
   return [
     ...entries.flatMap(({ links }, place) => (links.length > 0 ? about(place, place) : [])),
-    ...entries.flatMap((_, place) => about(place, moves.length)),
+    ...entries.flatMap(({ links }, place) =>
+      only && links.length === 0 ? [] : about(place, moves.length),
+    ),
   ];
 };
 
-/** Other entries with the same ids. */
+/** Other entries by the same authors. */
 const OTHERS = ['ann', 'ben', 'cleo'].flatMap((name) =>
   [7, 7, 7].map((hours) => pays(name, 'dora', hours)),
 );
 
-/** After a call of `balance`, so many entries before the asked one are compared with their originals. */
-const WATCHED_MAX = 10;
-
-/** Asks a new past. It stops after a call that changes an entry, or at the first answer that is not `right`. */
+/** Asks a new past. It stops at the first answer that is not `right`. */
 const ask = (
   createPast: () => Past,
-  { moves, isBeside, isHashed }: Asked,
+  { moves, isBeside, isHashed, only }: Asked,
   questions: readonly Question[],
   right?: readonly string[],
-): { readonly answers: readonly string[]; readonly changed?: Changed } => {
-  const write = () => entriesOf(moves, isHashed ? hashed : undefined).map(unquoted);
-  const [entries, originals, shown] = [write(), write(), shownEntriesOf(moves)];
+): Observed & { readonly answers: readonly string[] } => {
+  const entries = entriesOf(moves, isHashed ? hashed : undefined);
+  const shown = shownEntriesOf(moves);
+  const given = (place: number): Entry => (only ? copyOf(entries[place]!) : entries[place]!);
   const others = { moves: OTHERS };
   const disturb = () => isBeside && quietly(() => ask(createPast, others, questionsOf(others)));
-  const changedBy = (symbol: string, from: number, to: number): Changed | undefined => {
-    for (let place = from; place < to; place++) {
-      const change = changeIn(entries[place]!, originals[place]!);
-      if (change) return { symbol, id: shown[place]!.id, change };
-    }
-    return undefined;
+  let emptiedBy: string | undefined;
+  const lookAfter = (symbol: string): void => {
+    if (entries.some(({ links }, at) => links.length < shown[at]!.links.length))
+      emptiedBy ??= symbol;
   };
   disturb();
   const past = createPast();
@@ -103,21 +103,19 @@ const ask = (
   let kept = 0;
   for (const question of questions) {
     for (; kept < question.kept; kept++) {
-      named(`keep(${shown[kept]!.id})`, () => past.keep(entries[kept]!, !moves[kept]!.isRefused));
-      const changed = changedBy('keep', kept, kept + 1);
-      if (changed) return { answers, changed };
+      named(`keep(${shown[kept]!.id})`, () => past.keep(given(kept), !moves[kept]!.isRefused));
+      lookAfter('keep');
       disturb();
     }
     const { place, account } = question;
     const answer = named(callText(moves, question), () =>
-      past.balance(entries[place]!.links, accountOf(account)),
+      past.balance(given(place).links, account),
     );
-    const changed = changedBy('balance', Math.max(0, place - WATCHED_MAX), place + 1);
-    if (changed) return { answers, changed };
-    answers.push(amountText(answer));
+    lookAfter('balance');
+    answers.push(amountText(only ? answer || 0n : answer));
     if (right && answers.at(-1) !== right[answers.length - 1]) break;
   }
-  return { answers };
+  return { answers, emptiedBy };
 };
 
 /** So many questions before a wrong answer are tried as its cause. */
@@ -126,10 +124,9 @@ const EARLIER_MAX = 50;
 /** Asks all questions. If an answer is wrong, it finds out what else that depends on. `load` gives a fresh program. */
 export const observePast = (asked: Asked, load: () => Parts): Observed => {
   const questions = questionsOf(asked);
-  const plain = { moves: asked.moves };
+  const plain = { ...asked, isBeside: false, isHashed: false };
   const right = ask(createReference, plain, questions).answers;
-  const { answers, changed } = ask(createPastOf(load()), asked, questions, right);
-  if (changed) return { changed };
+  const { answers, emptiedBy } = ask(createPastOf(load()), asked, questions, right);
   const index = answers.length - 1;
   const [question, saw, expected] = [questions[index]!, answers[index]!, right[index]!];
   if (saw === expected) return {};
@@ -148,5 +145,8 @@ export const observePast = (asked: Asked, load: () => Parts): Observed => {
     earlier: { question: cause, answer: answers[before.indexOf(cause)]! },
   };
   const isRightPlainly = isRightAfter(before);
-  return { wrong: { question, saw, expected, wasRight, isRightPlainly, isRightAlone, ...earlier } };
+  return {
+    emptiedBy,
+    wrong: { question, saw, expected, wasRight, isRightPlainly, isRightAlone, ...earlier },
+  };
 };

@@ -1,28 +1,23 @@
 /** 05.2 and 05.3: what is wrong with the lines of an entry. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { LINES_MAX } from '#contracts/records.ts';
 import type { Entry } from '#given/lab-05-mini-ledger';
-import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { AWKWARD_NAMES, unquoted } from './accounts.ts';
-import { changedFinding, changeIn, type Change } from './arguments.ts';
 import { hoursText, NAMES } from './history.ts';
+import { hasWrongSums } from './misreading.ts';
 import {
   accountsOf,
   changeOf,
   drawSigned,
   entryOf,
-  LARGE,
   sideOf,
   signedText,
   by,
   type Signed,
 } from './signed.ts';
 
-interface Observed {
-  /** What `objection` returns, as it is written in code. */
-  readonly answer: string;
-  readonly change?: Change;
-}
+/** What `objection` returns, as it is written in code; null if an earlier check reports the mistake. */
+type Observed = string | null;
 
 const shown = (answer: unknown): string =>
   typeof answer === 'string' ? `'${answer}'` : String(answer);
@@ -31,27 +26,17 @@ const NONE = shown(undefined);
 const UNBALANCED = shown('unbalanced');
 
 const observeObjection = (parts: Parts, signed: Signed): Observed => {
-  const entry = unquoted(entryOf(signed));
-  const answer = shown((parts['ledger']!['objection'] as (entry: Entry) => unknown)(entry));
-  const change = changeIn(entry, unquoted(entryOf(signed)));
-  return { answer, ...(change && { change }) };
+  const isUnusual = new Set(accountsOf(signed)).size < signed.lines.length;
+  if (isUnusual && hasWrongSums(parts, entryOf(signed))) return null;
+  return shown((parts['ledger']!['objection'] as (entry: Entry) => unknown)(entryOf(signed)));
 };
-
-/** Judges first what holds for every call, and then the answer. */
-const judging =
-  (judge: (signed: Signed, answer: string) => Finding | undefined) =>
-  (signed: Signed, { answer, change }: Observed): Finding | undefined => {
-    if (!change) return judge(signed, answer);
-    const changed = { symbol: 'objection', id: 'the entry', change };
-    return { ...changedFinding('ledger.ts', changed), input: signedText(signed) };
-  };
 
 // --- 05.2 ---------------------------------------------------------------------------------------------
 
-const judgeBalance = (signed: Signed, answer: string): Finding | undefined => {
+const judgeBalance = (signed: Signed, answer: Observed): Finding | undefined => {
   const sum = changeOf(signed);
   const right = sum === 0n ? NONE : UNBALANCED;
-  if (answer === right) return undefined;
+  if (answer === null || answer === right) return undefined;
   const [debits, credits] = [sideOf(signed, 'debit'), sideOf(signed, 'credit')];
   const size = hoursText(sum < 0n ? -sum : sum);
   const said = {
@@ -69,7 +54,7 @@ const judgeBalance = (signed: Signed, answer: string): Finding | undefined => {
   }
   return {
     ...said,
-    diagnosis: answer === NONE ? 'sides-differ' : 'another-objection',
+    diagnosis: 'sides-differ',
     headline:
       answer !== NONE
         ? `An entry whose sides differ is called ${answer}`
@@ -100,20 +85,16 @@ const EQUAL: readonly Signed[] = [
   by('ann', 'debit ben 6', 'credit ann 5'),
   by('ann', 'debit ben 5', 'credit ann 6'),
   by('ann', 'debit ben 5', 'credit ann 5'),
-  by('ann', 'credit ann 5'),
   by('ann', 'debit ben 2', 'debit cleo 3', 'credit ann 5'),
-  by('ann', `debit ben ${LARGE}`, `credit ann ${LARGE - 1n}`),
 ];
 
-/** One side only, repeated and many lines, large amounts, and a difference that 32 bits do not show. */
+/** One side only, and repeated and many lines. */
 const AWKWARD_SIDES: readonly Signed[] = [
-  by('ann', 'debit ben 5'),
+  by('ann', 'credit ann 2', 'credit ann 3'),
   by('ann', 'debit ann 5', 'debit ben 5'),
   by('ann', 'debit ben 2', 'debit ben 2', 'credit ann 4'),
   by('ann', 'debit ben 2', 'debit ben 2', 'credit ann 2'),
   by('ann', ...Array<string>(11).fill('debit ben 1'), 'credit ann 11'),
-  by('ann', `debit ben ${LARGE - 1n}`, 'debit cleo 1', `credit ann ${LARGE}`),
-  by('ann', `debit ben ${BEYOND.bits32}`, 'credit ann 1'),
   by('ann', 'debit ann 5', 'credit ann 4'),
   by('ann', 'debit ben 5', 'credit ann 5', 'credit ann 5'),
 ];
@@ -129,9 +110,17 @@ export const balanceCheck: Check = check({
     ...AWKWARD_SIDES,
   ],
   observe: observeObjection,
-  judge: judging(judgeBalance),
+  judge: judgeBalance,
+  // The node refuses an entry with one line before it asks the code of this lab.
+  probes: [
+    {
+      name: 'single-line',
+      inputs: () => [by('ann', 'credit ann 5'), by('ann', 'debit ben 5')],
+      text: ({ lines }) => `objection fails for the single line "${lines[0]}"`,
+    },
+  ],
   inputText: signedText,
-  proves: (count) => `${count} entries of 1 to 12 lines, about half of them with sides that differ`,
+  proves: (count) => `${count} entries of 2 to 12 lines, about half of them with sides that differ`,
 });
 
 // --- 05.3 ---------------------------------------------------------------------------------------------
@@ -139,7 +128,8 @@ export const balanceCheck: Check = check({
 const victimOf = (signed: Signed): string | undefined =>
   accountsOf(signed).find((account) => account !== signed.author && changeOf(signed, account) < 0n);
 
-const judgeTheft = (signed: Signed, answer: string): Finding | undefined => {
+const judgeTheft = (signed: Signed, answer: Observed): Finding | undefined => {
+  if (answer === null) return undefined;
   const { author } = signed;
   const victim = victimOf(signed);
   if (changeOf(signed) !== 0n) {
@@ -160,7 +150,7 @@ const judgeTheft = (signed: Signed, answer: string): Finding | undefined => {
     const loss = hoursText(-changeOf(signed, victim));
     return {
       ...said,
-      diagnosis: answer === NONE ? 'theft-accepted' : 'another-objection',
+      diagnosis: 'theft-accepted',
       headline:
         answer === NONE
           ? `${victim} loses ${loss} without having signed, and there is no objection`
@@ -199,23 +189,22 @@ const THEFTS: readonly Signed[] = [
 /** ben loses 4 hours, and ann gets 5. */
 const BOTH: Signed = by('ann', 'debit ann 5', 'credit ben 4');
 
-/** The account that loses has several lines, loses little of much, or has a name that is easy to confuse. */
+/** The account that loses has several lines, or is one of many. */
 const AWKWARD_THEFTS: readonly Signed[] = [
   by('ann', 'credit ben 3', 'debit ben 5', 'credit ann 2'),
   by('ann', 'debit ben 5', 'credit ben 3', 'credit ben 3', 'debit cleo 1'),
   by('ann', 'debit ben 3', 'credit ben 5', 'debit ben 3', 'credit ann 1'),
   by('ann', 'credit ann 5', 'debit ben 3', 'debit cleo 3', 'credit dora 1'),
-  by('ann', `debit ben ${LARGE - 1n}`, `credit ben ${LARGE}`, 'debit ann 1'),
   by('ann', 'debit ann 4', 'credit ben 5'),
-  ...AWKWARD_NAMES.flatMap((other) => [
-    by('ann', 'debit ann 1', `credit ${other} 1`),
-    by(other, `debit ${other} 1`, 'credit ann 1'),
-    by(other, 'debit ann 1', `credit ${other} 1`),
-  ]),
   by('ann', 'debit cleo 2', 'credit ben 1', 'credit dora 1'),
   by('ann', 'credit ben 1', 'credit ann 4', 'debit cleo 5'),
   by('ann', 'debit ben 5', 'credit ben 2', 'credit cleo 3'),
-  by('ann', ...Array<string>(300).fill('debit ann 1'), 'credit ann 299', 'credit ben 1'),
+  by(
+    'ann',
+    ...Array<string>(LINES_MAX - 2).fill('debit ann 1'),
+    `credit ann ${LINES_MAX - 3}`,
+    'credit ben 1',
+  ),
 ];
 
 export const theftCheck: Check = check({
@@ -229,8 +218,14 @@ export const theftCheck: Check = check({
     ...Array.from({ length: 16 }, () => drawSigned(random)),
     ...AWKWARD_THEFTS,
   ],
-  observe: observeObjection,
-  judge: judging(judgeTheft),
+  observe(parts, signed: Signed): Observed {
+    // Signed by its victim, an entry with two faults has only the one that 05.2 is about.
+    const missesSides =
+      changeOf(signed) !== 0n &&
+      observeObjection(parts, { ...signed, author: victimOf(signed)! }) === NONE;
+    return missesSides ? null : observeObjection(parts, signed);
+  },
+  judge: judgeTheft,
   inputText: signedText,
   proves: (count) => `${count} entries with equal sides, some of them thefts`,
 });

@@ -1,6 +1,6 @@
 /** Why the balance that a past gives is wrong, in words. */
 import { TOP, type Finding } from '#checkpoint';
-import { changedFinding, roundingOf } from './arguments.ts';
+import { takesLinks } from './arguments.ts';
 import { callText, type Asked, type Observed, type Wrong } from './asking.ts';
 import {
   entryText,
@@ -87,8 +87,7 @@ const byLines = (
 };
 
 const wordsOf = ({ moves, isBeside, isHashed }: Asked, wrong: Wrong): Words => {
-  const { question, saw, expected, earlier } = wrong;
-  if (isHashed && wrong.isRightPlainly) return READS_IDS;
+  const { question, earlier } = wrong;
   if (isBeside && wrong.isRightPlainly) {
     return {
       diagnosis: 'state-outside-create',
@@ -98,6 +97,7 @@ const wordsOf = ({ moves, isBeside, isHashed }: Asked, wrong: Wrong): Words => {
       place: { file: 'past.ts', symbol: TOP },
     };
   }
+  if (isHashed && wrong.isRightPlainly) return READS_IDS;
   if (wrong.isRightAlone) {
     const first = earlier
       ? `past.${callText(moves, earlier.question)}, which returns ${earlier.answer}`
@@ -121,14 +121,13 @@ const wordsOf = ({ moves, isBeside, isHashed }: Asked, wrong: Wrong): Words => {
       place: { file: 'past.ts', symbol: 'keep' },
     };
   }
-  return roundingOf(saw, BigInt(expected)) ?? byDigits(moves, wrong) ?? byLines(moves, wrong);
+  return byDigits(moves, wrong) ?? byLines(moves, wrong);
 };
 
 export const askedText = ({ moves, text }: Asked): string =>
   `balance and keep, for ${text ?? historyText(moves)}`;
 
-export const judgePast = (asked: Asked, { changed, wrong }: Observed): Finding | undefined => {
-  if (changed) return { ...changedFinding('past.ts', changed), input: askedText(asked) };
+export const judgePast = (asked: Asked, { emptiedBy, wrong }: Observed): Finding | undefined => {
   if (!wrong) return undefined;
   const { moves } = asked;
   const { question, saw, expected } = wrong;
@@ -136,5 +135,12 @@ export const judgePast = (asked: Asked, { changed, wrong }: Observed): Finding |
   const last = shownEntriesOf(moves)[question.kept - 1]!.id;
   const trace = moves.map((_, place) => ({ text: entryText(moves, place) })).slice(-LINES_MAX);
   const input = `past.${call}, after keep for ${question.kept === 1 ? last : `${question.kept} entries up to ${last}`}`;
-  return { input, saw, expected, call, trace, ...wordsOf(asked, wrong) };
+  return {
+    input,
+    saw,
+    expected,
+    call,
+    trace,
+    ...(emptiedBy ? takesLinks('past.ts', emptiedBy) : wordsOf(asked, wrong)),
+  };
 };

@@ -1,7 +1,7 @@
 /** 05.4 and 05.5: balances in a causal history, asked before and after other entries have come. */
 import { check, type Check, type CheckDefinition } from '#checkpoint';
+import { PARENTS_MAX } from '#contracts/records.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
-import { AWKWARD_NAMES } from './accounts.ts';
 import { observePast, type Asked, type Observed } from './asking.ts';
 import {
   beginningsOf,
@@ -12,10 +12,11 @@ import {
   smallerMoves,
   type Move,
 } from './history.ts';
+import { hasWrongSums, unusualIn } from './misreading.ts';
 import { askedText, judgePast } from './past-reasons.ts';
 
-/** A number rounds sums of more digits. */
-const DIGITS_MAX = 15;
+/** More digits make a large amount, which is the subject of 05.8. */
+const DIGITS_MAX = 10;
 
 /** All pay dora, and her balance shows which entries are in it: 1, 10, 100, 1000 hours. */
 const digits = (moves: readonly Move[]): readonly Move[] =>
@@ -31,7 +32,7 @@ const random = (draw: Random, isRefusing: boolean): readonly Move[] =>
   digits(
     drawMoves(
       draw,
-      10,
+      DIGITS_MAX,
       () => ({ hours: 1, ...(isRefusing && draw.next() < 0.4 && { isRefused: true }) }),
       ['ann', 'ben', 'cleo'],
     ),
@@ -54,10 +55,8 @@ const LONG: Asked = {
   isAskedLast: true,
 };
 
-/** Unusual parents, lines and accounts that the page allows. */
+/** Unusual parents and lines that a peer can send. */
 const AWKWARD: readonly (readonly Move[])[] = [
-  // The author's own entry is not the first parent.
-  [paysDora('ann'), paysDora('ben'), paysDora('ann', [1], { isOwnLast: true }), paysDora('ann')],
   // One parent is an ancestor of the other, in both orders.
   [
     paysDora('ann'),
@@ -71,36 +70,36 @@ const AWKWARD: readonly (readonly Move[])[] = [
     paysDora('ann', [], { shape }),
     paysDora('ann'),
   ]),
-  ...AWKWARD_NAMES.map((name) => [paysDora(name), paysDora('ann', [0]), paysDora('ann')]),
 ];
 
-/** One entry has a parent by each of 40 authors. */
+/** One entry has as many parents by other authors as the node allows. */
 const WIDE: Asked = {
-  text: '40 first entries by 40 authors, and an entry with all of them as parents',
+  text: `the first entries of ${PARENTS_MAX} authors, and an entry with all of them as parents`,
   moves: [
-    ...Array.from({ length: 40 }, (_, place) => paysDora(`member${place}`)),
-    paysDora('ann', [...Array(40).keys()]),
+    ...Array.from({ length: PARENTS_MAX }, (_, place) => paysDora(`member${place}`)),
+    paysDora('ann', [...Array(PARENTS_MAX).keys()]),
   ],
   isAskedLast: true,
 };
 
-/** The author has a balance of 0 again, and the sums need more than 64 bits. */
-const SUMS: readonly (readonly Move[])[] = [
-  [pays('ann', 'ben', 5), pays('ben', 'ann', 5, [0]), pays('ann', 'ben', 1, [1]), paysDora('ann')],
-  [pays('ann', 'ben', 2 ** 70), pays('ann', 'ben', 1), paysDora('ann')],
+/** The author has a balance of 0 again. */
+const BACK_TO_ZERO = [
+  pays('ann', 'ben', 5),
+  pays('ben', 'ann', 5, [0]),
+  pays('ann', 'ben', 1, [1]),
+  paysDora('ann'),
 ];
 
-/** A long history with many concurrent entries, in which all pay each other. It is the same for every seed. */
-const drawBraid = (share: number): Asked => {
+/** A history with many concurrent entries, in which all pay each other. It is the same for every seed. */
+const drawBraid = (count: number, share: number): readonly Move[] => {
   const draw = createRandom('braid');
-  const moves = drawMoves(
+  return drawMoves(
     draw,
-    280,
+    count,
     () => ({ hours: 1 + draw.integer(9), ...(draw.next() < share && { isRefused: true }) }),
     NAMES,
     0.1,
   );
-  return { moves, isAskedLast: true };
 };
 
 const REFUSED = { isRefused: true };
@@ -111,11 +110,14 @@ const ASKING: Pick<
   'place' | 'observe' | 'judge' | 'inputText' | 'smaller'
 > = {
   place: { file: 'past.ts', symbol: 'balance' },
-  observe: (parts, asked, _, load) => observePast(asked, load ?? (() => parts)),
+  observe: (parts, asked, _, load = () => parts) =>
+    unusualIn(asked.moves).some((entry) => hasWrongSums(parts, entry))
+      ? {}
+      : observePast(asked, load),
   judge: judgePast,
   inputText: askedText,
   smaller({ text: _, ...asked }) {
-    const hasDigits = asked.moves.length <= DIGITS_MAX + 3;
+    const hasDigits = asked.moves.length <= DIGITS_MAX;
     const histories = hasDigits ? smallerMoves(asked.moves).map(digits) : beginningsOf(asked.moves);
     return histories.map((moves) => ({ ...asked, moves }));
   },
@@ -147,15 +149,37 @@ const reachCheck: Check = check({
     },
     { moves: digits([paysDora('ann', [], { shape: 'shared' }), paysDora('ann')]) },
     ...Array.from({ length: 10 }, () => ({ moves: random(draw, false) })),
-    { moves: random(draw, false), isBeside: true },
     { moves: random(draw, false), isHashed: true },
-    { moves: digits(Array.from({ length: DIGITS_MAX + 3 }, () => paysDora('ann'))) },
+    { moves: random(draw, false), isHashed: true, isBeside: true },
     LADDER,
     ...AWKWARD.map((moves) => ({ moves: digits(moves) })),
     LONG,
     WIDE,
-    ...SUMS.map((moves) => ({ moves })),
-    drawBraid(0),
+    { moves: BACK_TO_ZERO },
+    { moves: drawBraid(30, 0) },
+    { moves: drawBraid(280, 0), isAskedLast: true },
+  ],
+  // In the node, an author's own entry is the first parent, and an id is the hash of one entry.
+  probes: [
+    {
+      name: 'own-parent-last',
+      inputs: () => [
+        {
+          moves: digits([
+            paysDora('ann'),
+            paysDora('ben'),
+            paysDora('ann', [1], { isOwnLast: true }),
+            paysDora('ann'),
+          ]),
+        },
+      ],
+      text: () => 'balance fails if ann#2 lists ben#1 before ann#1',
+    },
+    {
+      name: 'same-ids',
+      inputs: () => [{ moves: BACK_TO_ZERO, isBeside: true }],
+      text: () => 'balance fails if a second past keeps another ann#1',
+    },
   ],
   proves: (count) => `${count} histories, asked before and after later entries came`,
 });
@@ -166,41 +190,42 @@ const refusedCheck: Check = check({
   points: 8,
   ...ASKING,
   after: ['05.4'],
-  inputs: ({ random: draw }): readonly Asked[] => [
-    { moves: digits([paysDora('ann', [], { isRefused: true }), paysDora('ann')]) },
-    {
-      moves: digits([
-        paysDora('ann'),
-        paysDora('ben', [0], { isRefused: true }),
-        paysDora('cleo', [1]),
-      ]),
-    },
-    ...Array.from({ length: 10 }, () => ({ moves: random(draw, true) })),
-    ...[
-      [
-        paysDora('ann'),
-        paysDora('ann', [], REFUSED),
-        paysDora('ann', [], REFUSED),
-        paysDora('ann'),
-        paysDora('ann'),
-      ],
-      [
-        paysDora('ann'),
-        paysDora('ben'),
-        paysDora('ann', [1], REFUSED),
-        paysDora('ben', [0], REFUSED),
-        paysDora('cleo', [2, 3]),
-        paysDora('ann'),
-      ],
-    ].map((moves) => ({ moves: digits(moves) })),
-    drawBraid(0.3),
-    {
-      text: `${LADDER.text}; all but ann#1 are refused`,
-      moves: LADDER.moves.map((move, place) => ({ ...move, isRefused: place > 0 })),
-      isAskedLast: true,
-    },
-  ],
-  proves: (count) => `${count} histories in which some entries were refused`,
+  inputs: ({ random: draw }): readonly Asked[] =>
+    [
+      { moves: digits([paysDora('ann', [], { isRefused: true }), paysDora('ann')]) },
+      {
+        moves: digits([
+          paysDora('ann'),
+          paysDora('ben', [0], { isRefused: true }),
+          paysDora('cleo', [1]),
+        ]),
+      },
+      ...Array.from({ length: 10 }, () => ({ moves: random(draw, true) })),
+      ...[
+        [
+          paysDora('ann'),
+          paysDora('ann', [], REFUSED),
+          paysDora('ann', [], REFUSED),
+          paysDora('ann'),
+          paysDora('ann'),
+        ],
+        [
+          paysDora('ann'),
+          paysDora('ben'),
+          paysDora('ann', [1], REFUSED),
+          paysDora('ben', [0], REFUSED),
+          paysDora('cleo', [2, 3]),
+          paysDora('ann'),
+        ],
+      ].map((moves) => ({ moves: digits(moves) })),
+      { moves: drawBraid(30, 0.3) },
+      {
+        text: `${LADDER.text}; all but ann#1 are refused`,
+        moves: LADDER.moves.map((move, place) => ({ ...move, isRefused: place > 0 })),
+        isAskedLast: true,
+      },
+    ].flatMap((asked) => ['dora', 'ann'].map((only) => ({ ...asked, only }))),
+  proves: (count) => `${count / 2} histories in which some entries were refused`,
 });
 
 export const pastChecks: readonly Check[] = [reachCheck, refusedCheck];

@@ -2,8 +2,7 @@
 import type { Finding, Parts } from '#checkpoint';
 import type { CreateLedger, Decision, Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
-import { nameOf as accountNameOf, unquoted } from './accounts.ts';
-import { amountText, changeIn, copyOf, type Changed } from './arguments.ts';
+import { amountText, copyOf } from './arguments.ts';
 import {
   arrivalsOf,
   entriesOf,
@@ -30,8 +29,8 @@ export interface Step {
   readonly decidedAtEnd?: Rows;
   /** What it returned in place of a list of decisions, in words. */
   readonly returned?: string;
-  /** The first change of an entry until then. */
-  readonly changed?: Changed;
+  /** The function that has removed parents from an entry until then, if one has. */
+  readonly emptiedBy?: string;
   readonly balances?: Rows;
   /** What `past.keep` got in this step: ids, and whether they count. */
   readonly kept: Rows;
@@ -59,7 +58,9 @@ interface Asking {
   readonly isDraft?: boolean;
   /** Ids are hashes, as in a node. */
   readonly isHashed?: boolean;
-  /** `verdictOf` is asked about the first entry before each `add`, and about a draft after it. */
+  /** `verdictOf` is asked about the first entry before each `add`. */
+  readonly isAskedEarly?: boolean;
+  /** `verdictOf` is asked about a draft after each `add`. */
   readonly hasDrafts?: boolean;
   /** It happens before each arrival. */
   readonly meanwhile?: () => void;
@@ -110,7 +111,7 @@ export const play = (
   moves: readonly Move[],
   asking: Asking = {},
 ): readonly Step[] => {
-  const originals = entriesOf(moves, asking.isHashed ? hashed : undefined).map(unquoted);
+  const originals = entriesOf(moves, asking.isHashed ? hashed : undefined);
   const places = new Map(originals.map(({ id }, place) => [id, place]));
   const shown = shownEntriesOf(moves);
   /** The id by which a check knows an entry. */
@@ -125,7 +126,7 @@ export const play = (
     noting(past, (id, counts) => told.push([nameOf(id), String(counts)])),
   );
   const given: (readonly [entry: Entry, place: number])[] = [];
-  let changed: Changed | undefined;
+  let emptiedBy: string | undefined;
   /** Calls a function with a copy of an entry. The function may keep the copy, and change it in a later call. */
   const call = <Value>(
     symbol: 'verdictOf' | 'add',
@@ -136,8 +137,7 @@ export const play = (
     given.push([entry, place]);
     const value = named(`${symbol}(${shown[place]!.id})`, () => act(entry));
     for (const [each, at] of given.slice(-WATCHED_MAX)) {
-      const change = changeIn(each, originals[at]!);
-      if (change) changed ??= { symbol, id: shown[at]!.id, change };
+      if (each.links.length < originals[at]!.links.length) emptiedBy ??= symbol;
     }
     return value;
   };
@@ -153,7 +153,7 @@ export const play = (
   if (asking.balances === 'ends') named('balances() at first', () => ledger.balances());
   const steps = arrivals.map((place, index): Step => {
     asking.meanwhile?.();
-    if (asking.hasDrafts) verdictOf(0);
+    if (asking.isAskedEarly) verdictOf(0);
     const asked = asking.verdicts && { asked: verdictOf(place) };
     results.push(asking.isDraft ? [] : call('add', place, (entry) => ledger.add(entry)));
     const answer = decisionsOf(results.at(-1));
@@ -161,12 +161,12 @@ export const play = (
     const isAsked = asking.balances === 'ends' ? index === arrivals.length - 1 : asking.balances;
     const balances = isAsked && {
       balances: [...named(`balances() after ${shown[place]!.id}`, () => ledger.balances())].map(
-        ([name, sum]) => [accountNameOf(name), amountText(sum)] as const,
+        ([name, sum]) => [name, amountText(sum)] as const,
       ),
     };
     const slips = {
       ...(typeof answer === 'string' && { returned: answer }),
-      ...(changed && { changed }),
+      ...(emptiedBy && { emptiedBy }),
     };
     return {
       place,

@@ -33,12 +33,13 @@ const counting = <Value>(value: Value, count: () => void): Value => {
   if (typeof value !== 'object' || value === null) return value;
   const copy = Array.isArray(value) ? [] : {};
   for (const [key, item] of Object.entries(value)) {
-    const field: unknown = counting(item, count);
+    let field: unknown = counting(item, count);
     const get = (): unknown => {
       count();
       return field;
     };
-    Object.defineProperty(copy, key, { get, enumerable: true });
+    const set = (next: unknown): void => void (field = next);
+    Object.defineProperty(copy, key, { get, set, enumerable: true, configurable: true });
   }
   return copy as Value;
 };

@@ -1,14 +1,15 @@
 /** 05.8: nodes get the same entries in other orders, some of them twice. */
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
+import type { Past } from '#given/lab-05-mini-ledger';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { balancesOf } from '../reference/ledger.ts';
+import { createPast } from '../reference/past.ts';
 import { pays, shownEntriesOf, smallerMoves, verdictsOf, type Move } from './history.ts';
-import { AWKWARD_NAMES } from './accounts.ts';
-import { roundingOf } from './arguments.ts';
 import { createPastOf } from './asking.ts';
+import { misreads } from './misreading.ts';
 import { createOf, DRAFT, play, READS_IDS, type Step } from './play.ts';
 import { goalOf, PRICED_TEXT, priceOf, priceText, REFERENCE_PRICE, type Price } from './price.ts';
-import { ASKING_CHANGES } from './verdict-reasons.ts';
+import { ASKING_CHANGES, noList } from './verdict-reasons.ts';
 import {
   arrivals,
   backwards,
@@ -17,7 +18,6 @@ import {
   diamondAt,
   draw,
   judgeDecisions,
-  LARGE_SUM,
   LONG,
   orderText,
   REFUSALS,
@@ -40,6 +40,8 @@ interface Node {
   readonly isHashed?: boolean;
   /** An author asks for verdicts, and then does not sign. */
   readonly hasDrafts?: boolean;
+  /** `verdictOf` is asked about the first entry before each `add`. */
+  readonly isAskedEarly?: boolean;
   /** `balances` is called only before the first `add` and after the last one. */
   readonly isAskedSeldom?: boolean;
   /** The past is measured, in place of all this. */
@@ -117,7 +119,6 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
       diagnosis: 'another-balance',
       headline: `The balance of ${name} is wrong`,
       because: `balances() is called ${steps[0]!.balances ? 'after each add' : 'before the first add and after the last one'}, and must give the sum over all lines of all entries accepted so far`,
-      ...roundingOf(seen.get(name), right.get(name) ?? 0n),
     };
     return {
       ...why,
@@ -131,8 +132,14 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
   return undefined;
 };
 
-const judgeSteps = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined =>
-  judgeDecisions(moves, steps) ?? judgeBalances(moves, steps);
+const judgeSteps = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined => {
+  const copies = steps.filter((step) => steps.find(({ place }) => place === step.place) !== step);
+  return (
+    noList(moves, copies, orderText(moves)) ??
+    judgeDecisions(moves, steps) ??
+    judgeBalances(moves, steps)
+  );
+};
 
 const SHARED_STATE: Why = {
   diagnosis: 'state-outside-create',
@@ -143,17 +150,19 @@ const SHARED_STATE: Why = {
 };
 
 const judgeNode = (
-  { moves, isHashed, hasDrafts }: Node,
+  { moves, isHashed, hasDrafts, isAskedEarly }: Node,
   { steps, plain }: Observed,
 ): Finding | undefined => {
   const found = judgeSteps(moves, steps);
-  if (found && plain) {
-    const first = shownEntriesOf(moves)[0]!.id;
-    const input = `${orderText(moves)}; verdictOf(${first}) before each add, and verdictOf of a draft after it`;
-    const cause = isHashed ? READS_IDS : hasDrafts ? { ...ASKING_CHANGES, input } : SHARED_STATE;
-    return judgeSteps(moves, plain) ?? { ...found, ...cause };
-  }
-  if (found || !steps.some(({ kept }) => kept.some(([id]) => id === DRAFT))) return found;
+  if (!found || !plain) return found;
+  const early = isAskedEarly ? `, and verdictOf(${shownEntriesOf(moves)[0]!.id}) before it` : '';
+  const input = `${orderText(moves)}; verdictOf of a draft after each add${early}`;
+  const cause = isHashed ? READS_IDS : hasDrafts ? { ...ASKING_CHANGES, input } : SHARED_STATE;
+  return judgeSteps(moves, plain) ?? { ...found, ...cause };
+};
+
+const keptDraft = ({ steps }: Observed): Finding | undefined => {
+  if (!steps.some(({ kept }) => kept.some(([id]) => id === DRAFT))) return undefined;
   return {
     ...ASKING_CHANGES,
     input: 'verdictOf, for an entry that is never added',
@@ -169,22 +178,35 @@ const OTHER = [
   ...['ann', 'ben', 'cleo'].map((name) => pays(name, 'dora', 90, [], { limit: 100 })),
 ];
 
+/** Whether a kept draft does harm depends on the learner's past. Its balance without parents is left to 05.4. */
+const ownPast = (parts: Parts): Past => {
+  const past = createPastOf(parts)();
+  return {
+    keep: (entry, counts) => past.keep(entry, counts),
+    balance: (links, account) => (links.length === 0 ? 0n : past.balance(links, account)),
+  };
+};
+
 const observeNode = (node: Node, load: () => Parts): Observed => {
-  const { moves, isBeside, isHashed = false, hasDrafts = false } = node;
+  const { moves, isBeside, isHashed = false, hasDrafts = false, isAskedEarly = false } = node;
   if (node.isPriced) return { steps: [], price: priceOf(createPastOf(load())) };
+  if (misreads(load(), moves)) return { steps: [] };
   const balances = node.isAskedSeldom ? 'ends' : true;
   const run = (parts: Parts, history: readonly Move[], asking = {}) =>
-    play(createOf(parts), createPastOf(parts)(), history, { balances, ...asking });
+    play(createOf(parts), hasDrafts ? ownPast(parts) : createPast(), history, {
+      balances,
+      ...asking,
+    });
   const parts = load();
   const meanwhile = () => void (isBeside && quietly(() => run(parts, OTHER)));
   meanwhile();
-  const steps = run(parts, moves, { isHashed, hasDrafts, meanwhile });
+  const steps = run(parts, moves, { isHashed, hasDrafts, isAskedEarly, meanwhile });
   return isBeside || isHashed || hasDrafts
     ? { steps, plain: quietly(() => run(load(), moves)) }
     : { steps };
 };
 
-/** Copies at every stage, and unusual lines and accounts that the page allows. */
+/** Copies at every stage, and unusual lines that a peer can send. */
 const AWKWARD: readonly Node[] = [
   {
     moves: diamondAt([
@@ -203,22 +225,24 @@ const AWKWARD: readonly Node[] = [
     ]),
   },
   // The balance of ann returns to 0, and two entries have the same lines.
-  { moves: [pays('ann', 'ben', 5), pays('ben', 'ann', 5), pays('ann', 'ben', 5)] },
+  { moves: [pays('ann', 'ben', 4), pays('ben', 'ann', 4), pays('ann', 'ben', 4)] },
   ...(['split', 'change', 'refund', 'idle', 'joint'] as const).map((shape) => ({
     moves: [pays('ann', 'ben', 3, [], { shape })],
   })),
-  { moves: AWKWARD_NAMES.map((name) => pays('ann', name, 1, [], { limit: 100 })) },
   { moves: backwards(CHAIN), hasDrafts: true },
   { moves: diamondAt([[3], [2], [4], [1]]), isBeside: true },
-  { moves: [pays('ann', 'ben', 5), pays('ann', 'ben', 6)], isBeside: true },
-  { moves: LONG.slice(0, 8), isHashed: true },
+  { moves: [pays('ann', 'ben', 5), pays('ann', 'ben', 8)], isBeside: true },
+  { moves: [pays('ann', 'ben', 5), pays('ann', 'ben', 8)], isHashed: true },
+  { moves: backwards(LONG.slice(0, 8)), isHashed: true },
   // A copy of the first entry comes when all others have their verdicts.
   {
-    moves: LONG.with(0, { ...LONG[0]!, comes: [LONG.length, LONG.length + 1] }),
+    moves: LONG.with(0, { ...LONG[0]!, comes: [0, LONG.length] }),
     isAskedSeldom: true,
   },
   ...[CHAIN, backwards(TRIANGLE)].map((moves) => ({ moves, isAskedSeldom: true })),
-  ...REFUSALS.map((moves) => ({ moves })),
+  ...REFUSALS.map((moves) => ({
+    moves: moves.map((move, place) => ({ ...move, comes: [place, place + moves.length] })),
+  })),
 ];
 
 const priceIn = (observed: readonly Observed[]): Price =>
@@ -226,7 +250,7 @@ const priceIn = (observed: readonly Observed[]): Price =>
 
 export const sameCheck: Check = check({
   id: '05.8',
-  law: 'Same entries, same verdicts, same balances',
+  law: 'Same entries, same verdicts, same balances, with any ids and amounts',
   points: 10,
   place: { file: 'ledger.ts', symbol: 'balances' },
   after: ['05.4', '05.5', '05.6', '05.7'],
@@ -241,9 +265,8 @@ export const sameCheck: Check = check({
           { ...pays('ann', 'ben', 2), comes: [1, 2] },
         ],
       },
-      { moves: [pays('ann', 'ben', 11)] },
+      { moves: [pays('ann', 'ben', 14)] },
       { moves: [pays('ann', 'ben', 3, [], { shape: 'shared' })] },
-      { moves: LARGE_SUM },
       { moves: backwards(CHAIN.slice(0, 2)) },
       { moves: CHAIN, isBeside: true },
       { moves: CHAIN, hasDrafts: true },
@@ -252,18 +275,29 @@ export const sameCheck: Check = check({
       ...histories.flatMap((moves) =>
         [1, 2, 3].map(() => ({ moves: shuffled(random, moves, 0.2) })),
       ),
+      { moves: histories[0]!, isHashed: true },
       { moves: [], isPriced: true },
       ...AWKWARD,
     ];
   },
   observe: (parts, node: Node, _, load) => observeNode(node, load ?? (() => parts)),
   judge: judgeNode,
+  // In the node, no entry waits for one that is not yet signed.
+  probes: [
+    {
+      name: 'remembered-draft',
+      inputs: () =>
+        [CHAIN, backwards(CHAIN)].map((moves) => ({ moves, hasDrafts: true, isAskedEarly: true })),
+      text: () => 'verdictOf stores an entry that it is only asked about',
+      judge: (node, observed) => judgeNode(node, observed) ?? keptDraft(observed),
+    },
+  ],
   inputText: ({ moves, isPriced }) => (isPriced ? PRICED_TEXT : orderText(moves)),
   smaller: (node) => smallerMoves(node.moves).map((moves) => ({ ...node, moves })),
   proves(_, observed) {
     const [yours, reference] = [priceIn(observed), REFERENCE_PRICE].map(priceText);
     return [
-      '5 histories of 30 entries, each in 3 orders and with copies.',
+      '5 histories of 30 entries, each in 3 orders and with copies; large amounts in each function.',
       `At the end of ${PRICED_TEXT}, balance and keep take ${yours} for one more entry; the reference takes ${reference}.`,
       'A step is one read of a field or list item of an entry; kB is newly allocated memory',
     ].join(' ');

@@ -13,6 +13,9 @@ export interface Signed {
 
 export const by = (author: string, ...lines: readonly string[]): Signed => ({ author, lines });
 
+export const paid = (author: string, to: string, amount: bigint | number): Signed =>
+  by(author, `debit ${to} ${amount}`, `credit ${author} ${amount}`);
+
 const read = (line: string) => {
   const [side, account, amount] = line.split(' ') as [Side, string, string];
   return { side, account, amount: BigInt(amount) };
@@ -44,9 +47,6 @@ export const changeOf = (signed: Signed, account?: string): bigint =>
 
 export const accountsOf = ({ lines }: Signed): readonly string[] =>
   lines.map((line) => read(line).account);
-
-/** 2^53 + 1, which no number holds. */
-export const LARGE = 9_007_199_254_740_993n;
 
 /** Two payments between anybody in one entry, signed by anybody. */
 export const drawSigned = (random: Random): Signed => {

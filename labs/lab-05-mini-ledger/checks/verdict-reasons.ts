@@ -2,7 +2,7 @@
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Verdict } from '#given/lab-05-mini-ledger';
 import { balancesOf } from '../reference/ledger.ts';
-import { changedFinding } from './arguments.ts';
+import { takesLinks } from './arguments.ts';
 import {
   clipped,
   entryText,
@@ -20,39 +20,51 @@ type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 const rowsText = (rows: Step['decided']): string =>
   `[${rows.map((row) => row.join(' ')).join(', ')}]`;
 
-/** What is wrong with a call, whatever its verdicts are: it changed an entry, or returned no list of its own. */
-export const wrongCall = (
+const atAdd = (moves: readonly Move[], { place }: Step): Pick<Finding, 'call' | 'place'> => ({
+  call: `add(${shownEntriesOf(moves)[place]!.id})`,
+  place: { file: 'ledger.ts', symbol: 'add' },
+});
+
+/** The first of these calls of `add` that has returned no list of decisions. */
+export const noList = (
   moves: readonly Move[],
   steps: readonly Step[],
-): Omit<Finding, 'input'> | undefined => {
-  const place = { file: 'ledger.ts', symbol: 'add' };
-  for (const { changed, returned, decided, decidedAtEnd = decided, ...step } of steps) {
-    if (changed) return changedFinding('ledger.ts', changed);
-    const call = `add(${shownEntriesOf(moves)[step.place]!.id})`;
-    if (returned !== undefined) {
-      return {
-        diagnosis: 'returns-no-list',
-        headline: `${call} returned ${returned}`,
-        saw: returned,
-        expected: 'a list of ids and verdicts, or [] for nothing',
-        because: 'add returns what was decided now, also if that is nothing',
-        call,
-        place,
-      };
+  input: string,
+): Finding | undefined => {
+  const step = steps.find(({ returned }) => returned !== undefined);
+  return (
+    step && {
+      diagnosis: 'returns-no-list',
+      headline: `${atAdd(moves, step).call} returned ${step.returned}`,
+      input,
+      saw: step.returned!,
+      expected: 'a list of ids and verdicts, or [] for nothing',
+      because: 'add returns what was decided now, also if that is nothing',
+      ...atAdd(moves, step),
     }
-    if (rowsText(decidedAtEnd) !== rowsText(decided)) {
-      return {
-        diagnosis: 'result-changes-later',
-        headline: `A later call changes the list that ${call} has returned`,
-        saw: `${rowsText(decidedAtEnd)}, when all entries have come`,
-        expected: `${rowsText(decided)}, as before`,
-        because: 'each call of add returns a list of its own, with only what this call has decided',
-        call,
-        place,
-      };
+  );
+};
+
+/** The first call of `add` whose list a later call has changed. */
+export const reusedList = (
+  moves: readonly Move[],
+  steps: readonly Step[],
+  input: string,
+): Finding | undefined => {
+  const step = steps.find(
+    ({ decided, decidedAtEnd = decided }) => rowsText(decidedAtEnd) !== rowsText(decided),
+  );
+  return (
+    step && {
+      diagnosis: 'result-changes-later',
+      headline: `A later call changes the list that ${atAdd(moves, step).call} has returned`,
+      input,
+      saw: `${rowsText(step.decidedAtEnd!)}, when all entries have come`,
+      expected: `${rowsText(step.decided)}, as before`,
+      because: 'a caller may keep the list, so each call of add returns a list of its own',
+      ...atAdd(moves, step),
     }
-  }
-  return undefined;
+  );
 };
 
 /** What is said if `verdictOf` does more than answer. */
@@ -104,35 +116,29 @@ export const wordsOfVerdict = (
     };
   }
   const because = `in the causal history of ${id}, ${author} has ${known}; ${known} - ${cost} = ${known - cost}, and limitOf(${id}) is ${limit}`;
-  if (saw !== 'accepted' && saw !== 'over_limit') {
-    return {
-      ...said,
-      diagnosis: 'another-verdict',
-      headline: `${id} gets a wrong verdict`,
-      because,
-    };
-  }
   return expected === 'over_limit'
     ? {
         ...said,
         diagnosis: 'accepts-too-much',
-        headline: `${id} is accepted, and ${author} goes over the limit`,
+        headline: `${id} is ${saw}, and ${author} goes over the limit`,
         because,
       }
     : {
         ...said,
         diagnosis: 'refuses-too-much',
-        headline: `${id} is refused, and ${author} stays within the limit`,
+        headline: `${id} is ${saw === 'over_limit' ? 'refused' : saw}, and ${author} stays within the limit`,
         because,
       };
 };
 
-/** An ancestor that `past.keep` did not get in these steps, or got with the wrong `counts`. */
+/** Parents that were removed in these steps, or an ancestor that `past.keep` did not get with the right `counts`. */
 export const misfiled = (
   moves: readonly Move[],
   place: number,
   steps: readonly Step[],
 ): Words | undefined => {
+  const { emptiedBy } = steps.at(-1)!;
+  if (emptiedBy) return takesLinks('ledger.ts', emptiedBy);
   const entries = shownEntriesOf(moves);
   const verdicts = verdictsOf(moves);
   const told = new Map(steps.flatMap(({ kept }) => kept));

@@ -2,7 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createPast } from '../reference/past.ts';
-import { AWKWARD_NAMES } from './accounts.ts';
+import { takesLinks } from './arguments.ts';
 import {
   drawMoves,
   historyText,
@@ -12,15 +12,21 @@ import {
   verdictsOf,
   type Move,
 } from './history.ts';
-import { createOf, play, READS_IDS, type Step } from './play.ts';
-import { ASKING_CHANGES, misfiled, traceTo, wordsOfVerdict, wrongCall } from './verdict-reasons.ts';
+import { misreads } from './misreading.ts';
+import { createOf, play, type Step } from './play.ts';
+import {
+  ASKING_CHANGES,
+  misfiled,
+  noList,
+  reusedList,
+  traceTo,
+  wordsOfVerdict,
+} from './verdict-reasons.ts';
 
 interface History {
   readonly moves: readonly Move[];
   /** The author of the one entry only asks for its verdict: for this, `add` need not be there. */
   readonly isDraft?: boolean;
-  /** Ids are hashes, as in a node. */
-  readonly isHashed?: boolean;
   /** Each verdict is asked for once more at the end. */
   readonly isAskedAgain?: boolean;
 }
@@ -30,21 +36,15 @@ interface Observed {
   readonly steps: readonly Step[];
   /** If `add` and `verdictOf` differ: the same history, and `verdictOf` is never asked. */
   readonly unasked?: readonly Step[];
-  /** If the ids are hashes: the same history with short ids. */
-  readonly plain?: Observed;
 }
 
-const judgeSteps = (
-  moves: readonly Move[],
-  { steps, unasked }: Observed,
-  isDraft: boolean,
-): Finding | undefined => {
+const judge = ({ moves, isDraft }: History, { steps, unasked }: Observed): Finding | undefined => {
   const verdicts = verdictsOf(moves);
   const entries = shownEntriesOf(moves);
   const input = historyText(moves);
-  const odd = wrongCall(moves, steps);
-  if (odd) return { input, ...odd };
-  for (const [index, { place, asked = '', decided }] of steps.entries()) {
+  const odd = noList(moves, steps, input);
+  if (odd) return odd;
+  for (const [index, { place, asked = '', decided, emptiedBy }] of steps.entries()) {
     const { id } = entries[place]!;
     const right = verdicts[place]!;
     const added = isDraft ? asked : decided.find(([each]) => each === id)?.[1];
@@ -73,12 +73,13 @@ const judgeSteps = (
         trace,
         call,
         place: { file: 'ledger.ts', symbol: 'add' },
+        ...(emptiedBy && takesLinks('ledger.ts', emptiedBy)),
       };
     }
     const words = wordsOfVerdict(moves, place, asked);
     const cause = misfiled(moves, place, steps.slice(0, index + 1));
     const symbol = cause ? 'add' : 'verdictOf';
-    return { input, ...words, ...cause, trace, call, place: { file: 'ledger.ts', symbol } };
+    return { input, ...words, trace, call, place: { file: 'ledger.ts', symbol }, ...cause };
   }
   const place = steps.findIndex(
     ({ again }, each) => again !== undefined && again !== verdicts[each],
@@ -97,12 +98,6 @@ const judgeSteps = (
   };
 };
 
-const judge = ({ moves, isDraft = false }: History, observed: Observed): Finding | undefined => {
-  const found = judgeSteps(moves, observed, isDraft);
-  if (!found || !observed.plain) return found;
-  return judgeSteps(moves, observed.plain, isDraft) ?? { ...found, ...READS_IDS };
-};
-
 /** Entries without parents. */
 const FIRST: readonly Move[] = [
   pays('ann', 'ben', 10),
@@ -114,9 +109,6 @@ const FIRST: readonly Move[] = [
   pays('ann', 'ben', 3, [], { fault: 'unbalanced' }),
   pays('ann', 'ben', 12, [], { fault: 'unbalanced' }),
 ];
-
-/** 2^53: one more is no number. */
-const LARGE = { limit: 2 ** 53 };
 
 /** Histories that each show one mistake. */
 const PLAIN: readonly (readonly Move[])[] = [
@@ -130,12 +122,11 @@ const PLAIN: readonly (readonly Move[])[] = [
   [pays('ann', 'ben', 3, [], { limit: 2 }), pays('ann', 'ben', 12, [], { limit: 12 })],
   // ben owes more than ann may owe.
   [pays('ben', 'cleo', 8), pays('ann', 'ben', 1, [0], { limit: 2 })],
-  [pays('ann', 'ben', LARGE.limit, [], LARGE), pays('ann', 'ben', 1, [], LARGE)],
 ];
 
 const EARNED = [pays('ben', 'ann', 10), pays('cleo', 'ann', 10)];
 
-/** Borders, and unusual lines and accounts that the page allows. */
+/** Borders, and unusual lines that a peer can send. */
 const AWKWARD: readonly (readonly Move[])[] = [
   // ann has 20 hours, so she can pay 30.
   ...[1, 30, 31].map((hours) => [...EARNED, pays('ann', 'ben', hours, [0, 1])]),
@@ -154,13 +145,6 @@ const AWKWARD: readonly (readonly Move[])[] = [
       pays('ann', 'ben', hours),
     ]),
   ),
-  [
-    pays('ann', 'cleo', 10),
-    pays('ben', 'ann', 5),
-    pays('ann', 'cleo', 6, [1], { isOwnLast: true }),
-  ],
-  AWKWARD_NAMES.flatMap((name) => [pays(name, 'ben', 10), pays(name, 'ben', 1)]),
-  AWKWARD_NAMES.map((name) => pays('ann', name, 11)),
   [pays('ann', 'ben', 1, [], { limit: 0, shape: 'idle' })],
   // The same lines and the same parents, by two authors with other limits.
   [pays('ann', 'ben', 5), pays('cleo', 'ben', 5, [], { limit: 4 })],
@@ -169,51 +153,54 @@ const AWKWARD: readonly (readonly Move[])[] = [
 
 export const verdictCheck: Check = check({
   id: '05.6',
-  law: 'A verdict depends only on the entry and its causal history',
+  law: 'A verdict depends only on the entry, its limit and its causal history',
   points: 16,
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
   after: ['05.1', '05.2', '05.3'],
   inputs: ({ random }): readonly History[] => {
-    const drawHistory = () => ({
+    const drawHistory = (unusual: number) => ({
       moves: drawMoves(random, 40, () => ({
         hours: 2 + random.integer(6),
-        ...(random.next() < 0.2 && { shape: random.pick(['split', 'change', 'shared'] as const) }),
-        ...(random.next() < 0.1 && { fault: random.pick(['unauthorised', 'unbalanced'] as const) }),
+        ...(random.next() < 2 * unusual && {
+          shape: random.pick(['split', 'change', 'shared'] as const),
+        }),
+        ...(random.next() < unusual && {
+          fault: random.pick(['unauthorised', 'unbalanced'] as const),
+        }),
       })),
     });
     return [
       ...FIRST.map((move) => ({ moves: [move], isDraft: true })),
       ...[...FIRST.map((move) => [move]), ...PLAIN].map((moves) => ({ moves })),
-      ...Array.from({ length: 6 }, drawHistory),
-      { ...drawHistory(), isHashed: true },
-      { moves: [pays('ann', 'ben', 10)], isAskedAgain: true },
-      { ...drawHistory(), isAskedAgain: true },
-      ...AWKWARD.map((moves) => ({ moves, isAskedAgain: true })),
+      ...[0, 0, 0, 0.1, 0.1, 0.1, 0.1, 0.1].map(drawHistory),
+      ...AWKWARD.map((moves) => ({ moves })),
     ];
   },
-  observe(
-    parts,
-    { moves, isHashed = false, isDraft = false, isAskedAgain = false }: History,
-    _,
-    load,
-  ): Observed {
-    const run = (verdicts: boolean, hasHashes: boolean) =>
-      play(createOf(load?.() ?? parts), createPast(), moves, {
-        verdicts,
-        isHashed: hasHashes,
-        isDraft,
-        isAskedAgain,
-      });
-    const both = (hasHashes: boolean): Observed => {
-      const steps = run(true, hasHashes);
-      const isAlike = steps.every(
-        ({ asked, decided }) => decided.length === 1 && decided[0]![1] === asked,
-      );
-      return isAlike ? { steps } : { steps, unasked: quietly(() => run(false, hasHashes)) };
-    };
-    return { ...both(isHashed), ...(isHashed && { plain: quietly(() => both(false)) }) };
+  observe(parts, { moves, ...asking }: History, _, load): Observed {
+    if (misreads(parts, moves)) return { steps: [] };
+    const run = (verdicts: boolean) =>
+      play(createOf(load?.() ?? parts), createPast(), moves, { ...asking, verdicts });
+    const steps = run(true);
+    const isAlike = steps.every(
+      ({ asked, decided }) => decided.length === 1 && decided[0]![1] === asked,
+    );
+    return isAlike ? { steps } : { steps, unasked: quietly(() => run(false)) };
   },
   judge,
+  // The node asks for a verdict only before it adds the entry, and reads the list of `add` at once.
+  probes: [
+    {
+      name: 'asked-again',
+      inputs: () => [[FIRST[0]!], ...PLAIN].map((moves) => ({ moves, isAskedAgain: true })),
+      text: () => 'verdictOf fails for an entry that was added before',
+    },
+    {
+      name: 'reused-list',
+      inputs: () => [{ moves: PLAIN[0]! }],
+      text: () => 'add(ann#2) changes the list that add(ann#1) returned',
+      judge: ({ moves }, { steps }) => reusedList(moves, steps, historyText(moves)),
+    },
+  ],
   // The last call is the one that threw or did not end.
   inputText: ({ moves, isDraft }) =>
     `${isDraft ? 'verdictOf' : 'verdictOf, then add'}, for each of: ${historyText(moves)}`,

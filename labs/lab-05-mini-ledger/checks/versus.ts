@@ -1,11 +1,30 @@
 /** What two correct ledgers do alike: the verdicts and balances after each entry. */
 import { comparison, type Comparison, type Point } from '#checkpoint';
+import type { Random } from '#reference/sim/random.ts';
 import { createPastOf } from './asking.ts';
-import { entriesOf, smallerMoves, type Move } from './history.ts';
+import { drawMoves, entriesOf, pays, smallerMoves, type Move } from './history.ts';
 import { createOf, play } from './play.ts';
-import { arrivals, decidableAfter, draw, LARGE_SUM, orderText, shuffled } from './waiting.ts';
+import { arrivals, decidableAfter, orderText, shuffled } from './waiting.ts';
 
 const byText = (left: string, right: string): number => (left < right ? -1 : 1);
+
+/** Each entry has a limit of its own. It never falls, so no author owes more than that before it signs. */
+const draw = (random: Random, count: number): readonly Move[] => {
+  const limits = new Map<string, number>();
+  return drawMoves(random, count, (author) => {
+    const limit = (limits.get(author) ?? 2 + random.integer(8)) + random.integer(3);
+    limits.set(author, limit);
+    return {
+      hours: 1 + random.integer(7),
+      limit,
+      ...(random.next() < 0.1 && { fault: 'unauthorised' as const }),
+      ...(random.next() < 0.2 && { shape: 'shared' as const }),
+    };
+  });
+};
+
+/** The sum of ben is 2^53 + 1, which no number holds. */
+const LARGE_SUM = [pays('ann', 'ben', 2 ** 53, [], { limit: 2 ** 53 }), pays('cleo', 'ben', 1)];
 
 export const versus: Comparison = comparison<readonly Move[]>({
   noun: 'log',

@@ -1,5 +1,6 @@
 /** 05.7: entries come in any order. */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { PARENTS_MAX } from '#contracts/records.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createPast } from '../reference/past.ts';
@@ -17,8 +18,9 @@ import {
   verdictsOf,
   type Move,
 } from './history.ts';
+import { misreads } from './misreading.ts';
 import { createOf, play, type Step } from './play.ts';
-import { misfiled, wordsOfVerdict, wrongCall } from './verdict-reasons.ts';
+import { misfiled, noList, wordsOfVerdict } from './verdict-reasons.ts';
 
 const decisionsText = (decided: Step['decided']): string => {
   const words = decided.map((row) => row.join(' '));
@@ -95,8 +97,6 @@ export const judgeDecisions = (
   const placeOf = new Map(entries.map(({ id }, place) => [id, place]));
   const decided = new Set<string>();
   const input = orderText(moves);
-  const odd = wrongCall(moves, steps);
-  if (odd) return { input, ...odd };
   for (const [index, step] of steps.entries()) {
     const came = entries[step.place]!.id;
     const at = { call: `add(${came})`, place: { file: 'ledger.ts', symbol: 'add' } };
@@ -170,31 +170,18 @@ export const shuffled = (random: Random, moves: readonly Move[], copies: number)
     comes: Array.from({ length: random.next() < copies ? 2 : 1 }, () => random.next()),
   }));
 
-/** Each entry has a limit of its own. It never falls, so no author owes more than that before it signs. */
-export const draw = (random: Random, count: number): readonly Move[] => {
-  const limits = new Map<string, number>();
-  return drawMoves(random, count, (author) => {
-    const limit = (limits.get(author) ?? 2 + random.integer(8)) + random.integer(3);
-    limits.set(author, limit);
-    return {
-      hours: 1 + random.integer(7),
-      limit,
-      ...(random.next() < 0.1 && { fault: 'unauthorised' as const }),
-      ...(random.next() < 0.2 && { shape: 'shared' as const }),
-    };
-  });
-};
+/** A history with this share of thefts. Amounts are multiples of 4, so no balance is at the limit of 10 or next to it. */
+export const draw = (random: Random, count: number, thefts = 0): readonly Move[] =>
+  drawMoves(random, count, () => ({
+    hours: random.pick([4, 8]),
+    ...(random.next() < thefts && { fault: 'unauthorised' as const }),
+  }));
 
 /** The same history, last entry first. */
 export const backwards = (moves: readonly Move[]): readonly Move[] =>
   moves.map((move, place) => ({ ...move, comes: [moves.length - place] }));
 
 export const CHAIN = [pays('ann', 'ben', 1), pays('ann', 'ben', 2), pays('ann', 'ben', 3)];
-/** The sum of ben is 2^53 + 1, which no number holds. */
-export const LARGE_SUM = [
-  pays('ann', 'ben', 2 ** 53, [], { limit: 2 ** 53 }),
-  pays('cleo', 'ben', 1),
-];
 export const TRIANGLE = [
   pays('ann', 'ben', 1),
   pays('ben', 'cleo', 2, [0]),
@@ -208,19 +195,17 @@ interface Arrivals {
   readonly text?: string;
 }
 
-const COUNT = 30;
-
 /** Each of them may release the first one, and only the last of them does. */
-const CROWD: Arrivals = {
-  text: `cleo#1 has ${COUNT} entries of ann and ben as parents, and comes before them`,
+const crowdOf = (count: number): Arrivals => ({
+  text: `cleo#1 has ${count} entries of ann and ben as parents, and comes before them`,
   moves: [
-    ...Array.from({ length: COUNT }, (_, place) => ({
-      ...pays(place % 2 === 0 ? 'ann' : 'ben', place % 2 === 0 ? 'ben' : 'ann', 1),
+    ...Array.from({ length: count }, (_, place) => ({
+      ...pays(place % 2 === 0 ? 'ann' : 'ben', place % 2 === 0 ? 'ben' : 'ann', 4),
       comes: [place + 1],
     })),
-    { ...pays('cleo', 'ann', 1, [...Array(COUNT).keys()]), comes: [0] },
+    { ...pays('cleo', 'ann', 1, [...Array(count).keys()]), comes: [0] },
   ],
-};
+});
 
 /** All wait for the same parent. */
 const FAN: Arrivals = {
@@ -231,12 +216,12 @@ const FAN: Arrivals = {
   ]),
 };
 
-/** Each verdict but `accepted`, in the middle of a chain that waits, and at its beginning. */
+/** Each verdict but `accepted`, in the middle of a chain and at its beginning. */
 export const REFUSALS: readonly (readonly Move[])[] = [
-  pays('ann', 'ben', 11),
+  pays('ann', 'ben', 14),
   pays('ann', 'ben', 1, [], { fault: 'unauthorised' }),
   pays('ann', 'ben', 1, [], { fault: 'unbalanced' }),
-].flatMap((refused) => [0, 1].map((place) => backwards(CHAIN.with(place, refused))));
+].flatMap((refused) => [0, 1].map((place) => CHAIN.with(place, refused)));
 
 /** The last one waits for two others, and comes first. */
 const PAIR: readonly Move[] = [
@@ -247,10 +232,10 @@ const PAIR: readonly Move[] = [
 
 /** ben#1 and cleo#1 wait for the same parent, and dora#1 for both. Two of the four are refused. */
 const DIAMOND = [
-  pays('ann', 'ben', 11),
+  pays('ann', 'ben', 14),
   pays('ben', 'dora', 5, [0]),
-  pays('cleo', 'dora', 1, [0], { fault: 'unbalanced' }),
-  pays('dora', 'ann', 15, [1, 2]),
+  pays('cleo', 'dora', 14, [0]),
+  pays('dora', 'ann', 13, [1, 2]),
 ];
 
 const ordersOf = (items: readonly number[]): readonly (readonly number[])[] =>
@@ -264,9 +249,9 @@ const ordersOf = (items: readonly number[]): readonly (readonly number[])[] =>
 export const diamondAt = (times: readonly (readonly number[])[]): readonly Move[] =>
   DIAMOND.map((move, place) => ({ ...move, comes: times[place]! }));
 
-/** As many entries as the page allows. All but the first one wait, and it releases them. */
-export const LONG = backwards(
-  Array.from({ length: ENTRIES_MAX }, () => pays('ann', 'ben', 1, [], { limit: ENTRIES_MAX })),
+/** One chain of as many entries as the page allows. Each author pays 8 hours. */
+export const LONG: readonly Move[] = Array.from({ length: ENTRIES_MAX }, (_, place) =>
+  pays(`member${Math.floor(place / 8)}`, 'ben', 1, place === 0 ? [] : [place - 1]),
 );
 
 export const waitingCheck: Check = check({
@@ -277,7 +262,7 @@ export const waitingCheck: Check = check({
   after: ['05.6'],
   inputs: ({ random }): readonly Arrivals[] => {
     const drawn = Array.from({ length: 10 }, (_, index) =>
-      shuffled(random, draw(random, index < 5 ? 6 : 30), 0),
+      shuffled(random, draw(random, index < 5 ? 6 : 30, index % 2 === 0 ? 0 : 0.2), 0),
     );
     const plain = [
       backwards(CHAIN.slice(0, 2)),
@@ -286,20 +271,33 @@ export const waitingCheck: Check = check({
       PAIR,
       // Its lines are wrong, and it waits all the same.
       backwards([pays('ann', 'ben', 1), pays('ann', 'ben', 2, [], { fault: 'unauthorised' })]),
-      // ann may owe less than ben.
-      backwards([pays('ben', 'dora', 1), pays('ann', 'cleo', 8, [0], { limit: 5 })]),
+      // ben#1 releases ann#1, and has a lower limit. A ledger that knows only the usual limit passes here.
+      backwards([
+        pays('ben', 'dora', 1, [], { limit: 5 }),
+        pays('ann', 'cleo', 8, [0]),
+        pays('cleo', 'dora', 1),
+      ]),
     ];
     const diamonds = ordersOf([0, 1, 2, 3]).map((order) => diamondAt(order.map((time) => [time])));
     return [
       ...[...plain, ...drawn].map((moves) => ({ moves })),
-      CROWD,
-      ...[...diamonds, LONG, ...REFUSALS].map((moves) => ({ moves })),
+      crowdOf(PARENTS_MAX),
+      ...[...diamonds, ...[LONG, ...REFUSALS].map(backwards)].map((moves) => ({ moves })),
       FAN,
     ];
   },
   observe: (parts, { moves }: Arrivals, _, load) =>
-    play(createOf(load?.() ?? parts), createPast(), moves),
-  judge: ({ moves }, steps) => judgeDecisions(moves, steps),
+    misreads(parts, moves) ? [] : play(createOf(load?.() ?? parts), createPast(), moves),
+  judge: ({ moves }, steps) =>
+    noList(moves, steps, orderText(moves)) ?? judgeDecisions(moves, steps),
+  // The node refuses a record with so many parents.
+  probes: [
+    {
+      name: 'many-parents',
+      inputs: () => [crowdOf(30)],
+      text: () => 'add fails for an entry with 30 parents',
+    },
+  ],
   inputText: ({ moves, text }) => text ?? orderText(moves),
   smaller: ({ moves }) => smallerMoves(moves).map((each) => ({ moves: each })),
   proves: (count) => `${count} orders of arrival, with up to ${ENTRIES_MAX - 1} entries waiting`,

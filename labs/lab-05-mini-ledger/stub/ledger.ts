@@ -2,8 +2,7 @@
  * A ledger: it takes signed entries, gives each a verdict, and says who has how many hours.
  *
  * No node is in charge, and entries come to each node in another order. The comments say what must be true, not how
- * to get there. The lab page explains entries, lines and parents with an example. An account can be any string.
- * Arguments are read-only, and a later call changes no result of `balancesOf` or `add`.
+ * to get there. The lab page explains entries, lines and parents with an example.
  */
 import { todo } from '#checkpoint';
 import type { CreateLedger, Entry, Objection } from '#given/lab-05-mini-ledger';
@@ -26,8 +25,7 @@ export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 export const create: CreateLedger = (limitOf, past) => {
   return {
     /**
-     * The verdict of an entry whose parents all have their verdicts. It may be asked before or after `add`, and to ask
-     * changes nothing.
+     * The verdict of an entry whose parents all have their verdicts. To ask for it changes nothing.
      *
      * 05.6 A verdict depends on the entry, its credit limit and its causal history, and on no other entry of this
      * ledger. After an accepted entry, its author owes at most `limitOf(entry)` in that history.
@@ -50,7 +48,7 @@ export const create: CreateLedger = (limitOf, past) => {
 
     /**
      * 05.8 The balance of each account, by the accepted entries. Ledgers that were given the same entries have the same
-     * balances, in whatever order and however often the entries came.
+     * balances, in whatever order and however often the entries came. 05.8 also tries large amounts on all functions.
      */
     balances() {
       return todo('05.8');

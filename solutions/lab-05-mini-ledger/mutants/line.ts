@@ -1,4 +1,4 @@
-/** Mutants of the sums, and of what the lines of an entry show (05.1 to 05.3). */
+/** Mutants of the sums, and of what the lines of an entry show. */
 import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inLedger = inFile('ledger.ts');
@@ -12,6 +12,7 @@ export const lineMutants: readonly Mutant[] = [
     misconception: 'It is bad if somebody loses hours. It is fine if somebody gets more.',
     edits: inLedger(SUM, SUM.replace('!== 0n', '< 0n')),
     killedBy: '05.2',
+    isSlip: true,
     diagnosis: 'sides-differ',
     listedAs: ['It is fine if'],
   },
@@ -33,6 +34,7 @@ export const lineMutants: readonly Mutant[] = [
       'entry.lines.some(({ account, credit }) => credit !== undefined && account !== entry.author)',
     ),
     killedBy: '05.3',
+    isSlip: true,
     diagnosis: 'objects-to-a-fair-entry',
   },
   {
@@ -60,8 +62,9 @@ export const lineMutants: readonly Mutant[] = [
       'changes.some(([account, change]) => change < 0n && account !== entry.author)',
       'changes.find(([account, change]) => change < 0n && account !== entry.author)?.[0]',
     ),
-    killedBy: '05.3',
-    diagnosis: 'theft-accepted',
+    killedBy: '05.1',
+    remark: 'odd-account',
+    diagnosis: 'reads-accounts',
   },
   {
     name: 'theft-before-sums',
@@ -71,6 +74,7 @@ export const lineMutants: readonly Mutant[] = [
       `if (${SUM} && !${THEFT}) return 'unbalanced';`,
     ),
     killedBy: '05.3',
+    isSlip: true,
     diagnosis: 'second-fault-first',
   },
   {
@@ -91,7 +95,8 @@ export const lineMutants: readonly Mutant[] = [
       '(balances.get(account) ?? 0n) + debit - credit',
       'BigInt(Number(balances.get(account) ?? 0n) + Number(debit) - Number(credit))',
     ),
-    killedBy: '05.1',
+    killedBy: '05.8',
+    isSlip: true,
     diagnosis: 'rounds-large-amounts',
   },
   {
@@ -102,6 +107,7 @@ export const lineMutants: readonly Mutant[] = [
       "isTheft || changes.every(([account]) => account === entry.author) ? 'unauthorised'",
     ),
     killedBy: '05.3',
+    isSlip: true,
     diagnosis: 'objects-to-a-fair-entry',
   },
   {
@@ -126,13 +132,57 @@ export const lineMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '05.1',
+    remark: 'shared-sums',
     diagnosis: 'result-changes-later',
   },
   {
     name: 'author-as-a-prefix',
     misconception: 'An account that begins with the name of the author belongs to the author.',
     edits: inLedger('account !== entry.author', '!account.startsWith(entry.author)'),
+    killedBy: '05.1',
+    remark: 'odd-account',
+    diagnosis: 'reads-accounts',
+  },
+  {
+    name: 'sums-in-an-object',
+    misconception: 'An object is as good as a Map.',
+    edits: [
+      ...inLedger('balances = new Map<string, bigint>()', 'balances: Record<string, bigint> = {}'),
+      ...inLedger(
+        'balances.set(account, (balances.get(account) ?? 0n) + debit - credit)',
+        'balances[account] = (balances[account] ?? 0n) + debit - credit',
+      ),
+      ...inLedger('return balances;', 'return new Map(Object.entries(balances));'),
+    ],
+    killedBy: '05.1',
+    remark: 'odd-account',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'one-line-for-each-account',
+    misconception: 'An account is in one line of an entry.',
+    edits: inLedger(
+      '({ lines }) => lines)',
+      '({ lines }) => [...new Map(lines.map((line) => [line.account, line])).values()])',
+    ),
+    killedBy: '05.1',
+    isSlip: true,
+    diagnosis: 'another-balance',
+  },
+  {
+    name: 'no-gain-is-a-loss',
+    misconception: 'Everybody but the author must gain.',
+    edits: inLedger('change < 0n', 'change <= 0n'),
     killedBy: '05.3',
-    diagnosis: 'theft-accepted',
+    isSlip: true,
+    diagnosis: 'objects-to-a-fair-entry',
+  },
+  {
+    name: 'one-line-has-no-sides',
+    misconception: 'With fewer than two lines there is nothing to compare.',
+    edits: inLedger(SUM, `entry.lines.length > 1 && ${SUM}`),
+    killedBy: '05.2',
+    remark: 'single-line',
+    diagnosis: 'sides-differ',
   },
 ];

@@ -7,6 +7,8 @@ import { waitingMutants } from './waiting.ts';
 
 const inAnswers = inFile('answers.ts');
 
+export const covers = ['labs/lab-05-mini-ledger'];
+
 export const mutants: readonly Mutant[] = [
   ...lineMutants,
   ...pastMutants,
@@ -27,5 +29,19 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('second: [1, 3, 2]', 'second: [1, 2, 3]'),
     killedBy: '05.10',
     diagnosis: 'witness-too-weak',
+  },
+  {
+    name: 'counts-from-0',
+    misconception: 'The first entry has the number 0.',
+    edits: inAnswers('second: [1, 3, 2]', 'second: [0, 2, 1]'),
+    killedBy: '05.10',
+    diagnosis: 'no-witness',
+  },
+  {
+    name: 'paying-raises-the-balance',
+    misconception: 'A balance is what somebody owes.',
+    edits: inAnswers('[name, balance(name, accepted)]', '[name, -balance(name, accepted)]'),
+    killedBy: '05.9',
+    diagnosis: 'trace-balance-wrong',
   },
 ];

@@ -1,4 +1,4 @@
-/** Mutants of the causal history (05.4 and 05.5). */
+/** Mutants of the causal history. */
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inPast = inFile('past.ts');
@@ -44,6 +44,7 @@ export const pastMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '05.4',
+    remark: 'same-ids',
     diagnosis: 'state-outside-create',
     listedAs: ['State outside'],
     place: { file: 'past.ts', symbol: 'kept' },
@@ -76,7 +77,8 @@ export const pastMutants: readonly Mutant[] = [
       'return balancesOf(counting).get(account) ?? 0n;',
       'const changes = counting.map((entry) => Number(balancesOf([entry]).get(account) ?? 0n));\n      return BigInt(changes.reduce((sum, change) => sum + change, 0));',
     ),
-    killedBy: '05.4',
+    killedBy: '05.8',
+    isSlip: true,
     diagnosis: 'rounds-large-amounts',
   },
   {
@@ -84,6 +86,7 @@ export const pastMutants: readonly Mutant[] = [
     misconception: 'The id says which entry of its author it is.',
     edits: inPast('if (counts) counting', "if (counts && Number(id.split('#')[1]) > 0) counting"),
     killedBy: '05.4',
+    isSlip: true,
     diagnosis: 'reads-ids',
   },
   {
@@ -94,6 +97,7 @@ export const pastMutants: readonly Mutant[] = [
       'balancesOf(counting.filter(({ author, lines }) => [author, lines.find((line) => line.account !== author)?.account].includes(account)))',
     ),
     killedBy: '05.4',
+    isSlip: true,
     diagnosis: 'misses-a-line',
   },
   {
@@ -119,6 +123,7 @@ export const pastMutants: readonly Mutant[] = [
       'const past = new Set<string>();\n      for (let id = (links as string[]).pop(); id; id = (links as string[]).pop()) past.add(id);',
     ),
     killedBy: '05.4',
+    isSlip: true,
     diagnosis: 'takes-links-out',
   },
   {
@@ -132,6 +137,7 @@ export const pastMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '05.4',
+    isSlip: true,
     diagnosis: 'depends-on-an-earlier-call',
     listedAs: ['A cache of balances'],
   },
@@ -140,6 +146,34 @@ export const pastMutants: readonly Mutant[] = [
     misconception: 'Very old entries do not matter.',
     edits: inPast('past.add(link);', 'if (past.size < 256) past.add(link);'),
     killedBy: '05.4',
+    isSlip: true,
     diagnosis: 'another-past',
+  },
+  {
+    name: 'nothing-for-an-unknown-account',
+    misconception: 'Each account has a balance in the Map.',
+    edits: inPast('.get(account) ?? 0n', '.get(account)!'),
+    killedBy: '05.4',
+    isSlip: true,
+    diagnosis: 'another-past',
+  },
+  {
+    name: 'own-entry-comes-first',
+    misconception: 'Only the first parent can be by the same author.',
+    edits: inPast(
+      'of entry.links)',
+      'of entry.links.filter((each, at) => at === 0 || kept.get(each)!.entry.author !== entry.author))',
+    ),
+    killedBy: '05.4',
+    remark: 'own-parent-last',
+    diagnosis: 'misses-an-entry',
+  },
+  {
+    name: 'sorts-the-parents',
+    misconception: 'sort returns a new list.',
+    edits: inPast('new Set(links)', 'new Set((links as string[]).sort())'),
+    killedBy: '05.8',
+    remark: 'changed-argument',
+    diagnosis: 'changes-an-argument',
   },
 ];

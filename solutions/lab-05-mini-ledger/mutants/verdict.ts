@@ -1,4 +1,4 @@
-/** Mutants of the verdicts of entries that come in order (05.6). */
+/** Mutants of the verdicts of entries that come in order. */
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inLedger = inFile('ledger.ts');
@@ -23,6 +23,7 @@ export const verdictMutants: readonly Mutant[] = [
       'after < -limitOf(entry) || (balancesOf([...accepted, entry]).get(author) ?? 0n) < -limitOf(entry)',
     ),
     killedBy: '05.6',
+    remark: 'asked-again',
     diagnosis: 'verdict-changes-later',
   },
   {
@@ -37,6 +38,7 @@ export const verdictMutants: readonly Mutant[] = [
     misconception: 'At the limit it is over.',
     edits: inLedger('after < -limitOf(entry)', 'after <= -limitOf(entry)'),
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'refuses-too-much',
   },
   {
@@ -44,6 +46,7 @@ export const verdictMutants: readonly Mutant[] = [
     misconception: 'If there is a limit, I check it.',
     edits: inLedger('(after < -limitOf', '(limitOf(entry) > 0n && after < -limitOf'),
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'accepts-too-much',
   },
   {
@@ -54,6 +57,7 @@ export const verdictMutants: readonly Mutant[] = [
       '(entry.lines.find(({ account }) => account === author)?.debit ?? -(entry.lines.find(({ account }) => account === author)?.credit ?? 0n))',
     ),
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'accepts-too-much',
   },
   {
@@ -70,8 +74,9 @@ export const verdictMutants: readonly Mutant[] = [
     name: 'compares-numbers',
     misconception: 'For a comparison, numbers are exact enough.',
     edits: inLedger('after < -limitOf(entry)', 'Number(after) < -Number(limitOf(entry))'),
-    killedBy: '05.6',
-    diagnosis: 'accepts-too-much',
+    killedBy: '05.8',
+    isSlip: true,
+    diagnosis: 'rounds-large-amounts',
   },
   {
     name: 'everybody-within-the-limit',
@@ -81,13 +86,15 @@ export const verdictMutants: readonly Mutant[] = [
       '(after < -limitOf(entry) || entry.lines.some(({ account }) => account !== author && past.balance(links, account) + (balancesOf([entry]).get(account) ?? 0n) < -limitOf(entry))',
     ),
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'refuses-too-much',
   },
   {
     name: 'author-from-the-id',
     misconception: 'The name in front of # is the author.',
     edits: inLedger('past.balance(links, author)', "past.balance(links, entry.id.split('#')[0]!)"),
-    killedBy: '05.6',
+    killedBy: '05.8',
+    isSlip: true,
     diagnosis: 'reads-ids',
   },
   {
@@ -136,6 +143,7 @@ export const verdictMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'asking-changes-the-ledger',
   },
   {
@@ -163,6 +171,33 @@ export const verdictMutants: readonly Mutant[] = [
       "(objection(entry) === 'unauthorised' && after < -limitOf(entry) ? undefined : objection(entry)) ?? (after",
     ),
     killedBy: '05.6',
+    isSlip: true,
     diagnosis: 'forgets-the-lines',
+  },
+  {
+    name: 'limit-is-always-10',
+    misconception: 'The limit is that of the example.',
+    edits: inLedger('-limitOf(entry)', '-10n'),
+    killedBy: '05.6',
+    isSlip: true,
+    diagnosis: 'accepts-too-much',
+  },
+  {
+    name: 'add-forgets-the-limit',
+    misconception: 'The author has asked verdictOf, so add only looks at the lines.',
+    edits: inLedger('verdictOf(next)', "objection(next) ?? 'accepted'"),
+    killedBy: '05.6',
+    diagnosis: 'two-verdicts',
+  },
+  {
+    name: 'one-list-for-all-decisions',
+    misconception: 'One list is enough if I empty it first.',
+    edits: [
+      ...inLedger('const decisions: Decision[] = [];', 'decisions.length = 0;'),
+      ...inLedger('  const ready =', '  const decisions: Decision[] = [];\n  const ready ='),
+    ],
+    killedBy: '05.6',
+    remark: 'reused-list',
+    diagnosis: 'result-changes-later',
   },
 ];

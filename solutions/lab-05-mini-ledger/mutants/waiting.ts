@@ -89,6 +89,7 @@ export const waitingMutants: readonly Mutant[] = [
       ...inLedger('export const create:', 'const accepted: Entry[] = [];\n\nexport const create:'),
     ],
     killedBy: '05.8',
+    isSlip: true,
     diagnosis: 'state-outside-create',
     listedAs: ['State outside'],
     place: { file: 'ledger.ts', symbol: 'accepted' },
@@ -105,6 +106,7 @@ export const waitingMutants: readonly Mutant[] = [
       ...inLedger('verdictOf(next)', 'verdictOf(next, limitOf(entry))'),
     ],
     killedBy: '05.7',
+    isSlip: true,
     diagnosis: 'limit-of-another-entry',
   },
   {
@@ -145,6 +147,7 @@ export const waitingMutants: readonly Mutant[] = [
       'if (waiting.size > 100) waiting.clear();\n      if (!decided.has(entry.id)) waiting',
     ),
     killedBy: '05.7',
+    isSlip: true,
     diagnosis: 'waits-too-long',
   },
   {
@@ -160,5 +163,35 @@ export const waitingMutants: readonly Mutant[] = [
     killedBy: '05.8',
     diagnosis: 'state-outside-create',
     place: { file: 'ledger.ts', symbol: 'decided' },
+  },
+  {
+    name: 'wrong-lines-do-not-wait',
+    misconception: 'An objection needs no causal history.',
+    edits: inLedger(
+      '({ links }) => links.every(',
+      '(each) => objection(each) ?? each.links.every(',
+    ),
+    killedBy: '05.7',
+    isSlip: true,
+    diagnosis: 'decides-too-early',
+  },
+  {
+    name: 'room-for-few-parents',
+    misconception: 'An entry has no more parents than the node allows.',
+    edits: inLedger('links.every(', 'links.slice(0, 17).every('),
+    killedBy: '05.7',
+    remark: 'many-parents',
+    diagnosis: 'decides-too-early',
+  },
+  {
+    name: 'verdictOf-keeps',
+    misconception: 'The past can take an entry as soon as its verdict is known.',
+    edits: inLedger(
+      '    return objection(entry)',
+      '    past.keep(entry, !objection(entry) && after >= -limitOf(entry));\n    return objection(entry)',
+    ),
+    killedBy: '05.8',
+    remark: 'remembered-draft',
+    diagnosis: 'asking-changes-the-ledger',
   },
 ];

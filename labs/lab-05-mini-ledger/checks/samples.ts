@@ -1,0 +1,212 @@
+/**
+ * Samples: small calls of each function with one unusual account or amount. The functions use each other, so a mistake
+ * with such a value shows in several of them. One check or probe tries the value on all, and reports the first.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Check, Finding, Parts, Place, Probe } from '#checkpoint';
+import { AMOUNT_MAX } from '#contracts/ledger.ts';
+import type { Entry } from '#given/lab-05-mini-ledger';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import * as ledger from '../reference/ledger.ts';
+import { createPast } from '../reference/past.ts';
+import { amountText, copyOf } from './arguments.ts';
+import { createPastOf } from './asking.ts';
+import { by, entryOf, paid, signedText, type Signed } from './signed.ts';
+
+type Name = 'balancesOf' | 'objection' | 'balance' | 'verdictOf' | 'add' | 'balances';
+type Row = readonly [name: Name, ...entries: Signed[]];
+
+/** The calls for an amount `n`, which is also the credit limit. Each entry has all earlier ones as parents. */
+const rowsFor = (n: bigint): readonly Row[] => {
+  const sums = [paid('cleo', 'ben', n), paid('ben', 'ann', 2), paid('ann', 'ben', 5)];
+  const debts = [paid('ben', 'ann', n), paid('ann', 'cleo', 1), paid('ben', 'ann', 1)];
+  return [
+    ['balancesOf', paid('ann', 'ben', n + 1n)],
+    ['balancesOf', ...sums],
+    ['objection', by('ben', `debit ann ${n + 1n}`, `credit ben ${n}`)],
+    ['objection', by('ben', `debit ann ${n + 1n}`, 'credit ben 1')],
+    ['objection', by('ben', `credit ben ${n + 1n}`, `debit ann ${n}`, 'debit cleo 1')],
+    ['objection', by('ann', `debit ben ${n}`, `credit ben ${n + 1n}`, 'debit ann 1')],
+    ['objection', by('ben', 'debit ben 1', 'credit ann 1')],
+    ['balance', ...sums],
+    ['verdictOf', ...debts],
+    ['add', ...debts],
+    ['balances', ...sums],
+  ];
+};
+
+interface Sample {
+  /** Its place among the rows. */
+  readonly row: number;
+  /** What the account of ben is called. */
+  readonly account?: string;
+  readonly amount?: string;
+}
+
+const ORDINARY_AMOUNT = 100n;
+const amountOf = ({ amount }: Sample): bigint => BigInt(amount ?? ORDINARY_AMOUNT);
+const rowOf = (sample: Sample): Row => rowsFor(amountOf(sample))[sample.row]!;
+
+const samplesWith = (value: Omit<Sample, 'row'>): readonly Sample[] =>
+  rowsFor(ORDINARY_AMOUNT).map((_, row) => ({ row, ...value }));
+
+const entriesIn = (sample: Sample): readonly Entry[] => {
+  const [, ...all] = rowOf(sample);
+  const rename = (name: string): string => (name === 'ben' ? (sample.account ?? name) : name);
+  const entries = all.map((signed, place) =>
+    entryOf(
+      signed,
+      all.slice(0, place + 1).filter(({ author }) => author === signed.author).length,
+    ),
+  );
+  return entries.map(({ id, author, lines }, place) => ({
+    id,
+    author: rename(author),
+    links: entries.slice(0, place).map((parent) => parent.id),
+    lines: lines.map((line) => ({ ...line, account: rename(line.account) })),
+  }));
+};
+
+/** What the function of a sample returns, in words. */
+const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): string => {
+  const { balancesOf, objection, create } = parts['ledger'] as unknown as typeof ledger;
+  const [name] = rowOf(sample);
+  const { account = 'ben' } = sample;
+  const has = (balance = 0n): string => `ben has ${amountText(balance)}`;
+  const last = entries.at(-1)!;
+  if (name === 'balancesOf') return has(new Map(balancesOf(entries)).get(account));
+  if (name === 'objection') return String(objection(last));
+  if (name === 'balance') {
+    const past = createPastOf(parts)();
+    for (const entry of entries) {
+      past.balance(entry.links, account);
+      past.keep(entry, true);
+    }
+    return has(past.balance([last.id], account));
+  }
+  const own = create(() => amountOf(sample), createPast());
+  if (name === 'verdictOf') {
+    for (const entry of entries.slice(0, -1)) own.add(copyOf(entry));
+    return own.verdictOf(last);
+  }
+  const decided = entries.toReversed().flatMap((entry) => [...own.add(entry)]);
+  if (name === 'balances') return has(new Map(own.balances()).get(account));
+  return String(decided.find(({ id }) => id === last.id)?.verdict);
+};
+
+const REFERENCE: Parts = { ledger: { ...ledger }, past: { createPast } };
+
+interface Observed {
+  /** It is missing if the function also fails with ordinary values, which its own check reports. */
+  readonly saw?: string;
+  readonly isChanged?: boolean;
+}
+
+const observe = (sample: Sample, load: () => Parts): Observed => {
+  const ordinary = { row: sample.row };
+  const right = resultOf(REFERENCE, ordinary);
+  try {
+    if (quietly(() => resultOf(load(), ordinary)) !== right) return {};
+  } catch {
+    return {};
+  }
+  const entries = entriesIn(sample);
+  const saw = resultOf(load(), sample, entries);
+  return { saw, isChanged: !isDeepStrictEqual(entries, entriesIn(sample)) };
+};
+
+const placeOf = (sample: Sample): Place => {
+  const [symbol] = rowOf(sample);
+  return { file: symbol === 'balance' ? 'past.ts' : 'ledger.ts', symbol };
+};
+
+/** A balance of a past is the work of two functions. */
+const subjectOf = (sample: Sample): string => rowOf(sample)[0].replace(/^balance$/, 'past.ts');
+
+const sampleText = (sample: Sample): string => {
+  const [name, ...all] = rowOf(sample);
+  return [
+    ...all.map(signedText),
+    ...(name === 'verdictOf' || name === 'add'
+      ? [
+          `the verdict of the last entry, with the others as parents and a limit of ${amountOf(sample)}`,
+        ]
+      : []),
+    ...(sample.account === undefined ? [] : [`the account of ben is "${sample.account}"`]),
+  ].join('; ');
+};
+
+const judge = (sample: Sample, { saw }: Observed): Finding | undefined => {
+  const expected = resultOf(REFERENCE, sample);
+  if (saw === undefined || saw === expected) return undefined;
+  const said = { input: sampleText(sample), saw, expected, place: placeOf(sample) };
+  return sample.amount === undefined
+    ? {
+        ...said,
+        diagnosis: 'reads-accounts',
+        headline: `The result of ${subjectOf(sample)} depends on the name of an account`,
+        because:
+          'it is right for an account named "ben"; compare whole names, and use them as keys of a Map',
+      }
+    : {
+        ...said,
+        diagnosis: 'rounds-large-amounts',
+        headline: `${subjectOf(sample)} is right for small amounts, and wrong for large ones`,
+        because: 'a number is exact only up to 9007199254740991; a bigint always is',
+      };
+};
+
+/** Amounts and an account that a peer can send. */
+export const REAL_SAMPLES: readonly Sample[] = [
+  { amount: String(2n ** 53n) },
+  { amount: String(AMOUNT_MAX - 1n) },
+  { account: 'did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK' },
+].flatMap(samplesWith);
+
+/** In the node, an account is a DID. */
+export const ODD_ACCOUNT: Probe<Sample, Observed> = {
+  name: 'odd-account',
+  inputs: () =>
+    ['constructor', '__proto__', '', 'Ann', 'ann,b|c#1 '].flatMap((account) =>
+      samplesWith({ account }),
+    ),
+  text: (sample) => `${subjectOf(sample)} fails for an account named "${sample.account}"`,
+};
+
+/** A change that leads to a wrong result fails a check. Any other one is only bad practice. */
+export const CHANGED_ARGUMENT: Probe<Sample, Observed> = {
+  name: 'changed-argument',
+  inputs: () => samplesWith({}),
+  text: (sample) => `${subjectOf(sample)} changes an entry or a list that it gets`,
+  judge: (sample, { isChanged }) =>
+    isChanged
+      ? {
+          diagnosis: 'changes-an-argument',
+          headline: `${subjectOf(sample)} changes its argument`,
+          input: sampleText(sample),
+          saw: 'other content after the call, or another order',
+          expected: 'the same entries and lists as before the call',
+          because: 'a caller may use them again; work on a copy',
+          place: placeOf(sample),
+        }
+      : undefined,
+};
+
+const isSample = (input: unknown): input is Sample => Object.hasOwn(input as object, 'row');
+
+/** The same check, with one more probe, and with these samples after its own inputs. */
+export const withSamples = (
+  own: Check,
+  probe: Probe<Sample, Observed>,
+  samples: readonly Sample[] = [],
+): Check => ({
+  ...own,
+  inputs: (draw) => [...own.inputs(draw), ...samples],
+  probes: [probe, ...(own.probes ?? [])],
+  observe: (parts, input, others, load = () => parts) =>
+    isSample(input) ? observe(input, load) : own.observe(parts, input, others, load),
+  judge: (input, seen) =>
+    isSample(input) ? judge(input, seen as Observed) : own.judge(input, seen),
+  inputText: (input) => (isSample(input) ? sampleText(input) : own.inputText!(input)),
+  smaller: (input) => (isSample(input) ? [] : own.smaller!(input)),
+});
