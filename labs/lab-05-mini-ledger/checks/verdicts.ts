@@ -151,7 +151,7 @@ const AWKWARD: readonly (readonly Move[])[] = [
   [pays('ben', 'ann', 5), pays('ann', 'dora', 15, [0]), pays('cleo', 'dora', 15, [0])],
 ];
 
-export const verdictCheck: Check = check({
+export const verdictCheck: Check = check<History, Observed>({
   id: '05.6',
   law: 'A verdict depends only on the entry, its limit and its causal history',
   points: 16,

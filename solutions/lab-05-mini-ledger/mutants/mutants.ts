@@ -38,9 +38,9 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'no-witness',
   },
   {
-    name: 'paying-raises-the-balance',
-    misconception: 'A balance is what somebody owes.',
-    edits: inAnswers('[name, balance(name, accepted)]', '[name, -balance(name, accepted)]'),
+    name: 'begins-with-the-limit',
+    misconception: 'Everybody begins with the hours that they may owe.',
+    edits: inAnswers('[name, balance(name, accepted)]', '[name, LIMIT + balance(name, accepted)]'),
     killedBy: '05.9',
     diagnosis: 'trace-balance-wrong',
   },
