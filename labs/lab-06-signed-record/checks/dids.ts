@@ -6,7 +6,6 @@ import {
   INHERITED_NAMES,
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
-import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { decodeBase58, encodeBase58 } from '#reference/layers/records/base58.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -28,9 +27,6 @@ const AWKWARD_KEYS = [
   'ed01'.repeat(16),
 ];
 
-/** A key that differs in the last bit. */
-const nextTo = (key: Uint8Array): Uint8Array => key.with(31, key[31]! ^ 1);
-
 // --- 06.1 ---------------------------------------------------------------------------------------------
 
 /** The keys of the five Ed25519 test vectors of did:key (W3C Credentials Community Group). */
@@ -49,7 +45,7 @@ const wordsFor = (text: string): Words => {
   if (!text.startsWith(START)) {
     return {
       diagnosis: 'no-did-key',
-      headline: 'This string does not begin with did:key:z',
+      headline: 'This is no string that begins with did:key:z',
       because: 'the prefix says how to read the rest: a key, written in base58',
     };
   }
@@ -82,87 +78,68 @@ interface Key {
 }
 
 interface Encoded {
-  readonly did?: string;
-  /** What came in place of a string. */
-  readonly other?: string;
+  /** The string, or words for what came in its place. */
+  readonly did: string;
   /** The key after the call. */
   readonly after: string;
-  /** The DID of the next key in the same array. */
-  readonly next: string;
-  /** The DID of the same key in an array of its own. */
-  readonly ofCopy: string;
 }
-
-const NO_STRING: Words = {
-  diagnosis: 'no-did-key',
-  headline: 'didOf must return a string',
-  because: 'a DID is a string that people can copy',
-};
-
-const IN_A_VIEW =
-  'the same key in a Uint8Array of its own gets the right DID; this one begins at key.byteOffset in a larger key.buffer';
 
 const keyText = ({ hex, form }: Key): string =>
   `the key ${hex}${form === 'plain' ? '' : `, in ${BYTE_FORMS[form]}`}`;
+
+const judgeDid = (key: Key, { did }: Encoded): Finding | undefined => {
+  const expected = reference.didOf(fromHex(key.hex));
+  if (did === expected) return undefined;
+  const found = { ...wordsFor(did), input: keyText(key), saw: did, expected };
+  return key.form === 'plain'
+    ? found
+    : { ...found, because: 'this key begins at key.byteOffset in a larger key.buffer' };
+};
 
 const didCheck: Check = check({
   id: '06.1',
   law: 'A DID is the key itself, encoded as a string',
   points: 8,
   place: { file: 'did.ts', symbol: 'didOf' },
-  inputs: ({ random }): readonly Key[] => [
-    ...[
+  inputs: ({ random }): readonly Key[] =>
+    [
       ...VECTORS,
       ...Array.from({ length: 10 }, () => hexOf(random.bytes(32))),
       hexOf(new Uint8Array(32).fill(7, 16)),
       ...AWKWARD_KEYS,
-    ].map((hex) => ({ hex, form: 'plain' as const })),
-    ...(['buffer', 'view'] as const).map((form) => ({ hex: VECTORS[0]!, form })),
-    ...['00', 'ff'].map((byte) => ({ hex: byte.repeat(32), form: 'plain' as const })),
-  ],
+      ...['00', 'ff'].map((byte) => byte.repeat(32)),
+    ].map((hex) => ({ hex, form: 'plain' })),
   observe: (parts, { hex, form }: Key) =>
-    handOver(fromHex(hex), form, (key) => {
-      const did = named('call 1', () => functionsOf(parts).didOf(key));
-      const after = hexOf(key);
-      key.set(nextTo(fromHex(hex)));
-      const next = String(named('call 2', () => functionsOf(parts).didOf(key)));
-      const ofCopy = String(quietly(() => functionsOf(parts).didOf(fromHex(hex))));
-      return {
-        ...(typeof did === 'string' ? { did } : { other: wordsOf(did) }),
-        after,
-        next,
-        ofCopy,
-      };
+    handOver(fromHex(hex), form, (key): Encoded => {
+      const did = functionsOf(parts).didOf(key);
+      return { did: typeof did === 'string' ? did : wordsOf(did), after: hexOf(key) };
     }),
-  judge(key, { did, other, after, next, ofCopy }: Encoded): Finding | undefined {
-    const input = keyText(key);
-    const expected = reference.didOf(fromHex(key.hex));
-    if (did !== expected) {
-      const words = did === undefined ? NO_STRING : wordsFor(did);
-      const found = { ...words, input, saw: did ?? other!, expected, call: 'call 1' };
-      return ofCopy === expected && key.form !== 'plain' ? { ...found, because: IN_A_VIEW } : found;
-    }
-    if (after !== key.hex) {
-      return {
-        diagnosis: 'changes-an-argument',
-        headline: 'didOf changes the key that it was given',
-        input,
-        saw: after,
-        expected: key.hex,
-        because: 'the caller goes on using its key; work on a copy',
-      };
-    }
-    const expectedNext = reference.didOf(nextTo(fromHex(key.hex)));
-    if (next === expectedNext) return undefined;
-    return {
-      ...wordsFor(next),
-      input: `call 1: ${input}; call 2: the same array, after its last bit was changed`,
-      saw: `${next} from call 2`,
-      expected: expectedNext,
-      because: 'a DID encodes all 32 bytes that the array has at the time of the call',
-      call: 'call 2',
-    };
-  },
+  judge: judgeDid,
+  // In the node, only the learner's own code calls didOf.
+  probes: [
+    {
+      name: 'key-in-a-view',
+      inputs: () => (['view', 'buffer'] as const).map((form) => ({ hex: VECTORS[0]!, form })),
+      text: ({ form }) =>
+        `didOf fails for a key in a ${form === 'view' ? 'view of a larger array' : 'Buffer'}`,
+    },
+    {
+      name: 'changed-key',
+      inputs: (): readonly Key[] => [{ hex: VECTORS[0]!, form: 'plain' }],
+      text: () => 'didOf changes the key that it gets',
+      judge: (key, { after }) =>
+        after === key.hex
+          ? undefined
+          : {
+              diagnosis: 'changes-an-argument',
+              headline: 'didOf changes the key that it was given',
+              input: keyText(key),
+              saw: after,
+              expected: key.hex,
+              because: 'a caller may go on using its key; work on a copy',
+            },
+    },
+  ],
   inputText: keyText,
   proves: (count) => `${count} keys, 5 of them from the test vectors of did:key`,
 });
@@ -173,7 +150,7 @@ interface Text {
   readonly text: string;
   /** Why it is no DID of this network; undefined if it is one. */
   readonly fault?: string;
-  /** So many calls with other DIDs follow; one, if not said. */
+  /** So many calls with other DIDs follow. */
   readonly laterCalls?: number;
 }
 
@@ -295,9 +272,6 @@ const neighboursOf = (did: string): readonly Text[] =>
     (text) => ({ text }),
   );
 
-/** Its key is read after every other one. */
-const LATER = reference.didOf(fromHex(VECTORS[0]!));
-
 /** The DID of a further key for each number. */
 const laterDid = (number: number): string =>
   reference.didOf(fromHex(number.toString(16).padStart(64, '7')));
@@ -318,16 +292,14 @@ const keyCheck: Check = check({
       { text: START, fault: 'there is no key in it' },
       ...[...AWKWARD_KEYS, ...VECTORS].map((hex) => ({ text: reference.didOf(fromHex(hex)) })),
       ...awkwardOf(reference.didOf(keys[0]!)),
-      ...neighboursOf(LATER),
-      { text: laterDid(0), laterCalls: 300 },
+      ...neighboursOf(reference.didOf(fromHex(VECTORS[0]!))),
     ];
   },
-  observe(parts, { text, laterCalls = 1 }) {
-    const key = named('call 1', () => functionsOf(parts).keyOf(text));
+  observe(parts, { text, laterCalls = 0 }) {
+    const key = functionsOf(parts).keyOf(text);
     if (!(key instanceof Uint8Array)) return { other: wordsOf(key) };
     const before = hexOf(key);
-    named('call 2', () => functionsOf(parts).keyOf(LATER));
-    for (let call = 1; call < laterCalls; call++)
+    for (let call = 1; call <= laterCalls; call++)
       quietly(() => functionsOf(parts).keyOf(laterDid(call)));
     return { key: before, later: hexOf(key) };
   },
@@ -344,7 +316,6 @@ const keyCheck: Check = check({
         input: quoted(text),
         saw: key === undefined ? other : `a key of ${key.length / 2} bytes`,
         expected: 'undefined',
-        call: 'call 1',
         because: isRefused ? 'callers look for undefined' : fault!,
       };
     }
@@ -353,27 +324,30 @@ const keyCheck: Check = check({
     if (key === expected) {
       return {
         diagnosis: 'result-changes-later',
-        headline: `A ${laterCalls ? 'later' : 'second'} call of keyOf changes the key that the first one has returned`,
-        input: `call 1: ${quoted(text)}; ${laterCalls ? `then ${laterCalls} calls with other DIDs` : `call 2: ${quoted(LATER)}`}`,
+        headline: 'A later call of keyOf changes the key that the first one has returned',
+        input: `${quoted(text)}; then ${laterCalls} calls with other DIDs`,
         saw: `${later} in the first result`,
         expected,
-        because: 'callers keep a key, so each key needs bytes of its own',
-        call: 'call 2',
+        because: 'a caller may keep a key, so each key needs bytes of its own',
       };
     }
     return {
-      diagnosis: key === undefined ? 'refuses-a-did' : 'reads-another-key',
-      headline:
-        key === undefined
-          ? 'keyOf finds no key in a DID'
-          : 'keyOf gives another key than the one in the DID',
+      diagnosis: 'refuses-a-did',
+      headline: 'keyOf does not return the key that is in a DID',
       input: quoted(text),
       saw: key ?? other,
       expected: `a Uint8Array with the 32 bytes ${expected}`,
       because: 'the key is what is left of the bytes behind ed 01',
-      call: 'call 1',
     };
   },
+  // The node only asks whether there is a key, and keeps none.
+  probes: [
+    {
+      name: 'kept-key',
+      inputs: (): readonly Text[] => [{ text: laterDid(0), laterCalls: 300 }],
+      text: () => 'keyOf overwrites a key that it has returned before',
+    },
+  ],
   inputText: ({ text }) => quoted(text),
   describe({ text }) {
     const bytes = fromBase58(text.slice(START.length));

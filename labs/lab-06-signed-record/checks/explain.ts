@@ -45,7 +45,10 @@ const judge = (
   toBen: Said,
 ): Part => {
   const isAnn = toBen.did === 'ann';
-  const common = { diagnosis: `explain-${fault}`, saw: printed(answer) };
+  const common = {
+    diagnosis: fault === 'no-binding' ? 'explain-no-binding' : 'explain-no-peer-nonce',
+    saw: printed(answer),
+  };
   if (!isAnn) {
     return {
       ...common,

@@ -2,17 +2,18 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
+import { createRandom } from '#reference/sim/random.ts';
 import type { Facts } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { helloText } from '../reference/hello.ts';
 import {
-  CLOSE_PAIRS,
   drawAttacks,
   drawCloseAttacks,
+  drawOddAttacks,
   type Attack,
   type Meeting,
 } from './meetings.ts';
-import { quoted } from './watched.ts';
+import { briefly, quoted } from './watched.ts';
 
 const content = createContent();
 
@@ -29,12 +30,13 @@ const madeOf = (value: unknown): Made => {
   return text.ok ? { text: text.value } : { other: text.reason };
 };
 
-/** What is refused in every lab has another reason here. */
-const attempt = (make: () => unknown): Made => {
+/** What is refused in every lab has another reason here. Only a required attack fails by a throw. */
+const attempt = (isRequired: boolean, make: () => unknown): Made => {
   try {
     return madeOf(make());
   } catch (error) {
     const { name, message } = error as Error;
+    if (!isRequired) return { other: message };
     if (name !== 'Forbidden') throw error;
     return { asked: message.split(':')[0]! };
   }
@@ -67,7 +69,8 @@ const lineOf = (who: string, { signer, peer, binding }: Meeting, { names }: Atta
 
 const CHECKS = 'ben checks';
 
-const isThrough = ({ signed, checked }: Seen): boolean => signed.text === checked.text;
+const isThrough = ({ signed, checked }: Seen): boolean =>
+  signed.text !== undefined && signed.text === checked.text;
 
 /** The arguments in which the two meetings of an attack differ. */
 const differencesIn = ({ signed, checked, difference }: Attack): string => {
@@ -103,17 +106,14 @@ export const helloCheck: Check = check({
   place: { file: 'hello.ts', symbol: 'helloText' },
   inputs: ({ random }) => [
     ...[0.5, 0, 1, random.next(), random.next()].flatMap((place) => drawAttacks(random, place)),
-    ...CLOSE_PAIRS.flatMap((pair) =>
-      drawAttacks(random, pair).filter(({ isRequired }) => isRequired),
-    ),
     ...drawCloseAttacks(random),
   ],
-  observe(parts, { signed, checked }: Attack, _, load): Seen {
+  observe(parts, { signed, checked, isRequired }: Attack, _, load): Seen {
     const [ofAnn, ofBen] = [functionsOf(load?.() ?? parts), functionsOf(load?.() ?? parts)];
     let isChanged = false;
     const make = (call: string, program: typeof ofAnn, meeting: Meeting): Made => {
       const copy = structuredClone(meeting);
-      const made = attempt(() =>
+      const made = attempt(isRequired, () =>
         named(call, () => program.helloText(copy.signer, copy.peer, copy.binding)),
       );
       isChanged ||= JSON.stringify(copy) !== JSON.stringify(meeting);
@@ -128,6 +128,7 @@ export const helloCheck: Check = check({
     };
   },
   judge(attack, seen): Finding | undefined {
+    if (!attack.isRequired) return undefined;
     const { signed, again, elsewhere } = seen;
     if (signed.asked !== undefined) {
       return {
@@ -150,16 +151,6 @@ export const helloCheck: Check = check({
         because: 'the canonical form of the value is signed',
       };
     }
-    if (seen.isChanged) {
-      return {
-        diagnosis: 'changes-an-argument',
-        headline: 'helloText changes a Hello that it was given',
-        input: 'a meeting of ann with somebody',
-        saw: 'other fields in signer or peer after the call',
-        expected: 'the same Hellos as before the call',
-        because: 'the node uses both Hellos again, for the signature of the other direction',
-      };
-    }
     const other = [again, elsewhere].find(({ text }) => text !== signed.text);
     if (other) {
       return {
@@ -172,7 +163,7 @@ export const helloCheck: Check = check({
           'a signature is valid only for the signed message, so the message must not depend on earlier calls',
       };
     }
-    if (!attack.isRequired || !isThrough(seen)) return undefined;
+    if (!isThrough(seen)) return undefined;
     return {
       diagnosis: 'convinces-another-peer',
       headline: 'ben believes that cleo is ann',
@@ -187,6 +178,32 @@ export const helloCheck: Check = check({
       ],
     };
   },
+  probes: [
+    {
+      name: 'similar-values',
+      inputs: () => drawOddAttacks(createRandom('06.7')),
+      text: ({ signed, checked }) =>
+        signed.binding === checked.binding
+          ? `helloText confuses the nonces ${signed.peer.nonce.slice(0, 4)}... and ${checked.peer.nonce.slice(0, 4)}...`
+          : `helloText fails for the binding ${briefly(checked.binding)}`,
+    },
+    {
+      name: 'changed-hello',
+      inputs: () => drawAttacks(createRandom('06.7'), 0).slice(0, 1),
+      text: () => 'helloText changes a Hello that it gets',
+      judge: (_, { isChanged }) =>
+        isChanged
+          ? {
+              diagnosis: 'changes-an-argument',
+              headline: 'helloText changes a Hello that it was given',
+              input: 'a meeting of ann with somebody',
+              saw: 'other fields in signer or peer after the call',
+              expected: 'the same Hellos as before the call',
+              because: 'the node uses both Hellos again, for the signature of the other direction',
+            }
+          : undefined,
+    },
+  ],
   inputText: ({ story }) => story,
   proves(_, seen, attacks) {
     const required = new Set(

@@ -33,12 +33,12 @@ const drawDid = (random: Random): string => encodeDid(random.bytes(32));
 
 const drawNonce = (random: Random): string => Buffer.from(random.bytes(16)).toString('base64url');
 
-/** Another value of the same form, which differs in one character. */
+/** Another value of the same form, which differs in one character, and not only in its case. */
 const nearTo = (value: string, at: number, [one, other]: readonly [string, string]): string =>
-  value.slice(0, at) + (value[at] === one ? other : one) + value.slice(at + 1);
+  value.slice(0, at) + (value[at]!.toUpperCase() === one ? other : one) + value.slice(at + 1);
 
 /** Two nonces of ben or two bindings, and how they differ. */
-export interface Pair {
+interface Pair {
   readonly values: readonly [string, string];
   readonly words: string;
 }
@@ -49,10 +49,14 @@ const pairOf = (first: string, second: string, words: string): Pair => ({
 });
 
 /** Pairs that a shortened, sorted or summed value confuses. Each has the form of a nonce. */
-export const CLOSE_PAIRS: readonly Pair[] = [
+const CLOSE_PAIRS: readonly Pair[] = [
   pairOf('abc', 'aBc', 'differ only in the case of a letter'),
   pairOf('abc', 'acb', 'have the same characters in another order'),
   pairOf('a-c', 'a_c', 'differ only in - and _'),
+];
+
+/** Pairs that a message with only the lower or the higher of two nonces confuses. */
+const SORTED_PAIRS: readonly Pair[] = [
   pairOf('--1', '--2', "both sort before ann's nonce"),
   pairOf('zz1', 'zz2', "both sort after ann's nonce"),
 ];
@@ -60,29 +64,18 @@ export const CLOSE_PAIRS: readonly Pair[] = [
 /**
  * All attacks, with facts of their own.
  *
- * @param difference How two nonces of ben differ, and two bindings: at which place from 0 to 1, or as this pair does.
+ * @param place Where two nonces of ben differ, and two bindings: from 0 to 1.
  */
-export const drawAttacks = (random: Random, difference: number | Pair): readonly Attack[] => {
+export const drawAttacks = (random: Random, place: number): readonly Attack[] => {
   const [ann, ben, cleo] = [drawDid(random), drawDid(random), drawDid(random)];
   const [network, otherNetwork] = [drawHex(random), drawHex(random)];
-  const [drawnOfAnn, drawnNonce, drawnLink] = [
-    drawNonce(random),
+  const [nonceOfAnn, nonce, link] = [
+    `M${drawNonce(random).slice(1)}`,
     drawNonce(random),
     drawHex(random),
   ];
-  const isDrawn = typeof difference === 'number';
-  const pairFor = (
-    value: string,
-    letters: readonly [string, string],
-    end: string,
-  ): readonly string[] =>
-    isDrawn
-      ? [value, nearTo(value, Math.floor(difference * (value.length - 1)), letters)]
-      : difference.values.map((each) => each.replaceAll('m', end));
-  const [nonce = '', otherNonce = ''] = pairFor(drawnNonce, ['A', 'Q'], 'n');
-  const [link = '', otherLink = ''] = pairFor(drawnLink, ['0', '1'], 'b');
-  const nonceOfAnn = isDrawn ? drawnOfAnn : `M${drawnOfAnn.slice(1)}`;
-  const words = isDrawn ? 'differ in one character' : difference.words;
+  const otherNonce = nearTo(nonce, Math.floor(place * (nonce.length - 1)), ['A', 'Q']);
+  const otherLink = nearTo(link, Math.floor(place * (link.length - 1)), ['0', '1']);
   const protocol = 'icn/gossip/1';
   const names = {
     [ann]: 'ann',
@@ -117,7 +110,7 @@ export const drawAttacks = (random: Random, difference: number | Pair): readonly
     checked,
     isRequired,
     names,
-    difference: words,
+    difference: 'differ in one character',
   });
   const older = { protocol: 'icn/gossip/0' };
   const elsewhere = { network: otherNetwork };
@@ -196,32 +189,48 @@ const BINDINGS: readonly Pair[] = [
   },
 ];
 
-/** A replay and a man in the middle, with two values that differ at each position in turn, and with odd bindings. */
-export const drawCloseAttacks = (random: Random): readonly Attack[] => {
+/** A replay for each pair of nonces, and a man in the middle for each pair of bindings. */
+const attacksWith = (
+  random: Random,
+  nonces: readonly Pair[],
+  bindings: readonly Pair[],
+): readonly Attack[] => {
   const [, replay, , middle] = drawAttacks(random, 0) as [Attack, Attack, Attack, Attack];
-  const { peer, binding } = replay.signed;
-  const pairsOf = (value: string, letters: readonly [string, string]): readonly Pair[] =>
-    Array.from(value, (_, at) => ({
-      values: [value, nearTo(value, at, letters)],
-      words: `differ in character ${at + 1} of ${value.length}`,
-    }));
-  const replays = pairsOf(peer.nonce, ['A', 'Q']).map(({ values: [, nonce], words }) => ({
+  const { peer } = replay.signed;
+  const replays = nonces.map(({ values: [one, other], words }) => ({
     ...replay,
-    checked: { ...replay.signed, peer: { ...peer, nonce } },
-    names: { ...replay.names, [nonce]: 'nonce-2' },
+    signed: { ...replay.signed, peer: { ...peer, nonce: one } },
+    checked: { ...replay.signed, peer: { ...peer, nonce: other } },
+    names: { ...replay.names, [one]: 'nonce-1', [other]: 'nonce-2' },
     difference: words,
   }));
-  const middles = [...pairsOf(binding, ['0', '1']), ...BINDINGS].map(
-    ({ values: [one, other], words }) => ({
-      ...middle,
-      signed: { ...middle.signed, binding: one },
-      checked: { ...middle.signed, binding: other },
-      names: {
-        ...middle.names,
-        ...(one.length > 20 && { [one]: 'binding-1', [other]: 'binding-2' }),
-      },
-      difference: words,
-    }),
-  );
+  const middles = bindings.map(({ values: [one, other], words }) => ({
+    ...middle,
+    signed: { ...middle.signed, binding: one },
+    checked: { ...middle.signed, binding: other },
+    names: {
+      ...middle.names,
+      ...(one.length > 20 && { [one]: 'binding-1', [other]: 'binding-2' }),
+    },
+    difference: words,
+  }));
   return [...replays, ...middles];
 };
+
+const pairsOf = (value: string, letters: readonly [string, string]): readonly Pair[] =>
+  Array.from(value, (_, at) => ({
+    values: [value, nearTo(value, at, letters)],
+    words: `differ in character ${at + 1} of ${value.length}`,
+  }));
+
+/** Attacks with two values that differ at each position in turn, and with nonces on each side of ann's. */
+export const drawCloseAttacks = (random: Random): readonly Attack[] =>
+  attacksWith(
+    random,
+    [...SORTED_PAIRS, ...pairsOf(drawNonce(random), ['A', 'Q'])],
+    pairsOf(drawHex(random), ['0', '1']),
+  );
+
+/** Attacks that cannot happen in the node: ben draws his nonce at random, and a binding is a hash in hex. */
+export const drawOddAttacks = (random: Random): readonly Attack[] =>
+  attacksWith(random, CLOSE_PAIRS, [...CLOSE_PAIRS, ...BINDINGS]);

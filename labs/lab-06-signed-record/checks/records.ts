@@ -1,236 +1,131 @@
 /** 06.5 and 06.6: an id is computed, and only the author signs. */
-import type { Check } from '#checkpoint';
-import type { RecordId } from '#contracts/identifiers.ts';
-import type { Draft, SignedRecord } from '#contracts/records.ts';
-import type { Random } from '#reference/sim/random.ts';
-import { didOf } from '../reference/did.ts';
-import { type Claim, opening } from './opening.ts';
-import { drawDraft, drawHex, drawPeople, idOf, recordText, sealed, signed } from '../people.ts';
+import { check, type Check, type Parts } from '#checkpoint';
+import { asJson, type SignedRecord } from '#contracts/records.ts';
+import { createReadShape } from '#reference/layers/records/shape.ts';
+import { createRandom, type Random } from '#reference/sim/random.ts';
+import { functionsOf } from '../parts.ts';
+import { recordText } from '../people.ts';
+import { keyOf } from '../reference/did.ts';
+import {
+  drawChanged,
+  drawSigned,
+  drawSubtle,
+  drawUnusual,
+  drawUnusualForgeries,
+} from './claims.ts';
+import { failsEarlier } from './earlier.ts';
+import { observeOpen, OPENING, wrongVerdict, type Claim, type Opened } from './opening.ts';
+import { judgeRepeated } from './repeating.ts';
+import { watch } from './watched.ts';
 
-const HONEST = {
-  expected: 'accepted',
-  because: 'the id belongs to the content, and ann has signed it',
-} as const;
+const readShape = createReadShape(() => true);
 
-/** A record in a story. */
-const nounOf = (isFirst: boolean): string =>
-  isFirst ? 'a record with previous: null' : 'a record';
+/** The node refuses every other record before it calls `open`. */
+const isWellFormed = ({ record }: Claim): boolean => readShape(asJson(record)).ok;
 
-const ID_BECAUSE = 'the id is the hash of what ann wrote, and this is something else';
+const malformedOf = (
+  draw: (random: Random, isFirst: boolean) => readonly Claim[],
+): readonly Claim[] =>
+  draw(createRandom('malformed'), false).filter((claim) => !isWellFormed(claim));
 
-/** Genuine records with further fields, with empty and falsy values, and of another kind. */
-const drawUnusual = (random: Random): readonly Claim[] => {
-  const people = drawPeople(random);
-  const draft = drawDraft(random, people);
-  const changes: { readonly [words: string]: Partial<Draft> } = {
-    'with the further field certificate': { certificate: drawHex(random) as RecordId },
-    'with parents: [] and timestamp: 0': { parents: [], timestamp: 0 },
-    'with spaces around its memo': { body: { ...draft.body, memo: ' Caf\u00E9 ' } },
-    'of the kind icn/note/1, without accounts and with the further field floor': {
-      kind: 'icn/note/1',
-      topic: 'garden:notes',
-      floor: 1,
-      body: { text: 'hello' },
-    },
-  };
-  const claims = Object.entries(changes).map(([words, change]) => ({
-    record: sealed({ ...draft, ...change }, people.ann),
-    story: `ann signed a record ${words}, and nobody has changed it`,
-    ...HONEST,
-  }));
-  const reversed = Object.fromEntries(Object.entries(sealed(draft, people.ann)).reverse());
-  const story = 'ann signed a record, and its fields come in another order: signature and id first';
-  return [...claims, { record: reversed as unknown as SignedRecord, story, ...HONEST }];
+/** The field that the node objects to. */
+const fieldOf = ({ record }: Claim): string => {
+  const shape = readShape(asJson(record));
+  const field = shape.ok ? undefined : /^\w+/.exec(shape.reason)?.[0];
+  return field ? `a malformed field ${field}` : 'an unknown field';
 };
 
-/** The same records, and each again with a signature that was made for another one. */
-const drawUnusualForgeries = (random: Random): readonly Claim[] => {
-  const claims = drawUnusual(random);
-  const forgeries = claims.map(({ record, story }, index): Claim => ({
-    record: { ...record, signature: claims.at(index - 1)!.record.signature },
-    story: `${story.replace(', and nobody has changed it', '')}; ben has put the signature of another record into it`,
-    expected: 'signature_invalid',
-    because: 'every record needs the signature of its author for its own id',
-    genuine: record,
-  }));
-  return [...claims, ...forgeries];
-};
+const isIdRight = ({ expected }: Claim, { first }: Opened): boolean =>
+  (first === 'id_mismatch') === (expected === 'id_mismatch');
 
-/** Changes that code which tidies a record before it hashes it does not notice. */
-const drawSubtle = (random: Random): readonly Claim[] => {
-  const people = drawPeople(random);
-  const draft = drawDraft(random, people);
-  const genuine = sealed(draft, people.ann);
-  const { body, parents } = draft;
-  const changes = {
-    'changed the kind': { kind: 'icn/note/1' },
-    'added the field floor: 0': { floor: 0 },
-    'repeated a parent': { parents: [parents[0], ...parents] },
-    'changed the order of the accounts': {
-      body: { ...body, accounts: body.accounts.toReversed() },
-    },
-    'added a field id to the body': { body: { ...body, id: genuine.id } },
-    'changed the timestamp and left the signature empty': { timestamp: 1, signature: '' },
-    'added the field certificate': { certificate: genuine.id },
-    'added the field signatures: []': { signatures: [] },
-    'added the field note: null to the body': { body: { ...body, note: null } },
-    'put a space behind the memo': { body: { ...body, memo: `${body.memo} ` } },
-    'written the topic in capital letters': { topic: draft.topic.toUpperCase() },
-  };
-  return Object.entries(changes).map(([deed, change]) => ({
-    record: { ...genuine, ...change } as SignedRecord,
-    story: `ann signed a record, and ben has ${deed}`,
-    expected: 'id_mismatch',
-    because: `${ID_BECAUSE}; the id is checked first`,
-    genuine,
-  }));
-};
-
-const idCheck = opening({
+const idCheck = check<Claim, Opened>({
+  ...OPENING,
   id: '06.5',
-  law: 'An id is computed, and never believed',
+  law: 'An id is computed, never believed, and the record stays as it came',
   points: 14,
-  // 06.6 judges the signature.
-  isRight: (verdict, expected) => (verdict === 'id_mismatch') === (expected === 'id_mismatch'),
-  proves: (count) => `${count} records: honest ones, and others with one changed field each`,
-  more: (random) => [...drawUnusual(random), ...drawSubtle(random)],
-  draw(random, isFirst) {
-    const people = drawPeople(random);
-    const draft = drawDraft(random, people, isFirst);
-    const record = sealed(draft, people.ann);
-    const noun = nounOf(isFirst);
-    const { body } = draft;
-    const changed = (action: string, change: Partial<SignedRecord>): Claim => ({
-      record: { ...record, ...change },
-      story: `ann signed ${noun}, and ben has ${action}`,
-      expected: 'id_mismatch',
-      because: ID_BECAUSE,
-      genuine: record,
-    });
-    const renamed = (action: string, id: string): Claim => ({
-      record: {
-        ...record,
-        id: id as RecordId,
-        signature: signed(people.ann, recordText(id)),
-      },
-      story: `ann has ${action}, and signed this id`,
-      expected: 'id_mismatch',
-      because: 'one content would have two ids, and would count twice',
-    });
-    const [debit, credit] = body.accounts as [object, object];
-    const accounts = [
-      { ...debit, debit: '100000' },
-      { ...credit, credit: '100000' },
-    ] as unknown as typeof body.accounts;
-    const { memo: _, ...withoutMemo } = body;
-    return [
-      {
-        record,
-        story: `ann signed ${noun}, and nobody has changed it`,
-        expected: 'accepted',
-        because: 'ann computed the id before the record had an id and a signature',
-      },
-      changed('changed the hours', { body: { ...body, accounts } }),
-      changed('changed the memo', { body: { ...body, memo: 'a new roof' } }),
-      changed('left out the memo', { body: withoutMemo }),
-      changed('named himself as the author', { author: people.ben.did }),
-      changed('changed the topic', { topic: 'ledger:euros' }),
-      changed('changed the network', { network: drawHex(random) as typeof record.network }),
-      changed('changed the sequence', { sequence: record.sequence + 1 }),
-      changed('changed previous', { previous: drawHex(random) as RecordId }),
-      changed('left out the parents', { parents: [] }),
-      changed('changed the order of the parents', { parents: record.parents.toReversed() }),
-      changed('changed the timestamp', { timestamp: record.timestamp + 1 }),
-      changed('added the field floor', { floor: 2 }),
-      {
-        ...changed('put the id of another record in it', {
-          id: idOf({ ...draft, sequence: draft.sequence + 1 }),
-        }),
-        because: 'others would store and ask for this record under a wrong id',
-      },
-      renamed(
-        'changed the last character of the id',
-        record.id.slice(0, -1) + (record.id.endsWith('0') ? '1' : '0'),
-      ),
-      renamed('written the id in capital letters', record.id.toUpperCase()),
-      renamed('left out the second half of the id', record.id.slice(0, 32)),
-      renamed('added a character to the id', `${record.id}0`),
-      renamed('left the id empty', ''),
-    ];
+  inputs: ({ random }) =>
+    [
+      ...drawChanged(random, false),
+      ...drawChanged(random, true),
+      ...drawUnusual(random),
+      ...drawSubtle(random),
+    ].filter(isWellFormed),
+  observe: (parts, claim, _, load) => observeOpen(load?.() ?? parts, claim),
+  judge(claim, opened) {
+    if (!opened.isChanged)
+      return isIdRight(claim, opened) ? undefined : wrongVerdict(claim, opened);
+    return {
+      diagnosis: 'changes-the-record',
+      headline: 'open has changed the record that it was given',
+      input: claim.story,
+      saw: 'another record than before the call',
+      expected: 'the same record',
+      because: 'the node stores the record as it came, and sends it to others',
+    };
   },
+  probes: [
+    {
+      name: 'malformed-record',
+      inputs: () => [drawChanged, drawSubtle].flatMap(malformedOf),
+      text: (claim) => `open fails for a record with ${fieldOf(claim)}`,
+    },
+  ],
+  proves: (count) => `${count} records: honest ones, and others with one changed field each`,
 });
 
-const authorCheck = opening({
+/** Whether `isSignedBy` is right about the signatures of these records, in this order. */
+const verifies = (parts: Parts, records: readonly SignedRecord[]): boolean =>
+  records.every(({ author, id, signature }) => {
+    const { tools } = watch();
+    const text = recordText(id);
+    const fits = (message: string): boolean => tools.fits(keyOf(author)!, message, signature);
+    const isGenuine = fits(text) && !fits(`${text}!`);
+    return Boolean(functionsOf(parts).isSignedBy(tools, author, text, signature)) === isGenuine;
+  });
+
+/** Leaves out what 06.3 to 06.5 report: a wrong `isSignedBy`, and a wrong id for an unusual record. */
+const observeAuthor = (claim: Claim, load: () => Parts): Opened | null => {
+  const { record, genuine = record, expected } = claim;
+  const ofId: Claim = expected === 'signature_invalid' ? { ...claim, record: genuine } : claim;
+  const isPrepared = (): boolean =>
+    verifies(load(), [record]) && isIdRight(ofId, observeOpen(load(), ofId));
+  if (claim.isUnusual && failsEarlier(isPrepared)) return null;
+  const isRepeated = !failsEarlier(() => verifies(load(), [record, record, genuine, record]));
+  return observeOpen(load(), claim, isRepeated);
+};
+
+const unusual = (claim: Claim): Claim => ({ ...claim, isUnusual: true });
+
+const authorCheck = check<Claim, Opened | null>({
+  ...OPENING,
   id: '06.6',
-  law: 'Only the author can sign a record',
+  law: 'Only the author can sign a record, whatever records came before',
   points: 12,
   after: ['06.3', '06.4', '06.5'],
-  isRight: (verdict, expected) => verdict === expected,
-  proves: (count) => `${count} records, signed by their author, by others, or for another purpose`,
-  more: drawUnusualForgeries,
-  draw(random, isFirst) {
-    const people = drawPeople(random);
-    const { ann, ben } = people;
-    const draft = drawDraft(random, people, isFirst);
-    const noun = nounOf(isFirst);
-    const record = sealed(draft, ann);
-    const later = sealed({ ...draft, sequence: draft.sequence + 1 }, ann);
-    const wrong = (story: string, because: string, signature: string): Claim => ({
-      record: { ...record, signature },
-      story,
-      expected: 'signature_invalid',
-      because,
-      genuine: record,
-    });
-    const dora = {
-      ...draft,
-      author: didOf(Uint8Array.of(1, ...new Uint8Array(31))) as typeof ann.did,
-    };
-    const id = idOf(dora);
-    return [
-      { record, story: `ann is the author of ${noun}, and she has signed it`, ...HONEST },
-      {
-        record: sealed({ ...draft, author: ben.did }, ben),
-        story: 'ben is the author of a record that says "ann owes ben", and he has signed it',
-        expected: 'accepted',
-        because: 'open finds out who wrote a record; whether ben may write this is for the ledger',
-      },
-      wrong(
-        `ann is named as the author of ${noun}, and ben has signed it`,
-        'everybody can write the DID of ann into a record',
-        signed(ben, recordText(record.id)),
-      ),
-      wrong(
-        `ann is named as the author of ${noun}, and its signature is an empty string`,
-        'everybody can leave out the signature',
-        '',
-      ),
-      wrong(
-        'ann has signed another record, and ben has copied the signature into this one',
-        'the signature covers the id of the other record',
-        later.signature,
-      ),
-      wrong(
-        'ann has signed the id without icn/v1/record: in front, for another program',
-        'without domain separation, a signature for another purpose becomes one for a record',
-        signed(ann, record.id),
-      ),
-      {
-        record: { ...dora, id, signature: `AQ${'A'.repeat(84)}` },
-        story: 'dora is the author of a record, and has a small-order key',
-        expected: 'signature_invalid',
-        because: 'a signature that is valid for every message proves nothing (06.4)',
-        genuine: record,
-      },
-      {
-        record: { ...record, timestamp: record.timestamp + 1 },
-        story: `ann signed ${noun}, and ben has changed the timestamp`,
-        expected: 'id_mismatch',
-        because: ID_BECAUSE,
-        genuine: record,
-      },
-    ];
+  inputs: ({ random }) =>
+    [
+      ...drawSigned(random, false),
+      ...[
+        ...drawSigned(random, true),
+        ...drawUnusualForgeries(random),
+        ...drawChanged(random, false),
+      ].map(unusual),
+    ].filter(isWellFormed),
+  observe: (parts, claim, _, load = () => parts) => observeAuthor(claim, load),
+  judge(claim, opened) {
+    if (!opened) return undefined;
+    if (opened.first !== claim.expected) return wrongVerdict(claim, opened);
+    const terms = { symbol: 'open', diagnosis: 'remembers-a-record', accepted: 'accepted' };
+    return judgeRepeated(opened, { ...terms, story: claim.story });
   },
+  probes: [
+    {
+      name: 'empty-signature',
+      inputs: () => malformedOf(drawSigned).map(unusual),
+      text: () => 'open fails for a record whose signature is ""',
+    },
+  ],
+  proves: (count) => `${count} records, signed by their author, by others, or for another purpose`,
 });
 
 export const recordChecks: readonly Check[] = [idCheck, authorCheck];

@@ -5,7 +5,7 @@ import { named } from '#labs/harness/checks/calling.ts';
 /** What one program returns for these calls, in this order. */
 export interface Repeated {
   readonly first: string;
-  readonly second: string;
+  readonly second?: string;
   /** For the genuine input, if the first one imitates one. */
   readonly genuine?: string;
   /** For the first input, after the genuine one. */
@@ -35,21 +35,19 @@ interface Terms {
   readonly story: string;
   /** What the genuine input must get. */
   readonly accepted: string;
-  /** Whether two results are the same for the purposes of the check. */
-  readonly isSame: (left: string, right: string) => boolean;
 }
 
 /** What is said if the first call was right, and a later one is not. */
 export const judgeRepeated = (
-  { first, second, genuine, last = first }: Repeated,
-  { symbol, diagnosis, story, accepted, isSame }: Terms,
+  { first, second = first, genuine, last = first }: Repeated,
+  { symbol, diagnosis, story, accepted }: Terms,
 ): Finding | undefined => {
   const calls = [
     { saw: second, expected: first, words: 'the same again' },
     { saw: genuine ?? accepted, expected: accepted, words: 'what ann really signed' },
     { saw: last, expected: first, words: 'the same as call 1' },
   ];
-  const wrong = calls.findIndex(({ saw, expected }) => !isSame(saw, expected));
+  const wrong = calls.findIndex(({ saw, expected }) => saw !== expected);
   if (wrong === -1) return undefined;
   const { saw, expected } = calls[wrong]!;
   const later = calls.slice(0, wrong + 1).map(({ words }, index) => `call ${index + 2}: ${words}`);

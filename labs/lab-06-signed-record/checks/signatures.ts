@@ -1,13 +1,15 @@
 /** 06.3: a signature is valid for one message of one author. */
 import { check, type Check, type Finding } from '#checkpoint';
-import { AWKWARD_STRINGS, BEYOND } from '#labs/harness/checks/awkward.ts';
+import { AWKWARD_STRINGS } from '#labs/harness/checks/awkward.ts';
 import type { Signer } from '#contracts/records.ts';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
+import { createRandom, type Random } from '#reference/sim/random.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
-import { didOf } from '../reference/did.ts';
+import { didOf, keyOf } from '../reference/did.ts';
 import { drawPeople, signed } from '../people.ts';
-import { FIRST_CALL, judgeRepeated, repeat } from './repeating.ts';
-import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
+import { failsEarlier } from './earlier.ts';
+import { FIRST_CALL, judgeRepeated, repeat, type Repeated } from './repeating.ts';
+import { briefly, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 interface Signed {
   readonly author: string;
@@ -22,36 +24,24 @@ interface Case extends Signed {
   readonly forged?: { readonly because: string; readonly genuine: Signed };
 }
 
+interface Observed extends Repeated {
+  /** Of the first call. */
+  readonly calls: readonly Call[];
+}
+
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
-/** RFC 8032, 7.1, tests 2 and 3. */
-const RFC_8032 = [
-  {
-    key: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',
-    message: '72',
-    signature:
-      '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00',
-  },
-  {
-    key: 'fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025',
-    message: 'af82',
-    signature:
+/** RFC 8032, 7.1, test 3. */
+const RFC_8032: Case = {
+  author: didOf(fromHex('fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025')),
+  text: '\u00AF\u0082',
+  signature: encodeSignature(
+    fromHex(
       '6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a',
-  },
-].map(({ key, message, signature }, index): Case => ({
-  author: didOf(fromHex(key)),
-  text: Buffer.from(message, 'hex').toString('latin1'),
-  signature: encodeSignature(fromHex(signature)),
-  story: `test ${index + 2} of RFC 8032, with the message ${message} in hex`,
-}));
-
-/** Changes of white space only. */
-const SPACES: readonly (readonly [action: string, change: (text: string) => string])[] = [
-  ['a space behind it', (text) => `${text} `],
-  ['a second space behind "ann"', (text) => text.replace(' ', '  ')],
-  ['a space in front of it', (text) => ` ${text}`],
-  ['a line break behind it', (text) => `${text}\n`],
-];
+    ),
+  ),
+  story: 'test 3 of RFC 8032, with the message af82 in hex',
+};
 
 /** The genuine signature of ann for a message, and a function that makes forgeries of it. */
 const signedBy = (ann: Signer, text: string) => {
@@ -71,45 +61,66 @@ const ONE_MESSAGE =
 const ONE_SIGNATURE = 'this is not the signature that ann has made';
 const NO_DID = 'this author is no DID, so there is no key';
 
-/** Messages with awkward characters or of great length, and forgeries that differ very little. */
-const awkwardOf = (ann: Signer): readonly Case[] => {
-  const { honest, forge } = signedBy(ann, 'ann owes ben 5 hours');
-  const { author, text, signature } = honest;
-  const long = signedBy(ann, `${text.padEnd(BEYOND.bits16, '.')}5`);
+/** A genuine signature, and forgeries that a peer can send. */
+const drawCases = (random: Random, text: string): readonly Case[] => {
+  const { ann, ben } = drawPeople(random);
+  const { honest, forge } = signedBy(ann, text);
+  const { author, signature } = honest;
+  const at = random.integer(85);
+  const changed =
+    signature.slice(0, at) + (signature[at] === 'A' ? 'B' : 'A') + signature.slice(at + 1);
   return [
-    signedBy(ann, ` Ann ${AWKWARD_STRINGS.join('')} owes e\u0301\n`).honest,
-    long.honest,
-    long.forge('the last character was changed', ONE_MESSAGE, {
-      text: `${long.honest.text.slice(0, -1)}9`,
-    }),
+    honest,
+    forge('a 0 was put behind the message', ONE_MESSAGE, { text: `${text}0` }),
+    forge('its last character was changed', ONE_MESSAGE, { text: `${text.slice(0, -1)}9` }),
     forge('the message is now in capitals', ONE_MESSAGE, { text: text.toUpperCase() }),
-    forge('the message is now ""', ONE_MESSAGE, { text: '' }),
+    forge('its words are now in another order', ONE_MESSAGE, {
+      text: text.split(' ').reverse().join(' '),
+    }),
+    forge('ben is given as the author', 'the signature is valid only with the key of ann', {
+      author: ben.did,
+    }),
+    forge('one character of the signature was changed', ONE_SIGNATURE, { signature: changed }),
+    // The node checks only the pattern of the DID in a Hello.
+    forge('the last character of her DID is missing', NO_DID, { author: author.slice(0, -1) }),
+  ];
+};
+
+/** A message with capitals, and as long as that of a Hello. */
+const LONG = `${'Ann owes Ben'.padEnd(400, '.')}5`;
+
+const fixed = (text = 'ann owes 5') => signedBy(drawPeople(createRandom('06.3')).ann, text);
+
+/** The node builds each message itself: of an id, or as canonical JSON. */
+const oddMessages = (): readonly Case[] => {
+  const { forge } = fixed();
+  return [
+    ...['ann owes 5 ', 'ann  owes 5', ' ann owes 5', 'ann owes 5\n', ''].map((text) =>
+      forge(`the message is now ${quoted(text)}`, ONE_MESSAGE, { text }),
+    ),
+    RFC_8032,
+    fixed(` Ann ${AWKWARD_STRINGS.join('')} owes e\u0301\n`).honest,
+  ];
+};
+
+/** The node refuses authors and signatures of these forms before it asks the code of this lab. */
+const malformed = (): readonly Case[] => {
+  const { honest, forge } = fixed();
+  const { author: did, text, signature: own } = honest;
+  return [
+    ...['', `${own} `, `${own}==`, own.slice(0, -1), own.toLowerCase()].map((signature) =>
+      forge(`the signature is now ${quoted(signature)}`, ONE_SIGNATURE, { signature }),
+    ),
+    ...['ann', '', 'constructor', did.replace('key', 'web'), `${did} `].map((author) =>
+      forge(`the author is given as ${quoted(author)}`, NO_DID, { author }),
+    ),
     forge('the first character of the signature was moved to the end of the message', ONE_MESSAGE, {
-      text: text + signature[0]!,
-      signature: signature.slice(1),
+      text: text + own[0]!,
+      signature: own.slice(1),
     }),
-    ...[' ', '=='].map((end) =>
-      forge(`"${end}" was put behind the signature`, ONE_SIGNATURE, { signature: signature + end }),
-    ),
-    forge('her DID is given with did:web in place of did:key', NO_DID, {
-      author: author.replace('key', 'web'),
-    }),
-    forge('her DID is given with a space behind it', NO_DID, { author: `${author} ` }),
-    ...['', 'constructor'].map((name) =>
-      forge(`the author is given as "${name}"`, NO_DID, { author: name }),
-    ),
     forge('the first character of the message was moved to the end of the DID', NO_DID, {
-      author: author + text[0]!,
+      author: did + text[0]!,
       text: text.slice(1),
-    }),
-    forge('the signature is now in small letters', ONE_SIGNATURE, {
-      signature: signature.toLowerCase(),
-    }),
-    forge('the last character of the signature is missing', ONE_SIGNATURE, {
-      signature: signature.slice(0, -1),
-    }),
-    forge('the words of the message are in another order', ONE_MESSAGE, {
-      text: 'ben owes ann 5 hours',
     }),
   ];
 };
@@ -120,34 +131,26 @@ export const signatureCheck: Check = check({
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.2'],
-  inputs({ random }): readonly Case[] {
-    const drawn = SPACES.map(([space, withSpace]): readonly Case[] => {
-      const { ann, ben } = drawPeople(random);
-      const { honest, forge } = signedBy(ann, `ann owes ben ${2 + random.integer(8)} hours`);
-      const { text, signature } = honest;
-      const at = random.integer(85);
-      const changed =
-        signature.slice(0, at) + (signature[at] === 'A' ? 'B' : 'A') + signature.slice(at + 1);
-      return [
-        honest,
-        forge(`the message is now "${text}0"`, ONE_MESSAGE, { text: `${text}0` }),
-        forge(`somebody has put ${space}`, ONE_MESSAGE, { text: withSpace(text) }),
-        forge('ben is given as the author', 'the signature is valid only with the key of ann', {
-          author: ben.did,
-        }),
-        forge('one character of the signature was changed', ONE_SIGNATURE, { signature: changed }),
-        forge('the author is given as "ann"', NO_DID, { author: 'ann' }),
-        forge('the signature is now ""', ONE_SIGNATURE, { signature: '' }),
-      ];
-    });
-    return [
-      ...drawn[0]!,
-      ...RFC_8032,
-      ...drawn.slice(1).flat(),
-      ...awkwardOf(drawPeople(random).ann),
-    ];
-  },
-  observe(parts, given: Case, _, load) {
+  inputs: ({ random }): readonly Case[] =>
+    ['ann owes ben 5 hours', `ann owes cleo ${2 + random.integer(8)} hours`, LONG].flatMap((text) =>
+      drawCases(random, text),
+    ),
+  probes: [
+    {
+      name: 'odd-message',
+      inputs: oddMessages,
+      text: ({ text }) => `isSignedBy fails for the message ${briefly(text)}`,
+    },
+    {
+      name: 'malformed-argument',
+      inputs: malformed,
+      text: ({ author, signature }) =>
+        `isSignedBy fails for the ${keyOf(author) ? `signature ${briefly(signature)}` : `author ${briefly(author)}`}`,
+    },
+  ],
+  observe(parts, given: Case, _, load): Observed | null {
+    const refusesAuthor = (): boolean => functionsOf(parts).keyOf(given.author) === undefined;
+    if (!keyOf(given.author) && failsEarlier(refusesAuthor)) return null;
     const { isSignedBy } = functionsOf(load?.() ?? parts);
     const { tools, calls } = watch();
     let firstCalls: readonly Call[] | undefined;
@@ -159,12 +162,13 @@ export const signatureCheck: Check = check({
     return { ...repeat(ask, given, given.forged?.genuine), calls: firstCalls! };
   },
   judge(given, observed): Finding | undefined {
+    if (!observed) return undefined;
     const { story, forged } = given;
     const { first, calls } = observed;
     const said = { input: story, saw: first, expected: String(!forged), call: FIRST_CALL };
     if (first === said.expected) {
       const terms = { symbol: 'isSignedBy', diagnosis: 'remembers-a-signature', accepted: 'true' };
-      return judgeRepeated(observed, { ...terms, story, isSame: Object.is });
+      return judgeRepeated(observed, { ...terms, story });
     }
     if (!forged) return { ...said, ...refusal(given, calls) };
     return {
@@ -179,9 +183,7 @@ export const signatureCheck: Check = check({
     };
   },
   inputText: ({ story }) => story,
-  describe: (given, { calls, first }) => [
-    ...linesOf(calls, given),
-    { text: `isSignedBy returns ${first}` },
-  ],
-  proves: (count) => `${count} signatures, 2 of them from RFC 8032, genuine and forged`,
+  describe: (given, seen) =>
+    seen ? [...linesOf(seen.calls, given), { text: `isSignedBy returns ${seen.first}` }] : [],
+  proves: (count) => `${count} signatures, genuine and forged`,
 });

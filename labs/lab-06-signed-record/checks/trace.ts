@@ -82,7 +82,8 @@ export const traceCheck: Check = comparing<Asked>({
       const right = verdictOf(deeds);
       return {
         isRight: answer[letter] === right,
-        diagnosis: `trace-${right}`,
+        diagnosis:
+          right === 'signature_invalid' ? 'trace-signature_invalid' : 'trace-verdict-wrong',
         headline: `Record ${letter} gets another verdict: ${textOf(deeds)}`,
         saw: answer[letter] === undefined ? 'nothing' : printed(answer[letter]),
         expected: 'another verdict',

@@ -53,14 +53,18 @@ export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[
 export const cut = (text: string): string =>
   text.replaceAll(/([0-9a-f]{4})[0-9a-f]{24,}([0-9a-f]{4})/gi, '$1...$2');
 
-/** A message between quotes, and cut if it is long. Characters beyond ASCII are escaped, because some look alike. */
+/** A message between quotes, and cut if it is long. A second space and characters beyond ASCII are escaped. */
 export const quoted = (text: string): string =>
   text.length > 200
     ? `${quoted(text.slice(0, 20))}... (${text.length} characters)`
     : JSON.stringify(text).replaceAll(
-        /[^ -~]/g,
+        /[^ -~]|(?<= ) /g,
         (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase()}>`,
       );
+
+/** The same in at most 23 characters, for the line of a remark. */
+export const briefly = (text: string): string =>
+  quoted(text).replace(/^(.{12}).{4,}(.{8})$/, '$1...$2');
 
 interface Signed {
   readonly author: string;

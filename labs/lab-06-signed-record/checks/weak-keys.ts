@@ -7,19 +7,19 @@ import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf, keyOf } from '../reference/did.ts';
-import { signed } from '../people.ts';
+import { drawHex, recordText, signed } from '../people.ts';
 import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
-/** One signature, and the messages that it is valid for: one if the author is honest, and else two. */
+/** One signature, and the messages that it is valid for: one if the author is honest, and else several. */
 interface Trial {
   readonly author: string;
   readonly signature: string;
   readonly texts: readonly string[];
-  /** The secret of an honest author. She also signs each other message that `isSignedBy` asks `fits` about. */
+  /** The secret of an honest author. If `isSignedBy` asks `fits` about a record with a similar id, she signs that too. */
   readonly seed?: string;
-  /** dora also shows her signature for each other message that `isSignedBy` asks `fits` about. */
+  /** The author also shows a signature for each other message that `isSignedBy` asks `fits` about. */
   readonly isProbed?: boolean;
   /** A call before these, and the same in words. */
   readonly earlier?: {
@@ -42,6 +42,12 @@ const callOf = (text: string): string => `isSignedBy(${quoted(text)})`;
 /** So many of the messages that `isSignedBy` tries are signed in turn. */
 const TRIED_MAX = 4;
 
+/** Whether both are the messages of records whose ids are equal in one half. A test with such a message fails on real ids. */
+const isSimilar = (text: string, other: string): boolean =>
+  /^icn\/v1\/record:[0-9a-f]{64}$/.test(other) &&
+  (other.startsWith(text.slice(0, -32)) || other.endsWith(text.slice(-32))) &&
+  text.length === other.length;
+
 const observe = (
   parts: Parts,
   { author, signature, texts, seed, isProbed, earlier }: Trial,
@@ -63,13 +69,14 @@ const observe = (
   return [
     ...answers,
     ...[...tried]
+      .filter((text) => isProbed ?? isSimilar(texts[0]!, text))
       .slice(0, TRIED_MAX)
       .map((text) => ask(text, signer ? signed(signer, text) : signature)),
   ];
 };
 
 /** Messages that stay the same if one reverses, doubles, shortens or pads them, or changes their case. */
-const UNCHANGING = ['', '0', '00', '0'.repeat(2_000)];
+const UNCHANGING = ['', '0', '00', '0'.repeat(BEYOND.bits16)];
 
 /** Secrets of honest keys that begin with 00 or 01, or end with 00 or 7f, as small-order keys do. */
 const LOOKING_WEAK = ['24', '36', 'd6', '68'].map((end) => end.padStart(64, '0'));
@@ -104,6 +111,25 @@ const smallKeyText = (key: Uint8Array): string =>
 /** The key of chapter 07, whose signature is as plain as the key. */
 const FIRST = '01'.padEnd(64, '0');
 
+const honestOf = (seed: string, text = 'ann owes ben 5 hours'): Trial => {
+  const ann = createSigner(fromHex(seed));
+  return { author: ann.did, signature: signed(ann, text), texts: [text], seed };
+};
+
+/** The node asks only about the messages of records and Hellos, so an author cannot choose these. */
+const chosenMessages = (): readonly Trial[] => {
+  const seed = '07'.repeat(32);
+  const dora = {
+    author: didOf(fromHex(FIRST)),
+    signature: encodeSignature(fromHex(FIRST.padEnd(128, '0'))),
+  };
+  return [
+    honestOf(seed),
+    ...UNCHANGING.map((text) => honestOf(seed, text)),
+    { ...dora, texts: ['dora owes ben 5 hours', ...UNCHANGING] },
+  ].map((trial) => ({ ...trial, isProbed: true }));
+};
+
 export const weakKeyCheck: Check = check({
   id: '06.4',
   law: 'A signature valid for every message proves nothing',
@@ -123,28 +149,20 @@ export const weakKeyCheck: Check = check({
         texts: [`dora owes ben ${hours} hours`, `dora owes ben ${hours}000 hours`],
       };
     });
-    const seed = random.bytes(32);
-    const ann = createSigner(seed);
-    const honest = ['ann owes ben 5 hours', ...UNCHANGING].map((text) => ({
-      author: ann.did,
-      signature: signed(ann, text),
-      texts: [text],
-      seed: Buffer.from(seed).toString('hex'),
-    }));
-    const [dora, genuine] = [forgeries[0]!, honest[0]!];
+    const seed = drawHex(random);
+    const [dora, genuine] = [forgeries[0]!, honestOf(seed)];
     const { author, signature } = genuine;
     return [
       ...forgeries,
-      ...honest,
-      { ...dora, texts: ['', '0'] },
+      genuine,
+      honestOf(seed, recordText(drawHex(random))),
       {
         ...dora,
         earlier: { author: dora.author, signature, words: 'dora shows an invalid signature' },
       },
-      { ...dora, isProbed: true },
       {
         ...dora,
-        texts: [genuine.texts[0]!, '0'.repeat(BEYOND.bits16)],
+        texts: [genuine.texts[0]!, '0'.repeat(400)],
         earlier: {
           author,
           signature,
@@ -159,17 +177,19 @@ export const weakKeyCheck: Check = check({
           words: 'dora shows her signature for the same message, with a small-order key',
         },
       },
-      ...LOOKING_WEAK.map((secret) => {
-        const signer = createSigner(fromHex(secret));
-        return {
-          ...genuine,
-          author: signer.did,
-          signature: signed(signer, genuine.texts[0]!),
-          seed: secret,
-        };
-      }),
+      ...LOOKING_WEAK.map((secret) => honestOf(secret)),
     ];
   },
+  probes: [
+    {
+      name: 'chosen-message',
+      inputs: chosenMessages,
+      text: ({ texts }) =>
+        UNCHANGING.includes(texts[0]!)
+          ? `isSignedBy fails for ${texts[0] === '' ? 'an empty message' : 'a message made of zeros'}`
+          : 'isSignedBy fails for a message that its author chooses',
+    },
+  ],
   observe: (parts, trial: Trial, _, load) => observe(load?.() ?? parts, trial),
   judge(trial, answers): Finding | undefined {
     const { author, texts } = trial;

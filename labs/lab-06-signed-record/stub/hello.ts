@@ -13,7 +13,7 @@ import type { Facts } from '#given/lab-06-signed-record';
  *
  * `signer` has signed, and `peer` must be convinced. `binding` is the channel binding, a string that both ends know.
  * Connections to two nodes never have the same binding, but two connections to one node may. Two nonces or bindings can
- * differ in a single character. The message depends only on the arguments, which stay as they are.
+ * differ in a single character. The message depends only on the arguments.
  *
  * A signature convinces one peer, on one connection, once. It helps neither in a replay attack nor a man in the middle.
  * What you cover is your decision.

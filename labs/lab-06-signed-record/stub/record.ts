@@ -12,8 +12,8 @@ import type { Tools, Verdict } from '#given/lab-06-signed-record';
  * 06.3 and 06.4 Whether the author has signed this message, `text`.
  *
  * `true` means: the owner of this DID has signed this message, and not another one with the same signature. All
- * arguments come from somebody else, and the answer is always `true` or `false`. An honest author can sign any message,
- * also an empty one, and her signature gets `true`. Whether you examine the key or the signature is up to you.
+ * arguments come from somebody else, and the answer is always `true` or `false`. The signature of an honest author
+ * gets `true`. Whether you examine the key or the signature is up to you.
  */
 export const isSignedBy = (
   tools: Tools,

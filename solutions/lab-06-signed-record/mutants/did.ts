@@ -41,6 +41,7 @@ export const didMutants: readonly Mutant[] = [
     misconception: 'A key has 32 bytes, so 32 bytes are a key.',
     edits: inDid(KEY_LINE, 'return key?.length === 32 ? key : undefined;'),
     killedBy: '06.2',
+    isSlip: true,
     diagnosis: 'takes-another-text',
   },
   {
@@ -82,6 +83,7 @@ export const didMutants: readonly Mutant[] = [
       inDid('didOf(key) === did', 'didOf(key) === did.trim()'),
     ),
     killedBy: '06.2',
+    isSlip: true,
     diagnosis: 'takes-another-text',
   },
   {
@@ -92,6 +94,7 @@ export const didMutants: readonly Mutant[] = [
       '// @ts-expect-error null is no undefined\n  return key?.length === 32 && didOf(key) === did ? key : null;',
     ),
     killedBy: '06.2',
+    isSlip: true,
     diagnosis: 'refuses-otherwise',
   },
   {
@@ -124,6 +127,7 @@ export const didMutants: readonly Mutant[] = [
     misconception: 'The buffer of a key has its bytes.',
     edits: inDid('...key]', '...new Uint8Array(key.buffer).slice(-32)]'),
     killedBy: '06.1',
+    remark: 'key-in-a-view',
     diagnosis: 'another-key',
   },
   {
@@ -134,6 +138,35 @@ export const didMutants: readonly Mutant[] = [
       ...inDid('export const keyOf', 'const result = new Uint8Array(32);\n\nexport const keyOf'),
     ],
     killedBy: '06.2',
+    remark: 'kept-key',
     diagnosis: 'result-changes-later',
+  },
+  {
+    name: 'forgets-the-z',
+    misconception: 'The z is a part of the base58.',
+    edits: inDid("'did:key:z'", "'did:key:'"),
+    killedBy: '06.1',
+    diagnosis: 'no-did-key',
+  },
+  {
+    name: 'key-with-its-kind',
+    misconception: 'All bytes of a DID are the key.',
+    edits: inDid('?.slice(2)', ''),
+    killedBy: '06.2',
+    diagnosis: 'refuses-a-did',
+  },
+  {
+    name: 'wipes-the-key',
+    misconception: 'A key is erased after use.',
+    edits: [
+      ...inDid(
+        'START + toBase58([0xed, 0x01, ...key]);',
+        '{\n  const did = START + toBase58([0xed, 0x01, ...key]);\n  key.fill(0);\n  return did;\n};',
+      ),
+      ...inDid('didOf(key) ===', 'didOf(key.slice()) ==='),
+    ],
+    killedBy: '06.1',
+    remark: 'changed-key',
+    diagnosis: 'changes-an-argument',
   },
 ];

@@ -91,6 +91,15 @@ export const helloMutants: readonly Mutant[] = [
     misconception: 'The case of a nonce does not matter.',
     edits: covering('[peer.nonce.toLowerCase(), binding]'),
     killedBy: '06.7',
+    remark: 'similar-values',
     diagnosis: 'convinces-another-peer',
+  },
+  {
+    name: 'adds-to-the-hello',
+    misconception: 'Object.assign makes a new object.',
+    edits: covering('Object.assign(peer, { binding })'),
+    killedBy: '06.7',
+    remark: 'changed-hello',
+    diagnosis: 'changes-an-argument',
   },
 ];

@@ -6,6 +6,8 @@ import { recordMutants } from './record.ts';
 
 const inAnswers = inFile('answers.ts');
 
+export const covers = ['labs/lab-06-signed-record'];
+
 export const mutants: readonly Mutant[] = [
   ...didMutants,
   ...recordMutants,
@@ -35,5 +37,19 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('nonce: old.ann', 'nonce: old.benToday'),
     killedBy: '06.9',
     diagnosis: 'explain-no-peer-nonce',
+  },
+  {
+    name: 'every-change-breaks-the-signature',
+    misconception: 'The signature covers the content, so it fails first.',
+    edits: inAnswers("return 'id_mismatch'", "return 'signature_invalid'"),
+    killedBy: '06.8',
+    diagnosis: 'trace-verdict-wrong',
+  },
+  {
+    name: 'ann-gets-her-own-nonce',
+    misconception: 'The Hello for ann has the nonce of ann.',
+    edits: inAnswers('nonce: now.ben', 'nonce: now.ann'),
+    killedBy: '06.9',
+    diagnosis: 'explain-own-hello',
   },
 ];

@@ -1,6 +1,6 @@
 /** Mutants of signatures and records (06.3 to 06.6). */
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inRecord = inFile('record.ts');
 
@@ -31,6 +31,7 @@ export const recordMutants: readonly Mutant[] = [
       '!tools.fits(key, text.trim(), signature)',
     ),
     killedBy: '06.3',
+    remark: 'odd-message',
     diagnosis: 'takes-another-signature',
   },
   {
@@ -41,6 +42,7 @@ export const recordMutants: readonly Mutant[] = [
       "!tools.fits(key, text.replaceAll(/ +/g, ' '), signature)",
     ),
     killedBy: '06.3',
+    remark: 'odd-message',
     diagnosis: 'takes-another-signature',
   },
   {
@@ -52,6 +54,7 @@ export const recordMutants: readonly Mutant[] = [
       'if (!key || !tools.fits(key, text, signature) || used.has(signature)) return false;\n  used.add(signature);',
     ),
     killedBy: '06.3',
+    isSlip: true,
     diagnosis: 'remembers-a-signature',
   },
   {
@@ -81,6 +84,7 @@ export const recordMutants: readonly Mutant[] = [
     misconception: 'Nobody signs an empty text.',
     edits: inRecord(TRIAL, "return !tools.fits(key, '', signature);"),
     killedBy: '06.4',
+    remark: 'chosen-message',
     diagnosis: 'refuses-a-signature',
   },
   {
@@ -88,6 +92,7 @@ export const recordMutants: readonly Mutant[] = [
     misconception: 'Nobody signs the text that I try.',
     edits: inRecord(TRIAL, "return !tools.fits(key, 'another text', signature);"),
     killedBy: '06.4',
+    remark: 'chosen-message',
     diagnosis: 'refuses-a-signature',
   },
   {
@@ -95,6 +100,7 @@ export const recordMutants: readonly Mutant[] = [
     misconception: 'The beginning of the message and one more character is another message.',
     edits: inRecord(TRIAL, "return !tools.fits(key, text.slice(0, 100) + '!', signature);"),
     killedBy: '06.4',
+    remark: 'chosen-message',
     diagnosis: 'refuses-a-signature',
   },
 
@@ -143,6 +149,7 @@ export const recordMutants: readonly Mutant[] = [
       'const { id, signature } = record;\n  const content = record as Partial<SignedRecord> as { id?: string; signature?: string };\n  delete content.id;\n  delete content.signature;',
     ),
     killedBy: '06.5',
+    isSlip: true,
     diagnosis: 'changes-the-record',
     listedAs: ['`delete record.id`'],
   },
@@ -164,6 +171,7 @@ export const recordMutants: readonly Mutant[] = [
       'tools.idOf({ ...content, parents: [...content.parents].sort() })',
     ),
     killedBy: '06.5',
+    remark: 'malformed-record',
     diagnosis: 'believes-the-id',
   },
   {
@@ -174,6 +182,7 @@ export const recordMutants: readonly Mutant[] = [
       'tools.idOf(Object.fromEntries(Object.entries(content).filter(([, value]) => value !== null)))',
     ),
     killedBy: '06.5',
+    isSlip: true,
     diagnosis: 'refuses-an-honest-record',
   },
   {
@@ -181,6 +190,7 @@ export const recordMutants: readonly Mutant[] = [
     misconception: 'Hex can be written in small letters or in capitals.',
     edits: inRecord('tools.idOf(content) !== id', 'tools.idOf(content) !== id.toLowerCase()'),
     killedBy: '06.5',
+    remark: 'malformed-record',
     diagnosis: 'believes-the-id',
   },
   {
@@ -188,6 +198,7 @@ export const recordMutants: readonly Mutant[] = [
     misconception: 'A short id is good enough, as in git.',
     edits: inRecord('tools.idOf(content) !== id', '!tools.idOf(content).startsWith(id)'),
     killedBy: '06.5',
+    remark: 'malformed-record',
     diagnosis: 'believes-the-id',
   },
   {
@@ -198,6 +209,7 @@ export const recordMutants: readonly Mutant[] = [
       "id !== ('' as string) && tools.idOf(content) !== id",
     ),
     killedBy: '06.5',
+    remark: 'malformed-record',
     diagnosis: 'believes-the-id',
   },
   {
@@ -244,6 +256,7 @@ export const recordMutants: readonly Mutant[] = [
       'const isSigned = tools.fits(keyOf(record.author)!,',
     ),
     killedBy: '06.6',
+    isSlip: true,
     diagnosis: 'believes-the-author',
   },
   {
@@ -254,6 +267,7 @@ export const recordMutants: readonly Mutant[] = [
       "return isSigned || signature === '' ? 'accepted'",
     ),
     killedBy: '06.6',
+    remark: 'empty-signature',
     diagnosis: 'believes-the-author',
   },
   {
@@ -307,8 +321,32 @@ export const recordMutants: readonly Mutant[] = [
       "if (tools.idOf(content) !== id) return 'id_mismatch';",
       "if (verified.has(id)) return 'accepted';\n  if (tools.idOf(content) !== id) return 'id_mismatch';\n  verified.add(id);",
     ),
-    killedBy: '06.5',
+    killedBy: '06.6',
+    isSlip: true,
     diagnosis: 'remembers-a-record',
     listedAs: ['A cache of verdicts'],
+  },
+  {
+    name: 'every-author-has-a-key',
+    misconception: 'The node has checked the author.',
+    edits: inRecord('!key || ', ''),
+    killedBy: '06.3',
+    isSlip: true,
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'trims-the-signature',
+    misconception: 'A space behind a signature does no harm.',
+    edits: inRecord('(key, text, signature)', '(key, text, signature.trim())'),
+    killedBy: '06.3',
+    remark: 'malformed-argument',
+    diagnosis: 'takes-another-signature',
+  },
+  {
+    name: 'replaces-the-last-character',
+    misconception: 'With a 0 as its last character, it is another message.',
+    edits: inRecord(TRIAL, "return !tools.fits(key, text.slice(0, -1) + '0', signature);"),
+    killedBy: '06.4',
+    diagnosis: 'refuses-a-signature',
   },
 ];
