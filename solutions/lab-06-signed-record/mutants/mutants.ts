@@ -39,7 +39,7 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'explain-no-peer-nonce',
   },
   {
-    name: 'every-change-breaks-the-signature',
+    name: 'every-change-is-a-forgery',
     misconception: 'The signature covers the content, so it fails first.',
     edits: inAnswers("return 'id_mismatch'", "return 'signature_invalid'"),
     killedBy: '06.8',
