@@ -12,6 +12,7 @@ import { explainCheck } from './checks/explain.ts';
 import { gossipChecks, own } from './checks/gossip.ts';
 import { liarChecks } from './checks/liars.ts';
 import { logChecks } from './checks/log.ts';
+import { chargingOnce } from './checks/once.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints } from './hints.ts';
 
@@ -19,8 +20,7 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     ...clockChecks,
     ...logChecks,
-    ...gossipChecks,
-    ...liarChecks,
+    ...[...gossipChecks, ...liarChecks].map(chargingOnce),
     traceCheck,
     explainCheck,
     debugCheck,

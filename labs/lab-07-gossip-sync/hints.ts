@@ -58,9 +58,9 @@ export const hints: Hints = {
     ].join('\n'),
   ],
   '07.8': [
-    'The connection is back, and both nodes notice. What does each of them not know about the other?',
-    'The next digest would repair it, but that can take 80 seconds. Why wait?',
-    'joined: after the peer is added to the listeners, return one digest to this peer.',
+    'The connection is back, and both nodes notice. What does each of them not know about the other? And what happens if both send a digest at the same moment?',
+    'The next digest would repair it, but that can take 80 seconds. Why wait? But each node can now be behind and ahead at once. If it answers a digest with a pull and a digest, the other node does the same, and each new pull replaces the last one before its answer comes: a livelock.',
+    ['joined: after the peer is added to the listeners, return one digest to this peer.', 'compare: a node that is behind only pulls, also if it is ahead too.'].join('\n'),
   ],
   '07.9': [
     'The properties are the same as before, with all faults at once. Read the trace from the marked line upwards.',
@@ -69,12 +69,12 @@ export const hints: Hints = {
   ],
   '07.10': [
     'One answer has a limited size. What does the late node know after the first answer that it did not know before?',
-    'The first answer brings the beginning of what is missing. The digest that was the reason for the pull is still right about the rest.',
+    'A pull says in maxBytes how long the answer may be, and serve keeps to that for any peer. The first answer brings the beginning of what is missing. The digest that was the reason for the pull is still right about the rest.',
     'pulled: if the last piece of an answer brought something into the log, compute the request again from the same claim. If it has no ranges any more, everything is here.',
   ],
   '07.11': [
     'A peer can send anything. Which parts of a message do you use without a check?',
-    'Every record passes open, whatever message brought it. The id that an unverified record states proves nothing. A digest leads to requests, never to a change of the version vector. And an entry can be genuine and still fit no chain.',
+    'Every record passes open, whatever message brought it, and each refusal becomes a note. The id that an unverified record states proves nothing. A digest leads to requests, never to a change of the version vector. And an entry can be genuine and still fit no chain.',
     [
       'open: look whether a claim is an object before you read its fields; claimedId does this.',
       'take: if more than waitingMax entries still wait after settle, the oldest ones leave.',

@@ -5,14 +5,28 @@ import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { findLab } from '#labs/catalog.ts';
+import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import { folderSubject } from '#labs/harness/grading/subject.ts';
 import { whereIs } from '#labs/harness/grading/where.ts';
+import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
+import { pushes } from '#labs/lab-07-gossip-sync/checks/schedules.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { ROOT } from '#start/built.mjs';
 import { create } from '#solutions/lab-07-gossip-sync/gossip.ts';
 
 const lab = findLab('07')!;
-const check = (await lab.checkpoint()).checks.find(({ id }) => id === '07.5')!;
+const check = playingWith(
+  adapter,
+  {},
+)({
+  id: '07.8',
+  law: 'Nodes share no state',
+  points: 1,
+  place: { file: 'gossip.ts', symbol: 'create' },
+  demands: {},
+  inputs: pushes,
+  proves: String,
+});
 const random = createRandom('sharing');
 const [schedule] = check.inputs({ random, own: random });
 

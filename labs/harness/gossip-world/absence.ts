@@ -40,12 +40,6 @@ const whyNotAgain = ({ events, end }: WorldRun, node: string, asked: readonly As
   const hasFired = since.some(
     (event) => event.on === 'timer' && event.node === node && event.timer === 'ask',
   );
-  if (hasFired && gone.length > 0 && !gone.includes(asked[0]!.to)) {
-    return {
-      diagnosis: 'forgets-who-stays',
-      because: `${gone[0]} left ${node}, and after that ${node} asked nobody for it`,
-    };
-  }
   if (hasFired) {
     return {
       diagnosis: 'rings-without-asking',
@@ -95,30 +89,6 @@ const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
   };
 };
 
-/** Finds a peer that had the entry and stayed linked with the node, but did not send it after a third one had left. */
-const whyNotSent = ({ events, names }: WorldRun, node: string, entry: Entry): Why => {
-  const forgetful = names.find((name) => {
-    const since = events.findIndex(
-      (event) => event.on === 'store' && event.node === name && event.entry === entry,
-    );
-    const steps = events.flatMap((event, at) =>
-      event.on === 'step' && at < since ? [event.step.split(' ')] : [],
-    );
-    const isPart = ([verb, ...pair]: string[]) => verb === 'part' && pair.includes(name);
-    const isLinked = !steps.some((step) => isPart(step) && step.includes(node));
-    const isSent = events.some(
-      (event) => event.on === 'say' && event.node === name && event.said.entries.includes(entry),
-    );
-    return since >= 0 && name !== node && isLinked && !isSent && steps.some(isPart);
-  });
-  return forgetful === undefined
-    ? undefined
-    : {
-        diagnosis: 'forgets-who-stays',
-        because: `another peer had left ${forgetful}, and after that ${forgetful} announced nothing to ${node}`,
-      };
-};
-
 /** Why no pull brought it. */
 const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written } = run;
@@ -133,12 +103,10 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
     return type === 'digest' && (clock?.[author] ?? 0) >= sequence;
   });
   if (claimed < 0) {
-    return (
-      whyNotSent(run, node, entry) ?? {
-        diagnosis: 'never-compares-notes',
-        because: `no digest that shows ${entry} reached ${node}, so the lost push was never repaired`,
-      }
-    );
+    return {
+      diagnosis: 'never-compares-notes',
+      because: `no digest that shows ${entry} reached ${node}, so the lost push was never repaired`,
+    };
   }
   const pulls = events.flatMap((event, index) =>
     event.on === 'say' && event.node === node && event.said.type === 'pull-request'
@@ -147,15 +115,12 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   );
   const asked = pulls.filter(({ ranges }) => ranges.some(covers));
   if (asked.length === 0) {
-    return pulls.length > 0
-      ? {
-          diagnosis: 'compares-and-asks-not',
-          because: `${node} received a digest that shows ${entry}, and none of its pulls asks for that entry`,
-        }
-      : {
-          diagnosis: 'behind-and-silent',
-          because: `${node} received a digest that shows ${entry}, and sent no pull-request`,
-        };
+    const what =
+      pulls.length > 0 ? 'none of its pulls asks for that entry' : 'sent no pull-request';
+    return {
+      diagnosis: 'behind-and-silent',
+      because: `${node} received a digest that shows ${entry}, and ${what}`,
+    };
   }
   const allLost = asked.every(({ fate }) => fate === 'is lost');
   if (allLost && asked.every(({ index }) => index < claimed)) {
@@ -188,17 +153,11 @@ const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
       because: `no pull-response of ${peer} is \`done\`, so ${node} waits for more pieces`,
     };
   }
-  if (said.entries.length === 0) {
-    return {
-      diagnosis: 'answers-with-nothing',
-      because: `the pull-response of ${peer} is empty, although its digest showed the entry`,
-    };
-  }
   const last = asked.at(-1)!;
-  if (!said.truncated && said.nonce === last.nonce) {
+  if (said.entries.length === 0 || (!said.truncated && said.nonce === last.nonce)) {
     return {
       diagnosis: 'serves-a-part',
-      because: `${node} pulled it, and the pull-response of ${peer} lacks it although it is not \`truncated\``,
+      because: `${node} pulled it, and the last pull-response of ${peer} has ${listText(said.entries)}, with \`truncated: ${said.truncated}\``,
     };
   }
   const range = last.ranges.find(covers)!;

@@ -79,53 +79,12 @@ const whyNotPulled = ({ events }: WorldRun, node: string, { index, send, notes }
   };
 };
 
-/** Why an entry that waited for another is gone from the waiting room. */
-const whyNotWaiting = (run: WorldRun, node: string, { index }: Arrival): Why => {
-  const rooms = run.events.flatMap((event, at) =>
-    at > index && event.on === 'state' && event.node === node
-      ? [{ at, waiting: event.state.waiting }]
-      : [],
-  );
-  const emptied = rooms.find(({ waiting }, place) => waiting < (rooms[place - 1]?.waiting ?? 0));
-  const step = run.events.findLast((event, at) => event.on === 'step' && at < (emptied?.at ?? 0));
-  if (step?.on === 'step' && step.step.startsWith('part')) {
-    return {
-      diagnosis: 'leaving-empties-the-room',
-      because: `it waited at ${node} until a peer left, and was gone after that`,
-    };
-  }
-  const isAnswered = run.events.some(
-    (event, at) =>
-      at > index &&
-      event.on === 'hear' &&
-      event.node === node &&
-      sendOf(run.events, event).said.type === 'response' &&
-      // Only what somebody lacks is a reason to give up.
-      sendOf(run.events, event).said.ids.length > 0,
-  );
-  return isAnswered
-    ? {
-        diagnosis: 'gives-up-too-much',
-        because: `it waited at ${node} until a response reported ids as missing, and was gone after that`,
-      }
-    : undefined;
-};
-
 /** Why a node does not hold what it wrote, or was sent. */
 export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why => {
   const arrivals = arrivalsAt(run, node);
   const last = arrivals.findLast(({ entries }) => entries.includes(entry));
   if (!last) return undefined;
   const { held = [], waiting = 0 } = run.end[node] ?? {};
-  const isDelivered = run.events.some(
-    (event) => event.on === 'deliver' && event.node === node && event.entry === entry,
-  );
-  if (isDelivered) {
-    return {
-      diagnosis: 'delivered-and-not-held',
-      because: `${node} delivered it, and its log never got it`,
-    };
-  }
   const came = new Set(arrivals.flatMap(({ entries }) => entries));
   // As many wait as came and are not held: this one is among them.
   if (waiting > 0 && waiting === [...came].filter((each) => !held.includes(each)).length) {
@@ -150,19 +109,10 @@ export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why 
   }
   const ways = arrivals.filter((each) => each.entries.includes(entry)).map((each) => each.send);
   if (ways.every((way) => way?.said.type === 'pull-response')) return whyNotPulled(run, node, last);
-  const asked = run.events.some(
-    (event) =>
-      event.on === 'say' &&
-      event.node === node &&
-      event.said.ids.some((id) => run.written[entry]?.links.includes(id)),
-  );
-  const gone = asked ? whyNotWaiting(run, node, last) : undefined;
-  return (
-    gone ?? {
-      diagnosis: 'dropped-on-arrival',
-      because: send
-        ? `it did arrive, and was neither stored nor kept waiting`
-        : `${node} wrote it, and neither stored it nor kept it waiting`,
-    }
-  );
+  return {
+    diagnosis: 'dropped-on-arrival',
+    because: send
+      ? `it did arrive, and was neither stored nor kept waiting`
+      : `${node} wrote it, and neither stored it nor kept it waiting`,
+  };
 };

@@ -100,12 +100,12 @@ export const watchCalls = (create: () => Gossip, notes: Notes): Gossip => {
       return [];
     }
     const effects = Array.isArray(returned) ? (returned as readonly unknown[]) : [...returned];
-    for (const [index, effect] of effects.entries()) {
+    for (const effect of effects) {
       const reason = whyUnusable(effect);
       if (reason === undefined) continue;
       const timer: unknown = Reflect.get(new Object(effect), 'timer');
       notes.unusable(call, reason, typeof timer === 'string' ? timer : undefined);
-      return effects.slice(0, index) as Effect[];
+      return effects.filter((each) => whyUnusable(each) === undefined) as Effect[];
     }
     return effects as Effect[];
   };

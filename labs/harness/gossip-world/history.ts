@@ -13,18 +13,12 @@ export interface NodeHistory {
         readonly by: string;
         readonly type: string;
         readonly entries: readonly Entry[];
-        /** None of them had come before. */
-        readonly isNew: boolean;
       }
     | undefined;
   /** If the current input is a timer: its name. */
   firedTimer: string | undefined;
-  /** The current input is an entry that the node writes itself. */
-  writes: boolean;
   /** Entries that it wrote or was ever sent, whole, and the kind of message that brought each last. */
   readonly given: Map<Entry, string>;
-  /** Entries that it logged as duplicates when they came for the first time. */
-  readonly falseDuplicates: Set<Entry>;
   /** For each entry stored since nodes last met, the peer whose message had it. */
   readonly senders: Map<Entry, string>;
   /** Entries that it announced, and to whom, since nodes last met. */
@@ -37,9 +31,7 @@ export const createHistory = (): NodeHistory => ({
   fresh: new Set(),
   received: undefined,
   firedTimer: undefined,
-  writes: false,
   given: new Map(),
-  falseDuplicates: new Set(),
   senders: new Map(),
   announced: new Set(),
 });
@@ -53,7 +45,6 @@ const begin = (history: NodeHistory): void => {
   history.fresh.clear();
   history.received = undefined;
   history.firedTimer = undefined;
-  history.writes = false;
 };
 
 /** Adds an event to the histories that it concerns. */
@@ -86,18 +77,11 @@ export const updateHistories = (
     if (event.on === 'hear') {
       const { node: by, said } = sendOf(events, event);
       const { type, entries } = said;
-      const isNew = entries.every((entry) => !history.given.has(entry));
-      history.received = { by, type, entries, isNew };
+      history.received = { by, type, entries };
       for (const entry of entries) history.given.set(entry, type);
     }
   }
-  if (event.on === 'note' && event.what === 'record_duplicate' && history?.received?.isNew) {
-    for (const entry of history.received.entries) history.falseDuplicates.add(entry);
-  }
-  if (event.on === 'write' && history) {
-    history.writes = true;
-    history.given.set(event.entry, event.on);
-  }
+  if (event.on === 'write') history?.given.set(event.entry, event.on);
   if (event.on === 'store' && history) {
     history.stored.add(event.entry);
     history.fresh.add(event.entry);

@@ -39,31 +39,16 @@ export const whyUnnoticed = (
     .find((each) => each.on === 'state' && each.node === node);
   const { held } = asked?.on === 'state' ? asked.state : run.end[node]!;
   if (!held.includes(entry)) return undefined;
-  if (history.falseDuplicates.has(entry)) {
-    return {
-      diagnosis: 'took-from-nowhere',
-      headline: `The log of ${node} had ${entry} before anybody sent it there`,
-      saw: `${node} counted ${entry} as a duplicate when it came for the first time`,
-      expected: `${node} has only entries that it wrote or received`,
-      because: ONLY_BY_MESSAGE,
-    };
-  }
-  const common = {
+  const isStored = history.stored.has(entry);
+  const way = history.given.get(entry) === 'pull-response' ? 'pulled' : 'entered';
+  return {
+    diagnosis: 'held-is-not-delivered',
+    placeKey: isStored ? 'stored-and-not-delivered' : `${way}-unnoticed`,
     headline: `The log of ${node} has ${entry}, and ${node} never delivered it`,
+    saw: `${entry} in the log; ${isStored ? 'stored, not delivered' : 'neither stored nor delivered'}`,
     expected: `${node} stores ${entry} and delivers it as soon as its log has it`,
     because: 'an entry that only the log has is in no balance, and gone after a restart',
   };
-  const isStored = history.stored.has(entry);
-  const saw = `${entry} in the log; ${isStored ? 'stored, not delivered' : 'neither stored nor delivered'}`;
-  if (isStored) return { ...common, saw, diagnosis: 'stored-and-not-delivered' };
-  if (history.given.get(entry) === 'pull-response') {
-    return {
-      ...common,
-      saw: `${saw}; a pull-response brought it`,
-      diagnosis: 'pulled-unnoticed',
-    };
-  }
-  return { ...common, saw, diagnosis: 'entered-unnoticed' };
 };
 
 /** A clock may not claim more than was delivered. */
@@ -123,11 +108,11 @@ export const judgeState = (
   const undelivered = [...history.given.keys()].some((entry) => !history.delivered.has(entry));
   if (state.waiting > 0 && !undelivered) {
     return {
-      diagnosis: 'took-from-nowhere',
-      headline: `${node} keeps an entry waiting that nobody had sent there`,
+      diagnosis: 'waits-for-ever',
+      headline: `${node} keeps an entry waiting, although it lacks nothing`,
       saw: `${state.waiting} waiting at ${node}, which has delivered all that it was sent`,
       expected: '0',
-      because: ONLY_BY_MESSAGE,
+      because: 'an entry leaves `waiting` when it enters the log',
     };
   }
   const unnoticed = state.held.flatMap((entry) => whyUnnoticed(run, event, entry, history) ?? []);

@@ -2,7 +2,6 @@
  * The invariants of gossip, which hold at every event: what a node may store, deliver, send and claim, given its
  * history.
  */
-import type { Finding } from '#checkpoint';
 import type { Diagnosed } from './diagnosis.ts';
 import { judgeRequest } from './requests.ts';
 import { judgeClaim, judgeState, ONLY_BY_MESSAGE, whyUnnoticed } from './holdings.ts';
@@ -59,7 +58,7 @@ const judgeStore = (
   }
   if (!history.given.has(entry)) {
     return {
-      diagnosis: 'took-from-nowhere',
+      diagnosis: 'shares-between-nodes',
       headline: `${node} stored ${entry}, which nobody had sent there`,
       saw: `${node} stores ${entry}; it wrote or was sent ${listText([...history.given.keys()].sort())}`,
       expected: `${node} asks for ${entry}, and takes it from the answer`,
@@ -84,6 +83,16 @@ const judgeDelivery = (
       because: 'a payment of 10 hours that is delivered twice is counted as 20',
     };
   }
+  const missing = (run.written[entry]?.links ?? []).filter((link) => !history.delivered.has(link));
+  if (missing.length > 0) {
+    return {
+      diagnosis: 'effect-before-cause',
+      headline: `${node} delivered ${entry} before its parents`,
+      saw: `${node} delivers ${entry}, and lacks ${listText(missing)}`,
+      expected: `${entry} waits until ${listText(missing)} is delivered`,
+      because: 'causal delivery: an entry is delivered only after all its parents',
+    };
+  }
   if (!history.stored.has(entry)) {
     return {
       diagnosis: 'delivered-unstored',
@@ -93,31 +102,12 @@ const judgeDelivery = (
       because: 'an entry that was delivered and not stored is gone after a restart',
     };
   }
-  const missing = (run.written[entry]?.links ?? []).filter((link) => !history.delivered.has(link));
-  if (missing.length === 0) return undefined;
-  return {
-    diagnosis: 'effect-before-cause',
-    headline: `${node} delivered ${entry} before its parents`,
-    saw: `${node} delivers ${entry}, and lacks ${listText(missing)}`,
-    expected: `${entry} waits until ${listText(missing)} is delivered`,
-    because: 'causal delivery: an entry is delivered only after all its parents',
-  };
+  return undefined;
 };
 
 /** Entries that a message says its sender has. */
 const claimedIn = (event: Extract<Event, { on: 'say' }>): readonly Entry[] => {
   return event.said.type === 'announce' ? namedIn(event) : event.said.entries;
-};
-
-const isWaiting = ({ written }: WorldRun, entry: Entry, { stored }: NodeHistory): boolean =>
-  written[entry]?.links.some((link) => !stored.has(link)) === true;
-
-/** A message of a node to itself, by the function that chose the receiver. */
-const selfSendDiagnosis = (type: string, history: NodeHistory): string => {
-  const isDigest = type === 'digest' && !history.received && history.firedTimer === undefined;
-  if (isDigest && !history.writes) return 'greets-itself';
-  // An announcement goes to a whole set of peers, and a node need not send a digest when it writes.
-  return isDigest || type === 'announce' ? 'talks-to-itself' : `${type}-to-itself`;
 };
 
 const judgeSend = (
@@ -128,7 +118,8 @@ const judgeSend = (
   const { node, to, said } = event;
   if (to === node) {
     return {
-      diagnosis: selfSendDiagnosis(said.type, history),
+      diagnosis: 'talks-to-itself',
+      placeKey: `${said.type}-to-itself`,
       headline: `${node} sent a message to itself`,
       saw: eventText(event) ?? said.type,
       expected: 'messages go to peers',
@@ -151,10 +142,8 @@ const judgeSend = (
     const unnoticed = isAnnouncement ? undefined : whyUnnoticed(run, event, unstored[0]!, history);
     if (unnoticed) return unnoticed;
     return {
-      // An entry that still lacks a parent cannot be stored, so the fault is that it was sent.
-      diagnosis: isWaiting(run, unstored[0]!, history)
-        ? `${said.type}-of-what-waits`
-        : 'said-before-stored',
+      diagnosis: 'said-before-stored',
+      placeKey: `${said.type}-of-what-waits`,
       headline: `${node} sent ${unstored[0]} without having stored it`,
       saw: `${eventText(event)}; stored there: ${listText([...history.stored])}`,
       expected: `${node} sends only stored entries`,
@@ -197,14 +186,14 @@ const judgeSend = (
 const whoseEffects = (
   { call, timer }: Extract<Event, { on: 'unusable' }>,
   { received, firedTimer }: NodeHistory,
-): Pick<Finding, 'diagnosis' | 'place'> => {
+): Pick<Diagnosed, 'placeKey' | 'place'> => {
   if (call === 'elapsed' && firedTimer !== undefined)
-    return { diagnosis: `${firedTimer}-rings-unusable` };
-  if (call === 'receive' || call === 'publish') {
-    const task = timer === undefined ? (received?.type ?? call) : `${timer}-timer`;
-    return { diagnosis: `${task}-unusable` };
+    return { placeKey: `${firedTimer}-rings-unusable` };
+  if (call === 'receive' || call === 'publish' || call === 'import') {
+    const isTimerAtFault = timer !== undefined && received?.type !== 'digest';
+    return { placeKey: `${isTimerAtFault ? `${timer}-timer` : (received?.type ?? call)}-unusable` };
   }
-  return { diagnosis: 'effects-unusable', place: { file: 'gossip.ts', symbol: call } };
+  return { place: { file: 'gossip.ts', symbol: call } };
 };
 
 /** The invariant that an event breaks, if it breaks one. */
@@ -213,11 +202,12 @@ export const judgeEvent = (
   event: Event,
   history: NodeHistory,
   waitingMax: number,
-): (Diagnosed & Pick<Finding, 'place'>) | undefined => {
+): Diagnosed | undefined => {
   switch (event.on) {
     case 'malformed':
       return {
-        diagnosis: `${event.type ?? 'message'}-malformed`,
+        diagnosis: 'message-malformed',
+        placeKey: `${event.type ?? 'message'}-malformed`,
         headline: `No frame can carry the ${event.type ?? 'message'} that ${event.node} sent`,
         saw: event.reason,
         expected: 'every field that its type has under "Fields" on the lab page, and no other',
@@ -225,6 +215,7 @@ export const judgeEvent = (
       };
     case 'unusable':
       return {
+        diagnosis: 'effects-unusable',
         ...whoseEffects(event, history),
         headline: `The function \`${event.call}\` of ${event.node} returned what no node can perform`,
         saw: `${event.call} returned ${event.reason}`,

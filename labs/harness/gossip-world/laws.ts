@@ -5,12 +5,14 @@
  * The first violation in the order of events is reported, because everything after it may follow from
  * it; what never happens is looked for at the end.
  */
-import type { Finding, TraceLine } from '#checkpoint';
+import type { TraceLine } from '#checkpoint';
 import type { About } from '#reference/picture/recording.ts';
 import { whyMissing } from './absence.ts';
 import { hasCome } from './arrival.ts';
+import type { Diagnosed, Unplaced } from './diagnosis.ts';
 import { judgeWaiting } from './holdings.ts';
 import { reachable } from './links.ts';
+import { findLivelock } from './livelock.ts';
 import { judgeEvent } from './invariants.ts';
 import { createHistory, updateHistories, type NodeHistory } from './history.ts';
 import { whyEndless, whyNotQuiescent, whyStuck } from './quiescence.ts';
@@ -30,6 +32,8 @@ export interface Demands {
   readonly prompt?: boolean;
   /** Entries that a node may keep waiting. */
   readonly waitingMax?: number;
+  /** Whether a broken invariant is ignored here, because another check reports it. */
+  readonly waives?: (broken: Diagnosed) => boolean;
 }
 
 /** A schedule on one line. */
@@ -56,7 +60,7 @@ const findBroken = (
   play: Pick<Play, 'names' | 'steps' | 'apart'>,
   run: WorldRun,
   demands: Demands,
-): Finding | undefined => {
+): Unplaced | undefined => {
   const input = playText(play);
   const histories = new Map<string, NodeHistory>();
   for (const name of run.names) {
@@ -68,7 +72,7 @@ const findBroken = (
       history &&
       (judgeEvent(run, event, history, demands.waitingMax ?? Infinity) ??
         (demands.prompt ? judgeWaiting(run, event, history) : undefined));
-    if (broken) {
+    if (broken && !demands.waives?.(broken)) {
       const node = 'node' in event ? event.node : '';
       const about = aboutOf(run, event, node);
       if (event.on === 'unusable') return { ...broken, input, trace: causesOf(run, event), about };
@@ -85,7 +89,9 @@ const findBroken = (
     }
     updateHistories(event, run.events, histories);
   }
-  if (run.endless) return { ...whyEndless(run), input, trace: loopOf(run) };
+  if (run.endless) {
+    return { ...(findLivelock(run) ?? { ...whyEndless(run), trace: loopOf(run) }), input };
+  }
   return judgeEnd(play, run, demands, input);
 };
 
@@ -154,7 +160,7 @@ const judgeEnd = (
   run: WorldRun,
   demands: Demands,
   input: string,
-): Finding | undefined => {
+): Unplaced | undefined => {
   const good = Object.keys(run.written).filter((entry) => !run.written[entry]!.bad);
   const links = reachable(play);
   const holds = (node: string, entry: string): boolean => run.end[node]!.held.includes(entry);

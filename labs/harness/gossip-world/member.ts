@@ -151,11 +151,7 @@ export const createMember = (options: MemberOptions): Member => {
       timeline.note({ on: 'write', node: name, entry: entryOf(record.id) });
       perform(gossip.publish(timeline.nowMs, record));
     },
-    import(claims) {
-      // The source of a file is the node itself. A request to that source goes nowhere, as in a real node.
-      const isToSelf = (effect: Effect): boolean => effect.effect === 'send' && effect.peer === did;
-      perform(gossip.import(timeline.nowMs, claims).filter((effect) => !isToSelf(effect)));
-    },
+    import: (claims) => perform(gossip.import(timeline.nowMs, claims)),
     joined: (peer) => perform(gossip.joined(timeline.nowMs, signerOf(peer).did)),
     left: (peer) => perform(gossip.left(timeline.nowMs, signerOf(peer).did)),
     receive(peer, message) {

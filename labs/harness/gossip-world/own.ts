@@ -163,7 +163,12 @@ export const ownSchedules = (
       'Open the run in the browser. Before the marked moment, which node stores what the other lacks?',
       'Remove steps from the schedule as long as it still fails. The shortest one shows the cause.',
     ],
-    demands: ({ ending }) => ({ prompt: true, everywhere: ending.length > 0 }),
+    demands: ({ ending }) => ({
+      prompt: true,
+      everywhere: ending.length > 0,
+      // Such a message goes nowhere, and does no harm.
+      waives: ({ diagnosis }) => diagnosis === 'talks-to-itself',
+    }),
     inputs: () => [],
     written,
     proves: (count) =>

@@ -2,7 +2,7 @@
 import { check, type Check, type Finding, type Kept, type Place } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Adapter } from '#checkpoint';
-import type { Places } from './diagnosis.ts';
+import type { Places, Unplaced } from './diagnosis.ts';
 import { besideReference } from './costs.ts';
 import { smallerSchedules, wholePlay, type Schedule } from './draw.ts';
 import { judgeRun, playText, type Demands } from './laws.ts';
@@ -41,8 +41,8 @@ const playReference = remembering((schedule: Schedule) => play(wholePlay(schedul
 /** Puts the place beside a finding that names none. */
 export const placedBy =
   (places: Places) =>
-  (finding: Finding): Finding => {
-    const place = finding.place ?? places[finding.diagnosis];
+  ({ placeKey = '', ...finding }: Unplaced): Finding => {
+    const place = finding.place ?? places[placeKey] ?? places[finding.diagnosis];
     return place ? { ...finding, place } : finding;
   };
 
@@ -73,7 +73,7 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
       },
       judge(schedule, run) {
         const finding = judgeRun(wholePlay(schedule), run, demandsOf(schedule));
-        if (finding && run.shares) return whySharing(finding, law.place.file);
+        if (finding && run.shares) return whySharing(placed(finding), law.place.file);
         return finding && placed(sharpen(finding));
       },
       smaller: (schedule: Schedule) => smallerSchedules(schedule).filter(isFair),

@@ -79,16 +79,11 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
       };
     }
     if (answers.length > 0) return { ...common, ...whyAskedAgain(answers.at(-1)!) };
-    return {
-      ...common,
-      diagnosis: 'asks-without-end',
-      because:
-        'a peer that lacks an entry lacks it a moment later as well: the next request waits for a timer',
-    };
   }
   return {
     ...common,
     diagnosis: 'endless-talk',
+    ...(isMostly('request', 'response') && { placeKey: 'asks-without-end' }),
     because: 'an answer that always calls for an answer never ends',
   };
 };

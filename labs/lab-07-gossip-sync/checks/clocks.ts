@@ -1,5 +1,5 @@
 /** 07.1 to 07.3: version vectors. */
-import { check, type Check, type Finding, type Place } from '#checkpoint';
+import { check, type Check, type Finding, type Place, type Probe } from '#checkpoint';
 import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -85,15 +85,8 @@ const AWKWARD: readonly (readonly [string, string])[] = [
   ['ann 2, ben 1', 'ann 1, cleo 1'],
   ['ann 1, ben 1', 'ann 1, cleo 1'],
   ['ann 3', 'ann 1, ben 1'],
-  ...Object.values(BEYOND).map((size) => ['ann 2', `ann ${size}`] as const),
-  [`ann ${BEYOND.bits32}`, `ann ${BEYOND.bits32 + 1}`],
-  ...[CONFUSABLE.prefix, CONFUSABLE.letterCase].map(
-    ([one, other]) => [`${one} 1`, `${other} 2`] as const,
-  ),
+  ['ann 2', `ann ${BEYOND.bits16}`],
   [[...MANY, 'ann 1'].join(', '), [...MANY, 'ann 2'].join(', ')],
-  // A difference of 1 beside the largest counter, and in it.
-  [`ann ${LARGEST}, ben 1, cleo ${LARGEST}`, `ann ${LARGEST}, ben 2, cleo ${LARGEST}`],
-  [`ann ${LARGEST - 1}`, `ann ${LARGEST}`],
   // The side with more authors is behind, and two differences follow each other.
   ['ann 1, ben 1, cleo 1', 'ben 2'],
   ['ann 1, ben 2, cleo 1', 'ann 2, ben 1, cleo 2'],
@@ -105,10 +98,36 @@ const twoOf = ([left, right]: readonly [string, string]): Two => ({
   right: counters(right),
 });
 
+const bothWays = ([one, other]: readonly [string, string]): readonly Two[] => [
+  twoOf([one, other]),
+  twoOf([other, one]),
+];
+
+/** In a node, the vectors come from the log: a counter counts stored entries, and an author is a DID. */
+const UNREAL: readonly (readonly [string, string])[] = [
+  ['ann 2', `ann ${BEYOND.bits32}`],
+  [`ann ${LARGEST - 1}`, `ann ${LARGEST}`],
+  [`ann ${LARGEST}, ben 1, cleo ${LARGEST}`, `ann ${LARGEST}, ben 2, cleo ${LARGEST}`],
+  ...[CONFUSABLE.prefix, CONFUSABLE.letterCase].map(
+    ([one, other]) => [`${one} 1`, `${other} 2`] as const,
+  ),
+];
+
+const unrealVectors = <Observation>(symbol: string): Probe<Two, Observation> => ({
+  name: 'unreal-vector',
+  inputs: () => UNREAL.flatMap(bothWays),
+  text({ left, right }) {
+    const largest = Math.max(...[...left, ...right].map(([, number]) => number));
+    return largest > 2
+      ? `${symbol} fails for a counter of ${largest}`
+      : `${symbol} fails for the authors ${authorsOf(left, right).join(' and ')}`;
+  },
+});
+
 const drawTwo = (random: Random): readonly Two[] => [
   ...PLAIN.map(twoOf),
   ...Array.from({ length: 25 }, () => ({ left: drawClock(random), right: drawClock(random) })),
-  ...AWKWARD.flatMap(([one, other]) => [twoOf([one, other]), twoOf([other, one])]),
+  ...AWKWARD.flatMap(bothWays),
 ];
 
 /** The same pair without one of its authors. */
@@ -146,7 +165,7 @@ const judgeUnchanged = (symbol: string, before: string, after: string): Finding 
   before === after
     ? undefined
     : {
-        diagnosis: `${symbol === 'ofRecord' ? 'record' : symbol}-changes-its-input`,
+        diagnosis: 'changes-its-input',
         headline: `${symbol} changed one of the vectors that it was given`,
         input: before,
         saw: after,
@@ -238,7 +257,7 @@ const judgeOrder = (input: Two, { order: saw, after }: Compared): Finding | unde
   if (saw === expected) return judgeUnchanged('compare', inputOf(input), inputOf(after));
   const known = typeof saw === 'string' && Object.hasOwn(BECAUSE, saw);
   return {
-    diagnosis: known ? `${expected}-taken-for-${saw}` : 'no-order',
+    diagnosis: 'order-is-wrong',
     headline: known
       ? `compare says ${saw}; the vectors are ${expected}`
       : 'compare must say before, after, equal or concurrent',
@@ -332,6 +351,7 @@ export const clockChecks: readonly Check[] = [
       return { merged, later: seen(result), after: { left: [...left], right: [...right] } };
     },
     judge: judgeMerge,
+    probes: [unrealVectors<Merged>('merge')],
     inputText: inputOf,
     smaller: smallerPairs,
     proves: (tried) => `${tried} pairs of vectors of up to 20 authors`,
@@ -348,6 +368,7 @@ export const clockChecks: readonly Check[] = [
       return { order, after: { left: [...left], right: [...right] } };
     },
     judge: judgeOrder,
+    probes: [unrealVectors<Compared>('compare')],
     inputText: inputOf,
     smaller: smallerPairs,
     proves: (tried) => `${tried} pairs of vectors, all four answers among them`,
@@ -369,7 +390,6 @@ export const clockChecks: readonly Check[] = [
       record('ann', 2, 'ann 1', 'ben 1', 'cleo 1'),
       record('ann', 2, 'ann 1, ben 2', 'ben 3', 'ben 1, cleo 1'),
       record('ann', 2, 'ann 1', ...MANY.slice(0, 16)),
-      record('ann', BEYOND.bits32, `ann ${BEYOND.bits32 - 1}, ben ${BEYOND.bits32}`, 'ben 2'),
       record('ann', 1, 'ann 1, ben 1'),
       record('ann', 2, 'ben 1', 'ann 1'),
       record('ann', 2, 'ann 1, ben 2, cleo 1', 'ann 1, ben 1, cleo 2'),

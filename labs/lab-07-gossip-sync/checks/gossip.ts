@@ -13,7 +13,10 @@ import {
   pushes,
   storms,
 } from './schedules.ts';
-import { lateScenes, pullScenes } from './scenes/pulls.ts';
+import { isNotFor } from './once.ts';
+import { apartScenes } from './scenes/apart.ts';
+import { lateScenes } from './scenes/late.ts';
+import { pullScenes } from './scenes/pulls.ts';
 import { fanOut, pushScenes } from './scenes/pushes.ts';
 import { withScenes } from './scenes/scene.ts';
 import { gapScenes, stormScenes } from './scenes/gaps.ts';
@@ -53,7 +56,7 @@ export const gossipChecks: readonly Check[] = [
       law: 'A new entry is stored, delivered, announced; each new receiver passes it on',
       points: 9,
       place: at('settle'),
-      demands: { everywhere: true },
+      demands: { everywhere: true, waives: isNotFor('07.5') },
       inputs: pushes,
       sharpen: notPushed,
       proves: (count) => `${count} schedules of pushes, copies among them, up to 3 nodes in a row`,
@@ -68,7 +71,7 @@ export const gossipChecks: readonly Check[] = [
       law: 'An entry waits for missing parents, which are requested until they come',
       points: 9,
       place: at('ask'),
-      demands: { everywhere: true },
+      demands: { everywhere: true, waives: isNotFor('07.6') },
       inputs: holes,
       isFair: lastPushArrives,
       sharpen: notPushed,
@@ -83,23 +86,27 @@ export const gossipChecks: readonly Check[] = [
       law: 'What a push lost, a digest finds and a pull brings',
       points: 9,
       place: at('compare'),
-      demands: { everywhere: true },
+      demands: { everywhere: true, waives: isNotFor('07.7') },
       inputs: cuts,
       proves: (count) => `${count} schedules with losses that no node notices, among up to 4 nodes`,
     }),
     pullScenes,
   ),
-  inWorlds({
-    id: '07.8',
-    after: ['07.5', '07.7'],
-    law: 'When a partition heals, both sides are told at once and converge',
-    points: 7,
-    place: at('joined'),
-    demands: { everywhere: true },
-    inputs: partitions,
-    sharpen: notGreeted,
-    proves: (count) => `${count} partitions of 2 and 3 nodes, each healed before a digest was due`,
-  }),
+  withScenes(
+    inWorlds({
+      id: '07.8',
+      after: ['07.5', '07.7'],
+      law: 'Nodes share no state, and converge at once when a partition heals',
+      points: 7,
+      place: at('joined'),
+      demands: { everywhere: true, waives: isNotFor('07.8') },
+      inputs: partitions,
+      sharpen: notGreeted,
+      proves: (count) =>
+        `${count} partitions of 2 and 3 nodes, each healed before a digest was due`,
+    }),
+    apartScenes,
+  ),
   withScenes(
     inWorlds({
       id: '07.9',
@@ -107,7 +114,7 @@ export const gossipChecks: readonly Check[] = [
       law: 'Three nodes converge and come to rest, whatever the network did before',
       points: 13,
       place: at('giveUp'),
-      demands: { everywhere: true, quiet: true },
+      demands: { everywhere: true, quiet: true, waives: isNotFor('07.9') },
       inputs: storms,
       proves: (count) =>
         `${count} schedules of 3 nodes: loss, copies, reordering, cuts, partitions`,
@@ -119,10 +126,10 @@ export const gossipChecks: readonly Check[] = [
     inWorlds({
       id: '07.10',
       after: ['07.5', '07.7', '07.8'],
-      law: 'A node that joins late gets everything, however many answers that takes',
+      law: 'Any peer that asks gets everything, in as many short answers as that takes',
       points: 6,
       place: at('pulled'),
-      demands: { everywhere: true },
+      demands: { everywhere: true, waives: isNotFor('07.10') },
       inputs: lateJoiners,
       sharpen: notGreeted,
       proves: (count) =>

@@ -131,6 +131,16 @@ const planOf = (label: string, previous: number | null, parents: readonly number
 /** The first entries of ann, ben and cleo, at the places 0, 1 and 2. */
 const FIRSTS = AUTHORS.map((author) => planOf(`${author}#1`, null));
 
+/** What is hard for a log and also occurs in the checks of gossip: two digits, forks, and entries that do not fit. */
+export const HARD: History = inOrder([
+  ...chainOfAnn(11),
+  planOf('ann#2b', 0),
+  planOf('ann#1b', null),
+  planOf('wrong ann#13 (skips a number)', 10),
+  planOf('ben#1', null),
+  planOf('wrong ben#2 (follows another author)', 0),
+]);
+
 /** Borders that a drawn history reaches only under some seeds. */
 const FIXED: readonly History[] = [
   // One parent is missing: the first, the middle, the last. Then it comes.
@@ -215,7 +225,6 @@ export const drawHistories = (random: Random): readonly History[] => [
   { plans: ANN, offers: [1, 0, 1] },
   { plans: ANN, offers: [0, 2, 1, 2] },
   { plans: ANN, offers: [0, 0] },
-  inOrder(chainOfAnn(11)),
   ...Array.from({ length: 6 }, () => drawOffers(random, drawPlans(random))),
   ...FORKS.map((fork) => inOrder(drawOdd(random, fork))),
   ...Object.entries(WRONG).map(([why, wrong]) => {
@@ -223,4 +232,5 @@ export const drawHistories = (random: Random): readonly History[] => [
     return { plans, offers: [plans.length - 1, ...offers] };
   }),
   ...FIXED,
+  HARD,
 ];

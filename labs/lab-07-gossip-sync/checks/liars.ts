@@ -12,9 +12,9 @@ import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
+import { isNotFor } from './once.ts';
 import { byzantineScenes } from './scenes/byzantine.ts';
 import { withScenes } from './scenes/scene.ts';
-import { scriptedScenes } from './scripts/scripts.ts';
 
 const MORE = 'a digest, then in each answer that there is more, and no entry';
 const ALTERED = 'an entry, and an altered copy of its parent whenever ben asks for that';
@@ -200,7 +200,7 @@ const inputText = ({ lie }: Told): string =>
     : `mallory sends ben ${lie}. Afterwards ann and ben write, time passes, and mallory leaves`;
 
 const judge = ({ lie }: Told, run: WorldRun): Finding | undefined => {
-  const demands = { everywhere: true, waitingMax: WAITING_MAX };
+  const demands = { everywhere: true, waitingMax: WAITING_MAX, waives: isNotFor('07.11') };
   const finding = judgeRun({ names: namesFor(lie), steps: [] }, run, demands);
   if (!finding) return undefined;
   return placedBy(places)({ ...finding, input: inputText({ lie }) });
@@ -211,7 +211,7 @@ export const liarChecks: readonly Check[] = [
     check({
       id: '07.11',
       after: ['07.5', '07.6', '07.7', '07.8'],
-      law: 'A lie is at most a reason to ask: nothing forged enters, no counter rises',
+      law: 'A lie is at most a reason to ask: nothing forged enters, refusals are noted',
       points: 8,
       place: { file: 'gossip.ts', symbol: 'settle' },
       // The solution of the first release went on asking for what it had refused.
@@ -254,6 +254,6 @@ export const liarChecks: readonly Check[] = [
       proves: (tried) =>
         `${tried} lies: forged, altered, out of turn, invented, silent, without end`,
     }),
-    [...byzantineScenes, ...scriptedScenes],
+    byzantineScenes,
   ),
 ];

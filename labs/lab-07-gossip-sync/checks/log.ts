@@ -12,11 +12,13 @@ import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
 import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import {
   clockOf,
   drawHistories,
+  HARD,
   heldAfter,
   linksOf,
   type History,
@@ -88,7 +90,7 @@ const judgeOffer = (
   if ([...answer.missing].sort().join() !== lacks.join()) {
     const twice = new Set(answer.missing).size < answer.missing.length;
     return {
-      diagnosis: twice ? 'missing-twice' : 'missing-is-wrong',
+      diagnosis: 'missing-is-wrong',
       headline: twice
         ? `missing returns a parent of ${plan.label} more than once`
         : `missing does not return the missing parents of ${plan.label}`,
@@ -184,7 +186,7 @@ const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding |
       const text = `offered ${plans[index]!.label}: ${by} ${headline}`;
       return {
         ...words,
-        diagnosis: slip,
+        diagnosis: slip === 'changes-the-entry' ? 'changes-the-entry' : 'wrong-type',
         headline: `${by} ${headline}`,
         input: inputOf(history),
         saw,
@@ -284,6 +286,16 @@ const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] 
   return answers;
 };
 
+/** Whether the log gets the history `HARD` wrong, which 07.4 reports. */
+export const failsHardHistory = (parts: Parts): boolean => {
+  try {
+    return judge(HARD, observeLog(parts, HARD)) !== undefined;
+  } catch {
+    // 07.4 shows the error.
+    return true;
+  }
+};
+
 export const logChecks: readonly Check[] = [
   check({
     id: '07.4',
@@ -291,7 +303,9 @@ export const logChecks: readonly Check[] = [
     points: 7,
     place: at('add'),
     inputs: ({ random }) => drawHistories(random),
-    observe: observeLog,
+    // State outside `create` is judged by 07.8.
+    observe: (parts, history: History, _, load) =>
+      observeLog(load ? quietly(load) : parts, history),
     judge,
     inputText: fieldsText,
     smaller: (history) =>

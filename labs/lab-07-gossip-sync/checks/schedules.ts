@@ -53,11 +53,6 @@ export const pushes = (random: Random): Schedule[] => {
     between(TWO, ['write ann', 'write ben', 'write ann']),
     between(TWO, ['twice ann ben', 'write ann']),
     inRow(['write ann', 'write cleo']),
-    // Counters of two digits.
-    between(
-      TWO,
-      Array.from({ length: 11 }, () => 'write ann'),
-    ),
     ...many(4, (index) => {
       if (index % 4 === 3) return inRow(Array.from({ length: 8 }, () => random.pick(alongRow)));
       const names = index % 2 === 0 ? TWO : THREE;
@@ -113,7 +108,7 @@ export const holes = (random: Random): Schedule[] => {
       apart: IN_A_ROW,
       ending: ['cut ben cleo', 'write ann', A_MOMENT, 'part ben cleo', 'wait 30'],
     },
-    // The node that waits for an entry writes one as well, and must not ask itself.
+    // The node that waits for an entry writes one as well.
     {
       ...among(TWO, ['lose ann ben', 'write ann', 'lose ben ann']),
       ending: ['write ann', A_MOMENT, 'write ben', 'wait 30'],
@@ -133,11 +128,6 @@ export const holes = (random: Random): Schedule[] => {
     {
       ...among(THREE, ['lose ann ben', 'lose ann ben', 'write ann', 'write cleo', A_MOMENT]),
       apart: AROUND_ANN,
-    },
-    // Three requests in a row are lost.
-    {
-      ...among(TWO, [...GAP_AND_LOST_REQUEST, 'lose ben ann', 'lose ben ann']),
-      ending: ['write ann', 'wait 120'],
     },
     // A second gap, after the first one was closed.
     among(TWO, [...GAP_AND_LOST_REQUEST, 'write ann', 'wait 30', ...GAP_AND_LOST_REQUEST]),

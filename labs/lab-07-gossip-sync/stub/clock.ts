@@ -1,8 +1,8 @@
 /**
  * Version vectors, `clock` in the code. A vector has one counter per author: how many of her entries are stored.
  *
- * A vector is a `ReadonlyMap` from author to counter. An absent counter means 0, and no vector contains a 0. A counter
- * can be any safe integer. No function here changes an argument, or a result that it has returned before.
+ * A vector is a `ReadonlyMap` from author to counter. An absent counter means 0, and no vector contains a 0.
+ * No function here changes an argument, or a result that it has returned before.
  */
 import { todo } from '#checkpoint';
 import type { VectorClocks } from '#contracts/clock.ts';

@@ -10,7 +10,7 @@
  *   - A function decides and does nothing else: it returns effects, and the node performs them.
  *   - All state is inside `create`. Several nodes can run in one process, each with its own state.
  *   - A peer can send anything, and nothing throws. Wrong input never keeps a right entry out for good.
- *   - A node sends no message to itself, and no entry that it has not stored.
+ *   - A node sends no entry that it has not stored.
  *
  * The lab page has tables of all effects, messages and helpers. You need no other file to write this one.
  */
@@ -79,8 +79,7 @@ export const create: CreateGossip = (options) => {
    *   - A genuine entry can be refused for good: it belongs to another topic, its author may not publish, or `log.add`
    *     refuses it. No entry that depends on it can ever enter. If peers keep sending it, the waiting and asking end.
    *   - At most `settings.waitingMax` entries wait, which is 1 or more. Any peer can send many entries whose parents
-   *     do not exist. Which ones you drop is your decision, but never one whose parents are stored, or enter before
-   *     it in the order of `claims`.
+   *     do not exist. Which ones you drop is your decision.
    */
   const take = (claims: readonly Json[], from: Did): Taken => todo('07.5');
 
@@ -117,7 +116,8 @@ export const create: CreateGossip = (options) => {
   /**
    * Asks for entries by id. The request can be lost, and so can the answer: neither may be the end of it.
    * `settings.requestRetryMs` is a good time to wait for an answer. For entries from a file, `peer` is this
-   * node: then there is nobody to ask at once, and the missing entries are still needed.
+   * node: then there is nobody to ask at once, because a message to `self` goes nowhere. The missing entries are still
+   * needed.
    *
    * Only what `missing()` lists must be asked for again. An id that was just announced may be left to the next digest.
    */
@@ -131,11 +131,8 @@ export const create: CreateGossip = (options) => {
 
   /**
    * The timer `ask` has run out. As long as a waiting entry lacks a parent, a listener is asked again. Whom, and
-   * when, is your decision. The peer that was asked before may be gone, or lack it too. The checks lose up to three
-   * requests in a row. When nothing is missing, nothing is sent.
-   *
-   * Only a new request or a new gap may postpone this timer. If it runs out while nobody listens, the asking
-   * may stop: the digests of the next listener close the gap.
+   * when, is your decision. The peer that was asked before may be gone, or lack it too. When nothing is missing,
+   * the asking ends. It may also end while nobody listens: the digests of the next listener close the gap.
    */
   const askAgain = (): readonly Effect[] => todo('07.6');
 
@@ -147,8 +144,7 @@ export const create: CreateGossip = (options) => {
    *
    * An entry that leaves `waiting` is not lost. If any peer stores it, a later digest shows that, and a pull
    * brings it with its ancestors. So you may drop what depends on these ids at once, even if nobody asked this peer or
-   * the entry is here by now. An entry that depends on none of them keeps waiting. If a dropped entry comes again
-   * minutes later, it waits like a new one.
+   * the entry is here by now. An entry that depends on none of them keeps waiting.
    */
   const giveUp = (absent: readonly RecordId[]): void => {
     if (absent.length > 0) todo('07.9');
@@ -175,15 +171,16 @@ export const create: CreateGossip = (options) => {
   /**
    * A digest came. It is unverified: it can be a reason to ask, and changes nothing that is stored.
    *
-   *   - A node that is behind pulls. If the two vectors are equal, the peer gets the ids of `offer`, to find a fork.
+   *   - A node that is behind pulls. Vectors do not show a fork: the ids of `offer` let the peer find it.
    *   - Whether a peer that is behind gets a digest at once, or only the next regular one, is your decision.
    *   - Every exchange ends, also if each node lacks something. Two nodes that store the same send nothing.
    */
   const compare = (peer: Did, claim: Summary): readonly Effect[] => todo('07.7');
 
   /**
-   * Asks a peer for every entry that its digest shows and that is missing here; for nothing else. One answer
-   * has at most `settings.pullBytesMax` bytes. Each pull has a new nonce. Only the newest pull to each peer is open.
+   * Asks a peer for the entries that its digest shows and that are missing here. One answer has at most
+   * `settings.pullBytesMax` bytes (07.10). A new nonce lets you match the answer to the pull. How many pulls you send,
+   * and how many you keep open, is your decision.
    */
   const pull = (peer: Did, claim: Summary): readonly Effect[] => todo('07.7');
 
@@ -191,8 +188,8 @@ export const create: CreateGossip = (options) => {
   const serve = (peer: Did, wish: PullRequest): readonly Effect[] => todo('07.7');
 
   /**
-   * An answer to a pull came, or a piece of one. A pull is open until the piece that is `done`, or until the peer
-   * leaves. An answer to no open pull of this peer is counted as `response_unsolicited` and changes nothing else.
+   * An answer to a pull came, or a piece of one. The last piece is `done`. It is good practice, without points, to
+   * drop an answer to no open pull, and to count it as `response_unsolicited`.
    *
    * One answer need not bring all that the digest showed. If all its records entered the log, and the last piece had
    * at least one, the rest is pulled without a new digest. Otherwise the rest may be left to the next digest. A peer
@@ -253,10 +250,10 @@ export const create: CreateGossip = (options) => {
     },
 
     /**
-     * 07.7 A timer has run out. Between two nodes, a loss that nobody noticed is repaired within four minutes, even
+     * 07.7 A timer has run out. A loss that nobody noticed is repaired: between two nodes within four minutes, even
      * if the next digest is lost too. So this node sends a digest to some listener at least every two minutes, whatever
-     * else happens, and also after hours without a listener. No listener is left out for ever. Within these limits,
-     * whom to tell, and when again, is your decision: `few` and `pace.next()` propose it.
+     * else happens, and also after hours without a listener. Within these limits, whom to tell, and when again, is your
+     * decision: `few` and `pace.next()` propose it.
      */
     elapsed(_now, timer) {
       if (timer === 'ask') return askAgain();

@@ -97,4 +97,11 @@ export const answers: readonly Mutant[] = [
     killedBy: '07.14',
     diagnosis: 'debug-fault-wrong',
   },
+  {
+    name: 'names-no-node',
+    misconception: 'Part and fault say what is wrong.',
+    edits: inAnswers('if (node) return { node, ', 'if (node) return { node: undefined as never, '),
+    killedBy: '07.14',
+    diagnosis: 'debug-no-node',
+  },
 ];

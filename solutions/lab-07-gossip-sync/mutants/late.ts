@@ -50,8 +50,16 @@ export const late: readonly Mutant[] = [
     name: 'never-done',
     misconception: 'There can always be more.',
     edits: inGossip('done: true, nonce', 'done: false, nonce'),
-    killedBy: '07.7',
-    diagnosis: 'serves-something-else',
+    killedBy: '07.10',
+    diagnosis: 'never-says-done',
     place: { file: 'gossip.ts', symbol: 'serve' },
+  },
+  {
+    name: 'pulls-a-megabyte',
+    misconception: 'An answer may have one megabyte.',
+    edits: inGossip('maxBytes: settings.pullBytesMax', 'maxBytes: 1_048_576'),
+    killedBy: '07.10',
+    isSlip: true,
+    diagnosis: 'pulls-too-much',
   },
 ];

@@ -150,4 +150,31 @@ export const liars: readonly Mutant[] = [
     diagnosis: 'pulls-without-end',
     place: { file: 'gossip.ts', symbol: 'pulled' },
   },
+  {
+    name: 'keeps-what-does-not-fit',
+    misconception: 'What the log refuses now may fit later.',
+    edits: [
+      ...inGossip(
+        'const entered: SignedRecord[] = [];',
+        'const entered: SignedRecord[] = [];\n    const refused: SignedRecord[] = [];',
+      ),
+      ...inGossip(
+        'else giveUp([record.id]);\n    }',
+        'else refused.push(record);\n    }\n    waiting = [...waiting, ...refused];',
+      ),
+    ],
+    killedBy: '07.11',
+    diagnosis: 'waits-for-ever',
+  },
+  {
+    name: 'counts-no-refusals',
+    misconception: 'A refused record needs no effect.',
+    edits: inGossip(
+      "if (typeof opened === 'string') effects.push(note(opened, from));\n      else waiting",
+      "if (typeof opened !== 'string') waiting",
+    ),
+    killedBy: '07.11',
+    isSlip: true,
+    diagnosis: 'refusal-not-counted',
+  },
 ];

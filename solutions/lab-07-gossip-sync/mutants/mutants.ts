@@ -10,10 +10,13 @@ import { liars } from './liars.ts';
 import { logs } from './logs.ts';
 import { pulling } from './pulling.ts';
 import { pushing } from './pushing.ts';
+import { remarks } from './remarks.ts';
 import { scenes } from './scenes.ts';
 import { sharing } from './sharing.ts';
 import { storms } from './storms.ts';
 import { waiting } from './waiting.ts';
+
+export const covers = ['labs/lab-07-gossip-sync', 'labs/harness/gossip-world'];
 
 export const mutants: readonly Mutant[] = [
   ...clocks,
@@ -26,5 +29,6 @@ export const mutants: readonly Mutant[] = [
   ...late,
   ...liars,
   ...scenes,
+  ...remarks,
   ...answers,
 ];

@@ -23,6 +23,7 @@ export const pushing: readonly Mutant[] = [
       "effects.push({ effect: 'deliver', record }, { effect: 'store', record });",
     ),
     killedBy: '07.5',
+    isSlip: true,
     diagnosis: 'delivered-unstored',
     listedAs: ['Delivering an entry'],
   },
@@ -65,18 +66,9 @@ export const pushing: readonly Mutant[] = [
     misconception: 'Everybody who listens should hear of it.',
     edits: inGossip('[...listeners].filter((did) => did !== from)', '[...listeners]'),
     killedBy: '07.5',
+    isSlip: true,
     diagnosis: 'told-the-bringer',
     place: { file: 'gossip.ts', symbol: 'announce' },
-  },
-  {
-    name: 'tells-itself',
-    misconception: 'I listen to this topic too, so I am one of the listeners.',
-    edits: [
-      ...inGossip('const listeners = new Set<Did>();', 'const listeners = new Set<Did>([self]);'),
-      ...inGossip('[...listeners].filter((did) => did !== from)', '[...listeners]'),
-    ],
-    killedBy: '07.5',
-    diagnosis: 'talks-to-itself',
   },
   {
     name: 'announces-nothing',
@@ -105,8 +97,19 @@ export const pushing: readonly Mutant[] = [
       "const soon = [later(delayMs!, 'digest')];",
     ),
     killedBy: '07.5',
-    diagnosis: 'digest-timer-unusable',
+    isSlip: true,
+    diagnosis: 'effects-unusable',
     place: { file: 'gossip.ts', symbol: 'announce' },
     listedAs: ['Using the result'],
+  },
+  {
+    name: 'delivers-copies',
+    misconception: 'The ledger gets whatever arrives.',
+    edits: inGossip(
+      '      if (FINAL',
+      "      const copy = opened === 'record_duplicate' && read(claimedId(claim)!);\n      if (copy) effects.push({ effect: 'deliver', record: copy });\n      if (FINAL",
+    ),
+    killedBy: '07.5',
+    diagnosis: 'delivered-twice',
   },
 ];

@@ -42,4 +42,14 @@ export const storms: readonly Mutant[] = [
     killedBy: '07.7',
     diagnosis: 'pulls-once',
   },
+  {
+    name: 'sends-empty-offers',
+    misconception: 'Every digest gets my offer, also an empty one.',
+    edits: inGossip(
+      'offer.length > 0 ? [...effects, send(peer, offered)] : effects',
+      '[...effects, send(peer, offered)]',
+    ),
+    killedBy: '07.9',
+    diagnosis: 'restless',
+  },
 ];

@@ -21,7 +21,7 @@ export const waiting: readonly Mutant[] = [
       'The newest entry names all that came before it, so it is enough that this one waits.',
     edits: inGossip('else waiting = [...waiting, opened];', 'else waiting = [opened];'),
     killedBy: '07.5',
-    diagnosis: 'pushes-a-part',
+    diagnosis: 'stores-other-entries',
     place: { file: 'gossip.ts', symbol: 'take' },
   },
   {
@@ -103,18 +103,17 @@ export const waiting: readonly Mutant[] = [
     place: { file: 'gossip.ts', symbol: 'answer' },
   },
   {
-    name: 'asks-itself',
-    misconception: 'Whoever brought the last entry can be asked for what is missing.',
-    edits: [
-      ...inGossip(
-        'const lacking = missing().filter((id) => !asked.includes(id));',
-        'const lacking = missing();',
-      ),
-      ...inGossip('return peer === self ? [again] : [', 'return ['),
-      ...inGossip('    const asked = missing();\n', ''),
-    ],
+    name: 'newest-first',
+    misconception: 'The order of the entries that entered together does not matter.',
+    edits: inGossip('entered.push(record)', 'entered.unshift(record)'),
     killedBy: '07.6',
-    diagnosis: 'request-to-itself',
-    place: { file: 'gossip.ts', symbol: 'ask' },
+    diagnosis: 'effect-before-cause',
+  },
+  {
+    name: 'asks-with-a-set',
+    misconception: 'Each id once: that is a Set.',
+    edits: inGossip('topic, ids }), again', 'topic, ids: new Set(ids) as never }), again'),
+    killedBy: '07.6',
+    diagnosis: 'message-malformed',
   },
 ];

@@ -3,15 +3,27 @@ import { asJson } from '#contracts/records.ts';
 import { inventedId, signerOf, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { altered, numbered } from './peers.ts';
-import { counts, sentByBen, stores, type Scene } from './scene.ts';
+import { counts, sentByBen, stores, type Expectation, type Scene } from './scene.ts';
 
 const WAITING_MAX = 5;
 const SMALL_ROOM = { settings: { ...NO_DIGEST, waitingMax: WAITING_MAX } };
 const FIRST = { sequence: 1, previous: null };
 
+/** After ten minutes, ben sends no more messages of this type. */
+const stopsSending =
+  (type: string): Expectation =>
+  (run) =>
+    sentByBen(run, type).some(({ atMs }) => atMs > 600_000)
+      ? {
+          diagnosis: 'asks-in-vain',
+          headline: 'After ten minutes ben still asks, although no answer brings a new entry',
+          saw: `${sentByBen(run, type).length} ${type}s`,
+          expected: `the ${type}s end`,
+        }
+      : undefined;
+
 export const byzantineScenes: readonly Scene[] = [
   {
-    diagnosis: 'refusal-not-counted',
     input:
       'mallory announces null, an altered entry, one with a wrong signature, one of another topic, one by an author who may not publish, and cleo#1',
     play({ world, peer, entry }) {
@@ -36,16 +48,26 @@ export const byzantineScenes: readonly Scene[] = [
         'topic_unknown',
         'not_permitted',
       ];
-      return lost
-        ? { ...lost, symbol: 'take' }
-        : counts(...reasons.map((reason) => `record_${reason}`))(run);
+      const shortfall = lost ?? counts(...reasons.map((reason) => `record_${reason}`))(run);
+      const isOfTake = lost !== undefined || !run.events.some(({ on }) => on === 'note');
+      return shortfall && isOfTake ? { ...shortfall, symbol: 'take' } : shortfall;
     },
     because:
       'each refused record is counted with its own reason, and costs the other records nothing',
     symbol: 'open',
   },
   {
-    diagnosis: 'copy-in-the-same-message',
+    input:
+      'mallory announces cleo#1 three times. Then she announces cleo#3, which has to wait, twice',
+    play({ peer, chain }) {
+      const mallory = peer('mallory').join();
+      for (const index of [0, 0, 0, 2, 2]) mallory.announce(chain('cleo', 3)[index]!);
+    },
+    expects: counts('record_duplicate', 'record_duplicate', 'record_duplicate'),
+    because: 'a copy is a duplicate if the entry is in the log or waits',
+    symbol: 'open',
+  },
+  {
     input: 'mallory announces cleo#1, cleo#1, cleo#2 and cleo#3 in one message',
     play({ peer, entry, chain }) {
       peer('mallory')
@@ -57,7 +79,6 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'copy-drops-what-waits',
     input: 'mallory announces cleo#3, cleo#2, cleo#2 again, and cleo#1',
     play({ peer, chain }) {
       const mallory = peer('mallory').join();
@@ -68,7 +89,6 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'unfit-spoils-the-rest',
     input:
       'mallory announces an entry that does not fit its chain, and then cleo#1 and cleo#2, in one message',
     play({ world, peer, entry, chain }) {
@@ -85,7 +105,6 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'settle',
   },
   {
-    diagnosis: 'forgery-drops-what-waits',
     input:
       'cleo#2 waits at ben. mallory announces three altered copies of cleo#1, and cleo then the genuine one',
     play({ peer, chain }) {
@@ -105,7 +124,6 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'took-what-is-not-genuine',
     input:
       'ben imports an altered cleo#1 from a file. Then he pulls from mallory, who answers with an altered mallory#1',
     play({ world, peer, entry }) {
@@ -118,7 +136,96 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
-    diagnosis: 'drops-what-need-not-wait',
+    input:
+      'mallory announces mallory#3 and an invented id. Whenever ben asks, she sends mallory#2 and reports all else as missing',
+    isLater: true,
+    play({ world, peer }) {
+      const second = world.note('mallory', { sequence: 2, previous: inventedId('parent') }, true);
+      const mallory = peer('mallory').join((message) => {
+        if (message.type !== 'request') return undefined;
+        const records = message.ids.includes(second.id) ? [asJson(second)] : [];
+        return {
+          type: 'response',
+          topic: TOPIC,
+          records,
+          missing: message.ids.filter((id) => id !== second.id),
+        };
+      });
+      mallory.announce(world.note('mallory', { sequence: 3, previous: second.id }, true));
+      mallory.send({ type: 'announce', topic: TOPIC, records: [], ids: [inventedId('other')] });
+      for (const step of ['wait 600', 'wait 100']) world.play(step);
+    },
+    expects: stopsSending('request'),
+    because: 'when an entry is given up, the entries that depend on it are given up too',
+    symbol: 'giveUp',
+  },
+  {
+    input:
+      'mallory sends ben the digest {mallory 9}. Each of her answers is truncated, and has mallory#1, an altered mallory#2, and mallory#3',
+    play({ world, peer, chain }) {
+      const [first, second, third] = chain('mallory', 3);
+      const records = [first!, altered(second!), third!].map(asJson);
+      const mallory = peer('mallory').join((message) => {
+        if (message.type === 'request')
+          return { type: 'response', topic: TOPIC, records: [], missing: message.ids };
+        if (message.type !== 'pull-request') return undefined;
+        const { nonce } = message;
+        return { type: 'pull-response', topic: TOPIC, nonce, records, truncated: true, done: true };
+      });
+      mallory.digest(9);
+      for (const step of ['wait 600', 'wait 100']) world.play(step);
+    },
+    expects: stopsSending('pull-request'),
+    because: 'a peer that shows more than it sends is not asked for ever',
+    symbol: 'pulled',
+  },
+  {
+    input: 'mallory announces a copy of cleo#1 with another network. Then cleo announces cleo#1',
+    play({ peer, entry }) {
+      const record = entry('cleo');
+      peer('mallory')
+        .join()
+        .announce({ ...asJson(record), network: '0'.repeat(64) });
+      peer('cleo').join().announce(record);
+    },
+    expects: stores(['cleo#1']),
+    because:
+      'the id in a refused record is unverified, so it says nothing about the entry with that id',
+    symbol: 'take',
+  },
+  {
+    input:
+      'mallory announces cleo#2 and reports cleo#1 as missing. Two minutes later she announces cleo#1, an altered cleo#2, and cleo#2',
+    play({ world, peer, chain }) {
+      const mallory = peer('mallory').join();
+      const [first, second] = chain('cleo', 2);
+      mallory.announce(second!);
+      mallory.send({ type: 'response', topic: TOPIC, records: [], missing: [first!.id] });
+      world.play('wait 120');
+      for (const record of [first!, altered(second!), second!]) mallory.announce(record);
+    },
+    expects: stores(numbered('cleo', 2)),
+    because: 'an entry that was given up is verified and taken like a new one when it comes again',
+    symbol: 'open',
+  },
+  {
+    input:
+      'waitingMax is 1. Entries without their parents come in pairs: from a file, in a push, in a response, in a pull-response',
+    world: { settings: { ...NO_DIGEST, waitingMax: 1 } },
+    play({ world, peer, chain }) {
+      const mallory = peer('mallory').join();
+      const pairAt = (index: number) => chain('mallory', 9).slice(index, index + 2);
+      world.import('ben', pairAt(7));
+      mallory.announce(...pairAt(5));
+      mallory.send({ type: 'response', topic: TOPIC, records: pairAt(3).map(asJson), missing: [] });
+      mallory.serve(mallory.digest(9), pairAt(1));
+    },
+    expects: stores([]),
+    because: 'no entry enters before its parents, however many wait',
+    symbol: 'take',
+  },
+  {
+    remark: ['ready-entry-dropped', 'take drops an entry that could enter when too many wait'],
     input: `waitingMax is ${WAITING_MAX}. mallory announces 12 entries whose parents do not exist, and cleo her first 8, in one message each`,
     world: SMALL_ROOM,
     play({ world, peer, chain }) {
@@ -135,80 +242,6 @@ export const byzantineScenes: readonly Scene[] = [
     expects: stores(numbered('cleo', 8)),
     because:
       'the limit is for entries that still lack a parent when the others have entered the log',
-    symbol: 'take',
-  },
-  {
-    diagnosis: 'asks-in-vain',
-    input:
-      'mallory announces mallory#3. Whenever ben asks, she sends mallory#2 and reports its parent as missing',
-    isLater: true,
-    play({ world, peer }) {
-      const second = world.note('mallory', { sequence: 2, previous: inventedId('parent') }, true);
-      const mallory = peer('mallory').join((message) => {
-        if (message.type !== 'request') return undefined;
-        const records = message.ids.includes(second.id) ? [asJson(second)] : [];
-        return {
-          type: 'response',
-          topic: TOPIC,
-          records,
-          missing: message.ids.filter((id) => id !== second.id),
-        };
-      });
-      mallory.announce(world.note('mallory', { sequence: 3, previous: second.id }, true));
-      for (const step of ['wait 600', 'wait 100']) world.play(step);
-    },
-    expects: (run) =>
-      sentByBen(run, 'request').some(({ atMs }) => atMs > 600_000)
-        ? {
-            headline: 'After ten minutes ben still asks for entries that can never enter',
-            saw: `${sentByBen(run, 'request').length} requests`,
-            expected: 'the requests end',
-          }
-        : undefined,
-    because: 'when an entry is given up, the entries that depend on it are given up too',
-    symbol: 'giveUp',
-  },
-  {
-    diagnosis: 'pulls-without-end',
-    input:
-      'mallory sends ben the digest {mallory 9}. Each of her answers is truncated, and has mallory#1, an altered mallory#2, and mallory#3',
-    play({ world, peer, chain }) {
-      const [first, second, third] = chain('mallory', 3);
-      const records = [first!, altered(second!), third!].map(asJson);
-      const mallory = peer('mallory').join((message) => {
-        if (message.type === 'request')
-          return { type: 'response', topic: TOPIC, records: [], missing: message.ids };
-        if (message.type !== 'pull-request') return undefined;
-        const { nonce } = message;
-        return { type: 'pull-response', topic: TOPIC, nonce, records, truncated: true, done: true };
-      });
-      mallory.digest(9);
-      for (const step of ['wait 600', 'wait 100']) world.play(step);
-    },
-    expects: (run) =>
-      sentByBen(run, 'pull-request').some(({ atMs }) => atMs > 600_000)
-        ? {
-            headline: 'After ten minutes ben still pulls, although no answer brings a new entry',
-            saw: `${sentByBen(run, 'pull-request').length} pulls`,
-            expected: 'the pulls end',
-          }
-        : undefined,
-    because: 'a peer that shows more than it sends is not asked for ever',
-    symbol: 'pulled',
-  },
-  {
-    diagnosis: 'forgery-shuts-out',
-    input: 'mallory announces a copy of cleo#1 with another network. Then cleo announces cleo#1',
-    play({ peer, entry }) {
-      const record = entry('cleo');
-      peer('mallory')
-        .join()
-        .announce({ ...asJson(record), network: '0'.repeat(64) });
-      peer('cleo').join().announce(record);
-    },
-    expects: stores(['cleo#1']),
-    because:
-      'the id in a refused record is unverified, so it says nothing about the entry with that id',
     symbol: 'take',
   },
 ];

@@ -4,7 +4,7 @@ import { inventedId, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { numbered, type Peers } from './peers.ts';
-import { counts, sentByBen, stores, type Scene } from './scene.ts';
+import { sentByBen, stores, type Expectation, type Scene } from './scene.ts';
 
 /** Entries whose causal order is not the order of their numbers, the newest first. */
 const newestFirst = ({ entry, chain }: Peers): readonly SignedRecord[] => {
@@ -17,36 +17,23 @@ const ALL_FIVE = stores(['cleo#1', 'cleo#2', 'dora#1', 'cleo#3', 'ann#1']);
 
 const STORED = 12;
 
-/** The timer `ask` runs out while nothing is missing, or while nobody listens. A later request is lost. */
-const retriesAgain = (isAlone: boolean): Scene => ({
-  diagnosis: 'retries-only-once',
-  input: `cleo announces cleo#2${isAlone ? ', is away for 30 s, and announces cleo#1. Then' : ' and cleo#1. 30 s later'} she announces cleo#4, and answers nothing`,
-  play({ world, peer, chain }) {
-    const cleo = peer('cleo').join();
-    const [first, second, , fourth] = chain('cleo', 4);
-    cleo.announce(second!);
-    if (isAlone) cleo.leave();
-    else cleo.announce(first!);
-    world.play('wait 30');
-    if (isAlone) cleo.join().announce(first!);
-    cleo.announce(fourth!);
-    world.play('wait 60');
-  },
-  expects: (run) =>
-    sentByBen(run, 'request').filter(({ atMs }) => atMs >= 30_000).length > 1
+/** Later than `sinceMs`, ben asks for an entry that he lacks. A digest serves as well, because a pull follows. */
+const asksAgain =
+  (entry: string, sinceMs: number): Expectation =>
+  (run) =>
+    run.end['ben']!.held.includes(entry) ||
+    sentByBen(run, 'digest').some(({ atMs }) => atMs > sinceMs) ||
+    sentByBen(run, 'request').some(({ atMs, said }) => atMs > sinceMs && said.ids.includes(entry))
       ? undefined
       : {
-          headline: 'After an earlier gap was closed, ben does not ask for cleo#3 again',
-          saw: 'at most one request for cleo#3 in 60 s',
-          expected: 'a second request',
-        },
-  because: `the timer \`ask\` has run out while ${isAlone ? 'nobody listened' : 'nothing was missing'}, and the next gap must set it again`,
-  symbol: 'askAgain',
-});
+          diagnosis: 'stops-asking',
+          headline: `ben does not ask for ${entry} again`,
+          saw: `no request for ${entry} after t=${sinceMs / 1_000} s`,
+          expected: 'another request',
+        };
 
 export const gapScenes: readonly Scene[] = [
   {
-    diagnosis: 'batch-out-of-order',
     input: 'cleo announces five entries in one message, each before its parents',
     play: (peers) =>
       peers
@@ -58,7 +45,6 @@ export const gapScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'dropped-while-waiting',
     input:
       'cleo announces five entries one by one, each before its parents, and answers no request',
     play(peers) {
@@ -70,19 +56,6 @@ export const gapScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'waits-twice',
-    input: 'cleo announces cleo#2 twice, and ben lacks cleo#1',
-    play({ peer, chain }) {
-      const cleo = peer('cleo').join();
-      for (let time = 0; time < 2; time++) cleo.announce(chain('cleo', 2)[1]!);
-    },
-    expects: counts('record_duplicate'),
-    because:
-      'a copy of a waiting entry is a duplicate too: an entry is here if it is in the log or waits',
-    symbol: 'open',
-  },
-  {
-    diagnosis: 'answers-in-part',
     input: `ben stores cleo#1 to cleo#${STORED}, and cleo#${STORED + 2} waits. dora requests all ${STORED + 2} by id, the newest first, twice`,
     play({ peer, chain }) {
       const all = chain('cleo', STORED + 2);
@@ -98,6 +71,7 @@ export const gapScenes: readonly Scene[] = [
       const lacking = numbered('cleo', STORED).filter((entry) => times(entry) < 2);
       if (lacking.length === 0) return undefined;
       return {
+        diagnosis: 'answers-in-part',
         headline: `ben was asked twice for ${lacking[0]}, stores it, and ${times(lacking[0]!) === 0 ? 'never sent it' : 'sent it once'}`,
         saw: `left out of an answer: ${listText(lacking)}`,
         expected: `all ${STORED} stored entries, in each answer`,
@@ -108,20 +82,6 @@ export const gapScenes: readonly Scene[] = [
     symbol: 'answer',
   },
   {
-    diagnosis: 'ignores-announced-ids',
-    input: 'the push of ann#1 to ben is lost. Then ann announces it in `ids`, without the record',
-    world: { names: ['ann', 'ben'] },
-    play({ world, peer, entry }) {
-      for (const step of ['lose ann ben', 'write ann', 'wait 2']) world.play(step);
-      peer('ann').send({ type: 'announce', topic: TOPIC, records: [], ids: [entry('ann').id] });
-      world.play('wait 30');
-    },
-    expects: stores(['ann#1']),
-    because: 'a long entry is announced by id only, and a node that lacks it requests it',
-    symbol: 'receive',
-  },
-  {
-    diagnosis: 'asks-for-a-part',
     input:
       'the pushes of ann#1 to ann#3 are lost. Then ann announces all three in `ids`: ann#1, ann#3, ann#2',
     world: { names: ['ann', 'ben'] },
@@ -145,11 +105,10 @@ export const gapScenes: readonly Scene[] = [
       world.play('wait 30');
     },
     expects: stores(numbered('ann', 3)),
-    because: '`ask` requests every id that it is given',
-    symbol: 'ask',
+    because: 'a long entry is announced by id only, and a node requests each one that it lacks',
+    symbol: 'receive',
   },
   {
-    diagnosis: 'file-with-a-gap',
     input: 'ann writes two entries, and both pushes are lost. ben imports ann#2 from a file',
     world: { names: ['ann', 'ben'] },
     play({ world, chain }) {
@@ -164,7 +123,51 @@ export const gapScenes: readonly Scene[] = [
     symbol: 'ask',
   },
   {
-    diagnosis: 'retry-postponed',
+    input:
+      'cleo announces cleo#2, is away for 30 s, and announces cleo#1. Then she announces cleo#4, and answers nothing',
+    play({ world, peer, chain }) {
+      const cleo = peer('cleo').join();
+      const [first, second, , fourth] = chain('cleo', 4);
+      cleo.announce(second!);
+      cleo.leave();
+      world.play('wait 30');
+      cleo.join().announce(first!);
+      cleo.announce(fourth!);
+      world.play('wait 60');
+    },
+    expects: asksAgain('cleo#3', 30_000),
+    because:
+      'the timer `ask` has run out while nobody listened, and the next gap must set it again',
+    symbol: 'askAgain',
+  },
+  {
+    input: 'cleo announces ann#2 and dora#2, and sends dora#1. After that she answers nothing',
+    world: { settings: { ...NO_DIGEST, requestRetryMs: 5_000 } },
+    play({ world, peer, entry, chain }) {
+      const cleo = peer('cleo').join();
+      for (const author of ['ann', 'dora'] as const) cleo.announce(chain(author, 2)[1]!);
+      cleo.send({ type: 'response', topic: TOPIC, records: [asJson(entry('dora'))], missing: [] });
+      world.play('wait 120');
+    },
+    expects: asksAgain('ann#1', 0),
+    because: 'when one gap is closed, the parents of the other waiting entries are still needed',
+    symbol: 'askAgain',
+  },
+  {
+    remark: ['three-lost-requests', 'askAgain leaves a gap open after three lost requests'],
+    input: 'ann#2 waits at ben, and three of his requests for ann#1 are lost. Two minutes pass',
+    world: { names: ['ann', 'ben'] },
+    play({ world }) {
+      for (let count = 0; count < 3; count++) world.play('lose ben ann');
+      for (const step of ['lose ann ben', 'write ann', 'wait 0.1', 'write ann', 'wait 120'])
+        world.play(step);
+    },
+    expects: stores(numbered('ann', 2)),
+    because: 'a gap that is left to the digests stays open longer',
+    symbol: 'askAgain',
+  },
+  {
+    remark: ['retry-postponed', 'take postpones the timer ask while other entries come'],
     input:
       'requestRetryMs is 5000. ann#2 waits at ben, and his request for ann#1 is lost. For 32 s, cleo announces a new entry of hers every 4 s',
     world: { names: ['ann', 'ben'], settings: { ...NO_DIGEST, requestRetryMs: 5_000 } },
@@ -176,26 +179,28 @@ export const gapScenes: readonly Scene[] = [
         world.play('wait 4');
       }
     },
-    expects: (run) =>
-      run.end['ben']!.held.includes('ann#1') ||
-      sentByBen(run, 'request').some(({ atMs }) => atMs > 2_000)
-        ? undefined
-        : {
-            headline: 'While other entries keep coming, ben does not ask for ann#1 again',
-            saw: 'ben still lacks ann#1',
-            expected: 'a second request within 30 s',
-          },
+    expects: asksAgain('ann#1', 2_000),
     because:
-      'setting the timer `ask` replaces its old time, so only a new request may set it again',
+      'setting the timer `ask` replaces its old time, so a busy node leaves its gaps to the digests',
     symbol: 'take',
   },
-  retriesAgain(false),
-  retriesAgain(true),
+  {
+    remark: ['message-to-itself', 'ben sends a message to himself after importing cleo#2'],
+    input: 'cleo listens. ben imports cleo#2 from a file, writes, and 15 s pass',
+    world: { settings: {} },
+    play({ world, peer, chain }) {
+      peer('cleo').join();
+      world.import('ben', chain('cleo', 2).slice(1));
+      for (const step of ['write ben', 'wait 15']) world.play(step);
+    },
+    expects: stores(['ben#1']),
+    because: 'an entry that waits does not hold up the others',
+    symbol: 'take',
+  },
 ];
 
 export const stormScenes: readonly Scene[] = [
   {
-    diagnosis: 'gives-up-too-much',
     input:
       'cleo#2 and dora#2 wait at ben. dora reports dora#1 as missing. Then cleo announces cleo#1',
     play({ peer, chain }) {
@@ -211,7 +216,6 @@ export const stormScenes: readonly Scene[] = [
     symbol: 'giveUp',
   },
   {
-    diagnosis: 'answer-with-missing-ids',
     input: 'cleo#2 waits at ben. One response brings cleo#1, and reports another id as missing',
     play({ peer, chain }) {
       const cleo = peer('cleo').join();
@@ -228,34 +232,6 @@ export const stormScenes: readonly Scene[] = [
       sentByBen(run, 'request').length > 0 ? stores(numbered('cleo', 2))(run) : undefined,
     because:
       'a response can have both `records` and `missing`, and its records enter like any others',
-    symbol: 'receive',
-  },
-  {
-    diagnosis: 'deaf-to-strangers',
-    input:
-      'ben stores cleo#1. cleo, who has never joined, sends him a request and a pull-request for it',
-    play({ world, peer, chain }) {
-      world.import('ben', chain('cleo', 1));
-      const cleo = peer('cleo');
-      cleo.request(chain('cleo', 1));
-      cleo.pull(1, 1, 10_000);
-    },
-    expects(run) {
-      const unanswered = ['response', 'pull-response'].filter(
-        (type) => sentByBen(run, type).length === 0,
-      );
-      if (unanswered.length === 0) return undefined;
-      return {
-        headline: 'ben does not answer a peer that is no listener',
-        saw: `no ${unanswered.join(' and no ')}`,
-        expected: 'a response and a pull-response',
-        ...(unanswered.length === 1 && {
-          symbol: unanswered[0] === 'response' ? 'answer' : 'serve',
-        }),
-      };
-    },
-    because:
-      'listeners are the peers that want pushes and digests; any peer may ask, and gets an answer',
     symbol: 'receive',
   },
 ];

@@ -6,13 +6,12 @@ const LISTENERS = 24;
 /** A node that chooses at random has left out a listener after so many digests with a probability below 1e-7. */
 const DIGESTS_MAX = 480;
 
-/** ben is alone for a while, and then has more listeners than one round of digests reaches. */
-const manyListeners = (aloneSeconds: number): Scene => ({
-  diagnosis: 'listener-left-out',
-  input: `${aloneSeconds > 0 ? `ben has no listener for ${aloneSeconds} s. Then ` : ''}${LISTENERS} peers join ben, and time passes until each has had a regular digest`,
+/** ben has more listeners than one round of digests reaches. */
+export const noListenerLeftOut: Scene = {
+  remark: ['listener-left-out', `elapsed never sends a digest to some of ${LISTENERS} listeners`],
+  input: `${LISTENERS} peers join ben, and time passes until each has had a regular digest`,
   world: { settings: {} },
   play({ world, peer }) {
-    if (aloneSeconds > 0) world.play(`wait ${aloneSeconds}`);
     let told: string[] = [];
     for (let count = 1; count <= LISTENERS; count++) {
       peer(`peer${count}`).join(
@@ -27,11 +26,11 @@ const manyListeners = (aloneSeconds: number): Scene => ({
     }
   },
   expects(run) {
-    const greetedMs = (aloneSeconds + 2) * 1_000;
-    const told = sentByBen(run, 'digest').flatMap(({ atMs, to }) => (atMs > greetedMs ? [to] : []));
+    const told = sentByBen(run, 'digest').flatMap(({ atMs, to }) => (atMs > 2_000 ? [to] : []));
     const { size } = new Set(told);
     if (size === LISTENERS) return undefined;
     return {
+      diagnosis: 'listener-left-out',
       headline: 'Some listeners never get a regular digest from ben',
       saw: `${told.length} digests, to only ${size} of the ${LISTENERS} listeners`,
       expected: 'a digest to each listener, sooner or later',
@@ -39,9 +38,4 @@ const manyListeners = (aloneSeconds: number): Scene => ({
   },
   because: 'a listener that never gets a digest cannot find out what it has lost',
   symbol: 'elapsed',
-});
-
-export const noListenerLeftOut: Scene = {
-  ...manyListeners(120),
-  smaller: () => [manyListeners(0)],
 };

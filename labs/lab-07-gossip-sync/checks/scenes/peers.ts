@@ -36,8 +36,8 @@ export interface Peers {
   chain(author: Author, length: number): readonly SignedRecord[];
 }
 
-/** The longest chain of a scene: beyond a limit of 100. */
-export const LONG = 104;
+/** The longest chain of a scene: beyond a limit of 64. */
+export const LONG = 66;
 
 /** The entries `author#1` to `author#length`, as a trace calls them. */
 export const numbered = (author: string, length: number): readonly string[] =>

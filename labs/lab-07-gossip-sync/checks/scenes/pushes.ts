@@ -1,8 +1,8 @@
-/** The scenes of 07.5: duplicates, files, and who gets a push. */
+/** The scenes of 07.5: files, and who gets a push. */
 import type { Goal } from '#checkpoint';
 import { listText } from '#labs/harness/gossip-world/describe-event.ts';
-import { namedIn, type WorldRun } from '#labs/harness/gossip-world/run.ts';
-import { counts, sentByBen, stores, type Expectation, type Scene } from './scene.ts';
+import type { WorldRun } from '#labs/harness/gossip-world/run.ts';
+import { announces, sentByBen, stores, type Expectation, type Scene } from './scene.ts';
 
 const LISTENERS = 20;
 const FAN_OUT_MAX = 10;
@@ -11,10 +11,12 @@ const pushedTo = (run: WorldRun): readonly string[] => [
   ...new Set(sentByBen(run, 'announce').map(({ to }) => to)),
 ];
 
-const pushesOnlyToCleo: Expectation = (run) => {
+/** ben has pushed to cleo, his one remaining listener. */
+export const pushesOnlyToCleo: Expectation = (run) => {
   const peers = listText(pushedTo(run));
   if (peers === 'cleo') return undefined;
   return {
+    diagnosis: 'pushes-to-who-left',
     headline: 'After a peer has left, ben does not push to the listeners that remain',
     saw: `ben announces ben#1 to ${peers === 'nothing' ? 'nobody' : peers}`,
     expected: 'ben announces ben#1 to cleo, and to nobody else',
@@ -23,18 +25,6 @@ const pushesOnlyToCleo: Expectation = (run) => {
 
 export const pushScenes: readonly Scene[] = [
   {
-    diagnosis: 'duplicate-not-counted',
-    input: 'cleo announces cleo#1 to ben three times',
-    play({ peer, entry }) {
-      const cleo = peer('cleo').join();
-      for (let time = 0; time < 3; time++) cleo.announce(entry('cleo'));
-    },
-    expects: counts('record_duplicate', 'record_duplicate'),
-    because: '`open` returns the reason for a refusal, and `take` makes a `note` of each',
-    symbol: 'take',
-  },
-  {
-    diagnosis: 'file-not-taken',
     input: 'ben has no listener, and imports cleo#1 from a file',
     play: ({ world, chain }) => world.import('ben', chain('cleo', 1)),
     expects: stores(['cleo#1']),
@@ -42,7 +32,27 @@ export const pushScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
-    diagnosis: 'pushes-to-who-left',
+    input: 'dora joins ben, and he imports cleo#1 from a file',
+    play({ world, peer, chain }) {
+      peer('dora').join();
+      world.import('ben', chain('cleo', 1));
+      world.play('wait 2');
+    },
+    expects: (run) =>
+      sentByBen(run, 'digest').some(({ said }) => said.clock?.['cleo'] === 1)
+        ? undefined
+        : announces('cleo#1')(run),
+    because: 'the listeners learn of an entry from a file too, by a push or by a digest',
+    symbol: 'announce',
+  },
+  {
+    input: 'ben has lost his store. cleo announces ben#1 to him',
+    play: ({ peer, entry }) => peer('cleo').join().announce(entry('ben')),
+    expects: stores(['ben#1']),
+    because: 'an entry is new if the node lacks it, whoever its author is',
+    symbol: 'open',
+  },
+  {
     input: 'dora and cleo join ben, dora leaves, ben writes',
     play({ world, peer }) {
       const dora = peer('dora').join();
@@ -56,7 +66,6 @@ export const pushScenes: readonly Scene[] = [
     symbol: 'left',
   },
   {
-    diagnosis: 'left-removes-another',
     input: 'cleo joins ben. dora, who has never joined, leaves. ben writes',
     play({ world, peer }) {
       peer('cleo').join();
@@ -71,7 +80,6 @@ export const pushScenes: readonly Scene[] = [
     symbol: 'left',
   },
   {
-    diagnosis: 'pushes-a-part',
     input:
       'cleo and dora join ben. cleo announces ann#1 and cleo#1, which are concurrent, in one message',
     play({ world, peer, entry }) {
@@ -79,37 +87,18 @@ export const pushScenes: readonly Scene[] = [
       peer('cleo').join().announce(entry('ann'), entry('cleo'));
       world.play('wait 2');
     },
-    expects(run) {
-      const lost = stores(['ann#1', 'cleo#1'])(run);
-      if (lost) return { ...lost, symbol: 'take' };
-      const pushed = sentByBen(run, 'announce').flatMap(namedIn);
-      const lacking = ['ann#1', 'cleo#1'].find((entry) => !pushed.includes(entry));
-      if (lacking === undefined) return undefined;
-      return {
-        headline: `ben does not pass ${lacking} on`,
-        saw: `ben announces ${listText(pushed)}`,
-        expected: 'ben announces ann#1 and cleo#1 to dora',
-      };
-    },
+    expects: (run) => stores(['ann#1', 'cleo#1'])(run) ?? announces('ann#1', 'cleo#1')(run),
     because: 'every new entry of a message enters the log, and is announced',
-    symbol: 'announce',
+    symbol: 'take',
   },
   {
-    diagnosis: 'not-pushed',
     input: `${LISTENERS} peers join ben, and ben writes`,
     play({ world, peer }) {
       for (let count = 1; count <= LISTENERS; count++) peer(`peer${count}`).join();
       world.play('write ben');
       world.play('wait 2');
     },
-    expects: (run) =>
-      pushedTo(run).length > 0
-        ? undefined
-        : {
-            headline: 'ben announces a new entry to none of his listeners',
-            saw: 'no announcement',
-            expected: 'an announcement to a few listeners',
-          },
+    expects: announces('ben#1'),
     because: 'a new entry is announced at once, however many listeners there are',
     symbol: 'announce',
   },

@@ -4,31 +4,34 @@
  * A scene is judged by the invariants of every run, and then by one expectation of its own.
  */
 import type { Check, Finding, Goal, Parts } from '#checkpoint';
+import { hasCome } from '#labs/harness/gossip-world/arrival.ts';
 import { clockText, linesOf, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { placedBy } from '#labs/harness/gossip-world/playing.ts';
 import { withPrints } from '#labs/harness/gossip-world/prints.ts';
 import { endOf, recordingOf } from '#labs/harness/gossip-world/recording.ts';
-import type { Entry, Event, Play, WorldRun } from '#labs/harness/gossip-world/run.ts';
+import {
+  namedIn,
+  type Entry,
+  type Event,
+  type Play,
+  type WorldRun,
+} from '#labs/harness/gossip-world/run.ts';
 import { noteSharing, whySharing } from '#labs/harness/gossip-world/shared-state.ts';
 import { TRACE_MAX } from '#labs/harness/gossip-world/trace.ts';
 import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../../adapter.ts';
 import { places } from '../../places.ts';
+import { isNotFor } from '../once.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { createPeers, type Peers } from './peers.ts';
 
-/** How a run falls short of an expectation. Where the run shows more than its scene says, it replaces those words. */
-export type Shortfall = Pick<Finding, 'headline' | 'saw' | 'expected'> &
-  Partial<Pick<Scene, 'diagnosis' | 'because' | 'symbol'>> & {
-    /** How many events it takes to see this. By default it shows at the end. */
-    readonly eventCount?: number;
-  };
+/** How a run falls short of an expectation. It may show another function than its scene names. */
+export type Shortfall = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected'> &
+  Partial<Pick<Scene, 'symbol'>>;
 export type Expectation = (run: WorldRun) => Shortfall | undefined;
 
 export interface Scene {
-  /** The diagnosis of a run that falls short. */
-  readonly diagnosis: string;
   /** What happens, for the learner. */
   readonly input: string;
   /** By default ben is the only node, and no regular digest is due. */
@@ -40,11 +43,11 @@ export interface Scene {
   readonly because: string;
   /** The function of `gossip.ts` that has this job. */
   readonly symbol: string;
-  /** Shorter scenes of the same kind. */
-  smaller?(): readonly Scene[];
+  /** The scene is about good practice and costs no points: the name of its probe, and the line of its remark. */
+  readonly remark?: readonly [probe: string, text: string];
 }
 
-export type Send = Extract<Event, { readonly on: 'say' }>;
+type Send = Extract<Event, { readonly on: 'say' }>;
 
 /** The messages of one type that ben has sent. */
 export const sentByBen = ({ events }: WorldRun, type: string): readonly Send[] =>
@@ -64,9 +67,37 @@ export const stores =
     const surplus = held.find((entry) => !entries.includes(entry));
     if (lacking === undefined && surplus === undefined) return undefined;
     return {
+      diagnosis: 'stores-other-entries',
       headline: lacking ? `${node} never delivers ${lacking}` : `${node} stored ${surplus}`,
       saw: `${node} stores ${listText(held.toSorted(byNumber))}; ${waiting} waiting`,
       expected: `${node} stores ${listText(entries)}`,
+    };
+  };
+
+/** Each node stores every entry that was sent to it. A node that has not pulled was sent nothing. */
+export const storesWhatCame: Expectation = (run) =>
+  run.names
+    .map((node) =>
+      stores(
+        Object.keys(run.written).filter((entry) => hasCome(run, node, entry)),
+        node,
+      )(run),
+    )
+    .find((shortfall) => shortfall !== undefined);
+
+/** ben has announced each of these entries. */
+export const announces =
+  (...entries: readonly Entry[]): Expectation =>
+  (run) => {
+    const pushed = sentByBen(run, 'announce').flatMap(namedIn);
+    const lacking = entries.find((entry) => !pushed.includes(entry));
+    if (lacking === undefined) return undefined;
+    return {
+      diagnosis: 'not-pushed',
+      headline: `ben does not pass ${lacking} on`,
+      saw: `ben announces ${listText(pushed)}`,
+      expected: `ben announces ${listText(entries)} to a listener`,
+      symbol: 'announce',
     };
   };
 
@@ -80,15 +111,16 @@ export const counts =
     const lacking = expected.find((what) => times(noted, what) < times(expected, what));
     if (lacking === undefined) return undefined;
     return {
+      diagnosis: 'refusal-not-counted',
       headline: `ben did not count every ${lacking}`,
       saw: `counted: ${listText(noted)}`,
       expected: listText(expected),
     };
   };
 
-const worldOf = ({ diagnosis, world }: Scene): Play => ({
+const worldOf = ({ world }: Scene): Play => ({
   names: ['ben'],
-  seed: diagnosis,
+  seed: 'scene',
   lostGreetings: true,
   settings: NO_DIGEST,
   ...world,
@@ -107,38 +139,32 @@ const isTelling = (event: Event): boolean =>
   event.on !== 'print' &&
   !(event.on === 'say' && event.said.clock && clockText(event.said.clock) === '{}');
 
-const judgeScene = (scene: Scene, run: WorldRun): Finding | undefined => {
-  const { diagnosis, input, because } = scene;
+const judgeScene = (id: string, scene: Scene, run: WorldRun): Finding | undefined => {
+  const { input, because, remark } = scene;
   const play = worldOf(scene);
   const waitingMax = play.settings?.['waitingMax'] ?? Infinity;
-  const broken = judgeRun(play, run, { prompt: true, waitingMax });
+  const broken = judgeRun(play, run, {
+    prompt: true,
+    waitingMax,
+    waives: isNotFor(remark?.[0] ?? id),
+  });
   if (broken) return placedBy(places)({ ...broken, input });
   const shortfall = scene.expects(run);
   if (!shortfall) return undefined;
-  const { symbol = scene.symbol, eventCount, ...words } = shortfall;
-  const events = run.events.slice(0, eventCount);
-  const lines = linesOf(events.filter(isTelling));
+  const { symbol = scene.symbol, ...words } = shortfall;
+  const lines = linesOf(run.events.filter(isTelling));
   const shown =
     lines.length < TRACE_MAX
       ? lines
       : [...lines.slice(0, 2), { text: '...' }, ...lines.slice(4 - TRACE_MAX)];
-  const when =
-    eventCount === undefined
-      ? { atMs: endOf(run), mark: 'at the end' }
-      : { atMs: events.at(-1)!.atMs };
-  const trace = [...shown, { ...when, text: words.saw, bad: true }];
+  const trace = [...shown, { atMs: endOf(run), mark: 'at the end', text: words.saw, bad: true }];
   const place = { file: 'gossip.ts', symbol };
-  return withPrints(
-    { diagnosis, because, ...words, input, trace, place, about: { node: 'ben' } },
-    run,
-  );
+  return withPrints({ because, ...words, input, trace, place, about: { node: 'ben' } }, run);
 };
 
 /** The input of a check that stands for one of its scenes. */
 interface SceneInput {
   readonly scene: number;
-  /** Which of the smaller scenes was chosen, step by step. */
-  readonly choices?: readonly number[];
 }
 
 const isScene = (input: unknown): input is SceneInput => Object.hasOwn(input as object, 'scene');
@@ -151,39 +177,40 @@ export const withScenes = (
 ): Check => {
   const own = <Item>(items: readonly Item[], inputs: readonly unknown[]): readonly Item[] =>
     items.filter((_, index) => !isScene(inputs[index]));
-  const sceneOf = ({ scene, choices = [] }: SceneInput): Scene =>
-    choices.reduce((larger, choice) => larger.smaller!()[choice]!, scenes[scene]!);
-  const smallerThan = (input: SceneInput): readonly SceneInput[] =>
-    (sceneOf(input).smaller?.() ?? []).map((_, choice) => ({
-      ...input,
-      choices: [...(input.choices ?? []), choice],
-    }));
+  const sceneOf = ({ scene }: SceneInput): Scene => scenes[scene]!;
+  const inputsOf = (isMeant: (scene: Scene) => boolean): readonly SceneInput[] =>
+    scenes.flatMap((each, scene) => (isMeant(each) ? [{ scene }] : []));
   return {
     ...check,
     inputs: (draw) => [
       ...check.inputs(draw),
-      ...scenes.flatMap(({ isLater }, scene) => (isLater && draw.isEarlier ? [] : [{ scene }])),
+      ...inputsOf(({ remark, isLater }) => !remark && !(isLater && draw.isEarlier)),
     ],
+    probes: [...new Set(scenes.flatMap(({ remark }) => remark?.[0] ?? []))].map((name) => ({
+      name,
+      inputs: () => inputsOf(({ remark }) => remark?.[0] === name),
+      text: (input: SceneInput) => sceneOf(input).remark![1],
+    })),
     observe(parts, input, others, load) {
       if (!isScene(input)) return check.observe(parts, input, others, load);
       const scene = sceneOf(input);
       const playWith = (partsOf: () => Parts): WorldRun =>
         playScene(scene, () => ({ ...others, ...adapter(partsOf(), others) }));
       const run = playWith(() => parts);
-      if (!load || run.names.length === 1) return run;
+      if (!load) return run;
       return noteSharing(
         run,
         () => playWith(load),
-        (each) => judgeScene(scene, each),
+        (each) => judgeScene(check.id, scene, each),
       );
     },
     judge(input, observation) {
       if (!isScene(input)) return check.judge(input, observation);
       const run = observation as WorldRun;
-      const finding = judgeScene(sceneOf(input), run);
+      const finding = judgeScene(check.id, sceneOf(input), run);
       return finding && run.shares ? whySharing(finding, 'gossip.ts') : finding;
     },
-    smaller: (input) => (isScene(input) ? smallerThan(input) : (check.smaller?.(input) ?? [])),
+    smaller: (input) => (isScene(input) ? [] : (check.smaller?.(input) ?? [])),
     inputText: (input) => (isScene(input) ? sceneOf(input).input : check.inputText!(input)),
     ...(check.recording && {
       recording(input, observation) {
