@@ -7,15 +7,6 @@ const at = (symbol: string) => ({ file: 'gossip.ts', symbol });
 
 export const remarks: readonly Mutant[] = [
   {
-    name: 'takes-any-nonce',
-    misconception: 'Each record is verified anyway, so the nonce does not matter.',
-    edits: inGossip("[note('response_unsolicited', peer)]", 'take(response.records, peer).effects'),
-    killedBy: '07.7',
-    remark: 'unsolicited-answer',
-    diagnosis: 'stores-other-entries',
-    place: at('pulled'),
-  },
-  {
     name: 'tells-the-first-ten',
     misconception: 'Ten listeners are enough, so it does not matter which ones.',
     edits: inGossip('few(listeners, random).map(tell)', '[...listeners].slice(0, 10).map(tell)'),
@@ -98,5 +89,13 @@ export const remarks: readonly Mutant[] = [
     killedBy: '07.6',
     remark: 'three-lost-requests',
     diagnosis: 'stores-other-entries',
+  },
+  {
+    name: 'drops-answers-in-silence',
+    misconception: 'An answer to no pull needs no effect.',
+    edits: inGossip("[note('response_unsolicited', peer)]", '[]'),
+    killedBy: '07.7',
+    remark: 'unsolicited-answer',
+    diagnosis: 'refusal-not-counted',
   },
 ];

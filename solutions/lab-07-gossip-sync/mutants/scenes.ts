@@ -138,6 +138,6 @@ export const scenes: readonly Mutant[] = [
     edits: inGossip('offer.length > 0 ? [...effects, send(peer, offered)] : effects', 'effects'),
     killedBy: '07.7',
     isSlip: true,
-    diagnosis: 'stores-other-entries',
+    diagnosis: 'not-pushed',
   },
 ];

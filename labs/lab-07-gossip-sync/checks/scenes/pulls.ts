@@ -2,6 +2,7 @@
 import { endOf } from '#labs/harness/gossip-world/recording.ts';
 import { noListenerLeftOut } from './listeners.ts';
 import {
+  announces,
   counts,
   sentByBen,
   stores,
@@ -105,14 +106,16 @@ export const pullScenes: readonly Scene[] = [
   },
   {
     input:
-      'ben stores mallory#1, and ann stores mallory#1b: a fork. They meet, and four minutes pass',
-    world: { names: ['ann', 'ben'], apart: [['ann', 'ben']], settings: {} },
-    play({ world, chain }) {
+      'ben stores mallory#1. Her digest has the same version vector and another fingerprint: a fork',
+    play({ world, peer, chain }) {
       world.import('ben', chain('mallory', 1));
-      world.import('ann', [world.note('mallory', { sequence: 1, previous: null, memo: 'fork' })]);
-      for (const step of ['wait 2', 'meet ann ben', 'wait 240']) world.play(step);
+      peer('mallory').join().digest(1);
+      world.play('wait 30');
     },
-    expects: findsFork('mallory#1'),
+    expects(run) {
+      const shortfall = announces('mallory#1')(run);
+      return shortfall && { ...shortfall, symbol: 'compare' };
+    },
     because:
       'version vectors do not show a fork, so the peer needs the `offer` of `reconciliation.compare`',
     symbol: 'compare',

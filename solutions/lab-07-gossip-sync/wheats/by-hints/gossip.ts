@@ -146,7 +146,6 @@ export const create: CreateGossip = (options) => {
     send(peer, { type: 'digest', ...reconciliation.summarise(log), nonce: nonce(random) });
 
   // elapsed: send a digest to a few listeners, ask again for what is missing, and set the timer digest again.
-  // compare: a node that is behind only pulls, also if it is ahead too.
   // compare: if behind, only pull. Otherwise tell if ahead, and announce the ids of offer, if there are any.
   // pull: if request gives ranges, send them with a new nonce, and keep nonce and claim in pulls.
   // serve: send the result of reconciliation.serve for the maxBytes of the request, with its nonce and done:
@@ -207,6 +206,7 @@ export const create: CreateGossip = (options) => {
     import: (_now, claims) => take(claims, self).effects,
 
     // joined: after the peer is added to the listeners, return one digest to this peer.
+    // compare: a node that is behind only pulls, also if it is ahead too.
     joined(_now, peer) {
       listeners.add(peer);
       return [tell(peer)];
