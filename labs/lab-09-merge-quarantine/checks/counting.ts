@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
@@ -21,10 +20,6 @@ export interface History {
   readonly isHashed?: boolean;
   /** It gets these ids for the first two entries. They differ, and `how` says which comparison confuses them. */
   readonly twins?: { readonly ids: readonly [string, string]; readonly how: string };
-  /** A call with other entries follows, after which the result must be the same. */
-  readonly isFollowed?: boolean;
-  /** The entries of a call before this one. */
-  readonly earlier?: readonly Entry[];
 }
 
 export const HISTORIES = 12;
@@ -55,26 +50,21 @@ export const drawHistories = (random: Random): readonly History[] => {
 
 /** First the small histories by hand, one of which mostly shows the same mistake. Then parts of this one. */
 export const smallerOf = (history: History): readonly History[] =>
-  history.earlier
-    ? []
-    : [
-        ...SMALL_HISTORIES.filter(({ length }) => length < history.entries.length),
-        ...smallerHistories(history.entries).map(withoutLetters),
-      ].map((entries) => ({ ...history, entries }));
+  [
+    ...SMALL_HISTORIES.filter(({ length }) => length < history.entries.length),
+    ...smallerHistories(history.entries).map(withoutLetters),
+  ].map((entries) => ({ ...history, entries }));
 
-const hashOf = (id: string): string => createHash('sha256').update(id).digest('hex').slice(0, 12);
-
-/** Hashes are put between these, so that no end of an id tells two entries apart. */
-const ZEROS = '0'.repeat(26);
+const hashOf = (id: string): string => createHash('sha256').update(id).digest('hex');
 
 const same = (id: string): string => id;
 
-/** The entries as the learner's code gets them, and the way back from an id to its name. */
+/** A copy of the entries as the learner's code gets them, and the way back from an id to its name. */
 export const disguised = ({ entries, isHashed, twins }: History) => {
   if (!isHashed && !twins)
     return { list: entries.map((entry) => renamed(entry, same)), nameOf: same };
   const idOf = (name: string): string =>
-    twins?.ids[['ann#1a', 'ann#1b'].indexOf(name)] ?? ZEROS + hashOf(name) + ZEROS;
+    twins?.ids[['ann#1a', 'ann#1b'].indexOf(name)] ?? hashOf(name);
   const ids = new Map(entries.map(({ id }) => [id, idOf(id)]));
   const names = new Map([...ids].map(([name, id]) => [id, name]));
   return {
@@ -83,55 +73,15 @@ export const disguised = ({ entries, isHashed, twins }: History) => {
   };
 };
 
-/** The entries of the call before are the beginning of these. Then both calls get the same array. */
-const hasGrown = ({ entries, earlier }: History): boolean =>
-  JSON.stringify(earlier) === JSON.stringify(entries.slice(0, earlier?.length));
-
-/** Makes the call before the one with `list`, if the history has one. */
-export const callEarlier = (
-  history: History,
-  list: Entry[],
-  act: (entries: readonly Entry[]) => unknown,
-): void => {
-  const { earlier } = history;
-  if (!earlier) return;
-  const later = hasGrown(history) ? list.splice(earlier.length) : undefined;
-  named('the call before', () => act(later ? list : disguised({ entries: earlier }).list));
-  list.push(...(later ?? []));
-};
-
-/** The finding about a result that is right without the call before. */
-export const remembers = (
-  name: string,
-  history: History,
-): Pick<Finding, 'diagnosis' | 'headline' | 'input' | 'because'> => ({
-  diagnosis: 'remembers-a-call',
-  headline: `The result of ${name} depends on the call before`,
-  input: inputText(history),
-  because: 'a result depends only on the entries that are in the list at the time of the call',
-});
-
-type Mistake = 'no-set' | 'list-changed' | 'result-changed' | 'unknown-id';
-
-/** The ids that count, in order; or a mistake in the way `standing` is written. */
-export type Counting = readonly string[] | Mistake;
+/** The names of the entries that count, in order. */
+export type Counting = readonly string[];
 
 /** `call` is the name under which the call prints. */
 export const countingIn = (parts: Parts, history: History, call = 'standing'): Counting => {
-  const { standing } = functionsOf(parts);
   const { list, nameOf } = disguised(history);
-  callEarlier(history, list, standing);
-  const before = JSON.stringify(list);
-  const result = named(call, () => standing(list));
-  const ids = idsIn(result);
-  if (JSON.stringify(list) !== before) return 'list-changed';
-  if (!ids || !('has' in (result as object))) return 'no-set';
-  if (history.isFollowed) {
-    quietly(() => standing([signs('zoe#1')]));
-    if (idsIn(result)!.join() !== ids.join()) return 'result-changed';
-  }
-  const known = new Set(list.map(({ id }) => id));
-  return ids.every((id) => known.has(id)) ? ids.map(nameOf).toSorted() : 'unknown-id';
+  const ids = idsIn(named(call, () => functionsOf(parts).standing(list)));
+  if (!ids) throw new TypeError('standing must return a Set of ids');
+  return ids.map(nameOf).toSorted();
 };
 
 /** The finding about a function that changes a list of entries which it gets. */
@@ -140,41 +90,11 @@ export const changesTheList = (name: string): Finding => ({
   headline: `${name} changes a list that it is called with`,
   saw: 'after the call, the list has another order or other entries, or an entry has changed',
   expected: 'the same list as before the call',
-  because: 'the list belongs to the caller, who goes on using it',
+  because: 'the list belongs to the caller, who may go on using it',
 });
 
-const MISTAKES: { readonly [Name in Mistake]: Finding } = {
-  'no-set': {
-    diagnosis: 'returns-no-set',
-    headline: 'standing does not return a Set of ids',
-    saw: 'another value',
-    expected: 'a Set with the ids of the entries that count',
-    because: 'the node asks this set about each entry',
-  },
-  'list-changed': changesTheList('standing'),
-  'result-changed': {
-    diagnosis: 'result-changes-later',
-    headline: 'The next call of standing changes the Set that this call has returned',
-    saw: 'other ids in the first Set after a call with other entries',
-    expected: 'a result stays as it was returned',
-    because: 'a node compares what counted before a batch with what counts after it',
-  },
-  'unknown-id': {
-    diagnosis: 'counts-something-else',
-    headline: 'standing returns something that is not the id of one of its entries',
-    saw: 'a Set with another value in it',
-    expected: 'only ids of the entries in the list',
-    because: 'the answer depends on these entries alone',
-  },
-};
-
-/** The finding about an answer that has no ids to look at. */
-export const mistaken = (mistake: Mistake, { entries }: History): Finding => ({
-  ...MISTAKES[mistake],
-  input: historyText(entries),
-});
-
-const escaped = (id: string): string =>
+/** An id in ASCII. */
+export const escaped = (id: string): string =>
   id.replaceAll(/[^ -~]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** Such histories were right with names as ids. So with other ids, these ids are the reason. */
@@ -193,7 +113,7 @@ export const inHashes = (
     };
   }
   if (!isHashed) return finding;
-  const hashes = entries.slice(0, 2).map(({ id }) => `0...0${hashOf(id)}0...0 for ${id}`);
+  const hashes = entries.slice(0, 2).map(({ id }) => `${hashOf(id).slice(0, 12)}... for ${id}`);
   return {
     ...finding,
     diagnosis: 'reads-ids',
@@ -204,9 +124,5 @@ export const inHashes = (
   };
 };
 
-export const inputText = (history: History): string => {
-  const { entries, earlier, isHashed, twins } = history;
-  const text = historyText(entries);
-  if (!earlier) return isHashed || twins ? `with ids as in a real node: ${text}` : text;
-  return `first ${historyText(earlier)}\nthen ${hasGrown(history) ? 'the same array, with more entries: ' : ''}${text}`;
-};
+export const inputText = ({ entries, isHashed, twins }: History): string =>
+  `${isHashed || twins ? 'with other ids in place of these names: ' : ''}${historyText(entries)}`;

@@ -1,22 +1,20 @@
 /** 09.1: which entries conflict. */
-import { check, type Check } from '#checkpoint';
+import { check, type Check, type Parts } from '#checkpoint';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { families, signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
   asHistories,
-  callEarlier,
-  changesTheList,
   disguised,
   hashed,
   HISTORIES,
   inHashes,
   inputText,
-  remembers,
   smallerOf,
   type History,
 } from './counting.ts';
 import { drawHistory, linesOf, namesText } from './histories.ts';
-import { LARGE, SMALL_HISTORIES, TWO_CALLS, WIDE } from './small-histories.ts';
+import { FORK, LARGE, SMALL_HISTORIES, WIDE } from './small-histories.ts';
 
 /** Each fork as a string, with the ids in order. */
 type Forks = readonly string[];
@@ -36,6 +34,39 @@ const said = (forks: Forks): string =>
     ? `${forks.length} forks`
     : forks.map((fork) => `(${shortened(fork)})`).join(' ') || 'no fork';
 
+const foundIn = (parts: Parts, history: History): Forks | null => {
+  const { list, nameOf } = disguised(history);
+  const forks = functionsOf(parts).forksIn(list);
+  return Array.isArray(forks) ? forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [])) : null;
+};
+
+/** Kinds of forks that are easy to overlook: an example, and whether a history has such a fork. */
+const ODD_FORKS: readonly (readonly [History, (history: History) => boolean])[] = [
+  [
+    { entries: FORK },
+    ({ entries }) => families(entries).some(([, second]) => second?.previous === null),
+  ],
+  [
+    { entries: WIDE.slice(0, 3) },
+    ({ entries }) => families(entries).some(({ length }) => length > 2),
+  ],
+  [hashed({ entries: FORK }), ({ isHashed, twins }) => Boolean(isHashed ?? twins)],
+];
+
+/** Whether the history has a kind of fork for which 09.1 fails. `standing` inherits that slip, and is not charged for it. */
+export const hasOverlookedFork = (load: () => Parts, history: History): boolean => {
+  try {
+    return ODD_FORKS.some(
+      ([example, isIn]) =>
+        isIn(history) &&
+        String(quietly(() => foundIn(load(), example))) !== String(forksOf(example.entries)),
+    );
+  } catch {
+    // `standing` can be written without `forksIn`.
+    return false;
+  }
+};
+
 export const forkCheck: Check = check({
   id: '09.1',
   law: 'Two entries of one author after the same entry are a fork',
@@ -53,24 +84,13 @@ export const forkCheck: Check = check({
       WIDE,
     ),
     ...asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed),
-    ...asHistories(...new Set(TWO_CALLS.map(({ entries }) => entries))),
-    ...TWO_CALLS,
+    ...ODD_FORKS.map(([example]) => example),
     ...asHistories(...LARGE),
   ],
-  observe(parts, history: History): Forks | 'list-changed' | null {
-    const { list, nameOf } = disguised(history);
-    callEarlier(history, list, functionsOf(parts).forksIn);
-    const before = JSON.stringify(list);
-    const forks = functionsOf(parts).forksIn(list);
-    if (JSON.stringify(list) !== before) return 'list-changed';
-    return Array.isArray(forks)
-      ? forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? []))
-      : null;
-  },
+  observe: (parts, history: History, _, load) => foundIn(load?.() ?? parts, history),
   judge(history, found) {
     const { entries } = history;
     const input = namesText(entries);
-    if (found === 'list-changed') return { ...changesTheList('forksIn'), input };
     const right = forksOf(entries);
     const missing = right.find((fork) => !found?.includes(fork));
     const extra = found?.find(
@@ -96,7 +116,6 @@ export const forkCheck: Check = check({
         'a fork is one list of all entries with the same author and the same previous, which can be null',
       trace: linesOf(entries, marked, 'look here'),
     };
-    if (history.earlier) return { ...finding, ...remembers('forksIn', history) };
     return inHashes(finding, history, 'forksIn');
   },
   inputText,

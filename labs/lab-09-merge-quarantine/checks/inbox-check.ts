@@ -1,5 +1,13 @@
 /** How a check of the inbox is made: plays are tried, and the first list that is wrong is explained. */
-import { check, TOP, type Check, type Finding, type Place } from '#checkpoint';
+import {
+  check,
+  TOP,
+  type Check,
+  type Finding,
+  type Parts,
+  type Place,
+  type Probe,
+} from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -96,12 +104,28 @@ const whyBy = (cause: Cause, { diagnosis }: Why): Partial<Why> => {
   }
   const because =
     'without the restart the list is right: look at what save returns as JSON, and what createInbox makes of it';
-  const renamed: { readonly [name: string]: string } = {
-    'leaves-too-early': 'lost-by-a-restart',
-    'other-order': 'restart-forgets-the-order',
-    'wrong-item-left': 'restart-forgets-the-order',
-  };
-  return { diagnosis: renamed[diagnosis] ?? diagnosis, because, place: SAVE };
+  const restart = { because, place: SAVE };
+  if (diagnosis === 'leaves-too-early') return { ...restart, diagnosis: 'lost-by-a-restart' };
+  return ['other-order', 'wrong-item-left'].includes(diagnosis)
+    ? { ...restart, diagnosis: 'restart-forgets-the-order' }
+    : restart;
+};
+
+const isUnfinished = (error: unknown): boolean =>
+  error instanceof Error && error.name === 'Unfinished';
+
+/** Whether a list of this play is wrong, or the inbox throws. */
+const fails = (load: () => Parts, play: Play): boolean => {
+  try {
+    return (
+      firstWrong(
+        play,
+        quietly(() => playInbox(load(), play)),
+      ) >= 0
+    );
+  } catch (error) {
+    return !isUnfinished(error);
+  }
 };
 
 interface Inboxes {
@@ -110,33 +134,34 @@ interface Inboxes {
   readonly points: number;
   readonly after?: readonly string[];
   readonly inputs: (random: Random) => readonly Play[];
+  /** Plays of earlier checks. While the inbox fails one, only basic plays are judged: the others would repeat that mistake. */
+  readonly earlier?: () => readonly Play[];
+  readonly probes: readonly Probe<Play, Seen | null>[];
   readonly why: (wrong: Wrong) => Why;
   readonly proves: string;
 }
 
-export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check =>
+export const inboxCheck = ({ id, inputs, earlier, why, proves, ...rest }: Inboxes): Check =>
   check({
     ...rest,
     id,
     place: id === '09.7' ? LIST : ADD,
     inputs: ({ random }) => inputs(random),
-    observe(parts, play: Play, _, load): Seen {
-      const listsOf = (each: Play): Lists => playInbox(load?.() ?? parts, each);
-      const lists = listsOf(play);
+    observe(parts, play: Play, _, load = () => parts): Seen | null {
+      const mayRepeat = earlier && !play.isBasic && fails(load, play);
+      if (mayRepeat && earlier().some((each) => fails(load, each))) return null;
+      const lists = playInbox(load(), play);
       const last = firstWrong(play, lists);
       if (last < 0) return { lists };
       const cause = (['beside', 'saves', 'restarts'] as const).find((name) => {
         const plain = WITHOUT[name]({ ...play, steps: play.steps.slice(0, last + 1) });
-        return (
-          firstWrong(
-            plain,
-            quietly(() => listsOf(plain)),
-          ) < 0
-        );
+        return !fails(load, plain);
       });
       return { lists, cause };
     },
-    judge(play, { lists, cause }) {
+    judge(play, seen) {
+      if (!seen) return undefined;
+      const { lists, cause } = seen;
       const last = firstWrong(play, lists);
       if (last < 0) return undefined;
       const [list, right] = [lists[last] ?? [], rightAfter(play)[last]!.list];

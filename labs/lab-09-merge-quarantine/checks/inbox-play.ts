@@ -9,6 +9,7 @@ import { DAY_MS, itemOf, type Item } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 
 export const TTL_DAYS = 7;
+const HOUR_MS = DAY_MS / 24;
 
 export interface Step {
   /** What the clock shows: so many days since the beginning, and `ms` more. */
@@ -36,8 +37,10 @@ export interface Play {
   readonly isFromZero?: boolean;
   /** Keys have 64 digits, of which only the last ones differ. */
   readonly hasLongKeys?: boolean;
-  /** Another inbox of the same program, with other limits, gets an item: before this one is made, or before each step. */
+  /** Another inbox gets an item: before this one is made, or with other limits also before each step. */
   readonly beside?: 'before' | 'between';
+  /** It needs no rule of an earlier check. Only the keys in a list are judged, in any order. */
+  readonly isBasic?: boolean;
 }
 
 /** The letters in the list after each step; null where there is no list. */
@@ -49,24 +52,26 @@ export const CHANGED = '(a changed item)';
 export const timeOf = ({ day, ms = 0 }: Step): number => day * DAY_MS + ms;
 export const ttlOf = ({ ttlMs = TTL_DAYS * DAY_MS }: Play): number => ttlMs;
 
-export const timeText = ({ day, ms = 0 }: Step): string =>
-  `day ${day}${ms === 0 ? '' : ` ${ms < 0 ? '-' : '+'} ${Math.abs(ms)} ms`}`;
+export const timeText = ({ day, ms = 0 }: Step): string => {
+  if (ms === 0) return `day ${day}`;
+  if (ms % HOUR_MS === 0) return `day ${day} + ${ms / HOUR_MS} h`;
+  return `day ${day} ${ms < 0 ? '-' : '+'} ${Math.abs(ms)} ms`;
+};
 
 /** The name under which the calls of a step print. */
 export const callOf = (index: number): string => `step ${index + 1}`;
 
-const textOf = (item: Partial<Item> | undefined): string =>
-  JSON.stringify([item?.key, item?.id, item?.claim]);
-
 export const playInbox = (parts: Parts, play: Play): Lists => {
-  const { itemsMax, steps, beside, isFromZero, hasLongKeys } = play;
+  const { itemsMax, steps, beside, isFromZero, hasLongKeys, isBasic } = play;
+  const textOf = (item: Partial<Item> | undefined): string =>
+    JSON.stringify(isBasic ? [item?.key] : [item?.key, item?.id, item?.claim]);
   const { createInbox } = functionsOf(parts);
   const beginMs = isFromZero ? 0 : WALL_CLOCK_MS;
   const limits = { itemsMax, ttlMs: ttlOf(play) };
-  const useAnother = () =>
-    quietly(() => createInbox({ itemsMax: 1, ttlMs: DAY_MS }).add(beginMs, itemOf('z')));
-  if (beside === 'before') useAnother();
-  let inbox = createInbox(limits);
+  const others = beside === 'between' ? { itemsMax: 2, ttlMs: DAY_MS } : limits;
+  const useAnother = () => quietly(() => createInbox({ ...others }).add(beginMs, itemOf('z')));
+  if (beside) useAnother();
+  let inbox = createInbox({ ...limits });
   const letters = new Map<string, string>();
   const playStep = (step: Step): Lists[number] => {
     const now = beginMs + timeOf(step);
@@ -74,7 +79,10 @@ export const playInbox = (parts: Parts, play: Play): Lists => {
     if (step.saves) inbox.save();
     // The file on the disk holds JSON.
     if (step.restarts)
-      inbox = createInbox(limits, JSON.parse(JSON.stringify(inbox.save()) ?? 'null') as Json);
+      inbox = createInbox(
+        { ...limits },
+        JSON.parse(JSON.stringify(inbox.save()) ?? 'null') as Json,
+      );
     if (step.adds !== undefined) {
       const key = hasLongKeys ? step.adds.padStart(64, 'f') : step.adds;
       const item = {
@@ -100,6 +108,8 @@ export interface Right {
   readonly isCopy: boolean;
   /** The latest time at which an item has expired so far. */
   readonly expiredMs: number;
+  /** An item has expired in this step, and one that came before it has not. */
+  readonly isOutOfTurn: boolean;
 }
 
 export const rightAfter = (play: Play): readonly Right[] => {
@@ -109,23 +119,28 @@ export const rightAfter = (play: Play): readonly Right[] => {
   return play.steps.map((step) => {
     const { adds, isUnseen } = step;
     const now = timeOf(step);
+    let isOutOfTurn = false;
     ends.forEach((endMs, letter) => {
       if (now < endMs) return;
       expiredMs = Math.max(expiredMs, endMs);
+      isOutOfTurn ||= letter !== ends.keys().next().value;
       ends.delete(letter);
     });
     const isCopy = adds !== undefined && ends.has(adds);
     if (adds !== undefined && !isCopy) ends.set(adds, now + ttlOf(play));
     if (ends.size > play.itemsMax) ends.delete(ends.keys().next().value!);
-    return { list: isUnseen ? [] : [...ends.keys()].reverse(), isCopy, expiredMs };
+    return { list: isUnseen ? [] : [...ends.keys()].reverse(), isCopy, expiredMs, isOutOfTurn };
   });
 };
 
 /** The index of the first step after which the list is wrong, or -1. */
-export const firstWrong = (play: Play, lists: Lists): number =>
-  rightAfter(play).findIndex(
-    ({ list }, index) => !play.steps[index]!.isUnseen && list.join() !== lists[index]?.join(),
+export const firstWrong = (play: Play, lists: Lists): number => {
+  const textOf = (list: Lists[number] | undefined) =>
+    (play.isBasic ? list?.toSorted() : list)?.join();
+  return rightAfter(play).findIndex(
+    ({ list }, index) => !play.steps[index]!.isUnseen && textOf(list) !== textOf(lists[index]),
   );
+};
 
 const claimText = (claim: Json): string => {
   const text = JSON.stringify(claim).replaceAll('\u2028', '\\u2028');
@@ -168,11 +183,8 @@ export const limitsText = (play: Play): string => {
     `itemsMax is ${itemsMax}, and ttlMs is ${Number.isInteger(days) ? counted(days, 'day') : ttlOf(play)}`,
     ...(isFromZero ? ['on day 0, now is 0'] : []),
     ...(hasLongKeys ? ['the keys have 64 digits, and differ in the last one'] : []),
-    ...(beside
-      ? [
-          `another inbox with other limits is made and gets an item before ${beside === 'before' ? 'this one' : 'each step'}`,
-        ]
-      : []),
+    ...(beside === 'before' ? ['another inbox was made before, and got an item'] : []),
+    ...(beside === 'between' ? ['an inbox with other limits gets an item before each step'] : []),
   ].join('; ');
 };
 

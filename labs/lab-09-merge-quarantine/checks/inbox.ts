@@ -2,7 +2,6 @@
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { BEYOND, EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
-import type { Random } from '#reference/sim/random.ts';
 import { DAY_MS } from '../given.ts';
 import { ADD, inboxCheck, LIST, type Why, type Wrong } from './inbox-check.ts';
 import { mixedPlays } from './inbox-mixed.ts';
@@ -26,26 +25,12 @@ const adding = (letters: string, dayOf: (index: number) => number = () => 0): re
 const unseen = (steps: readonly Step[]): readonly Step[] =>
   steps.map((step, index) => ({ ...step, isUnseen: index < steps.length - 1 }));
 
+const basic = (steps: readonly Step[]): Play => ({ itemsMax: 4, steps, isBasic: true });
+
 const wasSetBack = ({ steps }: Play): boolean =>
   steps.slice(1).some((step, index) => timeOf(step) < timeOf(steps[index]!));
 
 // --- 09.6 ---------------------------------------------------------------------------------------------
-
-const EMPTY_RECORDS = EMPTY_VALUES.map((claim, index): Step => ({
-  day: 0,
-  adds: LETTERS[index]!,
-  claim,
-}));
-/** Records that look like a saved state or like JSON, or that a copy by hand spoils. */
-const ODD_RECORDS = [
-  'null',
-  '{"a":1}',
-  'a\nb\u2028,|',
-  [[1], null, 0.5],
-  { at: 1, item: null, key: 'a' },
-  JSON.parse('{"__proto__":{"a":1}}') as Json,
-  '.'.repeat(BEYOND.bits16),
-].map((claim, index): Step => ({ day: 0, adds: LETTERS[index]!, claim }));
 
 const many = (length: number): readonly Step[] =>
   Array.from({ length }, (_, index) => ({ day: 0, adds: `r${index + 1}` }));
@@ -69,29 +54,34 @@ const whyFull = ({ lost, extra }: Wrong): Why =>
         place: ADD,
       };
 
+/** A record for each letter. The clock moves so little that no item is near its end. */
+const ticking = (letters: string, tickMs: number): readonly Step[] =>
+  Array.from(letters, (adds, index) => ({ day: 0, ms: index * tickMs, adds }));
+
+const FULL_PLAYS: readonly Play[] = [
+  { itemsMax: 3, steps: adding('ab') },
+  { itemsMax: 2, steps: adding('abc') },
+  // The node makes a new inbox when the operator drops an item.
+  { itemsMax: 3, steps: adding('ab'), beside: 'before' },
+  { itemsMax: 2, steps: ticking('abcd', -1_000) },
+  { itemsMax: 5, steps: ticking(LETTERS.slice(0, 15), 1_000) },
+  { itemsMax: 3, steps: [{ day: 0 }, ...adding('cadbe')] },
+  { itemsMax: 2, steps: unseen(adding('abcde')) },
+  { itemsMax: BEYOND.bits8, steps: unseen(many(BEYOND.bits8 + 1)) },
+];
+
 const fullCheck = inboxCheck({
   id: '09.6',
   law: 'The inbox is never fuller than its limit, and the oldest item leaves',
   points: 10,
-  inputs(random) {
-    const itemsMax = 3 + random.integer(4);
-    return [
-      { itemsMax: 3, steps: adding('ab') },
-      { itemsMax: 2, steps: adding('abc') },
-      { itemsMax: 3, steps: adding('ab'), beside: 'before' },
-      // The clock is set back after each item.
-      { itemsMax: 2, steps: adding('abcd', (index) => 4 - index) },
-      { itemsMax, steps: adding(LETTERS.slice(0, 3 * itemsMax), (index) => index / 8) },
-      { itemsMax: 1, steps: [{ day: 0 }, ...adding('abc')] },
-      { itemsMax: 3, steps: adding('cadbe') },
-      { itemsMax: 2, steps: unseen(adding('abcde')) },
-      { itemsMax: 3, steps: adding('ab'), beside: 'between' },
-      { itemsMax: 3, steps: adding('ab'), isFromZero: true },
-      { itemsMax: 6, steps: EMPTY_RECORDS },
-      { itemsMax: BEYOND.bits8, steps: unseen(many(BEYOND.bits8 + 1)) },
-      { itemsMax: 7, steps: unseen(ODD_RECORDS) },
-    ];
-  },
+  inputs: () => FULL_PLAYS,
+  probes: [
+    {
+      name: 'room-for-one',
+      inputs: () => [{ itemsMax: 1, steps: adding('abc') }],
+      text: () => 'the inbox fails if itemsMax is 1',
+    },
+  ],
   why(wrong) {
     if (!wasSetBack(wrong.play)) return whyFull(wrong);
     return {
@@ -100,25 +90,10 @@ const fullCheck = inboxCheck({
       because: 'the item that came first is the oldest, whatever the clock showed',
     };
   },
-  proves: 'more items than there is room for, two inboxes at once, and a clock that was set back',
+  proves: 'more items than there is room for, a second inbox, and a clock that was set back',
 });
 
 // --- 09.7 ---------------------------------------------------------------------------------------------
-
-/** Whether something happens exactly at the end of an item. That is left to the plays by hand. */
-const isAtTheEnd = (steps: readonly Step[]): boolean =>
-  steps.some(({ day }) => steps.some((other) => other.day === day + TTL_DAYS));
-
-const drawLife = (random: Random): Play => {
-  for (;;) {
-    let day = 0;
-    const steps = Array.from(LETTERS.slice(0, 12), (adds): Step => {
-      day += 1 + random.integer(4);
-      return { day, adds, ...(random.next() < 0.4 && { restarts: true }) };
-    });
-    if (!isAtTheEnd(steps)) return { itemsMax: 3, steps };
-  }
-};
 
 /** An item comes at `ms`, and is there until the last millisecond of its days. */
 const lifeOf = (days: number, ms = 0, between: readonly Step[] = []): readonly Step[] => [
@@ -135,32 +110,41 @@ const B_EXPIRES_FIRST: readonly Step[] = [
   { day: 2, adds: 'b' },
 ];
 
-const AWKWARD_LIVES: readonly Play[] = [
-  ...[TTL_DAYS, 1, 60].map((days) => ({ itemsMax: 3, ttlMs: days * DAY_MS, steps: lifeOf(days) })),
-  { itemsMax: 3, steps: lifeOf(TTL_DAYS, 999, [RESTART, RESTART]) },
-  { itemsMax: 3, ttlMs: 60 * DAY_MS, steps: lifeOf(60, 0, [RESTART]) },
-  { itemsMax: 3, steps: lifeOf(TTL_DAYS, 0, [RESTART]), isFromZero: true },
-  { itemsMax: 3, steps: lifeOf(TTL_DAYS), beside: 'between' },
+/** Records with a part that looks like a saved state or like JSON, or that a copy by hand spoils. */
+const ODD_RECORDS = [
+  'null',
+  '{"a":1}',
+  'a\nb\u2028,|',
+  [[1], null, 0.5],
+  { at: 1, item: null, key: 'a' },
+  JSON.parse('{"__proto__":{"a":1}}') as Json,
+  '.'.repeat(BEYOND.bits16),
+].map((memo, index): Step => ({ day: 0, adds: LETTERS[index]!, claim: { memo } }));
+
+const agePlays = (): readonly Play[] => [
+  basic([{ day: 0, adds: 'a' }, { day: 6.5 }, { day: 7.5 }]),
+  basic([{ day: 0, adds: 'a' }, RESTART]),
+  basic([{ day: 0, adds: 'a' }, { day: 5, restarts: true }, { day: 7.5 }]),
+  basic(lifeOf(TTL_DAYS)),
+  basic(lifeOf(TTL_DAYS, 999, [RESTART, RESTART])),
+  {
+    itemsMax: 2,
+    steps: [...adding('ab', (index) => index), { day: 2, adds: 'c', restarts: true }],
+  },
+  // The clock is set back.
+  { itemsMax: 3, steps: [{ day: 3, adds: 'a' }, { day: 0 }, { day: 9.5 }, { day: 10.5 }] },
+  { itemsMax: 3, steps: [...B_EXPIRES_FIRST, { day: 9.5 }] },
   { itemsMax: 3, steps: [{ day: 20, adds: 'a' }, { day: 0 }] },
   // Several items expire at once.
   { itemsMax: 4, steps: [...adding('abc'), { day: 1, adds: 'd' }, { day: 7.5 }] },
-  { itemsMax: 2, steps: unseen([...B_EXPIRES_FIRST, { day: 9, adds: 'c' }]) },
   { itemsMax: 3, steps: [RESTART, ...adding('ab', () => 1), { day: 1, saves: true }] },
   { itemsMax: 3, steps: [...B_EXPIRES_FIRST, { day: 3, restarts: true }, { day: 9.5 }] },
   { itemsMax: 3, steps: unseen([...adding('cab'), RESTART, RESTART, { day: 1, adds: 'd' }]) },
-  { itemsMax: 6, steps: unseen([...EMPTY_RECORDS, RESTART]) },
   { itemsMax: BEYOND.bits8, steps: unseen([...many(BEYOND.bits8 + 1), RESTART]) },
   { itemsMax: 7, steps: unseen([...ODD_RECORDS, RESTART]) },
   { itemsMax: 2, steps: [...adding('abcd'), { day: 0, adds: 'e', restarts: true }] },
-  {
-    itemsMax: 1,
-    ttlMs: 1,
-    steps: [
-      { day: 0, adds: 'a' },
-      { day: 0, ms: 1 },
-    ],
-  },
   { itemsMax: 120, steps: unseen([...many(120), { day: 7 }]) },
+  ...mixedPlays(false),
 ];
 
 const whyOld = (wrong: Wrong): Why => {
@@ -192,23 +176,37 @@ const whyOld = (wrong: Wrong): Why => {
 
 const ageCheck = inboxCheck({
   id: '09.7',
-  law: 'An item leaves after seven days, also if the node was restarted',
+  law: 'An item leaves after exactly seven days, also if the node was restarted',
   points: 12,
   after: ['09.6'],
-  inputs: (random) => [
-    { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, { day: 6.5 }, { day: 7.5 }] },
-    { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, RESTART] },
-    { itemsMax: 3, steps: [{ day: 0, adds: 'a' }, { day: 5, restarts: true }, { day: 7.5 }] },
-    // The clock is set back.
-    { itemsMax: 3, steps: [{ day: 3, adds: 'a' }, { day: 0 }, { day: 9.5 }, { day: 10.5 }] },
-    { itemsMax: 3, steps: [...B_EXPIRES_FIRST, { day: 9.5 }] },
+  earlier: () => FULL_PLAYS,
+  inputs: agePlays,
+  probes: [
     {
-      itemsMax: 2,
-      steps: [...adding('ab', (index) => index), { day: 2, adds: 'c', restarts: true }],
+      name: 'other-ttl',
+      inputs: () =>
+        [DAY_MS, 60 * DAY_MS, 1_500, 1].map((ttlMs) => ({
+          ...basic([
+            { day: 0, adds: 'a' },
+            { day: 0, ms: ttlMs - 1, restarts: true },
+            { day: 0, ms: ttlMs },
+          ]),
+          ttlMs,
+        })),
+      text: ({ ttlMs }) => `the inbox fails if ttlMs is ${ttlMs}, not seven days`,
     },
-    ...Array.from({ length: 3 }, () => drawLife(random)),
-    ...AWKWARD_LIVES,
-    ...mixedPlays(false),
+    {
+      name: 'room-of-expired',
+      inputs: () => [{ itemsMax: 2, steps: unseen([...B_EXPIRES_FIRST, { day: 9, adds: 'c' }]) }],
+      text: () => 'add counts an expired item after the clock was set back',
+    },
+    {
+      name: 'two-inboxes',
+      inputs: () => [
+        { itemsMax: 3, steps: [...adding('bc'), ...lifeOf(TTL_DAYS)], beside: 'between' },
+      ],
+      text: () => 'createInbox fails if two inboxes are in use at once',
+    },
   ],
   why: whyOld,
   proves: 'items up to their last millisecond, with restarts, and with a clock that was set back',
@@ -216,7 +214,8 @@ const ageCheck = inboxCheck({
 
 // --- 09.8 ---------------------------------------------------------------------------------------------
 
-const whyAgain = ({ play, list, lost, extra }: Wrong): Why => {
+const whyAgain = (wrong: Wrong): Why => {
+  const { play, list, lost, extra } = wrong;
   if (new Set(list).size < list.length) {
     return {
       diagnosis: 'same-claim-twice',
@@ -234,11 +233,10 @@ const whyAgain = ({ play, list, lost, extra }: Wrong): Why => {
     const isForged = steps.some(
       ({ id }, index) => id !== undefined && steps.findIndex((step) => step.id === id) < index,
     );
+    if (!isForged) return whyFull(wrong);
     return {
       diagnosis: 'forgery-replaces',
-      headline: isForged
-        ? 'Two records with one id came, and only one of them is in the inbox'
-        : `Record ${lost ?? extra} has a key of its own, and is not treated as an item of its own`,
+      headline: 'Two records with one id came, and only one of them is in the inbox',
       because:
         'a forger can write any id into a record, so only the whole key tells two records apart',
     };
@@ -277,8 +275,6 @@ const AWKWARD_COPIES: readonly Play[] = [
   { itemsMax: 4, steps: unseen(adding('aba', (index) => 4 * index)) },
   { itemsMax: 4, steps: [...adding('aa', (index) => 3 - 3 * index), { day: 8 }] },
   { itemsMax: 4, steps: [...B_EXPIRES_FIRST, { day: 9.5, adds: 'b' }, { day: 12 }] },
-  { itemsMax: 4, steps: [...adding('aa', (index) => index), { day: 7 }], isFromZero: true },
-  { itemsMax: 4, steps: adding('abab'), hasLongKeys: true },
   {
     itemsMax: 4,
     steps: [
@@ -288,19 +284,23 @@ const AWKWARD_COPIES: readonly Play[] = [
       ...adding('d'),
     ],
   },
-  ...['', ...INHERITED_NAMES].map((id) => ({
-    itemsMax: 4,
-    steps: [...adding('ab').map((step) => ({ ...step, id })), RESTART],
-  })),
-  { itemsMax: 6, steps: unseen([...EMPTY_RECORDS, ...EMPTY_RECORDS.toReversed()]) },
   { itemsMax: BEYOND.bits8, steps: unseen([...many(BEYOND.bits8 + 1), { day: 0, adds: 'r2' }]) },
+];
+
+/** Record a has these fields. Another record comes, the node restarts, and a comes again. */
+const throughAll = (fields: Partial<Step>): readonly Step[] => [
+  { day: 0, adds: 'a', ...fields },
+  { day: 0, adds: 'b' },
+  RESTART,
+  { day: 2, adds: 'a', ...fields },
 ];
 
 const forgeryCheck = inboxCheck({
   id: '09.8',
-  law: 'A forgery never replaces the true entry with the same id',
+  law: 'A forgery never replaces the true entry, and a copy changes nothing',
   points: 8,
   after: ['09.6', '09.7'],
+  earlier: () => [...FULL_PLAYS, ...agePlays()],
   inputs(random) {
     const id = `${random.pick(['ann', 'ben', 'cleo'])}#${1 + random.integer(9)}`;
     const [a, b] = [
@@ -308,7 +308,8 @@ const forgeryCheck = inboxCheck({
       { day: 1, adds: 'b', id },
     ];
     return [
-      { itemsMax: 4, steps: [a, b] },
+      basic([a, { ...b, day: 0 }]),
+      basic([a, a]),
       { itemsMax: 4, steps: [a, b, { day: 2, restarts: true }] },
       { itemsMax: 4, steps: [a, { ...a, day: 1 }] },
       { itemsMax: 2, steps: [a, b, { ...b, day: 2 }] },
@@ -320,6 +321,37 @@ const forgeryCheck = inboxCheck({
       ...mixedPlays(true),
     ];
   },
+  // The node passes no such values. They are tried here, because copies are among the things that they can break.
+  probes: [
+    {
+      name: 'clock-at-zero',
+      inputs: () => [
+        {
+          itemsMax: 4,
+          steps: lifeOf(TTL_DAYS, 0, [RESTART, { day: 2, adds: 'a' }]),
+          isFromZero: true,
+        },
+      ],
+      text: () => 'the inbox fails for an item that comes when now is 0',
+    },
+    {
+      name: 'empty-claim',
+      inputs: () =>
+        [...EMPTY_VALUES, 'null'].map((claim) => ({ itemsMax: 4, steps: throughAll({ claim }) })),
+      text: ({ steps }) => `the inbox fails for the claim ${JSON.stringify(steps[0]!.claim)}`,
+    },
+    {
+      name: 'odd-id',
+      inputs: () =>
+        ['', ...INHERITED_NAMES].map((id) => ({ itemsMax: 4, steps: throughAll({ id }) })),
+      text: ({ steps }) => `the inbox fails for the id "${steps[0]!.id}"`,
+    },
+    {
+      name: 'similar-keys',
+      inputs: () => [{ itemsMax: 4, steps: adding('abab'), hasLongKeys: true }],
+      text: () => 'add confuses keys that differ only in their last digit',
+    },
+  ],
   why: whyAgain,
   proves: 'two records with one id, copies in a full inbox, and a record that comes again later',
 });

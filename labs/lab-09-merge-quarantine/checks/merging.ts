@@ -27,7 +27,7 @@ interface Delivery {
   readonly rule: keyof typeof RULES;
   readonly batches: readonly (readonly Entry[])[];
   readonly isHashed?: boolean;
-  /** `held` is the same array for all batches, as in a node. */
+  /** `held` is the same array for all batches. */
   readonly isGrowing?: boolean;
 }
 
@@ -82,14 +82,12 @@ const judgeFate = (id: string, right: Reported, found: Reported): Finding | unde
   const fate = FATES.find((list) => right[list].includes(id))!;
   const lists = FATES.flatMap((list) => found[list].filter((each) => each === id).map(() => list));
   if (lists.length === 1 && lists[0] === fate) return undefined;
-  const [diagnosis, words] =
-    lists.length === 0
-      ? ['in-no-list', 'the report is silent about it']
-      : lists.length === 1
-        ? ['wrong-list', 'it is in the wrong list']
-        : ['in-two-lists', 'the report has it twice'];
+  const words =
+    ['the report is silent about it', 'it is in the wrong list'][lists.length] ??
+    'the report has it twice';
   return {
-    diagnosis,
+    diagnosis:
+      lists.length === 0 ? 'in-no-list' : lists.length === 1 ? 'wrong-list' : 'in-two-lists',
     headline: `${id} came in this batch, and ${words}`,
     saw: wordsFor(id, lists),
     expected: wordsFor(id, [fate]),
@@ -205,8 +203,6 @@ const AWKWARD_BATCHES: readonly Delivery['batches'][] = [
     [FIRST, A],
     [...AFTER_B.toReversed(), B],
   ],
-  // One id is the beginning of another.
-  [[signs('ann#10')], [signs('ben#1'), signs('ann#1', 'ann#10')], [signs('ben#10', 'ben#1')]],
   // More entries begin to count than stop, and none that is new is of the last one's author.
   [
     [FIRST, B, AFTER_B[0]!],
@@ -219,6 +215,11 @@ const AWKWARD_BATCHES: readonly Delivery['batches'][] = [
     [],
   ],
 ];
+
+const bySmallest = (batches: Delivery['batches']): Delivery => ({
+  rule: 'the smallest id counts',
+  batches,
+});
 
 export const mergeCheck: Check = check({
   id: '09.5',
@@ -246,13 +247,33 @@ export const mergeCheck: Check = check({
       batches: [LONG[0]!.slice(0, -1), [...LONG[0]!.slice(0, -1), signs('ann#1b')]],
     },
     { rule: 'the smallest id counts', batches: [LARGE[2]!.slice(0, 160)] },
-    ...AWKWARD_BATCHES.slice(0, 3).map((batches) => ({
-      rule: 'the smallest id counts' as const,
-      batches,
-      isGrowing: true,
-    })),
   ],
-  observe(parts, delivery): readonly Observed[] {
+  probes: [
+    {
+      name: 'changed-batch',
+      inputs: () => AWKWARD_BATCHES.slice(1).map(bySmallest),
+      text: () => 'merge changes held or batch',
+      judge: (_, observed: readonly Observed[]) =>
+        observed.some(({ isListChanged }) => isListChanged) ? changesTheList('merge') : undefined,
+    },
+    {
+      name: 'reused-held',
+      inputs: () => [{ ...bySmallest(AWKWARD_BATCHES[2]!), isGrowing: true }],
+      text: () => 'merge fails if held is the same array in each call',
+    },
+    {
+      name: 'prefix-of-an-id',
+      inputs: () => [
+        bySmallest([
+          [signs('ann#10')],
+          [signs('ben#1'), signs('ann#1', 'ann#10')],
+          [signs('ben#10', 'ben#1')],
+        ]),
+      ],
+      text: () => 'merge confuses ids such as "ann#1" and "ann#10"',
+    },
+  ],
+  observe(parts, delivery: Delivery): readonly Observed[] {
     const growing: Entry[] = [];
     let twice: string | null;
     const rule: Rule = (entries) => {
@@ -267,7 +288,7 @@ export const mergeCheck: Check = check({
       const before = heldBefore(delivery, place);
       const { list, nameOf } = disguised({ ...delivery, entries: [...before, ...batch] });
       const held = delivery.isGrowing ? growing : [];
-      held.push(...list.slice(held.length, before.length));
+      held.splice(0, held.length, ...list.slice(0, before.length));
       const given = [held, list.slice(before.length)] as const;
       const text = JSON.stringify(given);
       twice = null;
@@ -286,16 +307,14 @@ export const mergeCheck: Check = check({
     for (const [place, batch] of delivery.batches.entries()) {
       const held = heldBefore(delivery, place);
       const right = rightReport(held, batch, RULES[delivery.rule]);
-      const { report, twice, isListChanged } = observed[place]!;
+      const { report, twice } = observed[place]!;
       const findings = [
         ...batch.map(({ id }) => judgeFate(id, right, report)),
         ...[...held, ...batch].map(({ id }) => judgeDisplaced(id, right, report)),
       ];
-      const wrong = isListChanged
-        ? changesTheList('merge')
-        : (findings.find((each) => each !== undefined) ?? judgeRest(right, report));
+      const wrong = findings.find((each) => each !== undefined) ?? judgeRest(right, report);
       if (!wrong) continue;
-      const finding = twice === null || isListChanged ? wrong : judgeCopies(twice);
+      const finding = twice === null ? wrong : judgeCopies(twice);
       const shown = {
         input: `the rule that merge gets: ${delivery.rule}${delivery.isGrowing ? '; held is the same array in each call, and has grown in between' : ''}`,
         trace: linesUpTo(delivery, place),

@@ -4,21 +4,30 @@ import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import {
+  callProbes,
+  callsText,
+  judgeCalls,
+  observeCalls,
+  TWO_CALLS,
+  type Called,
+  type Calls,
+} from './calls.ts';
+import {
   asHistories,
   countingIn,
   drawHistories,
   ENTRIES,
+  escaped,
   HISTORIES,
   inHashes,
   inputText,
-  mistaken,
-  remembers,
   smallerOf,
   type Counting,
   type History,
 } from './counting.ts';
+import { hasOverlookedFork } from './forks.ts';
 import { historyText, namesText, ordersOf, rivalsIn } from './histories.ts';
-import { FORK, LARGE, LONG, SMALL_HISTORIES, TWINS, TWO_CALLS, WIDE } from './small-histories.ts';
+import { ALIKE_HASHES, FORK, SMALL_HISTORIES, TWINS, WIDE } from './small-histories.ts';
 
 /** Up to so many entries, all orders are tried. */
 const ALL_ORDERS_MAX = 5;
@@ -28,9 +37,7 @@ const GROWING_MAX = 3;
 const triedOrders = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
   if (entries.length <= ALL_ORDERS_MAX) return ordersOf(entries);
   const random = createRandom('orders');
-  const shuffled = Array.from({ length: entries.length > ENTRIES + 1 ? 0 : 3 }, () =>
-    random.shuffle(entries),
-  );
+  const shuffled = Array.from({ length: 3 }, () => random.shuffle(entries));
   return [entries, entries.toReversed(), ...shuffled];
 };
 
@@ -46,7 +53,7 @@ const isTopological = (order: readonly Entry[]): boolean =>
 const isAlike = (answers: readonly Counting[]): boolean => new Set(answers.map(String)).size <= 1;
 
 interface Seen {
-  /** One for each order, up to the first that differs. */
+  /** One for each order, up to the first that differs; or a single one for all. */
   readonly answers: readonly Counting[];
   /** What the mistake needs to show itself: earlier calls, or an order that is not topological. */
   readonly needs?: 'calls' | 'disorder';
@@ -55,26 +62,28 @@ interface Seen {
 /** The orders of a history are the calls of ann, and of ben, who gets the entries in another order each time. */
 const callOf = (index: number): string => (index === 0 ? 'ann' : 'ben');
 
-const observe = (parts: Parts, history: History, _: unknown, load?: () => Parts): Seen => {
-  if (history.earlier) {
-    const alone = countingIn(load?.() ?? parts, { entries: history.entries }, callOf(0));
-    return { answers: [alone, countingIn(load?.() ?? parts, history, callOf(1))] };
-  }
+const observe = (load: () => Parts, history: History): Seen => {
+  const parts = load();
   const orders = triedOrders(history.entries);
-  const isGrowing = load !== undefined && history.entries.length <= GROWING_MAX;
+  const isGrowing = history.entries.length <= GROWING_MAX;
   const ask = (node: Parts, entries: readonly Entry[], call: string) =>
     countingIn(node, { ...history, entries }, call);
   const answers: Counting[] = [];
   for (const [index, order] of orders.entries()) {
     const node = isGrowing ? load() : parts;
-    const earlier = isGrowing ? order.map((__, end) => order.slice(0, end)).filter(isWhole) : [];
+    const earlier = isGrowing
+      ? order
+          .slice(1)
+          .map((_, last) => order.slice(0, last + 1))
+          .filter(isWhole)
+      : [];
     for (const held of earlier) ask(node, held, `${callOf(index)}, earlier`);
     answers.push(ask(node, order, callOf(index)));
     if (String(answers.at(-1)) !== String(answers[0])) break;
   }
-  if (isAlike(answers) || history.entries.length > ALL_ORDERS_MAX) return { answers };
-  const alone = (some: typeof orders) =>
-    quietly(() => some.map((order) => ask(load?.() ?? parts, order, '')));
+  if (isAlike(answers) || hasOverlookedFork(load, history)) return { answers: answers.slice(0, 1) };
+  if (history.entries.length > ALL_ORDERS_MAX) return { answers };
+  const alone = (some: typeof orders) => quietly(() => some.map((order) => ask(load(), order, '')));
   if (isAlike(alone([orders[0]!, orders[answers.length - 1]!]))) return { answers, needs: 'calls' };
   return isAlike(alone(orders.filter(isTopological)))
     ? { answers, needs: 'disorder' }
@@ -91,8 +100,6 @@ const REASONS = {
 
 const judge = (history: History, { answers, needs }: Seen): Finding | undefined => {
   const { entries } = history;
-  const mistake = answers.find((each) => typeof each === 'string');
-  if (mistake) return mistaken(mistake, history);
   const [first, last] = [answers[0], answers.at(-1)] as [readonly string[], readonly string[]];
   const input = historyText(entries);
   const missing = entries.find(({ id }) => !first.includes(id));
@@ -108,17 +115,6 @@ const judge = (history: History, { answers, needs }: Seen): Finding | undefined 
     };
   }
   const id = entries.find((entry) => first.includes(entry.id) !== last.includes(entry.id))?.id;
-  if (history.earlier && !isAlike(answers)) {
-    const [saw, expected] = [last, first].map(
-      (ids) => `these count: ${namesText(ids.map((each) => ({ id: each })))}`,
-    );
-    return {
-      ...remembers('standing', history),
-      saw: saw!,
-      expected: `${expected}, as without the first call`,
-      call: callOf(1),
-    };
-  }
   if (id === undefined) return undefined;
   const orders = triedOrders(entries);
   const lineOf = (index: number): string =>
@@ -138,12 +134,13 @@ const judge = (history: History, { answers, needs }: Seen): Finding | undefined 
   };
 };
 
-export const orderCheck: Check = check({
+export const orderCheck: Check = check<History | Calls, Seen | Called>({
   id: '09.2',
   law: 'The entries that count depend on the set of entries, not on their order',
   points: 16,
   place: { file: 'forks.ts', symbol: 'standing' },
-  inputs: ({ random }): readonly History[] => [
+  inputs: ({ random }) => [
+    { symbol: 'standing', entries: [signs('ann#1')] },
     ...asHistories(
       [signs('ann#1'), signs('ann#2', 'ann#1'), signs('ben#1', null, ['ann#1'])],
       FORK,
@@ -156,30 +153,36 @@ export const orderCheck: Check = check({
         signs('ben#1', null, ['ann#2a']),
       ],
     ),
-    // All hashes begin and end alike.
-    { entries: [signs('ann#1b'), signs('ann#1c')], isHashed: true },
+    { entries: FORK, twins: ALIKE_HASHES },
     ...drawHistories(random),
     ...asHistories(
-      [],
       [...FORK, signs('ann#2', 'ann#1a')],
       ...SMALL_HISTORIES.filter(({ length }) => length === 4),
       WIDE,
-      LONG[1]!,
     ),
-    ...TWINS.map((twins) => ({ entries: FORK, twins })),
-    { entries: [signs('ann#1')], isFollowed: true },
-    { entries: FORK, isFollowed: true },
     ...TWO_CALLS,
-    ...asHistories(...LARGE.slice(1)),
   ],
-  observe,
-  judge(history, seen) {
-    const finding = judge(history, seen);
-    const isAboutIds = seen.answers.every((each) => typeof each !== 'string');
-    return finding && isAboutIds ? inHashes(finding, history) : finding;
+  observe: (parts, input, _, load = () => parts) =>
+    'symbol' in input ? observeCalls(load, input) : observe(load, input),
+  judge(input, seen) {
+    if ('symbol' in input) return judgeCalls(input, seen as Called);
+    const finding = judge(input, seen as Seen);
+    return finding && inHashes(finding, input);
   },
-  inputText: (history) => `${history.earlier ? '' : 'in several orders: '}${inputText(history)}`,
-  smaller: (history) => (history.twins ? [] : smallerOf(history)),
+  probes: [
+    ...callProbes,
+    {
+      name: 'similar-ids',
+      inputs: () => TWINS.map((twins) => ({ entries: FORK, twins })),
+      text({ twins }: History) {
+        const [one, other] = twins!.ids.map(escaped) as [string, string];
+        return `standing confuses ${one.length > 10 ? 'long ids that differ in one digit' : `the ids "${one}" and "${other}"`}`;
+      },
+    },
+  ],
+  inputText: (input) =>
+    'symbol' in input ? callsText(input) : `in several orders: ${inputText(input)}`,
+  smaller: (input) => ('symbol' in input || input.twins ? [] : smallerOf(input)),
   proves: () =>
     `all orders of up to ${ALL_ORDERS_MAX} entries, and ${HISTORIES} histories of ${ENTRIES} entries in 5 orders each`,
 });

@@ -28,7 +28,7 @@ export const nodeBy = (standing: Rule): Node => {
   const entries: Entry[] = [];
   return (entry) => {
     entries.push(entry);
-    return [...standing([...entries])];
+    return [...standing(entries.map((each) => ({ ...each, parents: [] })))];
   };
 };
 

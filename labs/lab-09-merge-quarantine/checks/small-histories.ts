@@ -16,17 +16,11 @@ const LATE_FORK = [...branch(null, 1, '2a'), ...branch('ann#1', '2b')];
 
 /** The smallest come first. A rule may prefer either branch, so a shape comes once with each. */
 export const SMALL_HISTORIES: readonly (readonly Entry[])[] = [
-  [],
   [signs('ann#1')],
   FORK,
   branch(null, 1, 2),
   LATE_FORK,
   [...FORK, signs('ann#1c')],
-  ...[CONFUSABLE.prefix[1], CONFUSABLE.letterCase[0]].map((author) => [
-    ...FORK,
-    signs(`${author}#1`),
-  ]),
-  [signs('anna#1a'), signs('anna#1b'), signs('ann#1')],
   ...FORK.flatMap(({ id }) => [
     [...FORK, ...branch(id, 2)],
     [...FORK, ...branch(id, 2, 3)],
@@ -44,8 +38,14 @@ export const SMALL_HISTORIES: readonly (readonly Entry[])[] = [
   [...FORK, signs('ben#1'), signs('ben#2', 'ben#1'), signs('ben#3', 'ben#2')],
 ].toSorted((left, right) => left.length - right.length);
 
-/** The lab page promises that no list is longer. */
-const ENTRIES_MAX = 300;
+/** The name of an honest author resembles that of a Byzantine one. No two DIDs do. */
+export const SIMILAR_AUTHORS: readonly (readonly Entry[])[] = [
+  [...FORK, signs('anna#1')],
+  [...FORK, signs('Ann#1')],
+  [signs('anna#1a'), signs('anna#1b'), signs('ann#1')],
+];
+
+export const ENTRIES_MAX = 300;
 
 const numbers = (from: number, length: number): readonly number[] =>
   Array.from({ length }, (_, index) => from + index);
@@ -68,7 +68,7 @@ export const LARGE: readonly (readonly Entry[])[] = [
     ...numbers(100, ENTRIES_MAX - 1).map((number) => signs(`ann#1-${number}a`)),
     signs('ann#2', 'ann#1-398a'),
   ],
-  numbers(1, ENTRIES_MAX / 4).flatMap((number) => {
+  numbers(10, ENTRIES_MAX / 4).flatMap((number) => {
     const [first, a, b, after] = ['1', '2a', '2b', '3'].map((end) => `member${number}#${end}`) as [
       string,
       string,
@@ -79,33 +79,15 @@ export const LARGE: readonly (readonly Entry[])[] = [
   }),
 ];
 
-const [A, B] = FORK;
-const AFTER_A = [A, ...branch(A.id, 2, 3)];
-const CHAIN = [A, signs(B.id, A.id)];
-
-/** Two calls, of which the first must leave nothing behind: a fork comes or goes, or the ids mean other entries. */
-export const TWO_CALLS: readonly {
-  readonly earlier: readonly Entry[];
-  readonly entries: readonly Entry[];
-}[] = [
-  [[], FORK],
-  [[A], FORK],
-  [[B], [B, A]],
-  [FORK, CHAIN],
-  [FORK, [A, signs('ben#1')]],
-  [FORK, [A, { ...B, author: 'ben' }]],
-  [FORK, [...FORK, signs('ann#1c')]],
-  [FORK, [...FORK, ...branch(A.id, 2)]],
-  [AFTER_A, [...AFTER_A, B]],
-  [AFTER_A, [A, ...branch(A.id, 2), ...branch(A.id, 3)]],
-].flatMap(([one, other]) => [
-  { earlier: one!, entries: other! },
-  { earlier: other!, entries: one! },
-]);
-
 const ZEROS = '0'.repeat(31);
 
-/** Ids for `FORK` that a careless comparison takes for equal. */
+/** Ids for `FORK` with the same first digits, last digits and sum of digits. An author finds such hashes by trying. */
+export const ALIKE_HASHES = {
+  ids: [`5e0d${'c12ab907'.repeat(7)}83f4`, `5e0d${'7c21ab90'.repeat(7)}83f4`],
+  how: 'a comparison of a few characters, of lengths, or of sums of characters',
+} as const;
+
+/** Ids for `FORK` that a careless comparison takes for equal, and that no two hashes are. */
 export const TWINS = [
   { ids: CONFUSABLE.accent, how: 'localeCompare and Intl.Collator' },
   { ids: CONFUSABLE.letterCase, how: 'a comparison that ignores upper and lower case' },
@@ -113,7 +95,6 @@ export const TWINS = [
     ids: [`f${ZEROS}1${ZEROS}`, `f${ZEROS}2${ZEROS}`],
     how: 'a comparison of only a part, or of numbers made from them',
   },
-  { ids: ['12ab', '21ab'], how: 'a comparison of lengths, or of sums of characters' },
   {
     ids: [`f${ZEROS}${ZEROS}1`, `f${ZEROS}${ZEROS}2`],
     how: 'a comparison that leaves out their end',

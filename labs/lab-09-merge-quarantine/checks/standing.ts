@@ -1,5 +1,5 @@
 /** 09.3 and 09.4: which entries count. Which of the conflicting entries do is the decision of the learner. */
-import { check, type Check } from '#checkpoint';
+import { check, type Check, type Finding } from '#checkpoint';
 import { signs, type Entry, type Rule } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import {
@@ -11,23 +11,54 @@ import {
   hashed,
   inHashes,
   inputText,
-  mistaken,
   smallerOf,
   type Counting,
   type History,
 } from './counting.ts';
+import { hasOverlookedFork } from './forks.ts';
 import { afterRival, linesOf, namesText, rivalsIn, untouched } from './histories.ts';
 import { CHANGING, drawGrowing, judgeReturn } from './returning.ts';
 import { goalOf, nodeBy, priceOf, priceText, type Price } from './price.ts';
-import { LARGE, LONG, SMALL_HISTORIES } from './small-histories.ts';
+import { ENTRIES_MAX, LARGE, LONG, SIMILAR_AUTHORS, SMALL_HISTORIES } from './small-histories.ts';
 
 const PLACE = { file: 'forks.ts', symbol: 'standing' } as const;
 
 const authorOf = (entries: readonly Entry[], id: string): string =>
   entries.find((entry) => entry.id === id)!.author;
 
-const BY_HAND = asHistories(...SMALL_HISTORIES, ...LONG);
+const BY_HAND = asHistories(...SMALL_HISTORIES);
 const BY_HAND_HASHED = asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed);
+
+const judgeCost = (history: History, counting: Counting): Finding | undefined => {
+  const { entries } = history;
+  const lost = [...untouched(entries)].find((id) => !counting.includes(id));
+  if (lost === undefined) return undefined;
+  const forkers = new Set([...rivalsIn(entries)].map((id) => authorOf(entries, id)));
+  const author = authorOf(entries, lost);
+  const isOwn = forkers.has(author);
+  const [fork] = [...rivalsIn(entries)].filter((id) => !isOwn || authorOf(entries, id) === author);
+  const finding = {
+    ...(isOwn
+      ? {
+          diagnosis: 'earlier-entry-lost',
+          headline: `${lost} came before the fork, and does not count`,
+        }
+      : {
+          diagnosis: 'others-lose',
+          headline: `${author} has signed no fork, and loses ${lost}`,
+        }),
+    input: namesText(entries),
+    saw: `${lost} does not count`,
+    expected: `${lost} counts`,
+    because: isOwn
+      ? 'others were paid with it, before its author equivocated'
+      : fork === undefined
+        ? 'without a fork there is nothing to decide'
+        : `the fork is one of ${authorOf(entries, fork)}: ${author} could not know of it, or prevent it`,
+    trace: linesOf(entries, lost, 'lost'),
+  };
+  return inHashes(finding, history);
+};
 
 const costCheck: Check = check({
   id: '09.3',
@@ -44,40 +75,17 @@ const costCheck: Check = check({
     ...drawHistories(random),
     ...BY_HAND,
     ...BY_HAND_HASHED,
-    ...asHistories(LARGE[0]!, LARGE[2]!),
   ],
-  observe: (parts, history: History) => countingIn(parts, history),
-  judge(history, counting) {
-    if (typeof counting === 'string') return mistaken(counting, history);
-    const { entries } = history;
-    const lost = [...untouched(entries)].find((id) => !counting.includes(id));
-    if (lost === undefined) return undefined;
-    const forkers = new Set([...rivalsIn(entries)].map((id) => authorOf(entries, id)));
-    const author = authorOf(entries, lost);
-    const isOwn = forkers.has(author);
-    const [fork] = [...rivalsIn(entries)].filter(
-      (id) => !isOwn || authorOf(entries, id) === author,
-    );
-    const finding = {
-      ...(isOwn
-        ? {
-            diagnosis: 'earlier-entry-lost',
-            headline: `${lost} came before the fork, and does not count`,
-          }
-        : {
-            diagnosis: 'others-lose',
-            headline: `${author} has signed no fork, and loses ${lost}`,
-          }),
-      input: namesText(entries),
-      saw: `${lost} does not count`,
-      expected: `${lost} counts`,
-      because: isOwn
-        ? 'others were paid with it, before its author equivocated'
-        : `the fork is one of ${authorOf(entries, fork ?? lost)}: ${author} could not know of it, or prevent it`,
-      trace: linesOf(entries, lost, 'lost'),
-    };
-    return inHashes(finding, history);
-  },
+  observe: (parts, history: History, _, load) => countingIn(load?.() ?? parts, history),
+  judge: judgeCost,
+  probes: [
+    {
+      name: 'similar-authors',
+      inputs: () => asHistories(...SIMILAR_AUTHORS),
+      text: ({ entries }) =>
+        `standing confuses the authors "${entries[0]!.author}" and "${entries.at(-1)!.author}"`,
+    },
+  ],
   inputText,
   smaller: smallerOf,
   proves: () =>
@@ -97,6 +105,28 @@ interface Answered {
   readonly price?: Price;
 }
 
+const judgeStop = (history: History, { countings }: Answered): Finding | undefined => {
+  const { entries } = history;
+  const counting = countings.at(-1)!;
+  const after = afterRival(entries);
+  const late = entries.find(({ id }) => after.has(id) && counting.includes(id));
+  if (!late) return judgeReturn(entries, countings);
+  const { id, author } = late;
+  const finding = {
+    diagnosis: 'goes-on-after-a-fork',
+    headline: `${id} counts, and ${author} had signed a fork before it`,
+    input: namesText(entries),
+    saw: `${id} counts`,
+    expected: `${id} does not count`,
+    because: `previous leads from ${id} to the conflicting entry ${after.get(id)!}, and nothing after such an entry counts`,
+    trace: linesOf(entries, id, 'counts'),
+  };
+  return inHashes(finding, history);
+};
+
+/** Speed gives no points: a rule that takes cubic time must get through a branch of this length. */
+const BRANCH_MAX = 70;
+
 const stopCheck: Check = check({
   id: '09.4',
   law: 'After a fork, nothing more of its author counts',
@@ -111,46 +141,43 @@ const stopCheck: Check = check({
     ...asHistories(...CHANGING).map((each) => ({ ...each, isGrowing: true })),
     ...BY_HAND,
     ...BY_HAND_HASHED,
-    ...asHistories(...LARGE),
+    { entries: LONG[1]!.slice(0, BRANCH_MAX) },
     ...asHistories(...drawGrowing()).map((each) => ({ ...each, isGrowing: true })),
     { entries: [], isPriced: true },
   ],
-  observe(parts, { isPriced, isGrowing, ...history }: Asked): Answered {
+  observe(parts, { isPriced, isGrowing, ...history }: Asked, _, load = () => parts): Answered {
     if (isPriced) {
       const own = functionsOf(parts).standing as Rule;
       const price = priceOf(() => nodeBy(own));
       return { countings: [[]], price };
     }
     const { entries } = history;
-    const lists = isGrowing ? entries.map((_, place) => entries.slice(0, place + 1)) : [entries];
+    const lists = isGrowing ? entries.map((__, place) => entries.slice(0, place + 1)) : [entries];
     const callOf = (list: readonly Entry[]) => (isGrowing ? `after ${list.at(-1)!.id}` : undefined);
-    return {
-      countings: lists.map((each) =>
-        countingIn(parts, { ...history, entries: each }, callOf(each)),
+    const node = load();
+    // The last answer comes from a new node, because what earlier calls leave behind is the subject of 09.2.
+    const countings = lists.map((each) =>
+      countingIn(
+        isGrowing && each === lists.at(-1) ? load() : node,
+        { ...history, entries: each },
+        callOf(each),
       ),
-    };
+    );
+    const isInherited = judgeStop(history, { countings }) && hasOverlookedFork(load, history);
+    return { countings: isInherited ? [[]] : countings };
   },
-  judge(history, { countings }) {
-    const mistake = countings.find((each) => typeof each === 'string');
-    if (mistake) return mistaken(mistake, history);
-    const { entries } = history;
-    const all = countings as readonly (readonly string[])[];
-    const counting = all.at(-1)!;
-    const after = afterRival(entries);
-    const late = entries.find(({ id }) => after.has(id) && counting.includes(id));
-    if (!late) return judgeReturn(entries, all);
-    const { id, author } = late;
-    const finding = {
-      diagnosis: 'goes-on-after-a-fork',
-      headline: `${id} counts, and ${author} had signed a fork before it`,
-      input: namesText(entries),
-      saw: `${id} counts`,
-      expected: `${id} does not count`,
-      because: `previous leads from ${id} to the conflicting entry ${after.get(id)!}, and nothing after such an entry counts`,
-      trace: linesOf(entries, id, 'counts'),
-    };
-    return inHashes(finding, history);
-  },
+  judge: judgeStop,
+  probes: [
+    {
+      name: 'long-history',
+      inputs: () => asHistories(...LONG, ...LARGE),
+      text: () => `standing is wrong or too slow for ${ENTRIES_MAX} entries`,
+      judge: (history, answered) =>
+        rivalsIn(history.entries).size === 0
+          ? judgeCost(history, answered.countings[0]!)
+          : judgeStop(history, answered),
+    },
+  ],
   inputText,
   smaller: smallerOf,
   proves: (_, answers) =>

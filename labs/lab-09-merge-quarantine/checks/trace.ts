@@ -88,7 +88,7 @@ export const traceCheck: Check = comparing<readonly Payment[]>({
       const said = fields(answer[name]);
       return PEOPLE.map((person): Part => ({
         isRight: said[person] === right.get(person),
-        diagnosis: `trace-${name}`,
+        diagnosis: name === 'together' ? 'trace-together' : 'trace-apart',
         headline: `${person} has another balance ${words}`,
         saw: said[person] === undefined ? 'nothing' : printed(said[person]),
         expected: 'another number',

@@ -3,6 +3,7 @@ import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Entry, Report } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
+import { disguised } from './counting.ts';
 import {
   drawHistory,
   historyText,
@@ -40,7 +41,9 @@ export const versus: Comparison = comparison<VersusInput>({
   observe(parts, { entries, inbox }) {
     const { forksIn, merge } = functionsOf(parts);
     const half = entries.length >> 1;
-    const forks = [...(forksIn(entries) as Iterable<unknown>)].map(textOf).sort();
+    const forks = [...(forksIn(disguised({ entries }).list) as Iterable<unknown>)]
+      .map(textOf)
+      .sort();
     const report = merge(entries.slice(0, half), entries.slice(half), smallest) as Report;
     return {
       points: [

@@ -2,7 +2,7 @@
  * Forks: an author has equivocated, and signed two entries after the same entry.
  *
  * Each of them looks right by itself, and each has a valid signature. Nodes get them in different orders, and nobody can
- * be asked which one is true. The comments say what must hold, not how to get there. No function changes its arguments.
+ * be asked which one is true. The comments say what must hold, not how to get there.
  */
 import { todo } from '#checkpoint';
 import { families, type Entry } from '#given/lab-09-merge-quarantine';
@@ -17,8 +17,8 @@ export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])
 };
 
 /**
- * The fork choice rule: the ids of the entries that count, in a Set that later calls do not change. The list has every
- * entry that is referenced in `previous` or `parents`. An entry can come before one that it references.
+ * The fork choice rule: the ids of the entries that count. The list has every entry that is referenced in `previous`
+ * or `parents`. An entry can come before one that it references.
  *
  * Which of the conflicting entries count is your decision: one of them, none, or all. The lab page has a harder goal.
  *

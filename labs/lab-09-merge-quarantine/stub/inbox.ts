@@ -8,7 +8,7 @@ import type { CreateInbox, Item } from '#given/lab-09-merge-quarantine';
 /** What `save` returns: JSON, so no `Map`, `Set` or `undefined`. Items alone are not enough: change this type. */
 type Saved = readonly Item[];
 
-/** `limits`: at most `itemsMax` items (1 or more), each for `ttlMs`. After a restart, they are the same. */
+/** `limits`: at most `itemsMax` items, each for `ttlMs`. After a restart, they are the same. */
 export const createInbox: CreateInbox<Saved> = (limits, saved) => {
   return {
     /**
@@ -25,8 +25,8 @@ export const createInbox: CreateInbox<Saved> = (limits, saved) => {
     /**
      * 09.6 The items, the newest first.
      *
-     * 09.7 An item leaves when `now` is `ttlMs` later than it was at `add`, to the millisecond. From then on it takes no
-     * room, whether or not `list` was called. A restart in between changes nothing.
+     * 09.7 An item leaves when `now` is `ttlMs` later than it was at `add`, to the millisecond. A restart in between
+     * changes nothing.
      */
     list(now) {
       return todo('09.6');

@@ -10,7 +10,7 @@ import type { Entry, Report, Rule } from '#given/lab-09-merge-quarantine';
  * Each entry of the batch is in exactly one of `accepted`, `quarantined` and `duplicates`. An operator who reads only
  * these reports knows of every entry that counted once and does not count any more. No list has another id, or one twice.
  *
- * No entry is twice in a batch. A batch can be empty. `merge` does not change its arguments.
+ * No entry is twice in a batch. A batch can be empty.
  */
 export const merge = (held: readonly Entry[], batch: readonly Entry[], standing: Rule): Report => {
   return todo('09.5');

@@ -39,6 +39,7 @@ export const forkMutants: readonly Mutant[] = [
     misconception: 'A fork has two branches.',
     edits: inForks('family.length > 1', 'family.length === 2'),
     killedBy: '09.1',
+    isSlip: true,
     diagnosis: 'fork-overlooked',
   },
   {
@@ -46,7 +47,15 @@ export const forkMutants: readonly Mutant[] = [
     misconception: 'A fork needs an entry before it.',
     edits: inForks('family.length > 1', 'family.length > 1 && family[0]!.previous !== null'),
     killedBy: '09.1',
+    isSlip: true,
     diagnosis: 'fork-overlooked',
+  },
+  {
+    name: 'winners-only',
+    misconception: 'The rule returns the winner of each fork.',
+    edits: inForks(' || !rivals.has(entry.id)', ''),
+    killedBy: '09.2',
+    diagnosis: 'lost-without-a-fork',
   },
   {
     name: 'first-come',
@@ -102,7 +111,8 @@ export const forkMutants: readonly Mutant[] = [
   )`,
     ),
     killedBy: '09.2',
-    diagnosis: 'reads-ids',
+    isSlip: true,
+    diagnosis: 'confuses-ids',
   },
   {
     name: 'sorts-in-place',
@@ -114,6 +124,7 @@ export const forkMutants: readonly Mutant[] = [
   const forks = forksIn(entries);`,
     ),
     killedBy: '09.2',
+    remark: 'changed-list',
     diagnosis: 'changes-the-list',
   },
   {
@@ -122,6 +133,7 @@ export const forkMutants: readonly Mutant[] = [
     misconception: 'localeCompare is the way to compare two strings.',
     edits: inForks('fork.toSorted()', 'fork.toSorted((left, right) => left.localeCompare(right))'),
     killedBy: '09.2',
+    remark: 'similar-ids',
     diagnosis: 'confuses-ids',
   },
   {
@@ -141,7 +153,81 @@ export const forkMutants: readonly Mutant[] = [
       inForks('  const isAfterFork', '  const late = new Set<string>();\n  const isAfterFork'),
     ),
     killedBy: '09.2',
+    isSlip: true,
     diagnosis: 'order-decides',
+  },
+  {
+    name: 'returns-a-list',
+    misconception: 'A list of ids is as good as a Set.',
+    edits: inForks(
+      'return new Set(counting.map(({ id }) => id));',
+      'return counting.map(({ id }) => id) as never;',
+    ),
+    killedBy: '09.2',
+    isSlip: true,
+    diagnosis: 'returns-no-set',
+  },
+  {
+    name: 'rivals-for-ever',
+    misconception: 'An entry that has conflicted once conflicts in every list.',
+    edits: [
+      ...inForks(
+        'const rivals = new Set(forks.flat());',
+        'for (const id of forks.flat()) rivals.add(id);',
+      ),
+      ...inForks(
+        'export const standing',
+        'const rivals = new Set<string>();\nexport const standing',
+      ),
+    ],
+    killedBy: '09.2',
+    isSlip: true,
+    diagnosis: 'remembers-a-call',
+  },
+  {
+    name: 'one-set-for-all',
+    misconception: 'A result is read at once, so its Set can be used again.',
+    edits: [
+      ...inForks(
+        'return new Set(counting.map(({ id }) => id));',
+        'result.clear();\n  for (const { id } of counting) result.add(id);\n  return result;',
+      ),
+      ...inForks(
+        'export const standing',
+        'const result = new Set<string>();\nexport const standing',
+      ),
+    ],
+    killedBy: '09.2',
+    remark: 'shared-result',
+    diagnosis: 'result-changes-later',
+  },
+  {
+    name: 'forks-kept-for-a-list',
+    misconception: 'The same array has the same forks.',
+    edits: [
+      ...inForks(
+        'const forks = forksIn(entries);',
+        'const forks = known.get(entries) ?? forksIn(entries);\n  known.set(entries, forks);',
+      ),
+      ...inForks(
+        'export const standing',
+        'const known = new WeakMap<object, ReturnType<typeof forksIn>>();\nexport const standing',
+      ),
+    ],
+    killedBy: '09.2',
+    remark: 'reused-input',
+    diagnosis: 'remembers-a-call',
+  },
+  {
+    name: 'needs-an-entry',
+    misconception: 'A list without a second entry has exactly one.',
+    edits: inForks(
+      'const forks = forksIn(entries);',
+      'if (entries.length < 2) return new Set([entries[0]!.id]);\n  const forks = forksIn(entries);',
+    ),
+    killedBy: '09.2',
+    remark: 'no-entries',
+    diagnosis: 'no-result',
   },
   {
     name: 'reads-the-number',
@@ -170,6 +256,7 @@ export const forkMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '09.3',
+    isSlip: true,
     diagnosis: 'reads-ids',
   },
   {
@@ -196,6 +283,20 @@ export const forkMutants: readonly Mutant[] = [
     ),
     killedBy: '09.3',
     diagnosis: 'earlier-entry-lost',
+  },
+  {
+    name: 'authors-in-lower-case',
+    misconception: 'Upper and lower case make no difference in a name.',
+    edits: [
+      ...inForks(
+        'families(entries)',
+        'families(entries.map((entry) => ({ ...entry, author: entry.author.toLowerCase() })))',
+      ),
+      ...inForks('fork.toSorted()[0]', 'fork.toSorted().at(-1)'),
+    ],
+    killedBy: '09.3',
+    remark: 'similar-authors',
+    diagnosis: 'others-lose',
   },
   {
     name: 'winner-goes-on',
@@ -255,5 +356,16 @@ export const forkMutants: readonly Mutant[] = [
     ),
     killedBy: '09.4',
     diagnosis: 'goes-on-after-a-fork',
+  },
+  {
+    name: 'gives-up-after-100-steps',
+    misconception: 'A limit protects the loop from a cycle.',
+    edits: inForks(
+      'while (id !== null && !rivals.has(id)) id =',
+      'let steps = 0;\n    while (id !== null && !rivals.has(id) && steps++ < 100) id =',
+    ),
+    killedBy: '09.4',
+    remark: 'long-history',
+    diagnosis: 'others-lose',
   },
 ];

@@ -13,6 +13,7 @@ export const inboxMutants: readonly Mutant[] = [
     misconception: 'Items leave after seven days, so there are never many.',
     edits: inInbox('.slice(-itemsMax)', '.slice(-itemsMax * ttlMs)'),
     killedBy: '09.6',
+    isSlip: true,
     diagnosis: 'fuller-than-its-limit',
   },
   {
@@ -31,6 +32,7 @@ export const inboxMutants: readonly Mutant[] = [
       'slots = [...slots, { at: now, item }].sort((left, right) => left.at - right.at).slice(-itemsMax);',
     ),
     killedBy: '09.6',
+    isSlip: true,
     diagnosis: 'clock-decides',
   },
   {
@@ -41,6 +43,7 @@ export const inboxMutants: readonly Mutant[] = [
       '.map(({ item }) => item)',
     ),
     killedBy: '09.6',
+    isSlip: true,
     diagnosis: 'other-order',
   },
   {
@@ -57,7 +60,27 @@ export const inboxMutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '09.6',
+    isSlip: true,
     diagnosis: 'state-outside-create',
+  },
+  {
+    name: 'forgets-the-id',
+    misconception: 'The key is the true id of an item.',
+    edits: inInbox('({ item }) => item', '({ item }) => ({ ...item, id: item.key })'),
+    killedBy: '09.6',
+    isSlip: true,
+    diagnosis: 'item-changed',
+  },
+  {
+    name: 'keeps-the-last-zero',
+    misconception: 'slice(-n) gives the last n items, also for 0.',
+    edits: inInbox(
+      '[...slots, { at: now, item }].slice(-itemsMax)',
+      '[...slots.slice(1 - itemsMax), { at: now, item }]',
+    ),
+    killedBy: '09.6',
+    remark: 'room-for-one',
+    diagnosis: 'fuller-than-its-limit',
   },
   {
     name: 'seven-days-from-the-start',
@@ -117,6 +140,7 @@ export const inboxMutants: readonly Mutant[] = [
   };`,
     ),
     killedBy: '09.7',
+    isSlip: true,
     diagnosis: 'stays-too-long',
   },
   {
@@ -124,6 +148,7 @@ export const inboxMutants: readonly Mutant[] = [
     misconception: 'What the operator sees is what has to be saved.',
     edits: inInbox('save: () => slots', 'save: () => slots.toReversed()'),
     killedBy: '09.7',
+    isSlip: true,
     diagnosis: 'restart-forgets-the-order',
   },
   {
@@ -131,6 +156,7 @@ export const inboxMutants: readonly Mutant[] = [
     misconception: 'An item leaves when it is older than ttlMs.',
     edits: inInbox('now < at + ttlMs', 'now <= at + ttlMs'),
     killedBy: '09.7',
+    isSlip: true,
     diagnosis: 'stays-too-long',
   },
   {
@@ -138,15 +164,39 @@ export const inboxMutants: readonly Mutant[] = [
     misconception: 'The page says seven days, so ttlMs is not needed.',
     edits: inInbox('now < at + ttlMs', 'now < at + 7 * 86_400_000'),
     killedBy: '09.7',
+    remark: 'other-ttl',
     diagnosis: 'stays-too-long',
   },
   {
     name: 'only-list-expires',
     misconception: 'It is enough if the operator does not see an expired item.',
-    edits: inInbox('      slots = live(now);\n', ''),
+    edits: inInbox('slots = live(now);\n      if (slots.some', 'if (live(now).some'),
     killedBy: '09.7',
+    remark: 'room-of-expired',
     diagnosis: 'expired-item-takes-room',
     place: { file: 'inbox.ts', symbol: 'add' },
+  },
+  {
+    name: 'save-hands-over',
+    misconception: 'After save, the node stops.',
+    edits: inInbox('save: () => slots', 'save: () => (slots as Slot[]).splice(0)'),
+    killedBy: '09.7',
+    isSlip: true,
+    diagnosis: 'save-changes-the-inbox',
+  },
+  {
+    name: 'one-inbox-at-a-time',
+    misconception: 'A new inbox replaces the old one.',
+    edits: [
+      ...inInbox('let slots = saved;', 'slots = saved;'),
+      ...inInbox(
+        'export const createInbox',
+        'let slots: readonly Slot[];\nexport const createInbox',
+      ),
+    ],
+    killedBy: '09.7',
+    remark: 'two-inboxes',
+    diagnosis: 'state-outside-create',
   },
   {
     name: 'stored-by-id',
@@ -193,5 +243,40 @@ export const inboxMutants: readonly Mutant[] = [
     ),
     killedBy: '09.8',
     diagnosis: 'kept-out-for-ever',
+  },
+  {
+    name: 'zero-is-no-time',
+    misconception: '`if (at)` asks whether an item has a time.',
+    edits: inInbox('now < at + ttlMs', 'at && now < at + ttlMs'),
+    killedBy: '09.8',
+    remark: 'clock-at-zero',
+    diagnosis: 'wrong-item-left',
+  },
+  {
+    name: 'needs-a-claim',
+    misconception: 'An empty claim is no record.',
+    edits: inInbox('slots = live(now);', 'if (!item.claim) return;\n      slots = live(now);'),
+    killedBy: '09.8',
+    remark: 'empty-claim',
+    diagnosis: 'wrong-item-left',
+  },
+  {
+    name: 'needs-an-id',
+    misconception: 'Every record states an id.',
+    edits: inInbox('slots = live(now);', 'if (!item.id) return;\n      slots = live(now);'),
+    killedBy: '09.8',
+    remark: 'odd-id',
+    diagnosis: 'wrong-item-left',
+  },
+  {
+    name: 'short-keys',
+    misconception: 'Half of a hash is enough.',
+    edits: inInbox(
+      'slot.item.key === item.key',
+      'slot.item.key.slice(0, 32) === item.key.slice(0, 32)',
+    ),
+    killedBy: '09.8',
+    remark: 'similar-keys',
+    diagnosis: 'wrong-item-left',
   },
 ];

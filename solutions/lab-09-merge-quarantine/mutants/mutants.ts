@@ -6,6 +6,8 @@ import { inboxMutants } from './inbox.ts';
 const inMerge = inFile('merge.ts');
 const inAnswers = inFile('answers.ts');
 
+export const covers = ['labs/lab-09-merge-quarantine'];
+
 export const mutants: readonly Mutant[] = [
   ...forkMutants,
 
@@ -55,6 +57,52 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'in-no-list',
   },
   {
+    name: 'knows-only-what-counts',
+    misconception: 'An entry that does not count was never stored.',
+    edits: [
+      ...inMerge('quarantined: ids.filter(', 'quarantined: batch.map(({ id }) => id).filter('),
+      ...inMerge('(id) => known.has(id))', '(id) => known.has(id) && after.has(id))'),
+    ],
+    killedBy: '09.5',
+    diagnosis: 'wrong-list',
+  },
+  {
+    name: 'adds-to-held',
+    misconception: 'A merge puts the new entries into the list of the node.',
+    edits: inMerge(
+      'const after = standing([...held, ...fresh]);',
+      '(held as Entry[]).push(...fresh);\n  const after = standing(held);',
+    ),
+    killedBy: '09.5',
+    remark: 'changed-batch',
+    diagnosis: 'changes-the-list',
+  },
+  {
+    name: 'standing-kept-for-a-list',
+    misconception: 'In the same array, the same entries count.',
+    edits: [
+      ...inMerge(
+        'const before = standing(held);',
+        'const before = kept.get(held) ?? standing(held);\n  kept.set(held, before);',
+      ),
+      ...inMerge(
+        'export const merge',
+        'const kept = new WeakMap<object, ReadonlySet<string>>();\nexport const merge',
+      ),
+    ],
+    killedBy: '09.5',
+    remark: 'reused-held',
+    diagnosis: 'not-displaced',
+  },
+  {
+    name: 'searches-a-text',
+    misconception: 'An id is known if the text of all ids contains it.',
+    edits: inMerge('!known.has(id)', '![...known].join().includes(id)'),
+    killedBy: '09.5',
+    remark: 'prefix-of-an-id',
+    diagnosis: 'in-no-list',
+  },
+  {
     name: 'quarantines-older-entries',
     misconception: 'Everything that does not count is quarantined.',
     edits: inMerge(
@@ -74,6 +122,16 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('of countingIn(payments)', 'of payments'),
     killedBy: '09.9',
     diagnosis: 'trace-together',
+  },
+  {
+    name: 'waits-for-both-nodes',
+    misconception: 'A payment counts only when both nodes have it.',
+    edits: inAnswers(
+      "payments.filter(({ on }) => on.includes('ben'))",
+      'payments.filter(({ on }) => on.length > 1)',
+    ),
+    killedBy: '09.9',
+    diagnosis: 'trace-apart',
   },
   {
     name: 'one-meeting-is-enough',
