@@ -108,7 +108,7 @@ export const inHashes = (
       ...finding,
       diagnosis: 'confuses-ids',
       headline: `${name} takes two different ids for equal, so the order of arrival decides`,
-      input: `a fork with the ids ${twins.ids.map((id) => `"${escaped(id)}"`).join(' and ')}, called ann#1a and ann#1b below`,
+      input: `ann#1a and ann#1b stand for ${twins.ids.map((id) => `"${escaped(id)}"`).join(' and ')}`,
       because: `these ids are equal for ${twins.how}; < tells any two strings apart, and alike on all computers`,
     };
   }
