@@ -6,16 +6,16 @@ import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
-import { remembers, sideEffectOf, watch } from './side-effects.ts';
+import { remembers, sharedMemory, sideEffectOf, watch, type Sharing } from './side-effects.ts';
 
 const EARLIER = {
-  budget: 'the same list, and a budget of 10 bytes',
-  list: 'the same budget and the same list, which had only its first entry then',
+  budget: 'the same entries, and a budget of 10 bytes',
+  list: 'the same budget, and only the first entry',
   sizes: 'the same budget, and another list of as many entries',
 } as const;
 
 /** A chain of one author. */
-export interface Chain {
+export interface Chain extends Sharing {
   readonly sizes: readonly number[];
   readonly bytesMax: number;
   /** No entry has a parent. */
@@ -93,24 +93,23 @@ const AWKWARD: readonly Chain[] = [
   { sizes: [50, 3], bytesMax: 50 },
   { sizes: [90], bytesMax: 50 },
   { sizes: [90, 90], bytesMax: 50 },
-  { sizes: [10, 10], bytesMax: 0 },
-  { sizes: [], bytesMax: 0 },
+  { sizes: [10, 10], bytesMax: 1 },
   { sizes: [30, 90, 20], bytesMax: 60, isLoose: true },
   { sizes: [30, 20, 10], bytesMax: 50, isLoose: true },
   { sizes: [BEYOND.bits16, BEYOND.bits16, 10], bytesMax: 2 * BEYOND.bits16 },
-  { sizes: [10, 10], bytesMax: BEYOND.bits32 },
   { sizes: Array.from({ length: 1_100 }, () => 10), bytesMax: 10_999 },
-  { sizes: [20 * BEYOND.bits16, 10], bytesMax: BEYOND.bits32 },
+  { sizes: Array.from({ length: 1_000 }, () => 600), bytesMax: 1_048_576 },
   { sizes: [10, 10, 10, 90], bytesMax: 50 },
   { sizes: [50, 50], bytesMax: 50 },
   { sizes: [51, 2], bytesMax: 50 },
   { sizes: [10, 10, 10], bytesMax: 30 },
-  ...(['budget', 'list', 'sizes'] as const).map((earlier) => ({
-    sizes: [10, 10, 10],
-    bytesMax: 30,
-    earlier,
-  })),
 ];
+
+const AFTER_A_CALL = (['budget', 'list', 'sizes'] as const).map((earlier): Chain => ({
+  sizes: [10, 10, 10],
+  bytesMax: 30,
+  earlier,
+}));
 
 /** The first half of the chain, and the chain without one of its first entries. */
 const smaller = (chain: Chain): readonly Chain[] => {
@@ -135,9 +134,26 @@ export const budgetCheck: Check = check({
     { sizes: [10, 10], bytesMax: 500 },
     ...Array.from({ length: 20 }, () => drawSizes(random)),
     ...AWKWARD,
+    ...AFTER_A_CALL,
   ],
-  observe(parts, chain: Chain) {
-    const { portion } = functionsOf(parts);
+  probes: [
+    sharedMemory<Chain>('portion', () => [
+      ...[10, 50, 90].map((bytesMax) => ({ sizes: [30, 10, 20], bytesMax })),
+      ...AFTER_A_CALL,
+    ]),
+    {
+      name: 'odd-budget',
+      inputs: () => [
+        { sizes: [10, 10], bytesMax: 0 },
+        { sizes: [], bytesMax: 0 },
+        { sizes: [10, 10], bytesMax: BEYOND.bits32 },
+        { sizes: [20 * BEYOND.bits16, 10], bytesMax: BEYOND.bits32 },
+      ],
+      text: ({ bytesMax }) => `portion fails for a budget of ${bytesMax} bytes`,
+    },
+  ],
+  observe(parts, chain: Chain, _, load) {
+    const { portion } = functionsOf(load?.() ?? parts);
     const entries = chainOf(chain);
     const { bytesMax, earlier } = chain;
     if (earlier) {
@@ -145,13 +161,15 @@ export const budgetCheck: Check = check({
       const list =
         earlier === 'sizes'
           ? entries.map(({ id }) => ({ id: `${id}b`, links: [], bytes: 90 }))
-          : entries;
+          : chain.isShared
+            ? entries
+            : chainOf(chain).slice(0, entries.length);
       named('portion, before', () => portion(list, earlier === 'budget' ? 10 : bytesMax));
       entries.push(...later);
     }
     const textOf = ({ id, links, bytes }: Entry): string => `${id} ${String(links)} ${bytes}`;
     const intact = new Set(entries.map(textOf));
-    return watch({
+    return watch(chain, {
       given: [entries],
       call: () => named('portion', () => portion(entries, bytesMax)),
       copy: (sent) =>

@@ -5,13 +5,13 @@ import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
-import { remembers, sideEffectOf, watch } from './side-effects.ts';
+import { remembers, sharedMemory, sideEffectOf, watch, type Sharing } from './side-effects.ts';
 
 /** Your version vector, and that of a peer. */
-export interface Pair {
+export interface Pair extends Sharing {
   readonly held: Clock;
   readonly claimed: Clock;
-  /** In a call before this one, the same object was this vector, and had lower counters. */
+  /** In a call before this one, this vector had lower counters. */
   readonly earlier?: 'held' | 'claimed';
 }
 
@@ -37,8 +37,8 @@ const listText = (items: readonly string[]): string =>
 export const clockText = (clock: Clock): string =>
   listText(Object.entries(clock).map(([author, count]) => `${author} ${count}`));
 
-export const pairText = ({ held, claimed, earlier }: Pair): string =>
-  `you have ${clockText(held)}; the peer has ${clockText(claimed)}${earlier ? `; the call before had the same two objects, and the counters of ${earlier} were 1` : ''}`;
+export const pairText = ({ held, claimed, earlier, isShared }: Pair): string =>
+  `you have ${clockText(held)}; the peer has ${clockText(claimed)}${earlier ? `; in the call before${isShared ? ', with the same two objects' : ''}, the counters of ${earlier} were 1` : ''}`;
 
 export const runsText = (runs: readonly Run[]): string =>
   listText(runs.map(({ author, from, to }) => `${author} ${from}..${to}`));
@@ -120,27 +120,23 @@ const AWKWARD: readonly Pair[] = [
   { held: {}, claimed: {} },
   { held: { ann: 4 }, claimed: { ann: 5 } },
   { held: {}, claimed: { ann: 1 } },
-  { held: { ann: 0 }, claimed: { ann: 1, ben: 0 } },
   { held: { ann: 9 }, claimed: { ann: 10 } },
   // The sums are equal, the authors come in another order, and the first one is not behind.
   { held: { ben: 1, ann: 3 }, claimed: { ann: 1, ben: 3 } },
   { held: { ann: 2, ben: 2 }, claimed: { ann: 4, ben: 4 } },
-  ...[CONFUSABLE.prefix, CONFUSABLE.letterCase].flatMap(([one, other]) => [
-    { held: { [one]: 5 }, claimed: { [one]: 6, [other]: 3 } },
-    { held: { [other]: 5 }, claimed: { [one]: 3, [other]: 6 } },
-  ]),
   { held: { 'did:key:z6MkA': 2 }, claimed: { 'did:key:z6MkA': 3, 'did:key:z6MkB': 1 } },
   { held: { ann: 1 }, claimed: { ann: BEYOND.bits16 + 1 } },
-  ...[BEYOND.bits16, BEYOND.bits31, BEYOND.bits32].map((ann) => ({
-    held: { ann },
-    claimed: { ann: ann + 2 },
-  })),
+  { held: { ann: BEYOND.bits16 }, claimed: { ann: BEYOND.bits16 + 2 } },
+  // A peer can claim a counter beyond 31 bits. No node holds one.
+  { held: { ann: BEYOND.bits31 - 3 }, claimed: { ann: BEYOND.bits31 } },
   { held: crowd(1), claimed: crowd(2) },
   { held: {}, claimed: { ann: 100_000 } },
-  { held: { ann: BEYOND.bits32 }, claimed: { ann: 5 } },
   { held: { ann: 10 }, claimed: { ann: 9, ben: 1 } },
   { held: { ann: 2, ben: 2, cleo: 2 }, claimed: { ann: 2, dora: 1 } },
   { held: { ann: 2, ben: 2, cleo: 2 }, claimed: { ann: 3, ben: 2, cleo: 3 } },
+];
+
+const AFTER_A_CALL: readonly Pair[] = [
   { held: { ann: 4 }, claimed: { ann: 7 }, earlier: 'held' },
   { held: { ann: 4 }, claimed: { ann: 7 }, earlier: 'claimed' },
 ];
@@ -175,6 +171,34 @@ export const clockCheck: Check = check({
     { held: { ann: 3 }, claimed: { ann: 3 } },
     ...Array.from({ length: 25 }, () => drawPair(random)),
     ...AWKWARD,
+    ...AFTER_A_CALL,
+  ],
+  probes: [
+    sharedMemory<Pair>('lacking', () => [
+      { held: { ann: 4, ben: 2, cleo: 1 }, claimed: { ann: 7, ben: 1, dora: 2 } },
+      ...AFTER_A_CALL,
+    ]),
+    {
+      name: 'odd-counter',
+      inputs: (): readonly Pair[] => [
+        { held: { ann: 0 }, claimed: { ann: 1, ben: 0 } },
+        ...[BEYOND.bits31, BEYOND.bits32].map((ann) => ({
+          held: { ann },
+          claimed: { ann: ann + 2 },
+        })),
+        { held: { ann: BEYOND.bits32 }, claimed: { ann: 5 } },
+      ],
+      text: ({ held }) => `lacking fails for the counter ${held['ann']}`,
+    },
+    {
+      name: 'similar-authors',
+      inputs: (): readonly Pair[] =>
+        [CONFUSABLE.prefix, CONFUSABLE.letterCase].flatMap(([one, other]) => [
+          { held: { [one]: 5 }, claimed: { [one]: 6, [other]: 3 } },
+          { held: { [other]: 5 }, claimed: { [one]: 3, [other]: 6 } },
+        ]),
+      text: ({ claimed }) => `lacking confuses the authors ${Object.keys(claimed).join(' and ')}`,
+    },
   ],
   observe(parts, pair: Pair) {
     const { lacking } = functionsOf(parts);
@@ -182,10 +206,12 @@ export const clockCheck: Check = check({
     if (earlier) {
       const counters = { ...pair[earlier] };
       for (const author of Object.keys(counters)) Object.assign(pair[earlier], { [author]: 1 });
-      named('lacking, before', () => lacking(held, claimed));
+      named('lacking, before', () =>
+        pair.isShared ? lacking(held, claimed) : lacking({ ...held }, { ...claimed }),
+      );
       Object.assign(pair[earlier], counters);
     }
-    return watch({
+    return watch(pair, {
       given: [held, claimed],
       call: () => named('lacking', () => lacking(held, claimed)),
       copy: (runs) => runs.map(({ author, from, to }) => ({ author, from, to })),

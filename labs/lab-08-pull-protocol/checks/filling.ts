@@ -1,6 +1,6 @@
 /** 08.3: the bits that `fill` sets, and what `has` reads from them. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import { places, saltOf, type Filter, type Shape } from '#given/lab-08-pull-protocol';
+import { places, saltOf, type Filter } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -12,20 +12,30 @@ import {
   lookups,
   lookupsText,
   observeLookups,
+  SIMILAR_IDS,
+  VIEWS,
   wrongLookup,
   type Lookups,
 } from './lookups.ts';
-import { remembers, sideEffectOf, watch, type Watched } from './side-effects.ts';
+import { refusalOf, wrongShape } from './shapes.ts';
+import {
+  remembers,
+  sharedMemory,
+  sideEffectOf,
+  watch,
+  type Sharing,
+  type Watched,
+} from './side-effects.ts';
 
 const EARLIER = {
-  salt: 'the same list of ids and another salt',
+  salt: 'the same ids and another salt',
   id: 'the same salt, and one id in the middle was another one',
   length: 'the same salt and the same list, which has got one more id since',
   first: 'the same salt and the same list, which had only its first id then',
   empty: 'the same salt and the same list, which was empty then',
 } as const;
 
-interface Ids {
+interface Ids extends Sharing {
   /** The ids are drawn with it too. */
   readonly salt: string;
   readonly count: number;
@@ -33,6 +43,8 @@ interface Ids {
   readonly earlier?: keyof typeof EARLIER;
   /** All ids begin with the same 16 digits, and end with the same 32. */
   readonly areAlike?: boolean;
+  /** If `fill` chooses a shape of its own, its false-positive rate is judged too. */
+  readonly isRated?: boolean;
 }
 
 const fillText = ({ count, earlier, areAlike }: Ids): string =>
@@ -53,19 +65,11 @@ const isSet = ({ data }: Filter, position: number): boolean =>
 
 const bitsText = (byte = 0): string => byte.toString(2).padStart(8, '0');
 
-/** What is wrong with a filter of these ids, which should have the size that `shape` gave. */
-const wrongFilter = (filter: Filter, ids: readonly string[], size: Shape): Finding | undefined => {
+/** What is wrong with the data of a filter of these ids. */
+const wrongData = (filter: Filter, ids: readonly string[]): Finding | undefined => {
   const { bits, data } = filter;
-  if (shapeText(filter) !== shapeText(size)) {
-    return {
-      diagnosis: 'other-shape',
-      headline: `The filter does not have the size that shape gives for ${idsText(ids.length)}`,
-      saw: shapeText(filter),
-      expected: shapeText(size),
-      because: 'shape says how large a filter for so many ids is, and how many hashes it has',
-    };
-  }
-  if (data.length !== bits / 8) {
+  // Bits that fill no whole byte are a mistake of the shape.
+  if (Math.abs(data.length - bits / 8) >= 1) {
     return {
       diagnosis: 'other-length',
       headline: `The data of the filter has ${data.length} bytes for ${bits} bits`,
@@ -104,6 +108,15 @@ const wrongFilter = (filter: Filter, ids: readonly string[], size: Shape): Findi
   };
 };
 
+/** Whether `shape` gets the count 0 right, which 08.2 judges. */
+const hasEmptyShape = (parts: Parts): boolean => {
+  try {
+    return !refusalOf(functionsOf(parts).shape(0));
+  } catch {
+    return false;
+  }
+};
+
 /** The filter is too large to send to the grader, so it is judged where it is made. */
 const observeFill = (
   parts: Parts,
@@ -113,18 +126,20 @@ const observeFill = (
 ): Finding | undefined => {
   const { fill, shape } = functionsOf(parts);
   const { salt, count, earlier } = asked;
+  if (count === 0 && !hasEmptyShape(parts)) return undefined;
+  const given = (): readonly string[] => (asked.isShared ? ids : [...ids]);
   const before = (list: readonly string[], its: string) =>
     named('fill, before', () => fill(list, its));
-  if (earlier === 'salt') before(ids, OTHER_SALT);
+  if (earlier === 'salt') before(given(), OTHER_SALT);
   if (earlier === 'id') before(ids.with(count >> 1, others[0]!), salt);
   if (earlier === 'length' || earlier === 'first' || earlier === 'empty') {
     const later = ids.splice({ length: -1, first: 1, empty: 0 }[earlier]);
     before(ids, salt);
     ids.push(...later);
   }
-  const { result, sideEffect } = watch({
+  const { result, sideEffect } = watch(asked, {
     given: [ids],
-    call: () => named('fill', () => fill(ids, salt)),
+    call: () => named('fill', () => fill(given(), salt)),
     copy: ({ salt: its, bits, hashes, data }): Filter => ({
       salt: its,
       bits,
@@ -135,10 +150,13 @@ const observeFill = (
   });
   const input = fillText(asked);
   if (sideEffect) return { ...sideEffectOf('fill', sideEffect, input), call: 'fill' };
-  // An empty filter may have the size of one for a single id.
-  const sizes = named('shape', () => [shape(count), shape(count || 1)]);
-  const size = sizes.find((each) => shapeText(each) === shapeText(result)) ?? sizes[0]!;
-  const finding = wrongFilter(result, ids, size);
+  const saw = shapeText(result);
+  const isOwnShape = saw !== shapeText(named('shape', () => shape(count)));
+  // With a list that it has not seen, `fill` chooses another shape.
+  const isKept = asked.isShared && saw !== shapeText(fill([...ids], OTHER_SALT));
+  const unfit =
+    isOwnShape && (asked.isRated || isKept ? wrongShape(result, count) : refusalOf(result));
+  const finding = unfit ? { ...unfit, saw } : wrongData(result, ids);
   return finding && { ...finding, ...(earlier && remembers('fill')), input, call: 'fill' };
 };
 
@@ -166,7 +184,7 @@ const observeHas = (
 
 type Seen = Watched<boolean> | { readonly finding?: Finding | undefined };
 
-export const fillingCheck: Check = check({
+export const fillingCheck: Check = check<Ids | Lookups, Seen>({
   id: '08.3',
   law: 'A filter has no false negatives, and few false positives',
   points: 14,
@@ -179,18 +197,36 @@ export const fillingCheck: Check = check({
       },
     ),
     ...[2, 8, 9, 257].map((count) => ({ salt: saltOf(`${count} ids`), count })),
-    ...(['salt', 'id', 'length'] as const).map((earlier) => ({
-      salt: saltOf(earlier),
-      count: 7,
-      earlier,
-    })),
+    { salt: saltOf('salt'), count: 7, earlier: 'salt' },
     ...lookups(),
-    { salt: saltOf('alike'), count: 2, areAlike: true },
-    ...(['first', 'empty'] as const).map((earlier) => ({
-      salt: saltOf(earlier),
-      count: 100,
-      earlier,
-    })),
+  ],
+  probes: [
+    sharedMemory<Ids>('fill', () => [
+      { salt: saltOf('shared'), count: 10 },
+      ...(['salt', 'id', 'length', 'first', 'empty'] as const).map((earlier) => ({
+        salt: saltOf(earlier),
+        count: 100,
+        earlier,
+      })),
+    ]),
+    sharedMemory('has', () => lookups([[{}], [{ ones: 0 }]])),
+    {
+      name: 'own-shape',
+      inputs: () =>
+        [10, 100, 1_000].map((count) => ({ salt: saltOf(`${count} ids`), count, isRated: true })),
+      text: ({ count }: Ids) => `fill has needless false positives for ${idsText(count)}`,
+    },
+    {
+      name: 'view',
+      inputs: () => lookups(VIEWS),
+      text: () => 'has fails if data is a view into a larger buffer',
+    },
+    {
+      name: 'similar-ids',
+      inputs: () => [{ salt: saltOf('alike'), count: 2, areAlike: true }, ...lookups(SIMILAR_IDS)],
+      text: (asked) =>
+        `${'lookup' in asked ? 'has' : 'fill'} confuses ids with the same first 16 digits`,
+    },
   ],
   observe(parts, asked: Ids | Lookups): Seen {
     if ('lookup' in asked) return observeLookups(parts, asked);

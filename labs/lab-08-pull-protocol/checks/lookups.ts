@@ -6,7 +6,7 @@ import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { functionsOf } from '../parts.ts';
 import { filterOf, HASHES, positionText, short, thousands } from './ids.ts';
-import { remembers, sideEffectOf, watch, type Watched } from './side-effects.ts';
+import { remembers, sideEffectOf, watch, type Sharing, type Watched } from './side-effects.ts';
 
 interface Lookup extends Shape {
   readonly id: string;
@@ -17,36 +17,43 @@ interface Lookup extends Shape {
 }
 
 /** One call of `has`, perhaps after another one. */
-export interface Lookups {
+export interface Lookups extends Sharing {
   readonly lookup: Lookup;
   readonly earlier?: Partial<Lookup>;
 }
 
 const SHARED_DIGITS = '0'.repeat(16);
 
-const CASES: readonly (readonly [lookup: Partial<Lookup>, earlier?: Partial<Lookup>])[] = [
+type Case = readonly [lookup: Partial<Lookup>, earlier?: Partial<Lookup>];
+
+const CASES: readonly Case[] = [
   ...HASHES.map((hashes) => [{ hashes }] as const),
   ...HASHES.map((hashes) => [{ hashes, ones: hashes - 1 }] as const),
   ...HASHES.map((hashes) => [{ hashes: 16, ones: hashes - 1 }] as const),
   [{ ones: 'all' }],
   [{ bits: 65_536 }],
-  [{ form: 'view' }],
-  [{ form: 'buffer' }],
-  [{ form: 'view', ones: 0 }],
   [{}, { salt: saltOf('earlier') }],
   [{}, { bits: 65_536 }],
   [{}, { hashes: 16 }],
   [{}, { ones: 0 }],
   [{ ones: 0 }, { ones: 'own' }],
+  ...[128, 256, 512, 2_048, 4_096, 32_768].map((bits) => [{ bits, hashes: 16 }] as const),
+];
+
+/** The node copies the data of a filter into a Uint8Array of its own. */
+export const VIEWS: readonly Case[] = [
+  [{ form: 'view' }],
+  [{ form: 'buffer' }],
+  [{ form: 'view', ones: 0 }],
+];
+
+export const SIMILAR_IDS: readonly Case[] = [
   [{ id: SHARED_DIGITS.padEnd(64, '1') }, { id: SHARED_DIGITS.padEnd(64, '2') }],
-  ...[128, 256, 512, 2_048, 4_096, 32_768].map(
-    (bits) => [{ bits, hashes: 16, form: 'view' }] as const,
-  ),
 ];
 
 /** Each has an id and a salt of its own, so that only `earlier` can leave something in a cache. */
-export const lookups = (): readonly Lookups[] =>
-  CASES.map(([lookup, earlier], index) => {
+export const lookups = (cases = CASES): readonly Lookups[] =>
+  cases.map(([lookup, earlier], index) => {
     const own = { id: idOf(`lookup ${index}`), salt: saltOf(`lookup ${index}`) };
     return {
       lookup: { ...own, bits: 64, hashes: 3, ones: 'own', form: 'plain', ...lookup },
@@ -57,7 +64,10 @@ export const lookups = (): readonly Lookups[] =>
 const zeroIn = (lookup: Lookup): number | undefined =>
   typeof lookup.ones === 'number' ? places(lookup, lookup.id)[lookup.ones] : undefined;
 
-export const observeLookups = (parts: Parts, { lookup, earlier }: Lookups): Watched<boolean> => {
+export const observeLookups = (
+  parts: Parts,
+  { lookup, earlier, ...sharing }: Lookups,
+): Watched<boolean> => {
   const ask = (name: string, asked: Lookup): Watched<boolean> => {
     const made = filterOf([asked.id], asked, asked.salt);
     const zero = zeroIn(asked);
@@ -66,7 +76,7 @@ export const observeLookups = (parts: Parts, { lookup, earlier }: Lookups): Watc
     return handOver(made.data, asked.form, (data) => {
       const filter = { ...made, data };
       const call = () => named(name, () => functionsOf(parts).has(filter, asked.id));
-      return watch({ given: [filter], call, copy: Boolean });
+      return watch(sharing, { given: [filter], call, copy: Boolean });
     });
   };
   if (earlier) ask('has, before', { ...lookup, ...earlier });
@@ -119,4 +129,19 @@ export const judgeLookups = (
   return result === (zero === undefined)
     ? undefined
     : { ...finding, ...(earlier && remembers('has')) };
+};
+
+/** Whether `has` fails 08.3, although it does not give the same answer for all ids. */
+export const isHasFlawed = (parts: Parts): boolean => {
+  const all = lookups();
+  const data = new Uint8Array(8).fill(0xff, 4);
+  const answers = [1, 2].flatMap((hashes) =>
+    all.map(({ lookup: { id, salt } }) =>
+      functionsOf(parts).has({ bits: 64, hashes, salt, data }, id),
+    ),
+  );
+  return (
+    new Set(answers).size === 2 &&
+    all.some((asked) => judgeLookups(asked, observeLookups(parts, asked)))
+  );
 };

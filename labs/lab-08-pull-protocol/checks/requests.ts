@@ -1,5 +1,5 @@
 /** The inputs of 08.5 and 08.6: logs, drawn and by hand, and the filter of a peer. */
-import { BEYOND, combinations, type ByteForm } from '#labs/harness/checks/awkward.ts';
+import { BEYOND, combinations } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import {
   askedOf,
@@ -15,19 +15,19 @@ import {
   type Item,
   type Row,
 } from './logs.ts';
+import type { Sharing } from './side-effects.ts';
 
 export const EARLIER = {
   filter: 'the same log, and an empty filter with the same salt',
   full: 'the same log, and a filter with the same salt in which all bits were 1',
-  log: 'the same filter and the same list, which has got one more entry since',
-  empty: 'the same filter and the same list, which was empty then',
+  salt: 'the same log, and a filter of the same ids with another salt',
+  log: 'the same filter, and the log without its last entry',
+  empty: 'the same filter, and an empty log',
 } as const;
 
-export interface Request extends Asked {
+export interface Request extends Asked, Sharing {
   /** What was different in a call before this one. */
   readonly earlier?: keyof typeof EARLIER;
-  /** Of the data of the filter. */
-  readonly form?: ByteForm;
 }
 
 /** It has next to no false positives. */
@@ -65,7 +65,6 @@ const firsts = (length: number, state: Row[1]): readonly Row[] =>
   Array.from({ length }, (_, index) => [`author${index}#1`, state]);
 
 const PLAIN_LOGS: { readonly [title: string]: readonly Row[] } = {
-  empty: [],
   'one entry': [['ann#1', 'missing']],
   'a missing entry between others': [
     ['ann#1', 'held'],
@@ -79,7 +78,6 @@ const PLAIN_LOGS: { readonly [title: string]: readonly Row[] } = {
     ['ann#2', 'missing', 'ann#1', 'ben#2'],
     ['ann#3', 'missing', 'ann#2'],
   ],
-  'a long answer': firsts(1_100, 'missing'),
 };
 
 const LOGS_WITH_FALSE_POSITIVES: { readonly [title: string]: readonly Row[] } = {
@@ -148,10 +146,24 @@ const eachOf = (logs: readonly (readonly Row[])[]): readonly Request[] =>
 
 /** The same log after each kind of earlier call. */
 const afterCalls = (title: string, rows: readonly Row[]): readonly Request[] =>
-  (['filter', 'full', 'log', 'empty'] as const).map((earlier) => ({
+  (['filter', 'full', 'salt', 'log', 'empty'] as const).map((earlier) => ({
     ...askedOf(`${title} ${earlier}`, rows),
     earlier,
   }));
+
+/** Small logs of 08.5, the same for every seed. */
+export const requestsByHand = (): readonly Request[] =>
+  Object.entries(PLAIN_LOGS).map(([title, rows]) => askedOf(title, rows));
+
+export const longAnswer = (): Request => askedOf('a long answer', firsts(1_100, 'missing'));
+
+const LONG_LOG = 5_000;
+
+/** For the probe in which the caller keeps its log. */
+export const sharedRequests = (): readonly Request[] => [
+  ...requestsByHand(),
+  ...afterCalls('two children', LOGS_WITH_FALSE_POSITIVES['two children']!),
+];
 
 export const plainRequests = (random: Random): readonly Request[] => [
   ...[
@@ -160,7 +172,10 @@ export const plainRequests = (random: Random): readonly Request[] => [
     drawChain(random, 3, 3),
     ...[6, 10, 20, 40, 40].map((length) => drawWanted(random, length)),
   ].map((items) => askedWith(random, items, LARGE, isPlain)),
-  ...Object.entries(PLAIN_LOGS).map(([title, rows]) => askedOf(title, rows)),
+  askedOf('empty', []),
+  ...requestsByHand(),
+  longAnswer(),
+  askedOf('a long log', [...firsts(LONG_LOG, 'held'), ['ann#1', 'missing']]),
   ...afterCalls('one missing', [
     ['ann#1', 'held'],
     ['ann#2', 'held', 'ann#1'],
@@ -168,10 +183,6 @@ export const plainRequests = (random: Random): readonly Request[] => [
   ]),
   ...afterCalls('all missing', PLAIN_LOGS['a short and a long path']!),
   ...eachOf(ALL_OF_THREE.filter((rows) => !hasHidden(rows))),
-  ...(['view', 'buffer'] as const).map((form) => ({
-    ...askedOf(form, PLAIN_LOGS['a missing entry between others']!),
-    form,
-  })),
 ];
 
 export const requestsWithFalsePositives = (random: Random): readonly Request[] => {
@@ -185,7 +196,6 @@ export const requestsWithFalsePositives = (random: Random): readonly Request[] =
     askedWith(random, drawLadder(random, 60), LARGE, isPlain),
     ...logs.map((items) => askedWith(random, items, SMALL, hasHole)),
     ...Object.entries(LOGS_WITH_FALSE_POSITIVES).map(([title, rows]) => askedOf(title, rows)),
-    ...afterCalls('two children', LOGS_WITH_FALSE_POSITIVES['two children']!),
     ...eachOf(ALL_OF_THREE.filter(hasHidden)),
   ];
 };

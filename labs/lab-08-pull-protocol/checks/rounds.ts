@@ -1,13 +1,24 @@
 /** 08.8: a node gets everything that it lacks. The learner decides how large a filter is, and sees what that costs. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { FILTER_BITS_MAX } from '#contracts/messages.ts';
-import type { Entry, Filter } from '#given/lab-08-pull-protocol';
+import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
+import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
+import type { Entry, Filter, Shape } from '#given/lab-08-pull-protocol';
+import { remembering } from '#labs/harness/checks/remembering.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { inMessage } from '../message.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import * as filter from '../reference/filter.ts';
-import * as pull from '../reference/pull.ts';
-import { bestHashes, drawIds, drawSalt, filterOf, sizeText, thousands } from './ids.ts';
+import { unseen } from '../reference/pull.ts';
+import {
+  bestHashes,
+  countedIds,
+  drawIds,
+  drawSalt,
+  filterOf,
+  shapeText,
+  sizeText,
+  thousands,
+} from './ids.ts';
+import { BITS_MIN } from './shapes.ts';
 
 /** Authors have equivocated, so your node has one branch, and the peer has the other. */
 interface Scene {
@@ -32,8 +43,6 @@ interface Seen {
   readonly rounds: number;
   readonly bytes: number;
   readonly longest: readonly Round[];
-  /** The limits are kept if the reference takes the place of this function. */
-  readonly atFault?: 'unseen' | 'portion';
 }
 
 const ROUNDS_MAX = 10;
@@ -52,7 +61,6 @@ const PRICED = SCENES.at(-1)!;
 /** An id in a list of what is missing. */
 const ID_BYTES = 32;
 const ENTRY_BYTES = 600;
-const ANSWER_BYTES_MAX = 1_048_576;
 
 const missingIn = ({ forked, branch }: Scene): number => forked * branch;
 const heldIn = (scene: Scene): number => scene.chains * scene.shared + missingIn(scene);
@@ -85,20 +93,17 @@ const drawLogs = (random: Random, { chains, shared, forked, branch }: Scene) => 
 };
 type Logs = ReturnType<typeof drawLogs>;
 
-type Used = Pick<Functions, 'fill' | 'unseen' | 'portion'>;
+type Fill = Functions['fill'];
 
-const playOnce = (
-  { fill, unseen, portion }: Used,
-  random: Random,
-  { held, log, lacked }: Logs,
-): Round[] => {
+/** The peer is a node of the reference, and each answer fits into its budget. */
+const playOnce = (fill: Fill, random: Random, { held, log, lacked }: Logs): Round[] => {
   const stored = new Set(held);
   const rounds: Round[] = [];
   let missing = lacked;
   while (missing > 0 && rounds.length < ROUNDS_PLAYED_MAX) {
     const request = fill([...stored], drawSalt(random));
     const before = missing;
-    for (const { id, links } of portion(unseen(log, request), ANSWER_BYTES_MAX)) {
+    for (const { id, links } of unseen(log, request)) {
       if (stored.has(id) || !links.every((link) => stored.has(link))) continue;
       stored.add(id);
       missing -= 1;
@@ -110,12 +115,12 @@ const playOnce = (
 };
 
 /** Each run has its own salts, and they are the same for every function: only the filters differ. */
-const play = (functions: Used, scene: Scene): Seen => {
+const play = (fill: Fill, scene: Scene): Seen => {
   const logs = drawLogs(createRandom(SEED), scene);
   let [rounds, bytes, runs] = [0, 0, 0];
   let longest: readonly Round[] = [];
   while (runs < scene.runs && longest.length < ROUNDS_PLAYED_MAX) {
-    const run = playOnce(functions, createRandom(`${SEED} ${runs}`), logs);
+    const run = playOnce(fill, createRandom(`${SEED} ${runs}`), logs);
     runs += 1;
     rounds += run.length;
     bytes += run.reduce((sum, round) => sum + round.bytes, 0);
@@ -124,15 +129,50 @@ const play = (functions: Used, scene: Scene): Seen => {
   return { rounds: rounds / runs, bytes: Math.round(bytes / runs), longest };
 };
 
+/** What the learner has decided. The rounds are played with it in the grader, so they take none of the learner's time. */
+interface Decided {
+  readonly scene: Scene;
+  /** By the number of missing entries that have come. */
+  readonly shapes: readonly Shape[];
+  /** If all filters have the same one. */
+  readonly salt?: string;
+}
+
+const observe = (parts: Parts, scene: Scene): Decided => {
+  const { fill, shape } = functionsOf(parts);
+  const random = createRandom(SEED);
+  const ids = countedIds(random, heldIn(scene));
+  const { salt } = fill([...ids], drawSalt(random));
+  const made = fill([...ids], drawSalt(random));
+  const isByShape = shapeText(made) === shapeText(shape(ids.length));
+  const shapes = Array.from({ length: missingIn(scene) }, (_, stored) => {
+    const { bits, hashes } = isByShape ? shape(ids.length + stored) : made;
+    return { bits, hashes };
+  });
+  return { scene, shapes, ...(made.salt === salt && { salt }) };
+};
+
+const within = (min: number, value: number, max: number): number =>
+  Math.min(max, Math.max(min, Math.ceil(value) || min));
+
+/** The next shape that peers accept. One that they refuse is charged by 08.2. */
+const accepted = ({ bits, hashes }: Shape): Shape => ({
+  bits: within(BITS_MIN, 2 ** Math.ceil(Math.log2(bits)), FILTER_BITS_MAX),
+  hashes: within(1, hashes, FILTER_HASHES_MAX),
+});
+
+const priceOf = remembering(({ scene, shapes, salt }: Decided): Seen =>
+  play(
+    (ids, drawn) => filterOf(ids, accepted(shapes[ids.length - heldIn(scene)]!), salt ?? drawn),
+    scene,
+  ),
+);
+
 const sceneText = (scene: Scene): string =>
   `you have ${thousands(heldIn(scene))} entries and lack ${thousands(missingIn(scene))}; the version vectors are equal`;
 
 const priceText = ({ rounds, bytes }: Seen): string =>
   `${rounds.toFixed(1)} rounds, and ${sizeText(bytes)} of filters in all`;
-
-/** After so many rounds without a new entry, it is not by chance. */
-const STUCK = 10;
-const isVain = ({ stored }: Round): boolean => stored === 0;
 
 const TRACE_MAX = 6;
 
@@ -163,10 +203,8 @@ const lineOf = (name: string, { rounds, bytes }: Pick<Seen, 'rounds' | 'bytes'>)
 
 /** Plays the answers that a pass shows next to the learner's. */
 export const playOthers = (): readonly string[] => [
-  lineOf('reference', play({ ...filter, ...pull }, PRICED)),
-  ...OTHERS.map((bits) =>
-    lineOf(`${bits} bits/id`, play({ ...pull, fill: fillWith(bits) }, PRICED)),
-  ),
+  lineOf('reference', play(filter.fill, PRICED)),
+  ...OTHERS.map((bits) => lineOf(`${bits} bits/id`, play(fillWith(bits), PRICED))),
 ];
 
 /** The result of `playOthers`, which is the same for everybody and takes longer than all checks. A test compares them. */
@@ -191,47 +229,15 @@ export const roundsCheck: Check = check({
   law: 'A node gets 1 000 missing entries in at most 10 rounds, for less than 32 bytes each',
   points: 10,
   place: { file: 'filter.ts', symbol: 'shape' },
-  after: ['08.3', '08.4', '08.6', '08.7'],
+  after: ['08.3', '08.4'],
   inputs: () => SCENES,
-  observe(parts, scene: Scene): Seen {
-    const own = functionsOf(parts);
-    const seen = play(own, scene);
-    if (keepsLimits(scene, seen)) return seen;
-    const right = { ...pull };
-    const atFault = (['unseen', 'portion'] as const).find((name) =>
-      keepsLimits(scene, play({ ...own, [name]: right[name] }, scene)),
-    );
-    return { ...seen, ...(atFault && { atFault }) };
-  },
-  judge(scene, seen): Finding | undefined {
+  observe,
+  judge(scene, decided): Finding | undefined {
+    const seen = priceOf(decided);
     if (keepsLimits(scene, seen)) return undefined;
-    const { rounds, bytes, longest, atFault } = seen;
+    const { rounds, bytes, longest } = seen;
     const common = { input: sceneText(scene), saw: priceText(seen), trace: traceOf(longest) };
     const { missing = 0 } = longest.at(-1) ?? {};
-    if (atFault) {
-      return {
-        diagnosis: 'answers-too-short',
-        headline: `Your ${atFault} does not send all that it could from a large log`,
-        ...common,
-        expected: `at most ${ROUNDS_MAX} rounds, and less than ${ID_BYTES} bytes for each missing entry`,
-        because: `with the ${atFault} of the reference, your filters keep the limits`,
-        place: { file: 'pull.ts', symbol: atFault },
-      };
-    }
-    if (
-      missing > 0 &&
-      2 * longest[0]!.stored > missingIn(scene) &&
-      longest.slice(-STUCK).every(isVain)
-    ) {
-      return {
-        diagnosis: 'same-entries-hidden',
-        headline: `After ${longest.length} rounds, the same ${missing} entries are still missing`,
-        ...common,
-        expected: 'a new filter has other false positives',
-        because: 'with another salt, each id has other positions',
-        place: { file: 'filter.ts', symbol: 'fill' },
-      };
-    }
     if (missing > 0 || rounds > ROUNDS_MAX) {
       return {
         diagnosis: 'too-many-rounds',
@@ -242,7 +248,8 @@ export const roundsCheck: Check = check({
         ...common,
         expected: `at most ${ROUNDS_MAX} rounds`,
         because:
-          'a filter with few bits for each id has many false positives, and these entries do not come',
+          'a false positive does not come; few bits for each id give many, and the same salt gives the same ones',
+        ...(decided.salt !== undefined && { place: { file: 'filter.ts', symbol: 'fill' } }),
       };
     }
     return {
@@ -254,5 +261,5 @@ export const roundsCheck: Check = check({
     };
   },
   inputText: sceneText,
-  proves: (_, seen) => pricesText(seen.at(-1)!),
+  proves: (_, decided) => pricesText(priceOf(decided.at(-1)!)),
 });

@@ -40,16 +40,25 @@ export const saltCheck: Check = check({
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.3'],
   inputs: ({ random }): readonly Ids[] =>
-    [MANY, 1, 0].map((count) => ({ seed: drawSalt(random), count })),
+    [MANY, 10, 0].map((count) => ({ seed: drawSalt(random), count })),
   observe(parts, { seed, count }: Ids): Seen {
+    const { fill } = functionsOf(parts);
     const random = createRandom(seed);
     const ids = countedIds(random, count);
     const salts: [string, string][] = [];
     const fillWith = (salt: string): Filter => {
-      const filter = named(`fill ${salts.length + 1}`, () => functionsOf(parts).fill(ids, salt));
+      const filter = named(`fill ${salts.length + 1}`, () => fill([...ids], salt));
       salts.push([salt, filter.salt]);
       return filter;
     };
+    if (count === 0) {
+      try {
+        fillWith(FIRST_SALT);
+      } catch {
+        // Whether an empty filter can be made at all is the subject of 08.2 and 08.3.
+      }
+      return { salts, followed: 0 };
+    }
     const first = fillWith(FIRST_SALT);
     const all = countedIds(random, count === MANY ? CANDIDATES : 0).filter((id) => has(first, id));
     // Such a filter is too small, and no salt can help: that is the subject of 08.8.

@@ -1,9 +1,9 @@
 /** 08.5 and 08.6: the entries that an answer must have, and their order. */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { entryOf, saltOf, type Entry } from '#given/lab-08-pull-protocol';
-import { BYTE_FORMS, handOver } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { functionsOf } from '../parts.ts';
 import { filterOf, short, thousands } from './ids.ts';
 import {
@@ -15,14 +15,23 @@ import {
   type Asked,
   type Item,
 } from './logs.ts';
-import { EARLIER, plainRequests, requestsWithFalsePositives, type Request } from './requests.ts';
-import { remembers, sideEffectOf, watch, type Watched } from './side-effects.ts';
+import { isHasFlawed } from './lookups.ts';
+import {
+  EARLIER,
+  longAnswer,
+  plainRequests,
+  requestsByHand,
+  requestsWithFalsePositives,
+  sharedRequests,
+  type Request,
+} from './requests.ts';
+import { remembers, sharedMemory, sideEffectOf, watch, type Watched } from './side-effects.ts';
 
 /** An entry of the answer: its id, and whether its other fields are as in the log. */
 type Sent = readonly [id: string, isIntact: boolean];
 
-/** `endless`: the call was stopped, because it read `links` too often. */
-type Seen = Watched<readonly Sent[]> | 'endless';
+/** `endless`: the call was stopped, because it read `links` too often. `inherited`: an earlier check charges the mistake. */
+type Seen = Watched<readonly Sent[]> | 'endless' | 'inherited';
 
 /** Many times what a slow way through a log of `COUNTED_MAX` entries takes. Longer logs have no such limit. */
 const LOOKS_MAX = 300_000;
@@ -48,25 +57,26 @@ const counting = (log: readonly Entry[]): Entry[] => {
 };
 
 /** Calls `unseen`, and stops it if it looks at the same entries without end. */
-const observe = (parts: Parts, asked: Request): Seen => {
+const answerTo = (parts: Parts, asked: Request): Seen => {
   const { unseen } = functionsOf(parts);
-  const [log, made] = [counting(entriesIn(asked)), filterIn(asked)];
-  const filter = handOver(made.data, asked.form ?? 'plain', (data) => ({ ...made, data }));
+  const [log, filter] = [counting(entriesIn(asked)), filterIn(asked)];
   const empty = filterOf([], asked.shape, asked.salt);
   const restOf = ({ links, bytes }: Entry): string => JSON.stringify([links, bytes]);
   const rests = new Map(entriesIn(asked).map((entry) => [entry.id, restOf(entry)]));
   const { earlier } = asked;
   if (earlier) {
-    const later = log.splice({ filter: log.length, full: log.length, log: -1, empty: 0 }[earlier]);
+    const [list, same] = asked.isShared ? [log, filter] : [[...entriesIn(asked)], filterIn(asked)];
+    const later = list.splice(earlier === 'log' ? -1 : earlier === 'empty' ? 0 : list.length);
     const full = { ...empty, data: empty.data.map(() => 0xff) };
+    const salt = filterIn({ ...asked, salt: ANOTHER_SALT });
     named('unseen, before', () =>
-      unseen(log, { filter: empty, full, log: filter, empty: filter }[earlier]),
+      unseen(list, { filter: empty, full, salt, log: same, empty: same }[earlier]),
     );
-    log.push(...later);
+    list.push(...later);
   }
   try {
-    return watch({
-      given: [log, filter],
+    return watch(asked, {
+      given: [log, filter.data],
       call: () => named('unseen', () => unseen(log, filter)),
       copy: (sent) => sent.map((entry): Sent => [entry.id, restOf(entry) === rests.get(entry.id)]),
       callAgain: () => unseen([ANOTHER], { ...empty, salt: ANOTHER_SALT }),
@@ -77,10 +87,10 @@ const observe = (parts: Parts, asked: Request): Seen => {
   }
 };
 
-const askedText = ({ items, earlier, form }: Request): string => {
+const askedText = ({ items, earlier }: Request): string => {
   const held = items.filter(({ isHeld }) => isHeld).length;
   const before = earlier ? `; the call before had ${EARLIER[earlier]}` : '';
-  return `you have ${counted(items.length, 'entry', 'entries')}; the peer has ${held} of them, and sends its filter${form ? `, whose data is ${BYTE_FORMS[form]}` : ''}${before}`;
+  return `you have ${counted(items.length, 'entry', 'entries')}; the peer has ${held} of them, and sends its filter${before}`;
 };
 
 type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'because'> & {
@@ -110,7 +120,25 @@ const tooEarly = ({ items }: Asked, sent: readonly string[]): Mistake | undefine
   return undefined;
 };
 
-const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined => {
+const sentTwice = ({ items }: Asked, sent: readonly string[]): Mistake | undefined => {
+  const twice =
+    new Set(sent).size < sent.length &&
+    items.find(({ id }) => sent.indexOf(id) !== sent.lastIndexOf(id));
+  if (twice) {
+    return {
+      item: twice,
+      diagnosis: 'sends-twice',
+      headline: `You send ${twice.name} twice`,
+      saw: `${twice.name} is in the answer ${sent.filter((id) => id === twice.id).length} times`,
+      expected: 'each entry once',
+      because: 'each copy costs bytes and brings nothing',
+    };
+  }
+  return undefined;
+};
+
+/** An entry that is sent and should not be, or the other way round. */
+const wrongEntry = (asked: Asked, sent: readonly string[]): Mistake | undefined => {
   const { items } = asked;
   const missing = missingIn(asked);
   const hidden = hiddenIn(asked);
@@ -127,20 +155,8 @@ const mistakeIn = (asked: Asked, sent: readonly string[]): Mistake | undefined =
         'the filter has this entry and all its ancestors, so nothing shows that it is missing',
     };
   }
-  const twice =
-    isSent.size < sent.length && items.find(({ id }) => sent.indexOf(id) !== sent.lastIndexOf(id));
-  if (twice) {
-    return {
-      item: twice,
-      diagnosis: 'sends-twice',
-      headline: `You send ${twice.name} twice`,
-      saw: `${twice.name} is in the answer ${sent.filter((id) => id === twice.id).length} times`,
-      expected: 'each entry once',
-      because: 'each copy costs bytes and brings nothing',
-    };
-  }
   const left = items.find(({ id }) => missing.has(id) && !isSent.has(id));
-  if (!left) return tooEarly(asked, sent);
+  if (!left) return undefined;
   if (!hidden.has(left.id)) {
     return {
       item: left,
@@ -194,8 +210,10 @@ const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly T
 };
 
 const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Finding | undefined => {
+  const sent = answer.map(([id]) => id);
+  const entry = wrongEntry(asked, sent);
   const [strange] = answer.find(([, isIntact]) => !isIntact) ?? [];
-  if (strange !== undefined) {
+  if (!entry && strange !== undefined) {
     const item = asked.items.find(({ id }) => id === strange);
     return {
       diagnosis: 'sends-something-else',
@@ -207,14 +225,14 @@ const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Finding | undefined
       because: 'an answer can only contain what you have',
     };
   }
-  const sent = answer.map(([id]) => id);
-  const mistake = mistakeIn(asked, sent);
+  const mistake = entry ?? sentTwice(asked, sent) ?? tooEarly(asked, sent);
   if (!mistake) return undefined;
   const { item, ...finding } = mistake;
   return { ...finding, trace: traceOf(asked, sent, item) };
 };
 
 const judge = (asked: Request, seen: Seen): Finding | undefined => {
+  if (seen === 'inherited') return undefined;
   const [input, call] = [askedText(asked), 'unseen'];
   if (seen === 'endless') {
     return {
@@ -232,9 +250,55 @@ const judge = (asked: Request, seen: Seen): Finding | undefined => {
   return finding && { ...finding, ...(asked.earlier && remembers(call)), input, call };
 };
 
+/** The request as it looks through the learner's `has`. */
+const throughHas = (parts: Parts, asked: Asked): Asked => {
+  const [{ has }, filter] = [functionsOf(parts), filterIn(asked)];
+  const others = asked.items.map(({ id }) => id).filter((id) => has(filter, id));
+  const held = new Set(others);
+  for (const { id, links } of asked.items)
+    if (!links.every((link) => held.has(link))) held.delete(id);
+  const items = asked.items.map((item) => ({ ...item, isHeld: held.has(item.id) }));
+  // So large that it adds no false positive.
+  return { ...asked, items, others, shape: { bits: 2 ** 22, hashes: 8 } };
+};
+
+/** Runs the learner's code to find the cause of a mistake. If that throws, the cause is not shown. */
+const isShown = (test: () => boolean): boolean => {
+  try {
+    return quietly(test);
+  } catch {
+    return false;
+  }
+};
+
+/** An answer that is right by what a flawed `has` says is left to 08.3. */
+const observe = (parts: Parts, asked: Request, _?: unknown, load = () => parts): Seen => {
+  const seen = answerTo(parts, asked);
+  const isOfHas =
+    judge(asked, seen) &&
+    isShown(() => isHasFlawed(load()) && !judge(throughHas(parts, asked), seen));
+  return isOfHas ? 'inherited' : seen;
+};
+
+/** Mistakes of an answer that has the right ids. */
+const OF_THE_FORM = ['sends-something-else', 'sends-twice', 'effect-before-cause'];
+
+/** Leaves to 08.5 what needs no false positive: state from an earlier call, a wrong form, a long answer that is cut. */
+const observeHoles = (parts: Parts, asked: Request, _?: unknown, load = () => parts): Seen => {
+  const seen = observe(load(), asked, undefined, load);
+  const finding = judge(asked, seen);
+  if (!finding) return seen;
+  const plain = [
+    ...(OF_THE_FORM.includes(finding.diagnosis) ? requestsByHand() : []),
+    ...(asked.items.length > COUNTED_MAX ? [longAnswer()] : []),
+  ];
+  return isShown(() => plain.some((each) => judge(each, answerTo(load(), each))))
+    ? 'inherited'
+    : seen;
+};
+
 const common = {
   place: { file: 'pull.ts', symbol: 'unseen' },
-  observe,
   judge,
   smaller: (asked: Request) => (asked.earlier ? [] : smallerLogs(asked)),
   inputText: askedText,
@@ -247,6 +311,7 @@ const missingCheck: Check = check({
   points: 12,
   after: ['08.3'],
   inputs: ({ random }) => plainRequests(random),
+  observe,
   proves: (count) => `${count} logs, and a peer with a part of each`,
 });
 
@@ -257,6 +322,8 @@ const holeCheck: Check = check({
   points: 12,
   after: ['08.5'],
   inputs: ({ random }) => requestsWithFalsePositives(random),
+  observe: observeHoles,
+  probes: [sharedMemory('unseen', sharedRequests)],
   proves: (count) => `${count} logs, with false positives among the descendants of missing entries`,
 });
 

@@ -6,9 +6,9 @@ import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { functionsOf } from '../parts.ts';
 import { bestHashes, falsePositiveRate, HASHES, idsText, shapeText, thousands } from './ids.ts';
-import { sideEffectOf, watch, type SideEffect } from './side-effects.ts';
+import { sideEffectOf, watch, type Sharing, type SideEffect } from './side-effects.ts';
 
-const BITS_MIN = 64;
+export const BITS_MIN = 64;
 /** A rate may be so many times the lowest one. That allows the best number of hashes, rounded up or down. */
 const TOLERANCE = 1.18;
 /** Every rate up to this one passes. */
@@ -26,6 +26,10 @@ const sweep = (): readonly number[] => {
   return [...counts, COUNT_MAX].sort((left, right) => left - right);
 };
 
+interface Asked extends Sharing {
+  readonly count: number;
+}
+
 /** The numbers are strings, because JSON has no Infinity. */
 interface Seen {
   readonly count: number;
@@ -36,8 +40,8 @@ interface Seen {
 
 const percent = (rate: number): string => `${Number((100 * rate).toPrecision(3))} %`;
 
-/** What is wrong with this shape for so many ids. */
-export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | undefined => {
+/** Why peers refuse a filter of this shape, if they do. */
+export const refusalOf = (shape: Shape): Omit<Finding, 'saw'> | undefined => {
   const { bits } = shape;
   const isPower = Number.isInteger(Math.log2(bits));
   if (!isPower || bits < BITS_MIN || bits > FILTER_BITS_MAX) {
@@ -56,6 +60,14 @@ export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | 
       because: 'each id needs at least one position, and each position costs time',
     };
   }
+  return undefined;
+};
+
+/** What is wrong with this shape for so many ids. */
+export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | undefined => {
+  const refusal = refusalOf(shape);
+  if (refusal) return refusal;
+  const { bits } = shape;
   const hashes = bestHashes(bits, count);
   const [rate, best] = [
     falsePositiveRate(shape, count),
@@ -76,18 +88,27 @@ export const shapeCheck: Check = check({
   law: 'Peers accept every filter, and it has the fewest false positives for its size',
   points: 12,
   place: { file: 'filter.ts', symbol: 'shape' },
-  inputs: ({ random }): readonly number[] => {
+  inputs: ({ random }): readonly Asked[] => {
     const drawn = Array.from({ length: 20 }, () => random.integer(2 ** (4 + random.integer(12))));
-    return [100, 1_000, 0, 1, 3, 12, 140, 150, 3_000, 8_192, 20_000, 100_000, ...drawn, SWEEP];
+    return [100, 1_000, 0, 1, 3, 12, 140, 150, 3_000, 8_192, 20_000, 100_000, ...drawn, SWEEP].map(
+      (count) => ({ count }),
+    );
   },
-  observe(parts, asked: number): Seen {
+  probes: [
+    {
+      name: 'memory-of-shape',
+      inputs: () => [{ count: 100, isShared: true }],
+      text: () => 'shape(1100) changes the result of shape(100)',
+    },
+  ],
+  observe(parts, asked: Asked): Seen {
     const { shape } = functionsOf(parts);
     const shapeOf = (count: number): Shape => named(`shape(${count})`, () => shape(count));
     const count =
-      asked === SWEEP
+      asked.count === SWEEP
         ? (sweep().find((each) => wrongShape(shapeOf(each), each)) ?? COUNT_MAX)
-        : asked;
-    const { result, sideEffect } = watch({
+        : asked.count;
+    const { result, sideEffect } = watch(asked, {
       given: [],
       call: () => shapeOf(count),
       copy: ({ bits, hashes }) => ({ bits: String(bits), hashes: String(hashes) }),
@@ -101,7 +122,7 @@ export const shapeCheck: Check = check({
     if (!wrong) return sideEffect && sideEffectOf('shape', sideEffect, idsText(count));
     return { ...wrong, input: idsText(count), saw: shapeText(shape), call: `shape(${count})` };
   },
-  inputText: (count) =>
+  inputText: ({ count }) =>
     count === SWEEP
       ? `counts from 0 to ${thousands(COUNT_MAX)}, one after the other`
       : idsText(count),

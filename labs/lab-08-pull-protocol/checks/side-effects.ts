@@ -1,8 +1,27 @@
-/** What no function of this lab may do: change an argument or an earlier result, or depend on an earlier call. */
+/** What a call leaves behind. A wrong result after an earlier call fails; a changed argument or result gives a remark. */
 import type { Finding } from '#checkpoint';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 
 export type SideEffect = 'changes-an-argument' | 'result-changes-later';
+
+/** A part of an input. */
+export interface Sharing {
+  /** Only in probes: the caller goes on using the arguments and the result. Otherwise each call gets copies. */
+  readonly isShared?: boolean;
+}
+
+/** The probe in which the caller of the function `name` shares its memory with it. */
+export const sharedMemory = <Input extends { readonly earlier?: unknown }>(
+  name: string,
+  inputs: () => readonly Input[],
+) => ({
+  name: `memory-of-${name}`,
+  inputs: (): readonly Input[] => inputs().map((input) => ({ ...input, isShared: true })),
+  text: ({ earlier }: Input): string =>
+    earlier
+      ? `${name} fails if a second call reuses an argument`
+      : `${name} changes an argument or an earlier result`,
+});
 
 /** The result of a call, as it was when the call returned. */
 export interface Watched<Plain> {
@@ -24,13 +43,12 @@ const snapshotOf = (value: unknown): string =>
     each instanceof Uint8Array ? Buffer.from(each).toString('hex') : each,
   );
 
-/** Makes a call, and looks at its arguments afterwards, and at its result after another call. */
-export const watch = <Result, Plain>({
-  given,
-  call,
-  copy,
-  callAgain,
-}: Call<Result, Plain>): Watched<Plain> => {
+/** Makes a call, and if memory is shared, looks at its arguments afterwards, and at its result after another call. */
+export const watch = <Result, Plain>(
+  { isShared }: Sharing,
+  { given, call, copy, callAgain }: Call<Result, Plain>,
+): Watched<Plain> => {
+  if (!isShared) return { result: copy(call()) };
   const before = snapshotOf(given);
   const returned = call();
   const result = copy(returned);
@@ -44,24 +62,23 @@ export const watch = <Result, Plain>({
   return isKept ? { result } : { result, sideEffect: 'result-changes-later' };
 };
 
-export const sideEffectOf = (name: string, diagnosis: SideEffect, input: string): Finding =>
-  diagnosis === 'changes-an-argument'
+export const sideEffectOf = (name: string, effect: SideEffect, input: string): Finding =>
+  effect === 'changes-an-argument'
     ? {
-        diagnosis,
+        diagnosis: 'changes-an-argument',
         headline: `${name} changes an argument`,
         input,
         saw: 'after the call, an argument has other contents or another order',
         expected: 'the arguments are as they were before the call',
-        because: 'the arguments belong to the caller, who goes on using them',
+        because: 'the arguments belong to the caller, who may go on using them',
       }
     : {
-        diagnosis,
+        diagnosis: 'result-changes-later',
         headline: `The next call of ${name} changes the result of this one`,
         input: `${input}; then a call with other arguments`,
         saw: 'the first result has other contents after the second call',
         expected: 'a result stays as it was returned',
-        because:
-          'a node talks to several peers at once, so two results must not share their memory',
+        because: 'a caller may keep a result, so two results should not share their memory',
       };
 
 /** For a wrong result after an earlier call, where inputs of the same kind were right by themselves. */

@@ -67,7 +67,8 @@ export const traceCheck: Check = comparing<Asked>({
       const given = answer[letter];
       return {
         isRight: given === right,
-        diagnosis: `trace-${['nothing', 'filter'].includes(right) ? right : 'run'}`,
+        diagnosis:
+          right === 'nothing' ? 'trace-nothing' : right === 'filter' ? 'trace-filter' : 'trace-run',
         headline: `After digest ${letter}, the node asks for something else`,
         saw: given === undefined ? 'no answer' : printed(given),
         expected: 'another answer',

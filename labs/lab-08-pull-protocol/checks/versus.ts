@@ -46,7 +46,7 @@ export const versus: Comparison = comparison<Meeting>({
     const known = new Set(asked.items.map(({ id }) => id).filter((id) => has(filter, id)));
     const sent = new Set(unseen(entriesIn(asked), filter).map(({ id }) => id));
     const first = portion(chainOf(chain), chain.bytesMax).map(({ id }) => id);
-    const runs = [...lacking(pair.held, pair.claimed)].sort((left, right) =>
+    const runs = [...lacking({ ...pair.held }, { ...pair.claimed })].sort((left, right) =>
       left.author < right.author ? -1 : 1,
     );
     return {

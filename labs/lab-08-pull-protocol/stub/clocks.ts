@@ -2,7 +2,6 @@
  * Version vectors: what a peer says that it has.
  *
  * The digest of a peer has its version vector (`Clock`): one counter for each author, however long the log is.
- * In all files of this lab, a function changes neither its arguments nor a result that it has returned before.
  */
 import { todo } from '#checkpoint';
 import type { Clock, Run } from '#given/lab-08-pull-protocol';

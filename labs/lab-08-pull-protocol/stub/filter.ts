@@ -22,7 +22,7 @@ export const shape = (count: number): Shape => {
 };
 
 /**
- * 08.3 and 08.4 The filter of these ids, with the shape for their number.
+ * 08.3 and 08.4 The filter of these ids, in a shape that peers accept: `shape` gives one.
  *
  * A bit is 1 if it is at a position of one of the ids, and 0 if it is not. The filter has the salt that it is given, so
  * that a false positive does not last for ever.

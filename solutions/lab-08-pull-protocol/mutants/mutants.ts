@@ -11,6 +11,8 @@ const POWER = 'const bits = 2 ** Math.ceil(Math.log2(wanted));';
 const CLOSED = 'if (has(filter, id) && !links.some((link) => missing.has(link))) return false;';
 const SUM = 'return index === 0 || bytes <= bytesMax;';
 
+export const covers = ['labs/lab-08-pull-protocol'];
+
 export const mutants: readonly Mutant[] = [
   // Wrong comparisons of version vectors: 08.1.
   {
@@ -56,10 +58,38 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'several-runs',
   },
   {
+    name: 'open-end',
+    misconception: 'A range ends before `to`, as in slice.',
+    edits: [...inClocks('+ 1, to }', '+ 1, to: to + 1 }'), ...inClocks('from <= to', 'from < to')],
+    killedBy: '08.1',
+    isSlip: true,
+    diagnosis: 'asks-beyond-the-claim',
+  },
+  {
+    name: 'fills-in-zeros',
+    misconception: 'A missing counter can be written into the vector.',
+    edits: inClocks('held[author] ?? 0', '(held as Record<string, number>)[author] ??= 0'),
+    killedBy: '08.1',
+    remark: 'memory-of-lacking',
+    diagnosis: 'changes-an-argument',
+  },
+  {
+    name: 'author-by-prefix',
+    misconception: 'The beginning of a name is enough to find it.',
+    edits: inClocks(
+      'held[author] ?? 0',
+      'held[author] ?? Object.entries(held).find(([name]) => name.startsWith(author))?.[1] ?? 0',
+    ),
+    killedBy: '08.1',
+    remark: 'similar-authors',
+    diagnosis: 'leaves-a-run-out',
+  },
+  {
     name: 'counters-of-32-bits',
     misconception: '`| 0` turns a missing counter into 0, and does nothing else.',
     edits: inClocks('(held[author] ?? 0)', '(held[author]! | 0)'),
     killedBy: '08.1',
+    remark: 'odd-counter',
     diagnosis: 'asks-for-no-entry',
   },
 
@@ -70,6 +100,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Each bit that I save is good.',
     edits: inFilter(POWER, 'const bits = 8 * Math.ceil(wanted / 8);'),
     killedBy: '08.2',
+    isSlip: true,
     diagnosis: 'no-power-of-two',
   },
   {
@@ -80,6 +111,7 @@ export const mutants: readonly Mutant[] = [
       'Math.max(64, BITS_PER_ID * count)',
     ),
     killedBy: '08.2',
+    isSlip: true,
     diagnosis: 'no-size-of-a-filter',
   },
   {
@@ -107,6 +139,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ),
     killedBy: '08.2',
+    isSlip: true,
     diagnosis: 'no-number-of-hashes',
   },
   {
@@ -118,10 +151,50 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'too-few-hashes',
   },
   {
+    name: 'one-shape-for-all',
+    misconception: 'A result is read at once, so its object can be used again.',
+    edits: [
+      ...inFilter(
+        'return { bits, hashes: Math.min(16, Math.max(1, hashes)) };',
+        'return Object.assign(result, { bits, hashes: Math.min(16, Math.max(1, hashes)) });',
+      ),
+      ...inFilter('export const shape', 'const result = {};\nexport const shape'),
+    ],
+    killedBy: '08.2',
+    remark: 'memory-of-shape',
+    diagnosis: 'result-changes-later',
+  },
+  {
+    name: 'a-byte-for-each-bit',
+    misconception: 'The length of the data is the size of the filter.',
+    edits: inFilter('size.bits / 8', 'size.bits'),
+    killedBy: '08.3',
+    isSlip: true,
+    diagnosis: 'other-length',
+  },
+  {
+    name: 'old-bits-stay',
+    misconception: 'Filters of one size can have one array.',
+    edits: [
+      ...inFilter(
+        'new Uint8Array(size.bits / 8)',
+        '(arrays[size.bits] ??= new Uint8Array(size.bits / 8))',
+      ),
+      ...inFilter(
+        'export const fill',
+        'const arrays: Record<number, Uint8Array> = {};\nexport const fill',
+      ),
+    ],
+    killedBy: '08.3',
+    isSlip: true,
+    diagnosis: 'place-set-for-nothing',
+  },
+  {
     name: 'first-5000-ids',
     misconception: 'A filter has room for so many ids, and the others must wait.',
     edits: inFilter('for (const id of ids) {', 'for (const id of ids.slice(0, 5_000)) {'),
     killedBy: '08.3',
+    isSlip: true,
     diagnosis: 'place-not-set',
   },
   {
@@ -129,6 +202,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'To set a bit, I add its value to the byte.',
     edits: inFilter('|= 1 << (place & 7)', '+= 1 << (place & 7)'),
     killedBy: '08.3',
+    isSlip: true,
     diagnosis: 'place-not-set',
   },
   {
@@ -138,13 +212,23 @@ export const mutants: readonly Mutant[] = [
       inFilter('& (1 << (place & 7))', '& (128 >> (place & 7))'),
     ),
     killedBy: '08.3',
+    isSlip: true,
     diagnosis: 'place-not-set',
+  },
+  {
+    name: 'a-set-bit-is-one',
+    misconception: 'A bit that is set has the value 1.',
+    edits: inFilter('!== 0', '=== 1'),
+    killedBy: '08.3',
+    isSlip: true,
+    diagnosis: 'denies-an-id',
   },
   {
     name: 'one-place-is-proof',
     misconception: 'If one bit of an id is 1, the id is there.',
     edits: inFilter('places(filter, id).every(', 'places(filter, id).some('),
     killedBy: '08.3',
+    isSlip: true,
     diagnosis: 'believes-too-much',
     place: { file: 'filter.ts', symbol: 'has' },
   },
@@ -159,6 +243,7 @@ export const mutants: readonly Mutant[] = [
       inFilter('export const fill', 'const memory = new Uint8Array(8_192);\n\nexport const fill'),
     ),
     killedBy: '08.3',
+    remark: 'memory-of-fill',
     diagnosis: 'result-changes-later',
   },
   {
@@ -174,6 +259,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ),
     killedBy: '08.3',
+    isSlip: true,
     diagnosis: 'remembers-a-call',
     place: { file: 'filter.ts', symbol: 'has' },
   },
@@ -191,6 +277,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '08.3',
+    remark: 'memory-of-fill',
     diagnosis: 'remembers-a-call',
   },
   {
@@ -201,8 +288,39 @@ export const mutants: readonly Mutant[] = [
       '(new DataView(filter.data.buffer).getUint8(place >> 3) &',
     ),
     killedBy: '08.3',
+    remark: 'view',
     diagnosis: 'denies-an-id',
     place: { file: 'filter.ts', symbol: 'has' },
+  },
+  {
+    name: 'two-hashes-in-fill',
+    misconception: 'shape is only there for the size.',
+    edits: inFilter('...size, salt,', '...size, hashes: 2, salt,'),
+    killedBy: '08.3',
+    remark: 'own-shape',
+    diagnosis: 'too-few-hashes',
+  },
+  {
+    name: 'notes-in-the-filter',
+    misconception: 'A filter has room for a field of my own.',
+    edits: inFilter(
+      'places(filter, id).every(',
+      'places(Object.assign(filter, { last: id }), id).every(',
+    ),
+    killedBy: '08.3',
+    remark: 'memory-of-has',
+    diagnosis: 'changes-an-argument',
+  },
+  {
+    name: 'ids-by-their-beginning',
+    misconception: 'Ids with the same first digits are copies.',
+    edits: inFilter(
+      'const id of ids',
+      'const id of new Map(ids.map((each) => [each.slice(0, 16), each])).values()',
+    ),
+    killedBy: '08.3',
+    remark: 'similar-ids',
+    diagnosis: 'place-not-set',
   },
   {
     name: 'one-salt-for-all',
@@ -272,6 +390,49 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'effect-before-cause',
   },
   {
+    name: 'skips-first-entries',
+    misconception: 'A missing entry has a parent.',
+    edits: inPull(
+      'missing.add(id);\n    return true;',
+      'missing.add(id);\n    return links.length > 0;',
+    ),
+    killedBy: '08.5',
+    diagnosis: 'leaves-an-entry-out',
+  },
+  {
+    name: 'once-for-each-parent',
+    misconception: 'Each missing parent is a reason to send an entry.',
+    edits: inPull(
+      '    return true;\n  });',
+      '    return true;\n  }).flatMap((entry) => [entry, ...entry.links.filter((link) => missing.has(link)).map(() => entry)]);',
+    ),
+    killedBy: '08.5',
+    isSlip: true,
+    diagnosis: 'sends-twice',
+  },
+  {
+    name: 'forgets-the-bytes',
+    misconception: 'An entry is its id and its parents.',
+    edits: inPull(
+      '    return true;\n  });',
+      '    return true;\n  }).map(({ id, links }) => ({ id, links }) as Entry);',
+    ),
+    killedBy: '08.5',
+    isSlip: true,
+    diagnosis: 'sends-something-else',
+  },
+  {
+    name: 'missing-for-ever',
+    misconception: 'What one peer lacks, the next one lacks too.',
+    edits: [
+      ...inPull('  const missing = new Set<string>();\n', ''),
+      ...inPull('export const unseen', 'const missing = new Set<string>();\nexport const unseen'),
+    ],
+    killedBy: '08.5',
+    isSlip: true,
+    diagnosis: 'remembers-a-call',
+  },
+  {
     name: 'believes-each-yes',
     listedAs: ['The filter alone'],
     misconception: 'Each entry is in the filter or not, whatever the others are.',
@@ -307,6 +468,14 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'looks-again-and-again',
   },
   {
+    name: 'uses-up-the-log',
+    misconception: 'The log is a queue of work.',
+    edits: inPull('log.filter(', '(log as Entry[]).splice(0).filter('),
+    killedBy: '08.6',
+    remark: 'memory-of-unseen',
+    diagnosis: 'changes-an-argument',
+  },
+  {
     name: 'one-entry-more',
     listedAs: ['One entry more'],
     misconception: 'A budget is roughly right.',
@@ -336,10 +505,27 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'leaves-a-gap',
   },
   {
+    name: 'below-the-budget',
+    misconception: 'An answer is smaller than its budget.',
+    edits: inPull('bytes <= bytesMax', 'bytes < bytesMax'),
+    killedBy: '08.7',
+    isSlip: true,
+    diagnosis: 'ends-too-early',
+  },
+  {
+    name: 'uses-up-the-entries',
+    misconception: 'The entries are a queue of work.',
+    edits: inPull('entries.filter(', '(entries as Entry[]).splice(0).filter('),
+    killedBy: '08.7',
+    remark: 'memory-of-portion',
+    diagnosis: 'changes-an-argument',
+  },
+  {
     name: 'zero-is-no-budget',
     misconception: 'A budget of 0 means that there is no limit.',
     edits: inPull(SUM, 'return index === 0 || !bytesMax || bytes <= bytesMax;'),
     killedBy: '08.7',
+    remark: 'odd-budget',
     diagnosis: 'above-the-budget',
   },
 
@@ -357,6 +543,13 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers("isHidden ? 'filter' : 'nothing'", "isHidden ? 'nothing' : 'nothing'"),
     killedBy: '08.9',
     diagnosis: 'trace-filter',
+  },
+  {
+    name: 'range-from-the-counter',
+    misconception: 'The counter 4 means that entry 4 is the next one.',
+    edits: inAnswers('held[author]! + 1', 'held[author]!'),
+    killedBy: '08.9',
+    diagnosis: 'trace-run',
   },
   {
     name: 'any-missing-entry',

@@ -25,20 +25,21 @@ it('names the salt if the same entries stay false positives, also where 08.8 is 
   };
   const [, many] = check.inputs({ random, own: random });
   expect(check.judge(many, check.observe(parts, many))).toMatchObject({
-    diagnosis: 'same-entries-hidden',
+    diagnosis: 'too-many-rounds',
+    because: expect.stringContaining('the same salt'),
     place: { file: 'filter.ts', symbol: 'fill' },
   });
 });
 
-it('blames unseen, and not the size of the filter, if answers from a large log are incomplete', () => {
-  const check = checkpoint.checks.find(({ id }) => id === '08.8')!;
-  const parts = {
-    ...checkpoint.reference,
-    pull: { ...checkpoint.reference['pull'], unseen: () => [] },
-  };
-  const [small] = check.inputs({ random, own: random });
-  expect(check.judge(small, check.observe(parts, small))?.place?.symbol).toBe('unseen');
-});
+it.each(['08.5', '08.6'])(
+  '%s does not leave an empty answer to a has that always says yes',
+  (id) => {
+    const check = checkpoint.checks.find((each) => each.id === id)!;
+    const parts = { filter: { has: () => true }, pull: { unseen: () => [] } };
+    const [first] = check.inputs({ random, own: random });
+    expect(check.judge(first, check.observe(parts, first))?.diagnosis).toBe('leaves-an-entry-out');
+  },
+);
 
 it('accepts the best number of hashes rounded up or down, as the stub says', () => {
   const refused = [];
