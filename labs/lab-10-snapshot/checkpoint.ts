@@ -1,5 +1,5 @@
 /** The checkpoint of lab 10, snapshot: bytes that show damage, and saves that survive a power cut. */
-import { withHints, type Checkpoint } from '#checkpoint';
+import { withHints, type Check, type Checkpoint } from '#checkpoint';
 import { restartCheck } from './checks/restarts.ts';
 import { roundCheck } from './checks/bytes.ts';
 import { damageCheck } from './checks/damage.ts';
@@ -14,14 +14,17 @@ import { hints } from './hints.ts';
 import * as bytes from './reference/bytes.ts';
 import * as store from './reference/store.ts';
 
+const onLoads: Check = withHistories(durableCheck, () => LONG_LIVES, { cuts: ['after'] });
+const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS, { onLoads });
+
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     roundCheck,
     damageCheck,
-    withHistories(durableCheck, () => LONG_LIVES, ['after']),
+    onLoads,
     betweenCheck,
-    withHistories(refusalCheck, () => LATE_REFUSALS),
-    withHistories(restartCheck, mixedFaults),
+    onRefusals,
+    withHistories(restartCheck, mixedFaults, { onLoads, onRefusals }),
     traceCheck,
     explainCheck,
   ]),

@@ -9,9 +9,28 @@ import {
   type DiskImage,
   type FileOperation,
 } from '#reference/sim/power-cut.ts';
-import type { Disk } from './given.ts';
 
 export type { DiskImage } from '#reference/sim/power-cut.ts';
+
+/**
+ * One directory on a disk. A name is a string such as `state`, without a slash. Every call can throw, because a disk
+ * can be full or broken.
+ */
+export interface Disk {
+  /** The content of a file, or `undefined` if there is no file of this name. */
+  read(name: string): Uint8Array | undefined;
+  /**
+   * Writes these bytes over the beginning of a file. If the file was longer, the rest of it stays. If there is no
+   * file of this name, it is created.
+   */
+  write(name: string, bytes: Uint8Array): void;
+  /** Makes the content of a file durable: a power cut does not change it. */
+  sync(name: string): void;
+  /** Gives a file another name. If a file has this name already, it is replaced. */
+  rename(from: string, to: string): void;
+  /** Makes all names in the directory durable. */
+  syncFolder(): void;
+}
 
 export interface SimulatedDisk extends Disk {
   /** Everything that has changed the disk or made it durable, in words such as `rename new state`. */

@@ -1,25 +1,8 @@
 /** Given: the disk of lab 10, a hash, and the types of the answers. The lab page explains them. */
+import type { Disk } from './disk.ts';
 import { sha256 } from './sha256.ts';
 
-/**
- * One directory on a disk. A name is a string such as `state`, without a slash. Every call can throw, because a disk
- * can be full or broken.
- */
-export interface Disk {
-  /** The content of a file, or `undefined` if there is no file of this name. */
-  read(name: string): Uint8Array | undefined;
-  /**
-   * Writes these bytes over the beginning of a file. If the file was longer, the rest of it stays. If there is no
-   * file of this name, it is created.
-   */
-  write(name: string, bytes: Uint8Array): void;
-  /** Makes the content of a file durable: a power cut does not change it. */
-  sync(name: string): void;
-  /** Gives a file another name. If a file has this name already, it is replaced. */
-  rename(from: string, to: string): void;
-  /** Makes all names in the directory durable. */
-  syncFolder(): void;
-}
+export type { Disk } from './disk.ts';
 
 /** The simulated disk of the checks, for your own tests. */
 export interface TestDisk extends Disk {

@@ -5,7 +5,7 @@ export const hints: Hints = {
   '10.1': [
     'A file contains bytes, and a state is a string. Which function of JavaScript turns a string into bytes?',
     'TextEncoder turns a string into UTF-8, and TextDecoder turns it back. One character can take several bytes.',
-    'seal encodes with new TextEncoder().encode. unseal decodes with the decode of a TextDecoder that has the option ignoreBOM: true, so that it keeps a byte order mark at the beginning.',
+    'seal encodes with new TextEncoder().encode. unseal decodes with new TextDecoder().decode.',
   ],
   '10.2': [
     'How can unseal know that these are the bytes that seal has made? Nothing tells it, except the bytes themselves.',

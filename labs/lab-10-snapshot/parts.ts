@@ -1,9 +1,10 @@
-/** The functions that a learner writes in this lab, as checks and the adapter call them. Anything may come back. */
+/** The functions that a learner writes in this lab, as checks and the adapter call them. */
 import type { Parts } from '#checkpoint';
+import { calling } from '../harness/checks/calling.ts';
 import type { Disk } from './given.ts';
 
 export interface Functions {
-  readonly seal: (text: string) => unknown;
+  readonly seal: (text: string) => Uint8Array;
   readonly unseal: (bytes: Uint8Array) => unknown;
   readonly save: (disk: Disk, text: string) => unknown;
   readonly load: (disk: Disk) => unknown;
@@ -13,7 +14,7 @@ export interface Functions {
 export const functionsOf = (parts: Parts): Functions => {
   const { bytes, store } = parts as unknown as { [file: string]: Functions };
   return {
-    seal: (text) => bytes!.seal(text),
+    seal: calling(parts, ['bytes', 'seal'], (value) => value instanceof Uint8Array, 'a Uint8Array'),
     unseal: (given) => bytes!.unseal(given),
     save: (disk, text) => store!.save(disk, text),
     load: (disk) => store!.load(disk),

@@ -10,7 +10,16 @@ import {
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
-import { drawState, shorter, shown, textOf, type State } from './states.ts';
+import {
+  brief,
+  drawState,
+  NODE_STATE,
+  shorter,
+  shown,
+  textOf,
+  UNUSUAL_STATES,
+  type State,
+} from './states.ts';
 
 /** Strings that are sealed one after the other, and the form in which `unseal` gets their bytes. */
 interface RoundTrips {
@@ -18,54 +27,43 @@ interface RoundTrips {
   readonly form?: ByteForm;
 }
 
-/** What went wrong on the way. */
-interface Round {
-  /** Of the string. */
+/** The first string that did not come back. */
+interface Loss {
   readonly index: number;
-  /** What `seal` gave, if that is not bytes. */
-  readonly sealed?: string;
-  /** This function has changed the bytes after `seal` had returned them. */
-  readonly changedBy?: 'seal' | 'unseal';
   /** What `unseal` gave. */
-  readonly came?: string;
+  readonly came: string;
   /** If that is a string: the index of its first wrong character. */
   readonly differsAt?: number;
-  /** If the bytes have the whole string, and only its middle comes back wrong: the offset of that character in them. */
-  readonly byteOffset?: number;
 }
 
-const ODD = [
-  'Öl für Bärbel 🌱',
-  'two\nlines\n',
-  '\n\n',
-  '{"topics":["garden"],"length":3}',
-  '12 5\t7',
-  '  spaces  ',
-  '',
-];
+interface Seen {
+  readonly loss?: Loss;
+  /** This function has changed the bytes after `seal` had returned them. */
+  readonly changedBy?: 'seal' | 'unseal' | undefined;
+}
 
-const AWKWARD: readonly State[] = [
-  ...AWKWARD_STRINGS,
-  '\0a\0',
-  'a\r\n',
-  '\uFFFD',
-  'e\u0301',
-  { length: 200 },
-  // Characters of 1 to 4 bytes, 11 bytes in all: one of them lies across the border of any block.
-  { length: BEYOND.spread, pattern: 'a\u00E9\u20AC\u{1F426}b' },
-  // Every character of one byte, the other line breaks, and the last characters before a gap or the end.
-  `${String.fromCharCode(...Array(256).keys())}\u2028\u2029\uD7FF\uFFFE\uFFFF\u{10FFFF}`,
+const UNUSUAL: readonly State[] = [
+  '\u00D6',
+  ...new Set([...AWKWARD_STRINGS, ...UNUSUAL_STATES]),
+  '\n\n',
   '\uFEFF\uFEFF',
+  'e\u0301',
   '\u20AC'.repeat(100),
+  // Every character of one byte, and the last characters before a gap or the end.
+  `${String.fromCharCode(...Array(256).keys())}\uD7FF\uFFFE\uFFFF\u{10FFFF}`,
+  // Characters of 1 to 4 bytes, 11 bytes in all: one of them lies across the border of any block.
+  { length: BEYOND.bits16, pattern: 'a\u00E9\u20AC\u{1F426}b' },
 ];
 
 const LONG = textOf({ length: 1_100 });
 
 const SERIES: readonly (readonly State[])[] = [
   // The number that says the length takes every value of a byte, and passes every round number.
-  [...Array(260).keys(), 999, 1_000, 1_024, 4_096, 8_192, 9_999, 10_000, 16_384].map((length) => ({
-    length,
-  })),
+  [...Array(260).keys(), 999, 1_000, 1_024, 4_096, 8_192, 9_999, 10_000, 16_384]
+    .slice(1)
+    .map((length) => ({
+      length,
+    })),
   // A cache with an incomplete key confuses these.
   ['ann', 'ben', 'Ann', 'nna', 'ann'],
   ['ann', 'ben'].map((name) => LONG + name + LONG),
@@ -82,7 +80,7 @@ const roundText = ({ states, form }: RoundTrips): string =>
 /** What is special about an input. Plainer inputs come first, so these have passed. */
 const causeOf = (
   { states, form }: RoundTrips,
-  { index, differsAt, byteOffset }: Round,
+  { index, differsAt }: Loss,
 ): Pick<Finding, 'because' | 'place'> => {
   const state = states[index]!;
   if (index > 0)
@@ -100,12 +98,6 @@ const causeOf = (
       place,
       because:
         'the string begins with a byte order mark, which TextDecoder drops unless it has ignoreBOM: true',
-    };
-  }
-  if (byteOffset !== undefined) {
-    return {
-      place,
-      because: `the bytes of seal have the whole string in UTF-8; the first character that comes back wrong begins at offset ${byteOffset} of them`,
     };
   }
   const what =
@@ -136,73 +128,58 @@ const smaller = ({ states, form }: RoundTrips): readonly RoundTrips[] => {
   return parts.map((part) => ({ states: part }));
 };
 
-const observe = (parts: Parts, { states, form }: RoundTrips): Round | null => {
+const observe = (parts: Parts, { states, form }: RoundTrips): Seen => {
   const { seal, unseal } = functionsOf(parts);
-  const kept: (readonly [Uint8Array, Buffer])[] = [];
+  let changedBy: Seen['changedBy'];
   for (const [index, text] of states.map(textOf).entries()) {
     const sealed = named('seal', () => seal(text));
-    if (!(sealed instanceof Uint8Array)) return { index, sealed: wordsOf(sealed) };
     const copy = Buffer.from(sealed);
-    kept.push([sealed, copy]);
-    const open = (bytes: Uint8Array) => ({
-      came: named('unseal', () => unseal(bytes)),
-      isKept: copy.equals(bytes),
-    });
-    const { came, isKept } = form ? handOver(sealed, form, open) : open(sealed);
-    if (!isKept) return { index, changedBy: 'unseal' };
-    if (came === text) continue;
-    if (typeof came !== 'string') return { index, came: wordsOf(came) };
-    let differsAt = 0;
-    while (text[differsAt] === came[differsAt]) differsAt += 1;
-    const start = copy.indexOf(text);
-    const isInMiddle =
-      start >= 0 && differsAt > 0 && came.endsWith(text.slice(-20)) && differsAt < text.length - 20;
-    return {
-      index,
-      came: shownAround(came, differsAt),
-      differsAt,
-      ...(isInMiddle && { byteOffset: start + Buffer.byteLength(text.slice(0, differsAt)) }),
+    const open = (bytes: Uint8Array): unknown => {
+      const came = named('unseal', () => unseal(bytes));
+      if (!copy.equals(bytes)) changedBy = 'unseal';
+      return came;
     };
+    // This slice copies a Buffer too.
+    const came = form
+      ? handOver(sealed, form, open)
+      : open(Uint8Array.prototype.slice.call(sealed));
+    if (typeof came !== 'string') return { loss: { index, came: wordsOf(came) } };
+    if (came !== text) {
+      let differsAt = 0;
+      while (text[differsAt] === came[differsAt]) differsAt += 1;
+      return { loss: { index, came: shownAround(came, differsAt), differsAt } };
+    }
+    if (form) quietly(() => seal('x'.repeat(text.length)));
+    if (!copy.equals(sealed)) changedBy = 'seal';
   }
-  quietly(() => seal('x'.repeat(Math.min(textOf(states[0]!).length, 100))));
-  const index = kept.findIndex(([sealed, copy]) => !copy.equals(sealed));
-  return index < 0 ? null : { index, changedBy: 'seal' };
+  return { changedBy };
 };
 
-const judge = (trips: RoundTrips, round: Round | null): Finding | undefined => {
-  if (!round) return undefined;
-  const { index, sealed, changedBy, came, differsAt } = round;
-  const state = trips.states[index]!;
-  const input = roundText(
-    changedBy ? trips : { ...trips, states: trips.states.slice(0, index + 1) },
-  );
-  if (came !== undefined) {
-    return {
-      diagnosis: 'loses-the-text',
-      headline: differsAt === undefined ? 'unseal gives no string' : 'unseal gives another string',
-      input,
-      saw: came,
-      expected: shownAround(textOf(state), differsAt),
-      ...causeOf(trips, round),
-      call: 'unseal',
-    };
-  }
-  const symbol = changedBy ?? 'seal';
-  return {
-    diagnosis: changedBy ? 'one-buffer-for-all' : 'seals-no-bytes',
-    headline: changedBy
-      ? `A later call of ${changedBy} has changed the bytes that seal returned`
-      : 'seal must return bytes',
-    input,
-    saw: sealed ?? `the bytes of ${shown(textOf(state))} are other ones afterwards`,
-    expected: 'a Uint8Array of its own, which stays as it is',
-    because: `the caller keeps the bytes, and can use them again${trips.form === 'buffer' ? '; a `slice` of a Buffer is no copy' : ''}`,
-    place: { file: 'bytes.ts', symbol },
-    call: symbol,
+const judge = (trips: RoundTrips, { loss }: Seen): Finding | undefined =>
+  loss && {
+    diagnosis: 'loses-the-text',
+    headline:
+      loss.differsAt === undefined ? 'unseal gives no string' : 'unseal gives another string',
+    input: roundText({ ...trips, states: trips.states.slice(0, loss.index + 1) }),
+    saw: loss.came,
+    expected: shownAround(textOf(trips.states[loss.index]!), loss.differsAt),
+    ...causeOf(trips, loss),
+    call: 'unseal',
   };
-};
 
-export const roundCheck: Check = check({
+const judgeChange = (trips: RoundTrips, { changedBy }: Seen): Finding | undefined =>
+  changedBy && {
+    diagnosis: 'one-buffer-for-all',
+    headline: `A later call of ${changedBy} has changed the bytes that seal returned`,
+    input: roundText(trips),
+    saw: 'other bytes after this call',
+    expected: 'a Uint8Array of its own, which stays as it is',
+    because: 'a caller may keep the bytes, and use them again',
+    place: { file: 'bytes.ts', symbol: changedBy },
+    call: changedBy,
+  };
+
+export const roundCheck: Check = check<RoundTrips, Seen>({
   id: '10.1',
   law: 'unseal returns the string given to seal',
   points: 10,
@@ -210,18 +187,34 @@ export const roundCheck: Check = check({
   inputs: ({ random }): readonly RoundTrips[] => [
     ...[
       drawState(random, 2),
-      ...ODD,
+      'two\nlines',
+      NODE_STATE,
       ...Array.from({ length: 10 }, (_, count) => drawState(random, 1 + count * count)),
-      ...AWKWARD,
+      { length: BEYOND.spread },
     ].map((state) => ({ states: [state] })),
-    { states: ['ann'], form: 'view' },
-    { states: ['ann'], form: 'buffer' },
     ...SERIES.map((states) => ({ states })),
   ],
   observe,
   judge,
+  probes: [
+    {
+      name: 'unusual-string',
+      inputs: () => UNUSUAL.map((state) => ({ states: [state] })),
+      text: ({ states }) => `unseal(seal(${brief(states[0]!)})) fails`,
+    },
+    {
+      name: 'shared-memory',
+      inputs: () =>
+        (['plain', 'view', 'buffer'] as const).map((form) => ({ states: ['ann'], form })),
+      text: ({ form }) =>
+        form === 'plain'
+          ? 'seal or unseal changes the bytes of seal("ann") later'
+          : `unseal misreads or changes a ${form === 'view' ? 'view' : 'Buffer'} with a byteOffset`,
+      judge: (trips, seen) => judge(trips, seen) ?? judgeChange(trips, seen),
+    },
+  ],
   smaller,
   inputText: roundText,
   proves: (_count, _seen, inputs) =>
-    `${inputs.flatMap(({ states }) => states).length} strings of 0 to ${BEYOND.spread} characters`,
+    `${inputs.flatMap(({ states }) => states).length} strings of 1 to ${BEYOND.spread} characters`,
 });

@@ -2,6 +2,7 @@
 import type { Parts, TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { EMPTY } from '#reference/sim/power-cut.ts';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { clueOn, type Clue } from './clues.ts';
@@ -9,6 +10,12 @@ import { shown } from './states.ts';
 
 /** A copy of the learner's code that shares no variable with others: a program that was started again. */
 export type Start = () => Parts;
+
+/** The code as it runs after a power cut: each `load` is the first call of a new program. */
+export const readerOf = (parts: Parts, start: Start): Parts => ({
+  ...parts,
+  store: { load: (disk: SimulatedDisk) => functionsOf(start()).load(disk) },
+});
 
 /** What `load` gave on one disk. */
 export interface Recovery {
@@ -31,7 +38,8 @@ export const isOurs = (error: unknown): boolean =>
 
 type Loaded = Pick<Recovery, 'text' | 'other'>;
 
-const tryLoad = (load: () => unknown): Loaded => {
+/** The result of a call, or what it throws. */
+export const tryLoad = (load: () => unknown): Loaded => {
   try {
     const text = load();
     return typeof text === 'string' ? { text } : { other: wordsOf(text) };
@@ -82,6 +90,18 @@ const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
   }
   node.result = result;
   return result;
+};
+
+/** `undefined` allows whatever `load` does on an empty disk, because one input of 10.3 judges that. */
+export const isAmong = (
+  allowed: readonly (string | undefined)[],
+  { text, other }: Loaded,
+  reader: Parts,
+): boolean => {
+  if (text !== undefined && allowed.includes(text)) return true;
+  if (!allowed.includes(undefined)) return false;
+  const none = recoverFrom(reader, EMPTY);
+  return other === 'undefined' || (text === none.text && other === none.other);
 };
 
 const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
@@ -140,10 +160,8 @@ interface Cuts {
 /** The earliest power cut after which `load` is wrong. If it can, it shows a disk on which every file is intact. */
 export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   const { reader, disk, from = 0, when, allowed, damaged = new Set() } = cuts;
-  const isWrong = (image: DiskImage): boolean => {
-    const { text, other = 'undefined' } = recoverFrom(reader, image);
-    return other !== 'undefined' || !allowed.includes(text);
-  };
+  const isWrong = (image: DiskImage): boolean =>
+    !isAmong(allowed, recoverFrom(reader, image), reader);
   const end = disk.steps.length;
   const moments =
     when === 'after' ? [end] : Array.from({ length: end - from }, (_, index) => from + index);

@@ -5,7 +5,8 @@ import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { isOurs } from './cuts.ts';
-import { drawState, shown, textOf, type State } from './states.ts';
+import { isUnsealedAgain } from './round-trips.ts';
+import { brief, drawState, shown, textOf, type State } from './states.ts';
 
 /** How bytes came to harm, and what they are now. */
 interface Damage {
@@ -15,12 +16,11 @@ interface Damage {
 }
 
 const BECAUSE = {
-  none: 'the bytes are as seal has made them',
+  none: 'the bytes are those of seal, in a plain Uint8Array as the disk gives it',
   cut: 'a power cut can leave the beginning of a file only',
   zeros: 'a power cut can leave a file with the right length and without its content',
   torn: 'a power cut can leave the beginning of a new state in front of the end of an old one',
   bit: 'a disk can return another bit than the one that was written',
-  longer: 'what follows was in the file before',
 } as const;
 
 /** A file of more bytes is damaged only at some offsets. */
@@ -61,7 +61,7 @@ function* damagesOf(sealed: Uint8Array, older: Uint8Array, isEveryBit = false): 
   }
   const longer = new Uint8Array(length + 20).fill(120);
   longer.set(sealed);
-  yield { kind: 'longer', words: 'other bytes follow', bytes: longer };
+  yield { kind: 'torn', words: 'other bytes follow', bytes: longer };
 }
 
 interface Texts {
@@ -74,6 +74,10 @@ interface Texts {
   readonly isEveryBit?: true;
   /** The string that is sealed contains the sealed bytes of `text`, so a part of its file looks like a whole one. */
   readonly isNested?: true;
+  /** Files of the right length come in one array, as from a reader that has one buffer. */
+  readonly isOneArray?: true;
+  /** It is left out if the string does not come back from intact bytes. */
+  readonly isUnusual?: true;
 }
 
 /** What came of the first damage that was not noticed. */
@@ -102,30 +106,43 @@ export const damageCheck: Check = check({
     })),
     // Half of the one and half of the other have the letters of the first, in another order.
     { text: 'ann 5, ben 12', older: 'ann 4, ben 21' },
-    // A flipped bit changes the case of a letter, the kind of white space, or the upper byte of a character.
-    { text: 'a\u0101\t', older: '', only: 'bit', isEveryBit: true },
-    { text: { length: BEYOND.bits16 + 200 }, older: '', only: 'bit' },
-    { text: '', older: 'ann' },
-    { text: 'a', older: '', only: 'cut', isNested: true },
+    // A flipped bit changes the case of a letter.
+    { text: 'ann', older: 'ben', only: 'bit', isEveryBit: true },
+    { text: { length: BEYOND.bits16 + 200 }, older: 'ben', only: 'bit', isUnusual: true },
+  ],
+  probes: [
+    {
+      name: 'unusual-damage',
+      inputs: (): readonly Texts[] => [
+        // A flipped bit changes the kind of white space, or the upper byte of a character.
+        { text: 'a\u0101\t', older: 'ben', only: 'bit', isEveryBit: true, isUnusual: true },
+        { text: '', older: 'ann', isUnusual: true },
+        { text: 'a', older: 'ben', only: 'cut', isNested: true, isUnusual: true },
+        { text: 'ann', older: 'ben', only: 'bit', isOneArray: true },
+      ],
+      text: ({ text, isNested, isOneArray }: Texts) =>
+        isOneArray
+          ? 'unseal misses damage in an array that it has seen before'
+          : `unseal fails for damaged ${isNested ? 'seal(seal("a") + "b")' : `seal(${brief(text)})`}`,
+    },
   ],
   observe(
     parts,
-    { text: state, older, only, isEveryBit, isNested },
+    { text: state, older, only, isEveryBit, isNested, isOneArray, isUnusual },
   ): { readonly tried: number; readonly unnoticed?: Unnoticed } {
     const { seal, unseal } = functionsOf(parts);
     const inner = isNested && quietly(() => seal(textOf(state)));
-    const text = inner instanceof Uint8Array ? `${Buffer.from(inner).toString()}b` : textOf(state);
-    const [sealed, before] = quietly(() => [seal(text), seal(older)]);
+    const text = inner ? `${Buffer.from(inner).toString()}b` : textOf(state);
     let tried = 0;
-    if (!(sealed instanceof Uint8Array && before instanceof Uint8Array)) {
-      return { tried, unnoticed: { kind: 'none', words: 'seal gives no bytes', came: '' } };
-    }
-    // Files of the right length come in one array, as from a reader that has one buffer.
+    if (isUnusual && !isUnsealedAgain(parts, text)) return { tried };
+    const [sealed, before] = quietly(
+      () => [new Uint8Array(seal(text)), new Uint8Array(seal(older))] as const,
+    );
     const reused = new Uint8Array(sealed.length);
     for (const { kind, words, bytes } of damagesOf(sealed, before, isEveryBit)) {
       if (only && kind !== only && kind !== 'none') continue;
       tried += 1;
-      const isReused = bytes.length === reused.length;
+      const isReused = isOneArray && bytes.length === reused.length;
       if (isReused) reused.set(bytes);
       let came: unknown;
       try {
@@ -165,7 +182,15 @@ export const damageCheck: Check = check({
     }
     return {
       ...common,
-      diagnosis: threw ? 'throws-on-damage' : `believes-${kind}`,
+      diagnosis: threw
+        ? 'throws-on-damage'
+        : kind === 'cut'
+          ? 'believes-cut'
+          : kind === 'zeros'
+            ? 'believes-zeros'
+            : kind === 'torn'
+              ? 'believes-torn'
+              : 'believes-bit',
       headline: threw
         ? 'unseal throws if bytes are damaged'
         : 'unseal returns a string for damaged bytes',

@@ -84,7 +84,7 @@ const partOf = (loss: Loss, { first, last }: Ends, answer: unknown): Part => {
   }
   return {
     isRight: isLost,
-    diagnosis: `explain-${loss}`,
+    diagnosis: loss === 'damaged' ? 'explain-damaged' : 'explain-missing',
     headline: `${loss}: no power cut shows a disk on which ${words}`,
     saw: `on all disks, state is one of these: ${[...seen].join(', ')}`,
     expected: `a disk on which ${words}`,

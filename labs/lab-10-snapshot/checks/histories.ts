@@ -46,13 +46,16 @@ const OFTEN = 5;
 /** For 10.3: one program saves many states, and loads each of them. */
 export const LONG_LIVES: readonly History[] = [
   // A careless comparison takes each state for the one before it.
-  [...CONFUSABLE.letterCase, 'anna', 'ann', 'ann\n', ...CONFUSABLE.accent, 'ab', 'ba'],
-  // A careless load takes these for no state, or for a part of its own format.
-  ['null', 'undefined', '0', '\0', '\n', '{}', '"a"', '1 a', '1\na'],
-]
-  .map((states) => ({ plain: 0, saves: states.map((state) => ({ state, isLoaded: true })) }))
+  {
+    plain: 0,
+    saves: [...CONFUSABLE.letterCase, 'anna', 'ann', 'ab', 'ba'].map((state) => ({
+      state,
+      isLoaded: true,
+    })),
+  },
   // A counter passes 255 and 999.
-  .concat({ plain: 1_002, saves: [] });
+  { plain: 1_002, saves: [] },
+];
 
 /** For 10.5: a refusal when all generations exist, and a disk that refuses every further attempt too. */
 export const LATE_REFUSALS: readonly History[] = [
@@ -66,7 +69,7 @@ const drawHistory = (random: Random, length: number): History => {
   let isAfterKill = false;
   for (const letter of 'abcdefghijkl'.slice(0, length)) {
     const states = [1, 2, 3, 30].map((count) => letter.repeat(count));
-    const state = random.pick([...states, saves.at(-1)?.state ?? '', saves.at(-2)?.state ?? '']);
+    const state = random.pick([...states, saves.at(-1)?.state ?? 'z', saves.at(-2)?.state ?? 'z']);
     const fault = random.pick(['none', 'refusal', 'refusal', 'SIGKILL', 'power cut'] as const);
     const refusal = {
       method: random.pick(METHODS.filter((method) => !isAfterKill || method !== 'sync')),
@@ -75,7 +78,7 @@ const drawHistory = (random: Random, length: number): History => {
     };
     const isCrash = fault === 'SIGKILL' || fault === 'power cut';
     saves.push({
-      state: random.integer(12) === 0 ? '' : state,
+      state: random.integer(12) === 0 ? 'z' : state,
       isRestarted: !saves.at(-1)?.crash && saves.length > 0 && random.integer(5) === 0,
       isLoaded: random.integer(2) === 0,
       ...(fault === 'refusal' && { refusal }),
@@ -83,7 +86,9 @@ const drawHistory = (random: Random, length: number): History => {
     });
     if (fault !== 'refusal') isAfterKill = fault === 'SIGKILL';
   }
-  return { plain: random.integer(4), saves };
+  // The tenth save, where a counter gets a second digit, belongs to 10.3.
+  const plain = random.integer(4);
+  return { plain, saves: saves.slice(0, 9 - plain) };
 };
 
 const FAULTS: readonly Omit<Save, 'state'>[] = [

@@ -8,16 +8,20 @@
 import type { Check, Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { createRandom } from '#reference/sim/random.ts';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { tailCause } from './clues.ts';
 import {
   findWrongRecovery,
   foundWords,
+  isAmong,
   isOurs,
   loadFrom,
+  readerOf,
   saveAs,
   traceOf,
+  tryLoad,
   type Recovery,
   type Start,
 } from './cuts.ts';
@@ -42,7 +46,6 @@ interface Violation {
   readonly allowed: string;
   /** After a power cut in the last save, or after it. */
   readonly recovery?: Recovery;
-  readonly hasReturned?: boolean;
   /** Without a power cut: what `load` gave in the running program, and whether it is right after a restart. */
   readonly loaded?: { readonly words: string; readonly isRightAnew: boolean };
 }
@@ -92,12 +95,11 @@ const play = (
     allowed: [...new Set(allowed)].map(stateText).join(' or '),
     ...seen,
   });
-  const isAllowed = (state: unknown): boolean => allowed.includes(state as string);
   const wrongLoad = (): Violation | undefined => {
-    const state = named('load', () => functionsOf(program).load(disk));
-    if (isAllowed(state)) return undefined;
-    const isRightAnew = isAllowed(loadFrom(start(), disk.image()).text);
-    return violation({ loaded: { words: stateText(state), isRightAnew } });
+    const found = tryLoad(() => named('load', () => functionsOf(program).load(disk)));
+    if (isAmong(allowed, found, reader)) return undefined;
+    const isRightAnew = isAmong(allowed, loadFrom(reader, disk.image()), reader);
+    return violation({ loaded: { words: found.other ?? stateText(found.text), isRightAnew } });
   };
 
   while (count < plain && disk.calls.length < CALLS_MAX) {
@@ -138,7 +140,7 @@ const play = (
       const recovery = findWrongRecovery({ reader, disk, from, when, allowed });
       if (!recovery) continue;
       events.push(when === 'after' ? ended : begun);
-      return violation({ recovery, hasReturned: isDone });
+      return violation({ recovery });
     }
     if (!crash) {
       events.push(ended);
@@ -164,7 +166,7 @@ const play = (
 const EVENTS_SHOWN_MAX = 6;
 
 const findingOf = (violation: Violation): Finding => {
-  const { events, saves, allowed, recovery, hasReturned, loaded } = violation;
+  const { events, saves, allowed, recovery, loaded } = violation;
   const trace = events.slice(-EVENTS_SHOWN_MAX).map((text) => ({ text }));
   const common = {
     input: `${saves} ${saves === 1 ? 'save' : 'saves'} on one disk, as listed below`,
@@ -189,14 +191,11 @@ const findingOf = (violation: Violation): Finding => {
   const steps = recovery.steps.slice(-8).join(', ') || 'none';
   return {
     ...common,
-    diagnosis: hasReturned ? 'returned-save-is-lost' : 'earlier-save-is-lost',
-    headline: hasReturned
-      ? 'The last of these saves returns, and a power cut does not leave its state'
-      : 'The last of these saves is not complete, and a power cut loses the state before it',
+    diagnosis: 'returned-save-is-lost',
+    headline: 'A power cut loses a state that was saved',
     saw,
-    because: hasReturned
-      ? 'save may return only when its state is durable and load finds it, whatever the disk has refused and whatever was saved before'
-      : 'a state that was durable must stay where load finds it, until a newer one is durable',
+    because:
+      'save may return only when its state is durable, and this state must stay where load finds it until a newer one is durable',
     trace: [...trace, { text: `steps of this save: ${steps}` }, traceOf(recovery, saw).at(-1)!],
     call: `save ${saves}`,
     ...tailCause(recovery.clue),
@@ -205,18 +204,69 @@ const findingOf = (violation: Violation): Finding => {
 
 const isHistory = (input: unknown): input is History => 'plain' in (input as object);
 
+const verdicts = new WeakMap<Parts, Map<Check, boolean>>();
+
+/** Whether the code fails that check. Only code that is wrong in a history is asked, and only once. */
+const fails = (check: Check, parts: Parts, start: Start): boolean => {
+  const known = verdicts.get(parts) ?? new Map<Check, boolean>();
+  verdicts.set(parts, known);
+  const isWrong = (input: unknown): boolean => {
+    try {
+      return (
+        check.judge(
+          input,
+          quietly(() => check.observe(parts, input, {}, start)),
+        ) !== undefined
+      );
+    } catch (error) {
+      return !isOurs(error);
+    }
+  };
+  const random = createRandom(check.id);
+  if (!known.has(check)) known.set(check, check.inputs({ random, own: random }).some(isWrong));
+  return known.get(check)!;
+};
+
+/** A history mixes the subjects of several checks. Code that fails the check on a subject is not charged again. */
+interface Terms {
+  readonly cuts?: Cuts;
+  /** The earlier check on `load` without a power cut. */
+  readonly onLoads?: Check;
+  /** The earlier check on refused calls. */
+  readonly onRefusals?: Check;
+}
+
+const observeHistory = (
+  parts: Parts,
+  start: Start,
+  history: History,
+  { cuts = ['during', 'after'], onLoads, onRefusals }: Terms,
+): Violation | null => {
+  const isCharged = (isLoad: boolean): boolean =>
+    [isLoad && onLoads, history.saves.some(({ refusal }) => refusal) && onRefusals].some(
+      (check) => check && fails(check, parts, start),
+    );
+  try {
+    const violation = play(start, readerOf(parts, start), history, cuts);
+    return violation && !isCharged(violation.loaded !== undefined) ? violation : null;
+  } catch (error) {
+    if (isCharged(false)) return null;
+    throw error;
+  }
+};
+
 /** The check, with histories behind its own inputs. */
 export const withHistories = (
   own: Check,
   histories: () => readonly History[],
-  cuts: Cuts = ['during', 'after'],
+  terms: Terms,
 ): Check => ({
   ...own,
   inputs: (draw) => [...own.inputs(draw), ...histories()],
-  observe: (parts, input, others, load) =>
+  observe: (parts, input, others, start = () => parts) =>
     isHistory(input)
-      ? (play(load ?? (() => parts), parts, input, cuts) ?? null)
-      : own.observe(parts, input, others, load),
+      ? observeHistory(parts, start, input, terms)
+      : own.observe(parts, input, others, start),
   judge: (input, seen) =>
     isHistory(input)
       ? seen === null

@@ -45,6 +45,7 @@ export const saveNext = ({
   olders,
   damaged,
 }: Situation): NextSave | undefined => {
+  // A node loads before each save.
   const { text } = loadFrom(started, disk.image());
   const found = text === undefined ? {} : { text };
   try {
@@ -62,6 +63,15 @@ export const saveNext = ({
 
 /** So many saves in a row do not come to their end, and the next one is cut: three files in turn are all hit then. */
 export const INTERRUPTED_MAX = 2;
+
+/** The finding about a next save that throws. */
+export const NEXT_SAVE_THROWS: Omit<Finding, 'saw'> = {
+  diagnosis: 'next-save-throws',
+  headline: 'A save did not come to its end, and the next save throws',
+  expected: 'the next save works',
+  because:
+    'the disk works, and save must cope with whatever an incomplete save has left, such as a missing name',
+};
 
 const STEPS_SHOWN_MAX = 4;
 

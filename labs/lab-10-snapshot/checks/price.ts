@@ -33,11 +33,11 @@ export const priceOf = (start: Start): Price => {
   let generations = 0;
   const left = new Set(STATES);
   for (;;) {
-    const { text } = loadFrom(parts, image);
+    const { text } = loadFrom(start(), image);
     if (text === undefined || !left.delete(text)) return { syncs, generations };
     generations += 1;
     const worse = [...new Set(image.names.values())].map((file) => damaged(image, file));
-    const next = worse.find((each) => loadFrom(parts, each).text !== text);
+    const next = worse.find((each) => loadFrom(start(), each).text !== text);
     if (!next) return { syncs, generations };
     image = next;
   }

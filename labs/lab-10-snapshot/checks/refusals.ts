@@ -6,12 +6,19 @@ import {
   foundWords,
   isOurs,
   findWrongRecovery,
+  readerOf,
   saveAs,
   traceOf,
   type Recovery,
   type Start,
 } from './cuts.ts';
-import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save.ts';
+import {
+  INTERRUPTED_MAX,
+  NEXT_SAVE_THROWS,
+  saveNext,
+  shownNext,
+  type NextSave,
+} from './next-save.ts';
 import { drawState } from './states.ts';
 
 interface States {
@@ -73,16 +80,7 @@ const judgeNext = (next: NextTry, states: States): Finding => {
     input: `the disk refuses ${refused}${isOne ? ' once' : ''}${firstText(states)}, and then ${again} is saved`,
     ...shownNext(next, names, saves, between),
   };
-  if (threw !== undefined) {
-    return {
-      ...common,
-      diagnosis: 'second-try-throws',
-      headline: 'The disk has refused one call, and the next save throws too',
-      expected: 'the next save works',
-      because:
-        'the disk works again, and the next save must cope with the files and variables that a failed save leaves',
-    };
-  }
+  if (threw !== undefined) return { ...common, ...NEXT_SAVE_THROWS };
   const because =
     'a refused call can leave a file torn or only in the page cache, so the next save cannot rely on it';
   return hasReturned
@@ -166,9 +164,9 @@ export const refusalCheck: Check = check({
     { state: 'ann 5, ben 12', refusedMax: 1 },
     { old: 'ann 4', state: 'ann 5', next: 'ann 4', refusedMax: 1 },
   ],
-  observe(reader, input, _others, load): readonly Refusal[] {
+  observe(parts, input, _others, start = () => parts): readonly Refusal[] {
     const { old, state, refusedMax } = input;
-    const start: Start = load ?? (() => reader);
+    const reader = readerOf(parts, start);
     /** A program that has saved the old state, and its disk. */
     const afterOldSave = () => {
       const [started, disk] = [start(), createDisk()];

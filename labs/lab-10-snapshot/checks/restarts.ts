@@ -2,9 +2,16 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { tailCause } from './clues.ts';
-import { saveAs, settled, type Start } from './cuts.ts';
-import { INTERRUPTED_MAX, saveNext, shownNext, type NextSave } from './next-save.ts';
-import { AWKWARD_STATE, drawState } from './states.ts';
+import { readerOf, saveAs, settled } from './cuts.ts';
+import {
+  INTERRUPTED_MAX,
+  NEXT_SAVE_THROWS,
+  saveNext,
+  shownNext,
+  type NextSave,
+} from './next-save.ts';
+import { areLoadedAgain } from './round-trips.ts';
+import { AWKWARD_STATE, brief, drawState, NODE_STATE } from './states.ts';
 
 interface States {
   /** Saved before the old state, if anything was. No power cut may bring it back. */
@@ -16,6 +23,8 @@ interface States {
   readonly next: string;
   /** So many saves in a row are killed. */
   readonly killedMax: number;
+  /** It is left out if one of its states does not come back without a fault. */
+  readonly isUnusual?: boolean;
 }
 
 interface Bad extends NextSave {
@@ -66,15 +75,30 @@ export const restartCheck: Check = check({
       killedMax: index === 0 ? INTERRUPTED_MAX : 1,
     })),
     // The very first save is interrupted, and the rest of its file follows a much shorter state.
-    { cut: `${AWKWARD_STATE}${'\u{1F426}'.repeat(20)}`, next: '\u00E9', killedMax: 1 },
+    { cut: NODE_STATE, next: 'ann', killedMax: 1, isUnusual: true },
+  ],
+  probes: [
+    {
+      name: 'unusual-leftover',
+      inputs: (): readonly States[] =>
+        [
+          { cut: '\u20AC'.repeat(30), next: '\u00E9' },
+          { cut: `${AWKWARD_STATE}${'\u{1F426}'.repeat(20)}`, next: '\u00E9' },
+          { old: '', cut: '', next: 'ann' },
+          { cut: 'ann', next: '' },
+        ].map((states) => ({ ...states, killedMax: 1, isUnusual: true })),
+      text: ({ cut, next }: States) => `save ${brief(next)} fails after a torn ${brief(cut)}`,
+    },
   ],
   observe(
-    reader,
-    { older, old, cut, next: state, killedMax },
+    parts,
+    { older, old, cut, next: state, killedMax, isUnusual },
     _others,
-    load,
+    start = () => parts,
   ): { readonly tried: number; readonly bad?: Bad } {
-    const start: Start = load ?? (() => reader);
+    if (isUnusual && ![cut, state].every((text) => areLoadedAgain(start, [text])))
+      return { tried: 0 };
+    const reader = readerOf(parts, start);
     let first = createDisk();
     if (older !== undefined) {
       saveAs('older save', start(), first, older);
@@ -127,15 +151,7 @@ export const restartCheck: Check = check({
       input: `${event} in the middle of ${length === 1 ? (old === undefined ? 'the first save' : 'a save') : `${length} saves in a row`}, and then another save`,
       ...shownNext(bad, names, bad.saves, between),
     };
-    if (bad.threw !== undefined) {
-      return {
-        ...common,
-        diagnosis: 'next-save-throws',
-        headline: `After ${event}, the next save throws`,
-        expected: 'save saves the next state',
-        because: 'an interrupted save can leave some names, and not the others',
-      };
-    }
+    if (bad.threw !== undefined) return { ...common, ...NEXT_SAVE_THROWS };
     const because = bad.isKilled
       ? 'the killed program has left changes in the page cache: load finds them, and a power cut can still lose them'
       : 'the power cut has left files, and the next save meets them';

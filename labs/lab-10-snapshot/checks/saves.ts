@@ -1,6 +1,6 @@
 /** 10.3 and 10.4: one save, and a power cut during it or after it. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createDisk } from '../disk.ts';
 import * as bytes from '../reference/bytes.ts';
@@ -10,6 +10,7 @@ import {
   findWrongRecovery,
   foundWords,
   loadFrom,
+  readerOf,
   saveAs,
   settled,
   traceOf,
@@ -17,7 +18,17 @@ import {
   type Start,
 } from './cuts.ts';
 import { priceOf, type Price } from './price.ts';
-import { AWKWARD_STATE, drawState, shorter, shown, textOf, type State } from './states.ts';
+import { areLoadedAgain, isUnsealedAgain } from './round-trips.ts';
+import {
+  brief,
+  drawState,
+  NODE_STATE,
+  shorter,
+  shown,
+  textOf,
+  UNUSUAL_STATES,
+  type State,
+} from './states.ts';
 
 /** States that are saved one after the other. The power is cut around the last save. */
 interface Saves {
@@ -26,6 +37,8 @@ interface Saves {
   readonly isSlow: boolean;
   /** The program is started again before each save. */
   readonly isRestarted?: boolean;
+  /** It is left out if its states do not come back in an earlier check. */
+  readonly isUnusual?: boolean;
 }
 
 const drawSaves = (random: Random): readonly Saves[] =>
@@ -43,18 +56,18 @@ const drawSaves = (random: Random): readonly Saves[] =>
   ].map(({ sizes, isSlow }) => ({
     states: sizes.map((size) => drawState(random, size)),
     isSlow,
+    isUnusual: sizes.length >= 10,
   }));
 
-/** Empty and awkward states, a state that returns, and restarts between the saves. */
+/** A state that returns, and restarts between the saves. */
 const AWKWARD_SAVES: readonly Saves[] = [
-  { states: ['ann', ''], isSlow: true },
-  { states: ['', 'ann'], isSlow: true },
-  { states: ['ann', AWKWARD_STATE], isSlow: true },
   { states: ['ann', 'ann'], isSlow: false },
   { states: ['ann', 'ben', 'ann'], isSlow: false },
   { states: ['ann', 'ben'], isSlow: true, isRestarted: true },
   { states: ['ann', 'ben', 'cleo', 'dora'], isSlow: true, isRestarted: true },
-];
+].map((saves) => ({ ...saves, isUnusual: true }));
+
+const unusual = (...states: readonly State[]): Saves => ({ states, isSlow: true, isUnusual: true });
 
 const savesText = ({ states, isRestarted }: Saves): string => {
   if (states.length === 0) return 'load on an empty disk';
@@ -113,8 +126,6 @@ const withCall = (finding: Finding, { states }: Saves): Finding => ({
 
 const place = { file: 'store.ts', symbol: 'save' };
 const after = ['10.1'];
-
-const startOf = (parts: Parts, load?: () => Parts): Start => load ?? (() => parts);
 
 // --- 10.3 -------------------------------------------------------------------------------------------
 
@@ -190,12 +201,36 @@ export const durableCheck: Check = check({
     ...drawSaves(random),
     { states: [], isSlow: true },
     ...AWKWARD_SAVES,
-    { states: [{ length: BEYOND.spread }], isSlow: true },
+    unusual('ann', NODE_STATE),
+    unusual({ length: BEYOND.spread }),
   ],
-  observe(reader, saves, _others, load): AfterSave {
-    const start = startOf(reader, load);
+  probes: [
+    {
+      name: 'unusual-state',
+      inputs: () => [
+        ...UNUSUAL_STATES.map((state) => unusual('ann', state)),
+        unusual(...CONFUSABLE.accent),
+        unusual(''),
+        unusual('', 'ann'),
+      ],
+      text: ({ states }: Saves) => `load fails after saving ${states.map(brief).join(', ')}`,
+    },
+  ],
+  observe(parts, saves, _others, start = () => parts): AfterSave {
+    const reader = readerOf(parts, start);
+    if (saves.isUnusual && !saves.states.every((state) => isUnsealedAgain(parts, textOf(state))))
+      return { isAsync: false };
     const { disk, from, isAsync } = play(start, saves);
     const [state] = lastTwo(saves);
+    if (state === undefined) {
+      const wrong = {
+        ...loadFrom(reader, disk.image(), true),
+        steps: [],
+        files: [],
+        isDamaged: false,
+      };
+      return { isAsync, ...(wrong.other !== 'undefined' && { wrong }) };
+    }
     const wrong = findWrongRecovery({ reader, disk, from, when: 'after', allowed: [state] });
     return {
       isAsync,
@@ -224,6 +259,12 @@ interface DuringSave {
 const pricesText = ({ syncs, generations }: Price): string =>
   `${syncs} ${syncs === 1 ? 'fsync' : 'fsyncs'} in a save, ${generations} ${generations === 1 ? 'generation' : 'generations'}`;
 
+/** The cause, if `load` throws or gives neither a string nor undefined. */
+const IN_LOAD: Partial<Finding> = {
+  because: 'load meets whatever a power cut leaves, including missing, empty and torn files',
+  place: { file: 'store.ts', symbol: 'load' },
+};
+
 const mistakeOf = ({
   text,
   other,
@@ -243,16 +284,9 @@ const mistakeOf = ({
       ...(clue?.kind === 'overlooked' ? causeOf(clue) : tailCause(clue)),
     };
   }
-  if (other !== 'undefined') {
-    return {
-      diagnosis: isDamaged ? 'half-written' : 'no-name',
-      headline: 'In the middle of a save, load throws or gives neither a string nor undefined',
-      because: 'load meets whatever a power cut leaves, including missing, empty and torn files',
-      place: { file: 'store.ts', symbol: 'load' },
-    };
-  }
   // With a torn file, a state in a file that load never reads is no more than a leftover.
-  const cause = isDamaged && clue?.kind === 'unknown' ? {} : causeOf(clue);
+  const cause =
+    other !== 'undefined' ? IN_LOAD : isDamaged && clue?.kind === 'unknown' ? {} : causeOf(clue);
   return isDamaged
     ? {
         diagnosis: 'half-written',
@@ -275,8 +309,10 @@ export const betweenCheck: Check = check({
   place,
   after,
   inputs: ({ random }): readonly Saves[] => [...drawSaves(random), ...AWKWARD_SAVES],
-  observe(reader, saves, _others, load): DuringSave {
-    const start = startOf(reader, load);
+  observe(parts, saves, _others, start = () => parts): DuringSave {
+    const reader = readerOf(parts, start);
+    if (saves.isUnusual && !areLoadedAgain(start, saves.states.map(textOf), saves.isRestarted))
+      return { moments: 0 };
     const { disk, from } = play(start, saves);
     const wrong = findWrongRecovery({
       reader,

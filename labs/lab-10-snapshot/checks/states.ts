@@ -13,8 +13,27 @@ export const drawState = (random: Random, count: number): string => {
   return `topics ${topics.join(' ')}`;
 };
 
+/** The form of every state in a real node: two lines of JSON, in ASCII. */
+export const NODE_STATE = '{"magic":"a/b","length":3}\n{"topics":["garden:Plan-2_b"]}';
+
 /** One state with everything at which code splits, trims or stops. */
 export const AWKWARD_STATE = `\uFEFF 12 ${AWKWARD_STRINGS.join(' ')}\u2028\u2029\uFFFD$&\0\r\n`;
+
+/** No node saves these. A careless `load` takes them for no state, or for a part of its own format. */
+export const UNUSUAL_STATES: readonly string[] = [
+  '',
+  'null',
+  'undefined',
+  '0',
+  '\0',
+  '\n',
+  'ann\n',
+  '{}',
+  '"a"',
+  '1 a',
+  '1\na',
+  AWKWARD_STATE,
+];
 
 /** A long state is given by its length. It repeats a pattern of a prime length, so that a shifted part differs. */
 export type State = string | { readonly length: number; readonly pattern?: string };
@@ -22,7 +41,7 @@ export type State = string | { readonly length: number; readonly pattern?: strin
 export const textOf = (state: State): string =>
   typeof state === 'string'
     ? state
-    : ''.padEnd(state.length, state.pattern ?? 'ann 5, ben 12').replace(/[\uD800-\uDBFF]$/, '.');
+    : ''.padEnd(state.length, state.pattern ?? 'ann:5,ben:123').replace(/[\uD800-\uDBFF]$/, '.');
 
 /** Shorter strings of the same kind. */
 export const shorter = (state: State): readonly State[] => {
@@ -46,4 +65,10 @@ export const inAscii = (text: string): string =>
 export const shown = (text: string): string => {
   const whole = inAscii(JSON.stringify(text));
   return whole.length > 70 ? `${whole.slice(0, 40)}... (${text.length} characters)` : whole;
+};
+
+/** Its beginning, for the one line of a remark. */
+export const brief = (state: State): string => {
+  const whole = shown(textOf(state));
+  return whole.length > 22 ? `${whole.slice(0, 19).replace(/\\\w{0,4}$/, '')}...` : whole;
 };

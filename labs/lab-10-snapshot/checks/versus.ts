@@ -2,6 +2,7 @@
 import { comparison, type Comparison } from '#checkpoint';
 import { createDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
+import { readerOf } from './cuts.ts';
 import { drawState } from './states.ts';
 
 interface VersusInput {
@@ -21,8 +22,9 @@ export const versus: Comparison = comparison<VersusInput>({
       ),
       place: random.next(),
     })),
-  observe(parts, { states, place }) {
-    const { save, load } = functionsOf(parts);
+  observe(parts, { states, place }, _others, start = () => parts) {
+    const { save } = functionsOf(start());
+    const { load } = functionsOf(readerOf(parts, start));
     let image = createDisk().image();
     const costs = { syncs: 0, writes: 0 };
     const points = [

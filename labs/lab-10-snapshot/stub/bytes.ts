@@ -6,11 +6,7 @@
  */
 import { todo } from '#checkpoint';
 
-/**
- * 10.1 The bytes of a string, as they are written into a file. Later calls do not change them.
- *
- * The string can be empty or very long, and can contain any character, but no lone surrogate.
- */
+/** 10.1 The bytes of a string, as they are written into a file. It can be very long, and contain a line break. */
 export const seal = (text: string): Uint8Array => {
   return todo('10.1');
 };
@@ -20,7 +16,7 @@ export const seal = (text: string): Uint8Array => {
  *
  * Damaged bytes never become another string. They can be cut short or empty, have zeros or a flipped bit, or be a torn
  * write: partly a newer file and partly an older one. If other bytes follow intact ones, both the string and
- * `undefined` are right. `bytes` can be a `Buffer`, or a view into a larger buffer, and stays unchanged.
+ * `undefined` are right.
  */
 export const unseal = (bytes: Uint8Array): string | undefined => {
   return todo('10.1');

@@ -8,7 +8,7 @@ import { todo } from '#checkpoint';
 import type { Disk } from '#given/lab-10-snapshot';
 
 /**
- * 10.3 to 10.6 Saves a state, which is any string that `seal` takes.
+ * 10.3 to 10.6 Saves a state.
  *
  * When this returns, `load` gives this state, even if the power is cut in the next moment. If the power is cut before,
  * `load` gives this state or the one before, and never anything else. If the disk refuses a call, this throws, unless

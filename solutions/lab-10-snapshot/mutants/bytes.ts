@@ -5,6 +5,12 @@ const inBytes = inFile('bytes.ts');
 
 const CHECKED = 'return hash(text) === all.slice(0, HASH) ? text : undefined;';
 
+/** The hash covers only this part of `text`. */
+const hashing = (part: string): Mutant['edits'] => [
+  ...inBytes('`${hash(text)}', `\`\${hash(${part})}`),
+  ...inBytes('return hash(text)', `return hash(${part})`),
+];
+
 /** Eight digits, also for an empty text. */
 const SUM =
   "const sumOf = (text: string): string =>\n  String(new TextEncoder().encode(text).reduce((sum, byte) => sum + byte, 1)).padStart(HASH, '0');";
@@ -14,8 +20,9 @@ export const byteMutants: readonly Mutant[] = [
     name: 'counts-letters',
     listedAs: ['A character is'],
     misconception: 'A character is a byte.',
-    edits: inBytes('new TextDecoder().decode(bytes)', 'String.fromCharCode(...bytes)'),
+    edits: inBytes('new TextDecoder().decode(bytes)', "Buffer.from(bytes).toString('latin1')"),
     killedBy: '10.1',
+    remark: 'unusual-string',
     diagnosis: 'loses-the-text',
   },
   {
@@ -23,6 +30,7 @@ export const byteMutants: readonly Mutant[] = [
     misconception: 'Spaces at the end mean nothing.',
     edits: inBytes('\\n${text}`', '\\n${text.trim()}`'),
     killedBy: '10.1',
+    remark: 'unusual-string',
     diagnosis: 'loses-the-text',
   },
   {
@@ -30,6 +38,7 @@ export const byteMutants: readonly Mutant[] = [
     misconception: 'No state has 64 KiB.',
     edits: inBytes('${text.length}', '${text.length & 0xffff}'),
     killedBy: '10.1',
+    isSlip: true,
     diagnosis: 'loses-the-text',
   },
   {
@@ -37,7 +46,54 @@ export const byteMutants: readonly Mutant[] = [
     misconception: 'The buffer of my bytes contains only them.',
     edits: inBytes('decode(bytes)', 'decode(new Uint8Array(bytes.buffer))'),
     killedBy: '10.1',
+    remark: 'shared-memory',
     diagnosis: 'loses-the-text',
+  },
+  {
+    name: 'last-line-is-the-state',
+    misconception: 'A state has no line break.',
+    edits: inBytes('all.indexOf', 'all.lastIndexOf'),
+    killedBy: '10.1',
+    isSlip: true,
+    diagnosis: 'loses-the-text',
+  },
+  {
+    name: 'one-buffer-for-all',
+    misconception: 'One buffer for all calls saves memory.',
+    edits: [
+      ...inBytes('const HASH = 64;', 'const HASH = 64;\nconst room = Buffer.alloc(2 ** 18);'),
+      ...inBytes('new TextEncoder().encode(', 'room.subarray(0, room.write('),
+      ...inBytes('${text}`)', '${text}`))'),
+    ],
+    killedBy: '10.1',
+    remark: 'shared-memory',
+    diagnosis: 'one-buffer-for-all',
+  },
+  {
+    name: 'expects-a-buffer',
+    misconception: 'I write a Buffer, so I read a Buffer.',
+    edits: [
+      ...inBytes('new TextEncoder().encode', 'Buffer.from'),
+      ...inBytes('new TextDecoder().decode(bytes)', 'bytes.toString()'),
+    ],
+    killedBy: '10.2',
+    diagnosis: 'refuses-whole-bytes',
+  },
+  {
+    name: 'hashes-the-beginning',
+    misconception: 'A hash of the beginning is faster, and good enough.',
+    edits: hashing('text.slice(0, 1_024)'),
+    killedBy: '10.2',
+    isSlip: true,
+    diagnosis: 'believes-bit',
+  },
+  {
+    name: 'hashes-without-spaces',
+    misconception: 'White space at the end needs no checksum.',
+    edits: hashing('text.trim()'),
+    killedBy: '10.2',
+    remark: 'unusual-damage',
+    diagnosis: 'believes-bit',
   },
   {
     name: 'loads-what-is-there',
@@ -76,6 +132,7 @@ export const byteMutants: readonly Mutant[] = [
       "if (hash(text) === all.slice(0, HASH)) return text;\n  throw new Error('damaged');",
     ),
     killedBy: '10.2',
+    isSlip: true,
     diagnosis: 'throws-on-damage',
   },
   {
@@ -84,6 +141,18 @@ export const byteMutants: readonly Mutant[] = [
     misconception: 'A file ends where my string ends.',
     edits: inBytes('start + Number(all.slice(HASH, start))', 'all.length'),
     killedBy: '10.6',
+    isSlip: true,
+    diagnosis: 'next-save-is-lost',
+  },
+  {
+    name: 'decodes-the-rest-strictly',
+    misconception: 'A file that is not UTF-8 up to its end is damaged.',
+    edits: inBytes(
+      'const all = new TextDecoder().decode(bytes);',
+      "let all = '';\n  try { all = new TextDecoder('utf-8', { fatal: true }).decode(bytes); } catch {}",
+    ),
+    killedBy: '10.6',
+    remark: 'unusual-leftover',
     diagnosis: 'next-save-is-lost',
   },
 ];

@@ -54,6 +54,8 @@ const [WRITE, SYNC, RENAME, FOLDER] = [
   'disk.syncFolder();',
 ] as const;
 
+export const covers: readonly string[] = ['labs/lab-10-snapshot'];
+
 export const mutants: readonly Mutant[] = [
   ...byteMutants,
 
@@ -106,8 +108,13 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'compares-numbers-as-texts',
     misconception: 'The larger number is the larger string.',
-    edits: inTurn('number > found[0]!'),
+    edits: [
+      ...inTurn('number > found[0]!'),
+      ...inStore('disk.write(name,', "disk.write('new',"),
+      ...inStore('disk.sync(name);', `${SYNC}\n  ${FOLDER}\n  disk.rename('new', name);`),
+    ],
     killedBy: '10.3',
+    isSlip: true,
     diagnosis: 'saves-nothing',
   },
   {
@@ -118,7 +125,16 @@ export const mutants: readonly Mutant[] = [
       'return (bytes && unseal(bytes)) || undefined;',
     ),
     killedBy: '10.3',
+    remark: 'unusual-state',
     diagnosis: 'saves-nothing',
+  },
+  {
+    name: 'no-file-is-an-empty-state',
+    misconception: 'Without a file, the state is the empty string.',
+    edits: inStore('bytes && unseal(bytes)', "bytes ? unseal(bytes) : ''"),
+    killedBy: '10.3',
+    isSlip: true,
+    diagnosis: 'loads-from-nothing',
   },
   {
     name: 'remembers-the-file',
@@ -194,6 +210,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'A save that fails must not disturb the node.',
     edits: saving('try {', WRITE, SYNC, RENAME, FOLDER, '} catch {}'),
     killedBy: '10.5',
+    isSlip: true,
     diagnosis: 'returns-after-a-refusal',
   },
   {
@@ -202,7 +219,31 @@ export const mutants: readonly Mutant[] = [
     misconception: 'If a sync fails, I try it again until it works.',
     edits: saving(WRITE, `try { ${SYNC} } catch { ${SYNC} }`, RENAME, FOLDER),
     killedBy: '10.5',
+    isSlip: true,
     diagnosis: 'returns-after-a-refusal',
+  },
+  {
+    name: 'renames-in-any-case',
+    misconception: 'No temporary file may be left behind.',
+    edits: saving('try {', WRITE, SYNC, '} finally {', RENAME, FOLDER, '}'),
+    killedBy: '10.5',
+    diagnosis: 'loses-both-states',
+  },
+  {
+    name: 'renames-what-load-finds',
+    misconception: 'If load finds a state, the file state is there.',
+    edits: [
+      ...saving(
+        WRITE,
+        SYNC,
+        "if (load(disk) !== undefined) disk.rename('state', 'old');",
+        RENAME,
+        FOLDER,
+      ),
+      ...inStore("disk.read('state')", "disk.read('state') ?? disk.read('old')"),
+    ],
+    killedBy: '10.5',
+    diagnosis: 'next-save-throws',
   },
   {
     name: 'saves-only-changes',
@@ -317,6 +358,7 @@ export const mutants: readonly Mutant[] = [
       "const read = new WeakMap();\n\nexport const load = (disk: Disk): string | undefined => {\n  if (!read.has(disk)) read.set(disk, disk.read('state'));\n  const bytes = read.get(disk);",
     ),
     killedBy: '10.3',
+    isSlip: true,
     diagnosis: 'loads-another-state',
   },
   {
@@ -331,6 +373,7 @@ export const mutants: readonly Mutant[] = [
       'return; } catch {}',
     ),
     killedBy: '10.5',
+    isSlip: true,
     diagnosis: 'returned-save-is-lost',
   },
   {
@@ -348,6 +391,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     killedBy: '10.6',
+    isSlip: true,
     diagnosis: 'returned-save-is-lost',
   },
 
@@ -365,6 +409,41 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('if (!isRenamed || !isNamed) contents', 'contents'),
     killedBy: '10.7',
     diagnosis: 'trace-invents',
+  },
+  {
+    name: 'calls-it-torn',
+    misconception: 'Any word for a content will do.',
+    edits: inAnswers("'part'", "'torn'"),
+    killedBy: '10.7',
+    diagnosis: 'trace-no-content',
+  },
+  {
+    name: 'writes-the-state-itself',
+    misconception: 'The shortest way to damage state is to write it.',
+    edits: inAnswers('`write ${file}`', "'write state'"),
+    killedBy: '10.8',
+    diagnosis: 'explain-no-program',
+  },
+  {
+    name: 'syncs-the-old-name',
+    misconception: 'A file keeps its old name after a rename.',
+    edits: inAnswers('`rename ${file} state`,', '`rename ${file} state`, `sync ${file}`,'),
+    killedBy: '10.8',
+    diagnosis: 'explain-stops',
+  },
+  {
+    name: 'begins-with-another-file',
+    misconception: 'Any program that loses the state is an answer.',
+    edits: inAnswers('damaged.first ===', 'damaged.first !=='),
+    killedBy: '10.8',
+    diagnosis: 'explain-other-ends',
+  },
+  {
+    name: 'rename-leaves-a-gap',
+    misconception: 'rename removes the old file first.',
+    edits: inAnswers(', `rename state ${kept}`', ''),
+    killedBy: '10.8',
+    diagnosis: 'explain-missing',
   },
   {
     name: 'syncs-in-time',

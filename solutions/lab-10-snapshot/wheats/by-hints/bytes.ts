@@ -1,10 +1,9 @@
 /** What a learner writes who follows each third hint word for word. */
 import { hash } from '#given/lab-10-snapshot';
 
-// seal encodes with new TextEncoder().encode. unseal decodes with the decode of a TextDecoder that has the option
-// ignoreBOM: true, so that it keeps a byte order mark at the beginning.
+// seal encodes with new TextEncoder().encode. unseal decodes with new TextDecoder().decode.
 const encoder = new TextEncoder();
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+const decoder = new TextDecoder();
 
 // seal puts the hash of the string in front of it. unseal takes the two apart, computes the hash of the string, and
 // returns undefined if the two hashes differ.
