@@ -11,11 +11,14 @@ import { shown } from './states.ts';
 /** A copy of the learner's code that shares no variable with others: a program that was started again. */
 export type Start = () => Parts;
 
+const readers = new WeakMap<Parts, Parts>();
+
 /** The code as it runs after a power cut: each `load` is the first call of a new program. */
-export const readerOf = (parts: Parts, start: Start): Parts => ({
-  ...parts,
-  store: { load: (disk: SimulatedDisk) => functionsOf(start()).load(disk) },
-});
+export const readerOf = (parts: Parts, start: Start): Parts => {
+  const load = (disk: SimulatedDisk): unknown => functionsOf(start()).load(disk);
+  if (!readers.has(parts)) readers.set(parts, { ...parts, store: { load } });
+  return readers.get(parts)!;
+};
 
 /** What `load` gave on one disk. */
 export interface Recovery {
@@ -129,6 +132,7 @@ const filesOf = (
     const oldWords = damaged.has(file) ? 'damaged in the first save' : 'old content';
     if (sameBytes(bytes, whole)) {
       if (old && sameBytes(bytes, old)) return oldWords;
+      if (!old && damaged.has(file)) return 'half written';
       const rest = whole.length - (lengthOf(file) ?? whole.length);
       return rest > 0 ? `new content, then ${rest} old bytes` : 'new content';
     }
@@ -184,9 +188,17 @@ export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   return undefined;
 };
 
-/** Saves under a name, which stands in front of what the save prints. */
-export const saveAs = (name: string, parts: Parts, disk: SimulatedDisk, state: string): unknown =>
-  named(name, () => functionsOf(parts).save(disk, state));
+/** Saves under a name, which stands in front of what the save prints. 10.3 alone charges a promise as its result. */
+export const saveAs = (
+  name: string,
+  parts: Parts,
+  disk: SimulatedDisk,
+  state: string,
+): { readonly isAsync: boolean } => {
+  const result = named(name, () => functionsOf(parts).save(disk, state));
+  if (result instanceof Promise) result.catch(() => {});
+  return { isAsync: result instanceof Promise };
+};
 
 /** The disk as it is when it has had time to write everything. */
 export const settled = (disk: SimulatedDisk): SimulatedDisk => createDisk({ image: disk.image() });

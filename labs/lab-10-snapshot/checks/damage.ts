@@ -6,7 +6,7 @@ import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { isOurs } from './cuts.ts';
 import { isUnsealedAgain } from './round-trips.ts';
-import { brief, drawState, shown, textOf, type State } from './states.ts';
+import { AWKWARD_STATE, brief, drawState, shown, textOf, type State } from './states.ts';
 
 /** How bytes came to harm, and what they are now. */
 interface Damage {
@@ -76,7 +76,7 @@ interface Texts {
   readonly isNested?: true;
   /** Files of the right length come in one array, as from a reader that has one buffer. */
   readonly isOneArray?: true;
-  /** It is left out if the string does not come back from intact bytes. */
+  /** It is left out if such a string does not come back from intact bytes. */
   readonly isUnusual?: true;
 }
 
@@ -134,7 +134,7 @@ export const damageCheck: Check = check({
     const inner = isNested && quietly(() => seal(textOf(state)));
     const text = inner ? `${Buffer.from(inner).toString()}b` : textOf(state);
     let tried = 0;
-    if (isUnusual && !isUnsealedAgain(parts, text)) return { tried };
+    if (isUnusual && !isUnsealedAgain(parts, isNested ? AWKWARD_STATE : text)) return { tried };
     const [sealed, before] = quietly(
       () => [new Uint8Array(seal(text)), new Uint8Array(seal(older))] as const,
     );

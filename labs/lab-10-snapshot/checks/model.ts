@@ -121,9 +121,9 @@ const play = (
     const from = disk.steps.length;
     [refusal, calls] = [save.refusal, []];
     const refusedCalls = () => calls.slice(refusal?.skipped).slice(0, refusal?.times);
-    let hasReturned = true;
+    let hasReturned: boolean;
     try {
-      saveAs(`save ${++count}`, program, disk, state);
+      hasReturned = !saveAs(`save ${++count}`, program, disk, state).isAsync;
     } catch (error) {
       if (isOurs(error) || refusedCalls().length === 0) throw error;
       hasReturned = false;

@@ -53,8 +53,7 @@ interface NextTry extends NextSave {
 /** Whether `save` returns. */
 const hasSaved = (started: Parts, disk: SimulatedDisk, state: string): boolean => {
   try {
-    saveAs('refused save', started, disk, state);
-    return true;
+    return !saveAs('refused save', started, disk, state).isAsync;
   } catch (error) {
     if (isOurs(error)) throw error;
     return false;
@@ -105,7 +104,8 @@ const judgeNext = (next: NextTry, states: States): Finding => {
 
 /** The file in which a refused write has stopped. */
 const halfWrittenBy = (disk: SimulatedDisk, call: string): ReadonlySet<number> => {
-  const files = [...disk.image().names].filter(([path]) => call === `write ${path.slice(1)}`);
+  const { names } = disk.image(disk.steps.indexOf(`${call}: refused`) + 1);
+  const files = [...names].filter(([path]) => call === `write ${path.slice(1)}`);
   return new Set(files.map(([, file]) => file));
 };
 
@@ -184,7 +184,8 @@ export const refusalCheck: Check = check({
       const call = disk.calls[failing];
       if (call === undefined) return refusals;
       const allowed = hasReturned ? [state] : [state, old];
-      const wrong = findWrongRecovery({ reader, disk, when: 'after', allowed });
+      const damaged = hasReturned ? undefined : halfWrittenBy(disk, call);
+      const wrong = findWrongRecovery({ reader, disk, when: 'after', allowed, damaged });
       if (wrong) return [...refusals, { call, hasReturned, wrong }];
       // Before the first step, nothing is left behind: many programs read their files then.
       const next =
