@@ -9,7 +9,7 @@ export const PEERS_MAX = CANDIDATES_MAX;
 
 /** An advertised address: somebody says that this peer can be reached there. */
 export interface Claim {
-  /** The peer. In a node it is a long key. In the checks it is any string, such as `ann` or `constructor`. */
+  /** The peer. In a node it is a long key. In the checks it is a name such as `ann`. */
   readonly did: string;
   /** Host and port, such as `10.0.0.7:7001`. */
   readonly address: string;

@@ -19,7 +19,7 @@ export const hints: Hints = {
   ],
   '11.4': [
     'Look at the names: ttlSeconds, now, untilMs. Which units do they have?',
-    'A packet can have any TTL up to 4 294 967 295 seconds. What is the most that you believe?',
+    'A packet can have any TTL up to 4 294 967 295 seconds. What is the most that you believe? Each announcement starts the TTL again.',
     'Take the smaller one of ttlSeconds and the seconds of a day. Multiply it by 1000, and add now.',
   ],
   '11.5': [

@@ -38,18 +38,16 @@ const FIXED: readonly Asked[] = [
   { table: endingAt([0, 1]), now: 0 },
   { table: endingAt([BEYOND.bits31, BEYOND.bits32]), now: 1_000 },
   { table: endingAt([...around(WALL_CLOCK_MS), 1_000]), now: WALL_CLOCK_MS },
-  ...[{}, { address: '10.0.0.1:7001' }, { did: 'ann' }, { did: INHERITED_NAMES[0] }].flatMap(
-    (shared) => [
-      { table: endingAt([900, 100, 200, 800], shared), now: 500 },
-      { table: endingAt([100, 800, 86_400_500, 200], shared), now: 500 },
-    ],
-  ),
+  ...[{}, { address: '10.0.0.1:7001' }, { did: 'ann' }].flatMap((shared) => [
+    { table: endingAt([900, 100, 200, 800], shared), now: 500 },
+    { table: endingAt([100, 800, 86_400_500, 200], shared), now: 500 },
+  ]),
   ...[999.5, 1_000.25, 1_000.5].map((now) => ({ table: endingAt([1_000, 1_000.5]), now })),
   { table: endingAt([1_000, 2_000]), now: 1_000, earlierMs: 999 },
   // The largest table that there can be.
   {
     table: Array.from({ length: PEERS_MAX * SLOTS_MAX }, (_, index) => ({
-      did: `peer ${index % PEERS_MAX}`,
+      did: `peer ${999 - (index % PEERS_MAX)}`,
       address: `10.0.0.${Math.floor(index / PEERS_MAX)}:7001`,
       untilMs: index === 1 ? 1_000 : 2_000,
     })),
@@ -58,35 +56,24 @@ const FIXED: readonly Asked[] = [
 ];
 
 const mistakeIn = ({ table, now }: Asked, kept: readonly string[]): Finding | undefined => {
-  const [given, returned] = [new Set(table.map(textOf)), new Set(kept)];
-  const wrong = table.find((claim) => returned.has(textOf(claim)) !== now < claim.untilMs);
   const right = table.filter(({ untilMs }) => now < untilMs).map(textOf);
-  if (!wrong && kept.length === right.length) return undefined;
-  const found = {
+  if (kept.toSorted().join() === right.toSorted().join()) return undefined;
+  const late = table.find((claim) => claim.untilMs <= now && kept.includes(textOf(claim)));
+  return {
+    diagnosis: late ? 'believed-too-long' : 'other-claims',
+    headline: late
+      ? `An address of ${late.did} has expired, and is still there`
+      : 'current drops, changes or repeats a claim',
     saw: listText(kept),
     expected: listText(right),
     because:
       'a claim stays as it is while now is before its untilMs, and has expired from that moment on',
   };
-  if (!wrong || kept.some((text) => !given.has(text))) {
-    return { ...found, diagnosis: 'other-claims', headline: 'current changes or repeats a claim' };
-  }
-  return wrong.untilMs <= now
-    ? {
-        ...found,
-        diagnosis: 'believed-too-long',
-        headline: `An address of ${wrong.did} has expired, and is still there`,
-      }
-    : {
-        ...found,
-        diagnosis: 'over-too-early',
-        headline: `An address of ${wrong.did} has not expired, and is gone`,
-      };
 };
 
 export const currentCheck: Check = check({
   id: '11.1',
-  law: 'An address expires at the moment its TTL ends',
+  law: 'current returns a new table without the expired addresses',
   points: 8,
   place: { file: 'table.ts', symbol: 'current' },
   inputs: ({ random }): readonly Asked[] => [
@@ -122,6 +109,17 @@ export const currentCheck: Check = check({
     const mistake = mistakeIn(asked, kept);
     return mistake && { ...mistake, input };
   },
+  probes: [
+    {
+      name: 'inherited-name',
+      inputs: () =>
+        [...INHERITED_NAMES, ''].map((did) => ({
+          table: endingAt([9_000, 1_000], { did }),
+          now: 5_000,
+        })),
+      text: ({ table }: Asked) => `current fails for the DID "${table[0]!.did}"`,
+    },
+  ],
   smaller: ({ table, now }) =>
     table.length > NAMES.length
       ? []

@@ -1,17 +1,20 @@
 /**
  * What must hold after each packet, whichever addresses the learner keeps. The table is compared with the one before.
  *
- * Each check names the properties that it is about, so that it does not fail for the task of a later one.
+ * Each check names the properties that it is about, so that it does not fail for the task of another one.
  */
 import type { Finding } from '#checkpoint';
-import { hostOf, PEERS_MAX, type Claim, type Sighting, type Table } from '../given.ts';
+import { PEERS_MAX, type Claim, type Table } from '../given.ts';
+import type { Seen } from './observing.ts';
 import {
   claimOf,
   DAY_SECONDS,
+  isGoodbye,
+  isSame,
+  peersIn,
   secondsText,
   SLOTS_MAX,
   tableText,
-  type Seen,
   type Step,
 } from './plays.ts';
 
@@ -20,19 +23,15 @@ interface Mistake extends Omit<Finding, 'input' | 'trace' | 'place'> {
   readonly mark: string;
 }
 
-/** Looks at one step: the claims before it that have not expired, the packet, and the result. */
-export type Law = (before: Table, step: Step, seen: Seen) => Mistake | undefined;
-
-export const isSame = (one: Claim | Sighting, other: Claim | Sighting): boolean =>
-  one.did === other.did && one.address === other.address;
+/** Looks at one step: the packet, its result, and the result of this step in the control play, if there is one. */
+export type Law = (step: Step, seen: Seen, control?: Seen) => Mistake | undefined;
 
 const findIn = (table: Table, like: Claim): Claim | undefined =>
   table.find((claim) => isSame(claim, like));
 
 const claimsOf = (table: Table, did: string): Table => table.filter((claim) => claim.did === did);
-const peersIn = (table: Table): number => new Set(table.map(({ did }) => did)).size;
 
-const unspoiled: Law = (_, __, { spoils }) =>
+export const untouched: Law = (_, { spoils }) =>
   spoils
     ? {
         diagnosis: 'changes-the-old-table',
@@ -44,25 +43,33 @@ const unspoiled: Law = (_, __, { spoils }) =>
       }
     : undefined;
 
-const listed: Law = (before, { sighting }, { table, expired, hidden }) => {
-  const { did, address, ttlSeconds } = sighting;
-  const isFirst = claimsOf(before, did).length === 0;
-  if (ttlSeconds === 0 || (isFirst && hidden + peersIn(before) >= PEERS_MAX)) return undefined;
-  if (claimsOf(table, did).some((claim) => !isFirst || claim.address === address)) return undefined;
-  const late = expired.find((claim) => isSame(claim, sighting));
+/** As `untouched`, without the order: whether sorting changes a list depends on what is in it. */
+export const unspoiled: Law = (step, seen) =>
+  seen.spoils === 'claims' ? untouched(step, seen) : undefined;
+
+export const listed: Law = (step, { before, table, expired, hidden, gotExpired }) => {
+  const { did, address } = step.sighting;
+  const [isFirst, peers] = [claimsOf(before, did).length === 0, hidden + peersIn(before)];
+  if (isGoodbye(step) || (isFirst && peers >= PEERS_MAX)) return undefined;
+  // A new claim that has expired already is a matter of `lifetime`.
+  const own = claimsOf(gotExpired ? table : [...table, ...expired], did);
+  if (own.some((claim) => !isFirst || claim.address === address) || findIn(expired, claimOf(step)))
+    return undefined;
   return {
-    diagnosis: 'not-listed',
-    headline: `${did} is announced, and is not in the table`,
-    saw: late
-      ? `only an expired claim, with untilMs ${late.untilMs ?? 'NaN'}`
-      : `the table: ${tableText(table, hidden)}`,
+    diagnosis: gotExpired ? 'refused-by-ghosts' : 'not-listed',
+    headline: gotExpired
+      ? `${did} is refused, although an expired address has made room`
+      : `${did} is announced, and is not in the table`,
+    saw: `the table: ${tableText(table, hidden)}`,
     expected: `${did} at ${address}`,
-    because: `an announced peer is in the table, unless ${PEERS_MAX} other peers have addresses that have not expired`,
+    because: gotExpired
+      ? 'take can be called before anybody has removed the expired addresses'
+      : `an announced peer is in the table unless ${PEERS_MAX} other DIDs are, however many addresses each has`,
     mark: `${did} is not there`,
   };
 };
 
-const once: Law = (_, __, { table, hidden }) => {
+export const once: Law = (_, { table, hidden }) => {
   const copy = table.find((claim) => findIn(table, claim) !== claim);
   if (!copy) return undefined;
   const twice = `${copy.did} at ${copy.address}`;
@@ -77,30 +84,15 @@ const once: Law = (_, __, { table, hidden }) => {
   };
 };
 
-const refreshed: Law = (before, step, { table }) => {
-  const [old, now] = [before, table].map((each) =>
-    each.find((claim) => isSame(claim, step.sighting)),
-  );
-  const isLater = old && now && step.sighting.ttlSeconds > 0 && claimOf(step).untilMs > old.untilMs;
-  if (!isLater || now.untilMs !== old.untilMs) return undefined;
-  return {
-    diagnosis: 'keeps-its-first-end',
-    headline: `${old.did} is announced again, and the address does not last longer`,
-    saw: `untilMs is ${old.untilMs}, as before`,
-    expected: `${claimOf(step).untilMs}, because the TTL starts again at now`,
-    because: 'a peer refreshes its address to show that it is still there',
-    mark: 'not refreshed',
-  };
-};
-
-const ended: Law = (before, { sighting }, { table }) => {
+export const ended: Law = ({ sighting }, { before, table, expired }) => {
   const { did, address, ttlSeconds } = sighting;
   if (ttlSeconds > 0) return undefined;
-  if (table.some((claim) => isSame(claim, sighting))) {
+  const left = [...table, ...expired].find((claim) => isSame(claim, sighting));
+  if (left) {
     return {
       diagnosis: 'goodbye-ignored',
       headline: `${did} has said goodbye, and is still in the table`,
-      saw: `${did} at ${address}`,
+      saw: `${did} at ${address} until ${left.untilMs} ms`,
       expected: `no claim with ${did} and ${address}`,
       because: 'a goodbye works at once, or the node would dial a peer that has gone',
       mark: `${did} is still there`,
@@ -123,25 +115,25 @@ const ended: Law = (before, { sighting }, { table }) => {
   };
 };
 
-/** The claims of peers that the packet is not about stay as they are. */
-const others: Law = (before, { sighting }, { table }) => {
-  const old = before.find(
-    (claim) => claim.did !== sighting.did && findIn(table, claim)?.untilMs !== claim.untilMs,
-  );
-  if (!old) return undefined;
-  const now = findIn(table, old);
+/** An announcement removes no claim of another peer. */
+export const others: Law = (step, { before, table, expired }) => {
+  const { did } = step.sighting;
+  const all = [...table, ...expired];
+  const gone = before.find((claim) => claim.did !== did && !findIn(all, claim));
+  if (!gone || isGoodbye(step)) return undefined;
   return {
-    diagnosis: now ? 'changes-another-peer' : 'loses-another-peer',
-    headline: `A packet about ${sighting.did} ${now ? 'changes' : 'removes'} ${old.did}`,
-    saw: `${old.did} at ${old.address} ${now ? `lasts until ${now.untilMs} ms` : 'is gone'}`,
-    expected: `${old.did} stays at ${old.address} until ${old.untilMs} ms`,
-    because: 'the packet says nothing about this peer',
-    mark: `${old.did} ${now ? 'has changed' : 'is gone'}`,
+    diagnosis: 'loses-another-peer',
+    headline: `A packet about ${did} removes ${gone.did}`,
+    saw: `${gone.did} at ${gone.address} is gone`,
+    expected: `${gone.did} stays at ${gone.address} until ${gone.untilMs} ms`,
+    because:
+      'the packet says nothing about this peer, and an attacker could remove every peer in this way',
+    mark: `${gone.did} is gone`,
   };
 };
 
 /** Nothing but the announced address is added, or gets another end. */
-const unchanged: Law = (before, { sighting }, { table, expired }) => {
+export const unchanged: Law = ({ sighting }, { before, table, expired }) => {
   for (const claim of [...table, ...expired].filter((each) => !isSame(each, sighting))) {
     const old = findIn(before, claim);
     if (old ? claim.untilMs === old.untilMs : expired.includes(claim)) continue;
@@ -163,17 +155,27 @@ const unchanged: Law = (before, { sighting }, { table, expired }) => {
 };
 
 /** The announced address lasts as long as its TTL says. */
-const lifetime: Law = (_, step, { table, expired }) => {
+export const lifetime: Law = (step, { before, table, expired }) => {
   const { atMs, sighting } = step;
-  const claim = [...table, ...expired].find((each) => isSame(each, sighting));
-  const right = claimOf(step).untilMs;
-  if (sighting.ttlSeconds === 0 || !claim || claim.untilMs === right) return undefined;
+  const copies = [...table, ...expired].filter((each) => isSame(each, sighting));
+  const [claim, right] = [copies[0], claimOf(step).untilMs];
+  if (isGoodbye(step) || !claim || copies.some(({ untilMs }) => untilMs === right))
+    return undefined;
   const lastsMs = claim.untilMs - atMs;
   const found = {
     saw: `untilMs is ${claim.untilMs}, which is ${secondsText(lastsMs)} after now`,
     expected: `${right}, which is ${secondsText(right - atMs)} after now`,
     mark: 'a wrong untilMs',
   };
+  if (claim.untilMs < right && claim.untilMs === findIn(before, claim)?.untilMs) {
+    return {
+      ...found,
+      diagnosis: 'keeps-its-first-end',
+      headline: `${claim.did} is announced again, and the address does not last longer`,
+      because:
+        'a peer refreshes its address to show that it is still there, and needs no new slot for that',
+    };
+  }
   if (lastsMs > DAY_SECONDS * 1_000 && sighting.ttlSeconds > DAY_SECONDS) {
     return {
       ...found,
@@ -193,7 +195,7 @@ const lifetime: Law = (_, step, { table, expired }) => {
   };
 };
 
-export const bounded: Law = (_, { sighting }, { table, hidden }) =>
+export const bounded: Law = ({ sighting }, { table, hidden }) =>
   hidden + peersIn(table) > PEERS_MAX
     ? {
         diagnosis: 'no-bound',
@@ -206,37 +208,46 @@ export const bounded: Law = (_, { sighting }, { table, hidden }) =>
       }
     : undefined;
 
-/** Only `places` decides which addresses of a peer stay. `take` may let a new one replace those on its host. */
-export const placed: Law = (before, { sighting }, { table, hidden, lost: all = [] }) => {
-  const isAnnounced = (claim: Claim): boolean => isSame(claim, sighting);
-  const isAdded = !before.some(isAnnounced) && table.some(isAnnounced);
-  const lost = all.find(({ address }) => !isAdded || hostOf(address) !== hostOf(sighting.address));
+/** A control play can have the same hosts in another network, such as 10.100 for 10.0. */
+const localOf = ({ address }: Claim): string => address.split('.').slice(2).join('.');
+
+/** A peer with at most one other address keeps what it keeps in the control play. With more, their order may decide. */
+export const asInControl: Law = (step, seen, control) => {
+  const { did, address } = step.sighting;
+  const [known, kept] = [claimsOf(seen.before, did), claimsOf(seen.table, did).map(localOf)];
+  const rest = known.filter((claim) => claim.address !== address);
+  if (!control || isGoodbye(step) || known.length === 0 || rest.length > 1) return undefined;
+  const there = (table: Table): readonly string[] =>
+    claimsOf(table, control.did).map(localOf).sort();
+  if (there(control.before).join() !== known.map(localOf).sort().join()) return undefined;
+  const lost = [...rest, claimOf(step)].find(
+    (claim) => there(control.table).includes(localOf(claim)) && !kept.includes(localOf(claim)),
+  );
   return (
     lost && {
-      diagnosis: 'drops-what-places-keeps',
-      headline: `take drops an address of ${lost.did} that places keeps`,
-      saw: `the table: ${tableText(table, hidden)}`,
-      expected: `${lost.did} at ${lost.address} too`,
-      because: before.some(isAnnounced)
-        ? 'a refresh changes only the end of its own address'
-        : 'for a peer that is in the table, places decides which of its unexpired addresses stay',
+      diagnosis: 'drops-what-it-keeps-otherwise',
+      headline: `take drops an address of ${did} that it keeps in a plainer table`,
+      saw: `the table: ${tableText(seen.table, seen.hidden)}`,
+      expected: `${did} at ${lost.address} too`,
+      because:
+        'a peer in the table has slots of its own, which neither other peers nor expired addresses take',
       mark: `${lost.address} is missing`,
     }
   );
 };
 
-export const swept: Law = (_, { atMs }, { expired: [claim] }) =>
+export const swept: Law = ({ atMs }, { expired: [claim] }) =>
   claim && {
     diagnosis: 'returns-ghosts',
     headline: 'take returns an address that has expired',
     saw: `${claim.did} at ${claim.address} until ${claim.untilMs} ms, and now is ${atMs}`,
     expected: 'no expired address, whatever the packet is',
-    because: 'the node dials each address in the table',
+    because: 'a caller that does not call current first would dial it',
     mark: 'an expired one stays',
   };
 
-export const fewSlots: Law = (_, { sighting: { did } }, { table }) =>
-  claimsOf(table, did).length > SLOTS_MAX
+export const fewSlots: Law = ({ sighting: { did } }, { table }) =>
+  new Set(claimsOf(table, did).map(({ address }) => address)).size > SLOTS_MAX
     ? {
         diagnosis: 'keeps-everything',
         headline: `The table has ${claimsOf(table, did).length} addresses of ${did}`,
@@ -247,8 +258,27 @@ export const fewSlots: Law = (_, { sighting: { did } }, { table }) =>
       }
     : undefined;
 
-/** The properties of 11.2 and 11.3, which hold in every play. */
-export const BASIC: readonly Law[] = [unspoiled, listed, once, refreshed, ended, others];
+export const chosen: Law = (_, { kept }) =>
+  kept && (kept.length < 1 || kept.length > SLOTS_MAX)
+    ? {
+        diagnosis: 'places-needs-take',
+        headline: 'places is right only together with your take',
+        saw: kept.length < 1 ? 'no claim, or an error' : `${kept.length} claims`,
+        expected: `1 to ${SLOTS_MAX} claims from places alone`,
+        because: 'a peer without an address cannot be dialled, and each address costs a dial',
+        mark: 'places is called alone',
+      }
+    : undefined;
 
-/** The properties of 11.4. */
-export const TIMED: readonly Law[] = [lifetime, unchanged];
+/** What holds for every packet that a node can get. */
+export const ALL: readonly Law[] = [
+  unspoiled,
+  listed,
+  once,
+  ended,
+  others,
+  lifetime,
+  unchanged,
+  bounded,
+  fewSlots,
+];

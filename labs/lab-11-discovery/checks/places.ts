@@ -5,10 +5,11 @@ import { take as referenceTake } from '#reference/layers/discovery/table.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Claim, Table } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { fewSlots, isSame, placed, TIMED } from './laws.ts';
-import { mixedPlays } from './mixed.ts';
-import { withPlays } from './playing.ts';
-import { announces, claimOf, DAY_SECONDS, inTime, SLOTS_MAX, type Play } from './plays.ts';
+import { chosen, fewSlots } from './laws.ts';
+import { ANNOUNCEMENTS, SPOOFED } from './mixed.ts';
+import { copyOf, liveIn, possibleAfter, repaired } from './observing.ts';
+import { playing, withPlays } from './playing.ts';
+import { claimOf, DAY_SECONDS, isSame } from './plays.ts';
 import {
   EVERY_SECONDS,
   liarHosts,
@@ -29,8 +30,6 @@ interface Asked extends World {
 }
 
 interface Answered extends Outcome {
-  /** How many addresses `places` keeps, after each of several claims. */
-  readonly kept: readonly number[];
   /** The seconds for which ann is lost if a correct `take` uses the learner's `places`. */
   readonly lostByPlaces: number;
   readonly trace: readonly TraceLine[];
@@ -143,39 +142,20 @@ const mixedWorlds = (): readonly Asked[] => {
   });
 };
 
-const addressesBy = (addressOf: (index: number) => string): readonly string[] =>
-  Array.from({ length: 8 }, (_, index) => addressOf(index));
-
-/** Eight hosts, and eight ports of one host. */
-const ADDRESSES = [
-  addressesBy((index) => `10.0.0.${index}:7001`),
-  addressesBy((index) => `10.0.0.1:${7_001 + index}`),
-];
-
-/** How many claims it keeps while one after the other comes. */
-const keptBy = (places: (known: Table, fresh: Claim) => Table): readonly number[] =>
-  ADDRESSES.flatMap((addresses) => {
-    let known: Table = [];
-    return addresses.map((address, index) => {
-      known = places(known, { did: 'ann', address, untilMs: 1_000 + index });
-      return known.length;
-    });
-  });
-
-/** ann is announced at one new address after the other, between two other peers. */
-const SPOOFED: readonly Play[] = ADDRESSES.map((addresses) =>
-  inTime(
-    announces('ben', '10.0.0.20:7001'),
-    ...addresses.map((address) => announces('ann', address)),
-    announces('cleo', '10.0.0.21:7001'),
-  ),
-);
+/** This `take` without the mistakes that other checks charge: expired addresses, duplicates and wrong ends. */
+const sound =
+  (take: Take): Take =>
+  (table, atMs, sighting) => {
+    const live = liveIn(table, atMs);
+    const truth = possibleAfter(copyOf(live), { atMs, sighting });
+    return repaired(take(live, atMs, sighting), truth);
+  };
 
 /** A correct `take` around this `places`, for a world in which only ann is announced. */
 const takeWith =
   (places: (known: Table, fresh: Claim) => Table): Take =>
   (table, atMs, sighting) => {
-    const known = table.filter(({ untilMs }) => atMs < untilMs);
+    const known = liveIn(table, atMs);
     const fresh = claimOf({ atMs, sighting });
     const index = known.findIndex((claim) => isSame(claim, fresh));
     return index < 0 ? places(known, fresh) : known.with(index, fresh);
@@ -203,14 +183,9 @@ const pricesText = (yours: readonly Outcome[]): string => {
   ].join('\n');
 };
 
-const reasonOf = ({ lies }: World): string =>
-  lies
-    ? 'an attacker chooses ports, TTLs, and when and how often to send; only the host cannot be chosen'
-    : 'an old address is never announced again, and the new one is announced every 40 s';
-
 const worldCheck: Check = check({
   id: '11.7',
-  law: 'A move and spoofing by one other host hide ann for at most 120 s',
+  law: 'With 4 slots, a move and one attacker hide ann for at most 120 s',
   points: 18,
   place: { file: 'table.ts', symbol: 'places' },
   after: ['11.2'],
@@ -222,35 +197,25 @@ const worldCheck: Check = check({
   ],
   observe(parts, world: Asked): Answered {
     const { places, take } = functionsOf(parts);
-    const outcome = playWorld(take, world);
+    const outcome = playWorld(sound(take), world);
     const isLost = world.isJudged && outcome.lostSeconds > TTL_SECONDS;
-    const lostByPlaces = isLost ? playWorld(takeWith(places), world).lostSeconds : 0;
-    const trace = isLost ? traceOf(take, world) : [];
-    return { kept: keptBy(places), lostByPlaces, trace, ...outcome };
+    const lostByPlaces = isLost ? playWorld(sound(takeWith(places)), world).lostSeconds : 0;
+    const trace = isLost ? traceOf(sound(take), world) : [];
+    return { lostByPlaces, trace, ...outcome };
   },
-  judge(world: Asked, { kept, lostSeconds, lostByPlaces, trace }) {
-    const wrong = kept.find((count) => count < 1 || count > SLOTS_MAX);
-    if (wrong !== undefined) {
-      return {
-        diagnosis: wrong < 1 ? 'keeps-nothing' : 'keeps-everything',
-        headline: `places keeps ${wrong} addresses of one peer`,
-        input: `ann is announced at one new ${kept.indexOf(wrong) < ADDRESSES[0]!.length ? 'host' : 'port of one host'} after the other`,
-        saw: `${wrong} claims`,
-        expected: `1 to ${SLOTS_MAX} claims`,
-        because: 'a peer without an address cannot be dialled, and each address costs a dial',
-      };
-    }
+  judge(world: Asked, { lostSeconds, lostByPlaces, trace }) {
     if (!world.isJudged || lostSeconds <= TTL_SECONDS) return undefined;
     return {
-      diagnosis: world.lies ? 'hidden-by-a-liar' : 'not-found-after-a-move',
-      headline: world.lies
-        ? `Spoofing hides ann for ${lostSeconds} of ${WORLD_SECONDS} s`
-        : `After her move, ann cannot be found for ${lostSeconds} s`,
+      diagnosis: 'hidden-by-a-liar',
+      headline: `ann is hidden for ${lostSeconds} of ${WORLD_SECONDS} s`,
       input: worldText(world),
       saw: `her true address is missing for ${lostSeconds} s`,
       expected: `at most ${TTL_SECONDS} s, which is the TTL of ann`,
       ...(lostByPlaces > TTL_SECONDS
-        ? { because: reasonOf(world) }
+        ? {
+            because:
+              'ann can move, and an attacker chooses ports, TTLs, and when and how often to send; only the host cannot be chosen',
+          }
         : {
             because:
               "your places passes this story with another take, which gives it ann's unexpired claims for each new address, and refreshes a known address in its position",
@@ -263,8 +228,14 @@ const worldCheck: Check = check({
   proves: (_, answers) => pricesText(answers.slice(0, PRICED.length)),
 });
 
-export const placesCheck: Check = withPlays(
-  worldCheck,
-  [...SPOOFED, ...mixedPlays(15, { dids: ['ann'] })],
-  [fewSlots, ...TIMED, placed],
-);
+export const placesCheck: Check = {
+  ...withPlays(worldCheck, ANNOUNCEMENTS, { own: [fewSlots] }),
+  probes: [
+    {
+      name: 'places-alone',
+      inputs: () => SPOOFED,
+      text: () => 'places alone keeps 0 or over 4 claims for a new address',
+      judge: playing({ own: [chosen] }).judge,
+    },
+  ],
+};

@@ -1,15 +1,26 @@
 /**
- * 11.8: two nodes on one computer. Most packets were recorded; some of them are lost, and others come twice or later.
+ * 11.8: peers that share a computer, or have similar DIDs. Some packets were recorded; some of these are lost, and
+ * others come twice or later.
  */
 import { check, type Check } from '#checkpoint';
+import { CONFUSABLE, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
 import { sightingsIn } from '#reference/host/mdns/service.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { PEERS_MAX } from '../given.ts';
 import { recording } from '../recording/recording.ts';
-import { bounded, fewSlots, placed, swept, TIMED } from './laws.ts';
+import { ALL, asInControl } from './laws.ts';
 import { mixedPlays } from './mixed.ts';
-import { playing } from './playing.ts';
-import { announces, inTime, leaves, timed, type Play, type Step } from './plays.ts';
+import { playing, TWO_PEERS } from './playing.ts';
+import {
+  announces,
+  inTime,
+  leaves,
+  MALLORY,
+  QUOTED,
+  timed,
+  type Play,
+  type Step,
+} from './plays.ts';
 
 const PLAYS = 12;
 
@@ -46,19 +57,76 @@ const FIXED: readonly Play[] = [
   // A shared address does not make two peers one, in a table that is full or nearly full.
   { sybils: PEERS_MAX - 1, ...inTime(ann, ben) },
   { sybils: PEERS_MAX - 2, ...inTime(ann, ben, announces('cleo', OTHER_PORT)) },
+  {
+    sybils: PEERS_MAX - 1,
+    isOneHost: true,
+    ...inTime(announces('ann', `${MALLORY}:7001`), announces('ben', `${MALLORY}:7002`)),
+  },
 ];
+
+type Pair = readonly [string, string];
+
+/** Two peers come, refresh, move and leave: in an empty table, and in one with room for the first only. */
+const playsOf = (pair: Pair): readonly Play[] =>
+  [pair, [pair[1], pair[0]] as const].flatMap(([first, second]) => {
+    const [one, other] = [announces(first, '110.0.0.1:7001'), announces(second, '10.0.0.1:7001')];
+    const moved = announces(first, other.address);
+    return [
+      inTime(
+        one,
+        other,
+        one,
+        moved,
+        leaves(second, one.address),
+        leaves(first, one.address),
+        other,
+      ),
+      { sybils: PEERS_MAX - 1, ...inTime(one, other, one) },
+    ];
+  });
+
+/** Real DIDs have one length, and can differ in one letter or in its case. */
+const SIMILAR: readonly Pair[] = [
+  CONFUSABLE.letterCase,
+  ['did:key:z6MkhaXgBZDvotDkL5257a', 'did:key:z6MkhaXgBZDvotDkL5257b'],
+];
+
+/** The node refuses such DIDs before they reach the table. `ann` and `ann1` are equal once they are joined to their addresses. */
+const MALFORMED: readonly Pair[] = [
+  ...[...INHERITED_NAMES, ...Object.values(QUOTED), 'ann1', 'joann'].map(
+    (did) => [did, 'ann'] as const,
+  ),
+  ['1', '01'],
+];
+
+const didsOf = ({ steps }: Play): readonly string[] => [
+  ...new Set(steps.map(({ sighting }) => sighting.did)),
+];
+
+/** The same packets, with a plain name and a network of its own for each peer. */
+const apart = (play: Play): Play => ({
+  ...play,
+  isOneHost: false,
+  steps: play.steps.map(({ atMs, sighting }) => {
+    const index = didsOf(play).indexOf(sighting.did);
+    const address = sighting.address.replace(/\.\d+/, `.${100 + index}`);
+    return { atMs, sighting: { ...sighting, did: ['ann', 'ben', 'cleo'][index]!, address } };
+  }),
+});
 
 export const recordedCheck: Check = check({
   id: '11.8',
-  law: 'Two nodes on one computer are two peers',
+  law: 'Two DIDs are two peers, even on one computer',
   points: 6,
   place: { file: 'table.ts', symbol: 'take' },
   after: ['11.2', '11.3'],
   inputs: ({ random }): readonly Play[] => [
+    TWO_PEERS,
     SAME_PORT,
     { steps: recorded },
     ...Array.from({ length: PLAYS }, () => ({ steps: disturbed(random) })),
     ...FIXED,
+    ...SIMILAR.flatMap(playsOf),
     ...mixedPlays(15, { dids: ['ann', 'ann', 'Ann', 'ben'], sharesAddresses: true }),
     ...mixedPlays(3, {
       dids: ['ann', 'ben', 'cleo'],
@@ -66,7 +134,14 @@ export const recordedCheck: Check = check({
       sharesAddresses: true,
     }),
   ],
-  ...playing([bounded, swept, fewSlots, ...TIMED, placed]),
+  ...playing({ also: [...ALL, asInControl], controlOf: apart }),
+  probes: [
+    {
+      name: 'malformed-did',
+      inputs: () => MALFORMED.flatMap(playsOf),
+      text: (play: Play) => `take fails for the DIDs ${didsOf(play).join(', ')}`,
+    },
+  ],
   proves: () =>
     `${recording.packets.length} packets, recorded from another program, and ${PLAYS} times with losses, copies and another order`,
 });

@@ -1,26 +1,12 @@
 /** 11.2 to 11.4: what one packet changes in the table. */
 import { check, type Check } from '#checkpoint';
-import {
-  around,
-  BEYOND,
-  CONFUSABLE,
-  INHERITED_NAMES,
-  WALL_CLOCK_MS,
-} from '#labs/harness/checks/awkward.ts';
+import { around, BEYOND, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Sighting } from '../given.ts';
-import { TIMED } from './laws.ts';
-import { playing } from './playing.ts';
-import {
-  announces,
-  DAY_SECONDS,
-  inTime,
-  leaves,
-  MALLORY,
-  QUOTED,
-  timed,
-  type Play,
-} from './plays.ts';
+import { ended, lifetime, listed, once, others, unchanged, unspoiled, untouched } from './laws.ts';
+import { ANNOUNCEMENTS, MIXED, withoutGoodbyes } from './mixed.ts';
+import { playing, TWO_PEERS } from './playing.ts';
+import { announces, DAY_SECONDS, inTime, leaves, MALLORY, timed, type Play } from './plays.ts';
 
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil'] as const;
 const PLACE = { file: 'table.ts', symbol: 'take' };
@@ -35,27 +21,9 @@ const atHome = (name: string): Sighting => announces(name, addressOf(name));
 const [HOME, SPOOFED] = [addressOf('ann'), `${MALLORY}:7001`];
 const [ann, ben, spoofed] = [atHome('ann'), atHome('ben'), announces('ann', SPOOFED)];
 
-/** DIDs that careless code takes for one. `ann` and `ann1` are equal once they are joined to their addresses. */
-const DIDS: readonly (readonly [string, string])[] = [
-  CONFUSABLE.prefix,
-  CONFUSABLE.letterCase,
-  ['did:key:z6MkhaXgBZDvotDkL5257a', 'did:key:z6MkhaXgBZDvotDkL5257b'],
-  ...INHERITED_NAMES.map((name) => [name, 'ann'] as const),
-  ['ann', 'ann1'],
-  ['joann', 'ann'],
-  ['1', '01'],
-  ...Object.values(QUOTED).map((name) => [name, 'ann'] as const),
-];
-
-/** Their announcements, in both orders. */
-const PAIRS = DIDS.flatMap(([first, second]) => {
-  const [one, other] = [announces(first, `1${HOME}`), announces(second, HOME)];
-  return [[one, other] as const, [other, one] as const];
-});
-
 const announceCheck: Check = check({
   id: '11.2',
-  law: 'An announced peer is in the table, with each address once',
+  law: 'take returns a new table with the peer, and each address once',
   points: 12,
   place: PLACE,
   after: ['11.1'],
@@ -65,11 +33,12 @@ const announceCheck: Check = check({
     ...Array.from({ length: PLAYS }, () =>
       inTime(...Array.from({ length: 12 }, () => atHome(random.pick(NAMES)))),
     ),
-    ...PAIRS.map(([one, other]) => inTime(one, other, one)),
     inTime(ben, ann, spoofed, ann, spoofed, spoofed, ben),
     timed([0, ann], [1, ann]),
+    timed([0, announces('ann', HOME, 60)], [59_999, ben]),
+    ...ANNOUNCEMENTS,
   ],
-  ...playing(),
+  ...playing({ own: [untouched, listed, once, others] }),
   proves: (count) => `${count} plays in which up to 5 peers are announced again and again`,
 });
 
@@ -95,6 +64,7 @@ const goodbyeCheck: Check = check({
   place: PLACE,
   after: ['11.2'],
   inputs: ({ random }): readonly Play[] => [
+    TWO_PEERS,
     inTime(ann, leaves('ann', HOME)),
     inTime(ann, leaves('ann', SPOOFED)),
     inTime(ann, leaves('ann', addressOf('ann', 7002))),
@@ -107,12 +77,15 @@ const goodbyeCheck: Check = check({
       inTime(ann, spoofed, ben, leaves('ann', address)),
     ),
     // One address is a part of the other.
-    ...['10.0.0.1:700', '10.0.0.1:70010', `1${HOME}`].map((address) =>
-      inTime(ann, leaves('ann', address)),
-    ),
-    ...PAIRS.map(([one, other]) => inTime(one, other, leaves(one.did, one.address))),
+    ...['10.0.0.1:700', `1${HOME}`].map((address) => inTime(ann, leaves('ann', address))),
+    inTime(announces('ann', '10.0.0.1:700'), leaves('ann', HOME)),
+    ...MIXED,
   ],
-  ...playing(),
+  ...playing({
+    own: [ended],
+    also: [unspoiled, listed, once, unchanged],
+    controlOf: withoutGoodbyes,
+  }),
   proves: (count) =>
     `${count} plays with goodbyes, some of them at an address where the peer is not`,
 });
@@ -120,18 +93,31 @@ const goodbyeCheck: Check = check({
 const annFor = (ttlSeconds: number): Sighting => announces('ann', HOME, ttlSeconds);
 
 /** Two announcements of one address, a second apart. */
-const twice = (first: number, second: number, fromMs = 0): Play =>
+const twice = (first: number, second: number, fromMs = 1_000): Play =>
   timed([fromMs, annFor(first)], [fromMs + 1_000, annFor(second)]);
 
 const TTL_MAX = 2 ** 32 - 1;
 
+/** The same announcements, early in the life of a node, with TTLs from a minute to an hour. */
+const withOrdinaryTtls = ({ steps }: Play): Play =>
+  timed(
+    ...steps.map(
+      ({ atMs, sighting }) =>
+        [
+          atMs % WALL_CLOCK_MS,
+          { ...sighting, ttlSeconds: Math.min(Math.max(sighting.ttlSeconds, 60), 3_600) },
+        ] as const,
+    ),
+  );
+
 const ttlCheck: Check = check({
   id: '11.4',
-  law: 'An address lasts as long as its TTL says, and at most a day',
+  law: 'An address lasts as long as its newest TTL, and at most a day',
   points: 10,
   place: PLACE,
   after: ['11.2'],
   inputs: ({ random }): readonly Play[] => [
+    TWO_PEERS,
     ...[120, DAY_SECONDS, DAY_SECONDS + 1, TTL_MAX].map((ttl) => twice(ttl, ttl)),
     twice(120, TTL_MAX),
     twice(4_500, 60),
@@ -151,8 +137,15 @@ const ttlCheck: Check = check({
       announces('ann', SPOOFED, 90),
       annFor(600),
     ),
+    ...ANNOUNCEMENTS,
+    // A second peer comes late in the life of a node.
+    timed([WALL_CLOCK_MS, ann], [WALL_CLOCK_MS + 1_000, ben]),
   ],
-  ...playing(TIMED),
+  ...playing({
+    own: [lifetime, unchanged],
+    also: [listed, once, others],
+    controlOf: withOrdinaryTtls,
+  }),
   proves: (count) => `${count} plays with TTLs from 1 s to 136 years`,
 });
 

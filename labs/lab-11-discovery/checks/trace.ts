@@ -72,7 +72,7 @@ export const traceCheck: Check = comparing<Asked>({
   partsOf: (asked, answer) =>
     asked.roles.map((name, index): Part => ({
       isRight: answer[name] === endOf(name, asked),
-      diagnosis: ['trace-stranger', 'trace-repeated', 'trace-goodbye'][index]!,
+      diagnosis: index === 0 ? 'trace-stranger' : index === 1 ? 'trace-repeated' : 'trace-goodbye',
       headline: `${name} leaves the table at another second`,
       saw: answer[name] === undefined ? 'nothing' : printed(answer[name]),
       expected: 'another number',

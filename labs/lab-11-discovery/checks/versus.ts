@@ -1,7 +1,10 @@
 /** Two correct programs do this alike: peers with one address each, which come, stay and leave. */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
-import { observePlay, playText, shorter, sightingText, type Play, type Step } from './plays.ts';
+import type { Table } from '../given.ts';
+import { functionsOf } from '../parts.ts';
+import { liveIn } from './observing.ts';
+import { playText, shorter, sightingText, type Play, type Step } from './plays.ts';
 
 const drawSteps = (random: Random): readonly Step[] => {
   let atMs = 0;
@@ -21,18 +24,18 @@ export const versus: Comparison = comparison<Play>({
   noun: 'play',
   place: { file: 'table.ts', symbol: 'take' },
   inputs: ({ random }) => Array.from({ length: 100 }, () => ({ steps: drawSteps(random) })),
-  observe: (parts, play) => ({
-    points: observePlay(parts, play).map(({ table }, index) => ({
-      at: `${play.steps[index]!.atMs} ms: ${sightingText(play.steps[index]!.sighting)}`,
-      shows: {
-        table:
-          table
-            .map(({ did, untilMs }) => `${did} until ${untilMs} ms`)
-            .sort()
-            .join(', ') || 'nobody',
-      },
-    })),
-  }),
+  observe(parts, { steps }) {
+    let table: Table = [];
+    const points = steps.map(({ atMs, sighting }) => {
+      table = functionsOf(parts).take(liveIn(table, atMs), atMs, { ...sighting });
+      const texts = liveIn(table, atMs).map(({ did, untilMs }) => `${did} until ${untilMs} ms`);
+      return {
+        at: `${atMs} ms: ${sightingText(sighting)}`,
+        shows: { table: texts.sort().join(', ') || 'nobody' },
+      };
+    });
+    return { points };
+  },
   smaller: shorter,
   inputText: playText,
 });

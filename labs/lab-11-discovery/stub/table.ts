@@ -38,12 +38,11 @@ export const places = (known: Table, fresh: Claim): Table => {
  * 11.4 An address lasts as long as its newest announcement says, counted from `now`, and at most a day.
  *
  * 11.5 A table has room for `PEERS_MAX` peers, and a new peer evicts none. A peer that is in a full table can still
- * refresh its address, move and leave.
+ * refresh its address, and leave.
  *
- * 11.6 An expired address takes no slot, and is not in the new table.
+ * 11.6 An expired address takes no slot. It is good practice to leave it out of the new table.
  *
- * 11.7 Of a peer's addresses, `take` keeps those that `places` keeps, though it may let a new address replace those on
- * the same host.
+ * 11.7 A peer has at most four addresses. Ask `places` which ones stay.
  *
  * 11.8 Two peers can have the same host, and even the same address.
  */

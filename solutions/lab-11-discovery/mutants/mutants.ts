@@ -1,6 +1,6 @@
 /** Mutants of lab 11: what people write who have misunderstood something, as edits of the solution. */
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inTable = inFile('table.ts');
 const inAnswers = inFile('answers.ts');
@@ -12,6 +12,8 @@ const IN_PLACES = { file: 'table.ts', symbol: 'places' };
 const IN_TAKE = { file: 'table.ts', symbol: 'take' };
 const GOODBYE = '[...others, ...known.filter((claim) => claim.address !== address)]';
 
+export const covers: readonly string[] = ['labs/lab-11-discovery'];
+
 export const mutants: readonly Mutant[] = [
   // Wrong tables: 11.1 to 11.8.
   {
@@ -19,6 +21,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'A claim that lasts until 11 000 ms still counts at 11 000 ms.',
     edits: inTable('now < untilMs', 'now <= untilMs'),
     killedBy: '11.1',
+    isSlip: true,
     diagnosis: 'believed-too-long',
     listedAs: ['The last moment'],
   },
@@ -30,6 +33,7 @@ export const mutants: readonly Mutant[] = [
       '[...known, fresh]',
     ),
     killedBy: '11.2',
+    isSlip: true,
     diagnosis: 'address-twice',
     listedAs: ['Each announcement adds'],
   },
@@ -37,7 +41,7 @@ export const mutants: readonly Mutant[] = [
     name: 'ends-when-it-said-first',
     misconception: 'A peer has a TTL, and it begins when the peer comes.',
     edits: inTable('known.map((claim) => (claim.address === address ? fresh : claim))', 'known'),
-    killedBy: '11.2',
+    killedBy: '11.4',
     diagnosis: 'keeps-its-first-end',
     listedAs: ['The TTL begins'],
   },
@@ -57,6 +61,7 @@ export const mutants: readonly Mutant[] = [
       'const own = table as Claim[];\n  own.splice(0, own.length, ...others, ...kept);\n  return own;',
     ),
     killedBy: '11.2',
+    isSlip: true,
     diagnosis: 'changes-the-old-table',
     listedAs: ['`table.push'],
   },
@@ -84,6 +89,7 @@ export const mutants: readonly Mutant[] = [
       '[...others, ...known.filter((claim) => hostOf(claim.address) !== hostOf(address))]',
     ),
     killedBy: '11.3',
+    isSlip: true,
     diagnosis: 'goodbye-ends-another-address',
   },
   {
@@ -94,6 +100,7 @@ export const mutants: readonly Mutant[] = [
       'Math.min(ttlSeconds, DAY_SECONDS)',
     ),
     killedBy: '11.4',
+    isSlip: true,
     diagnosis: 'ttl-in-milliseconds',
     listedAs: ['All times'],
   },
@@ -102,6 +109,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Nobody would claim a time that makes no sense.',
     edits: inTable('Math.min(ttlSeconds, DAY_SECONDS)', 'ttlSeconds'),
     killedBy: '11.4',
+    isSlip: true,
     diagnosis: 'longer-than-a-day',
     listedAs: ['Nobody announces'],
   },
@@ -113,6 +121,7 @@ export const mutants: readonly Mutant[] = [
       '(claim.address === address && claim.untilMs < fresh.untilMs ? fresh : claim)',
     ),
     killedBy: '11.4',
+    isSlip: true,
     diagnosis: 'other-end',
   },
   {
@@ -131,7 +140,7 @@ export const mutants: readonly Mutant[] = [
       'peers.size >= PEERS_MAX) others.shift();',
     ),
     killedBy: '11.5',
-    diagnosis: 'pushed-out',
+    diagnosis: 'loses-another-peer',
     listedAs: ['A new peer'],
   },
   {
@@ -139,14 +148,16 @@ export const mutants: readonly Mutant[] = [
     misconception: 'A full table takes nothing more, whoever sends it.',
     edits: inTable('known.length === 0 && peers.size', 'peers.size + known.length'),
     killedBy: '11.5',
-    diagnosis: 'full-for-everybody',
+    isSlip: true,
+    diagnosis: 'keeps-its-first-end',
   },
   {
     name: 'counts-lines',
     misconception: 'A line of the table is a peer.',
     edits: inTable('peers.size >= PEERS_MAX', 'others.length >= PEERS_MAX'),
     killedBy: '11.5',
-    diagnosis: 'places-left-free',
+    isSlip: true,
+    diagnosis: 'not-listed',
     listedAs: ['The table has room'],
   },
   {
@@ -154,6 +165,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Claims that are over have been removed before take is called.',
     edits: inTable('const claims = current(table, now);', 'const claims = table;'),
     killedBy: '11.6',
+    isSlip: true,
     diagnosis: 'refused-by-ghosts',
     listedAs: ['Somebody else'],
   },
@@ -165,6 +177,7 @@ export const mutants: readonly Mutant[] = [
       'peers.size >= PEERS_MAX) return table;',
     ),
     killedBy: '11.6',
+    remark: 'expired-address',
     diagnosis: 'returns-ghosts',
     listedAs: ['`take` counts'],
   },
@@ -225,6 +238,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'The more addresses a node tries, the better.',
     edits: rule('if (known.length < 9) return [...known, fresh];'),
     killedBy: '11.7',
+    isSlip: true,
     diagnosis: 'keeps-everything',
     place: IN_PLACES,
   },
@@ -267,6 +281,7 @@ export const mutants: readonly Mutant[] = [
       'Math.min(now + ttlSeconds * 1_000, DAY_SECONDS * 1_000)',
     ),
     killedBy: '11.4',
+    isSlip: true,
     diagnosis: 'other-end',
   },
   {
@@ -276,7 +291,8 @@ export const mutants: readonly Mutant[] = [
       'known.length === 0 &&',
       '!(did in Object.fromEntries(claims.map((claim) => [claim.did, true]))) &&',
     ),
-    killedBy: '11.5',
+    killedBy: '11.8',
+    remark: 'malformed-did',
     diagnosis: 'no-bound',
   },
   {
@@ -287,7 +303,8 @@ export const mutants: readonly Mutant[] = [
       'known.every((claim) => claim.address !== address) && peers.size + Math.min(1, known.length)',
     ),
     killedBy: '11.5',
-    diagnosis: 'drops-what-places-keeps',
+    remark: 'move-when-full',
+    diagnosis: 'drops-what-it-keeps-otherwise',
   },
   {
     name: 'a-goodbye-needs-no-cleaning',
@@ -297,14 +314,15 @@ export const mutants: readonly Mutant[] = [
       'table.filter((claim) => claim.did !== did || claim.address !== address)',
     ),
     killedBy: '11.6',
+    remark: 'expired-address',
     diagnosis: 'returns-ghosts',
   },
   {
     name: 'a-refresh-settles-it',
     misconception: 'An address that is announced twice is the true one.',
     edits: inTable('known.map((claim) => (claim.address === address ? fresh : claim))', '[fresh]'),
-    killedBy: '11.6',
-    diagnosis: 'drops-what-places-keeps',
+    killedBy: '11.7',
+    diagnosis: 'hidden-by-a-liar',
     place: IN_TAKE,
   },
   {
@@ -327,6 +345,47 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'other-end',
     place: IN_PLACES,
   },
+  {
+    name: 'whole-seconds',
+    misconception: 'A TTL is in seconds, so seconds are exact enough.',
+    edits: inTable('now < untilMs', 'Math.ceil(now / 1_000) * 1_000 < untilMs'),
+    killedBy: '11.1',
+    isSlip: true,
+    diagnosis: 'other-claims',
+  },
+  {
+    name: 'one-peer-too-many',
+    misconception: 'The table is full when it has more than 256 peers.',
+    edits: inTable('>= PEERS_MAX', '> PEERS_MAX'),
+    killedBy: '11.5',
+    isSlip: true,
+    diagnosis: 'no-bound',
+  },
+  {
+    name: 'groups-in-an-object',
+    misconception: 'An object has no list for a DID until I make one.',
+    edits: inTable(
+      'table.filter(({ untilMs })',
+      'Object.values(table.reduce((all, one) => ((all[one.did] ??= []).push(one), all), {})).flat().filter(({ untilMs })',
+    ),
+    killedBy: '11.1',
+    remark: 'inherited-name',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'places-expects-a-claim',
+    misconception: 'places is asked only about a second address.',
+    edits: [
+      ...inTable(
+        'if (known.length < 2)',
+        'if (known.length === 0) return [];\n  if (known.length < 2)',
+      ),
+      ...inTable(': places(known, fresh)', ': known.length === 0 ? [fresh] : places(known, fresh)'),
+    ],
+    killedBy: '11.7',
+    remark: 'places-alone',
+    diagnosis: 'places-needs-take',
+  },
 
   // Wrong answers: 11.9 and 11.10.
   {
@@ -345,6 +404,20 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '11.9',
     diagnosis: 'trace-repeated',
+  },
+  {
+    name: 'trusts-no-goodbye',
+    misconception: 'Any goodbye can be spoofed, so none counts.',
+    edits: inAnswers('addresses[did] === address', 'ttlSeconds > 0'),
+    killedBy: '11.9',
+    diagnosis: 'trace-goodbye',
+  },
+  {
+    name: 'answers-in-milliseconds',
+    misconception: 'All times of this lab are in milliseconds.',
+    edits: inAnswers('second < 200)', 'second < 200).map((second) => second * 1_000)'),
+    killedBy: '11.10',
+    diagnosis: 'witness-no-seconds',
   },
   {
     name: 'speaks-once',

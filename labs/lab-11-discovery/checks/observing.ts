@@ -1,0 +1,198 @@
+/** Runs a play with the learner's functions. Each step begins with a sound table, so that no mistake causes a second one. */
+import type { Parts } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { quietly } from '#labs/harness/grading/child/printed.ts';
+import type { Claim, Table } from '../given.ts';
+import { functionsOf, type Functions } from '../parts.ts';
+import {
+  announces,
+  callOf,
+  claimOf,
+  isGoodbye,
+  isSame,
+  isSybil,
+  MALLORY,
+  peersIn,
+  QUOTED,
+  type Play,
+  type Step,
+} from './plays.ts';
+
+/** What one step shows. */
+export interface Seen {
+  /** The peer that the packet is about. */
+  readonly did: string;
+  /** The unexpired claims that `take` got, and those that it returned. */
+  readonly before: Table;
+  readonly table: Table;
+  /** Both leave out this many invented peers, whose claims are unchanged. That saves time. */
+  readonly hidden: number;
+  /** `take` got expired claims too. */
+  readonly gotExpired: boolean;
+  /** The claims that `take` returned although they have expired. */
+  readonly expired: Table;
+  /** What `take` has changed in the table that it was given. */
+  readonly spoils?: 'order' | 'claims';
+  /** If the address is new, what `places` alone keeps; nothing if it throws. */
+  readonly kept?: Table;
+}
+
+/** The result of a call, or undefined if it throws. An error with one of the names in `passed` goes to the runner. */
+export const attempt = <Value>(
+  act: () => Value,
+  passed: readonly string[] = ['Unfinished', 'Forbidden'],
+): Value | undefined => {
+  try {
+    return quietly(act);
+  } catch (error) {
+    if (error instanceof Error && passed.includes(error.name)) throw error;
+    return undefined;
+  }
+};
+
+export const copyOf = (table: Table): Table => table.map((claim) => ({ ...claim }));
+
+export const liveIn = (table: Table, now: number): Table =>
+  table.filter(({ untilMs }) => now < untilMs);
+
+const isEqual = (one: Table, other: Table): boolean =>
+  one.length === other.length &&
+  other.every(
+    (claim, index) =>
+      one[index] && isSame(claim, one[index]) && claim.untilMs === one[index].untilMs,
+  );
+
+const sortedText = (table: Table): string =>
+  table
+    .map(({ did, address, untilMs }) => `${did} ${address} ${untilMs}`)
+    .sort()
+    .join();
+
+const hasSameClaims = (one: Table, other: Table): boolean =>
+  isEqual(one, other) || sortedText(one) === sortedText(other);
+
+/** The table with only the claims of `truth`, each once and with its end there. Other fields and the order stay. */
+export const repaired = (table: Table, truth: Table): Table => {
+  const open = [...truth];
+  const result: Claim[] = [];
+  for (const claim of table) {
+    const index = open.findIndex((each) => isSame(each, claim));
+    if (index < 0) continue;
+    const { untilMs } = open.splice(index, 1)[0]!;
+    result.push(untilMs === claim.untilMs ? claim : { ...claim, untilMs });
+  }
+  return result;
+};
+
+/** The claims that a table can have after this step, each with its right end. */
+export const possibleAfter = (table: Table, step: Step): Table => [
+  ...table.filter((claim) => !isSame(claim, step.sighting)),
+  ...(isGoodbye(step) ? [] : [claimOf(step)]),
+];
+
+const PLAIN: Table = [
+  { did: 'ann', address: '10.0.0.1:7001', untilMs: 10_000 },
+  { did: 'ben', address: '10.0.0.2:7001', untilMs: 90_000 },
+];
+
+/** Whether `current` is right for a plain table and wrong for this one. 11.1 charges that. */
+const isSlipOfCurrent = ({ current }: Functions, table: Table, now: number): boolean => {
+  const isRight = (claims: Table, atMs: number) =>
+    attempt(() => hasSameClaims(current(copyOf(claims), atMs), liveIn(claims, atMs)), []);
+  return !isRight(table, now) && isRight(PLAIN, 50_000) === true;
+};
+
+/** How `take` has changed its argument, unless `current` alone changes it too. */
+const spoilsOf = (
+  { current }: Functions,
+  old: Table,
+  given: Table,
+  now: number,
+): Seen['spoils'] => {
+  if (isEqual(given, old)) return undefined;
+  const copy = copyOf(old);
+  attempt(() => current(copy, now), []);
+  if (!isEqual(copy, old)) return undefined;
+  return hasSameClaims(given, old) ? 'order' : 'claims';
+};
+
+/** The learner's `take` fills the table, so that it has the learner's order. Peers that it loses are added. */
+const flood = ({ take, places }: Functions, { sybils = 0, isSpread, isOneHost }: Play): Table => {
+  const sightings = Array.from({ length: sybils }, (_, index) =>
+    announces(
+      `sybil ${String(index + 1).padStart(3, '0')}`,
+      isOneHost ? `${MALLORY}:${8_000 + index}` : `10.0.66.${index}:7001`,
+    ),
+  );
+  const claims = sightings.map((sighting) => claimOf({ atMs: 0, sighting }));
+  const taken = sightings.reduce<Table>((table, sighting) => take(table, 0, { ...sighting }), []);
+  return repaired([...taken, ...claims], claims).flatMap((claim) => {
+    const more = (isSpread ? [1, 2, 3] : []).map((net) => ({
+      ...claim,
+      address: claim.address.replace('10.0', `10.${net}`),
+    }));
+    return more.reduce<Table>((known, fresh) => places(known, fresh), [claim]);
+  });
+};
+
+const floods = new WeakMap<Parts, Map<string, Table>>();
+
+/** The table at the beginning. Many plays have the same invented peers, which are announced only once. */
+const startOf = (parts: Parts, play: Play): Table => {
+  const key = [play.sybils, play.isSpread, play.isOneHost].join();
+  const known = floods.get(parts) ?? new Map<string, Table>();
+  const table = known.get(key) ?? quietly(() => flood(functionsOf(parts), play));
+  floods.set(parts, known.set(key, table));
+  return copyOf(play.leftover ? [...table, play.leftover] : table);
+};
+
+const NAMES = new Map(Object.values(QUOTED).map((name) => [JSON.parse(name) as string, name]));
+
+const shown = (claims: Table): Table =>
+  claims.map(({ did, address, untilMs }) => ({ did: NAMES.get(did) ?? did, address, untilMs }));
+
+const unquoted = ({ atMs, sighting }: Step): Step => {
+  const did = sighting.did.startsWith('"') ? (JSON.parse(sighting.did) as string) : sighting.did;
+  return { atMs, sighting: { ...sighting, did } };
+};
+
+const withoutSybils = (before: Table, table: Table): Pick<Seen, 'before' | 'table' | 'hidden'> => {
+  const sybils = before.filter(isSybil);
+  const isHidden = hasSameClaims(table.filter(isSybil), sybils);
+  const rest = (claims: Table): Table =>
+    shown(claims.filter((claim) => !isHidden || !isSybil(claim)));
+  return { before: rest(before), table: rest(table), hidden: isHidden ? peersIn(sybils) : 0 };
+};
+
+/** What each step shows. The play ends early at a table for which `current` is wrong. */
+export const observePlay = (parts: Parts, play: Play): readonly Seen[] => {
+  const functions = functionsOf(parts);
+  const seen: Seen[] = [];
+  let table = startOf(parts, play);
+  for (const step of play.steps.map(unquoted)) {
+    const { atMs, sighting } = step;
+    const given = play.keepsExpired ? table : liveIn(table, atMs);
+    const [old, fresh] = [copyOf(given), claimOf(step)];
+    const before = liveIn(old, atMs);
+    if (old.length > 0 && isSlipOfCurrent(functions, old, atMs)) break;
+
+    const known = before.filter(({ did }) => did === fresh.did);
+    const isNew = !isGoodbye(step) && !known.some((claim) => isSame(claim, fresh));
+    const kept = isNew && (attempt(() => functions.places(copyOf(known), { ...fresh })) ?? []);
+    const result = named(callOf(step), () => functions.take(given, atMs, { ...sighting }));
+    const expired = result.filter(({ untilMs }) => !(atMs < untilMs));
+    if (isGoodbye(step) && expired.length > 0 && isSlipOfCurrent(functions, result, atMs)) break;
+
+    const spoils = spoilsOf(functions, old, given, atMs);
+    seen.push({
+      did: fresh.did,
+      ...withoutSybils(before, liveIn(result, atMs)),
+      gotExpired: old.length > before.length,
+      expired: shown(expired),
+      ...(spoils && { spoils }),
+      ...(kept && { kept: shown(kept) }),
+    });
+    table = repaired(result, possibleAfter(old, step));
+  }
+  return seen;
+};
