@@ -99,7 +99,7 @@ const play = (start: Start, { states, isSlow, isRestarted }: Saves) => {
     if (isSlow) disk = settled(disk);
     if (isRestarted || !program) program = start();
     from = disk.steps.length;
-    if (saveAs(`save ${index + 1}`, program, disk, textOf(state)).isAsync) isAsync = true;
+    isAsync ||= saveAs(`save ${index + 1}`, program, disk, textOf(state)).isAsync;
   }
   return { disk, from, isAsync };
 };
