@@ -10,7 +10,7 @@
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import { rankBy, type Design } from './given.ts';
 import type { Functions } from './parts.ts';
-import { cutOffShare, priceOf, type Price } from './swarm.ts';
+import { cutOffShare, priceOf, type Levels, type Price } from './swarm.ts';
 
 /** The swarm in which designs are compared is always the same. */
 export const AGENTS = 10_000;
@@ -28,18 +28,34 @@ export interface Row extends Design, Price {
   readonly levels: number;
 }
 
-export const rowOf = ({ levels }: Pick<Functions, 'levels'>, design: Design): Row => {
-  const { size, ambassadors } = design;
-  const built = levels(AGENTS, { size, ambassadors }, rankBy(SEED));
-  const price = priceOf(AGENTS, built);
-  return { size, ambassadors, ...price, cutOff: cutOffShare(built), levels: built.length };
-};
+/** A design, and the levels that a program has made of it. */
+export interface Built extends Design {
+  readonly levels: Levels;
+}
+
+export const build = ({ levels }: Pick<Functions, 'levels'>, { size, ambassadors }: Design): Built => ({
+  size,
+  ambassadors,
+  levels: levels(AGENTS, { size, ambassadors }, rankBy(SEED)),
+});
+
+/** Plays the swarm. This is the kit's own work, so a check does it in the grading process. */
+export const rowOf = ({ levels, ...design }: Built): Row => ({
+  ...design,
+  ...priceOf(AGENTS, levels),
+  cutOff: cutOffShare(levels),
+  levels: levels.length,
+});
 
 const AMBASSADORS = [2, 3, 5, 10, 20];
 const SIZES = [10, 20, 50, 80, 100, 200];
 
-const withOwn = (values: readonly number[], own: number): readonly number[] =>
-  [...new Set([...values, own])].sort((left, right) => left - right);
+/** The other designs on the curve, except those in which everybody is a super-peer. */
+export const designsAround = (own: Design): readonly Design[] =>
+  [
+    ...AMBASSADORS.map((ambassadors) => ({ size: own.size, ambassadors })),
+    ...SIZES.map((size) => ({ size, ambassadors: own.ambassadors })),
+  ].filter((design) => !isSame(design, own) && design.ambassadors < design.size);
 
 /** The two lines through a design: one varies the number of super-peers, and the other the size. */
 export interface Curve {
@@ -47,14 +63,13 @@ export interface Curve {
   readonly bySize: readonly Row[];
 }
 
-export const curveThrough = (functions: Pick<Functions, 'levels'>, own: Row): Curve => {
-  const { size, ambassadors } = own;
-  const rowFor = (design: Design): Row => (isSame(design, own) ? own : rowOf(functions, design));
+export const curveThrough = (own: Row, others: readonly Built[]): Curve => {
+  const rows = [own, ...others.map(rowOf)].sort(
+    (one, other) => one.size - other.size || one.ambassadors - other.ambassadors,
+  );
   return {
-    byAmbassadors: withOwn(AMBASSADORS, ambassadors).map((count) =>
-      rowFor({ size, ambassadors: count }),
-    ),
-    bySize: withOwn(SIZES, size).map((other) => rowFor({ size: other, ambassadors })),
+    byAmbassadors: rows.filter(({ size }) => size === own.size),
+    bySize: rows.filter(({ ambassadors }) => ambassadors === own.ambassadors),
   };
 };
 

@@ -10,7 +10,7 @@ export const hints: Hints = {
   '13.2': [
     'Which member would you choose if nobody may foresee your choice, and all agents must choose the same one?',
     'rank gives each agent a number that depends on the seed. Let the numbers decide.',
-    'Sort a copy of the group by rank, and take the first `count` members. Keep both members if two have the same rank.',
+    'Sort a copy of the group by rank, and take the first `count` members.',
   ],
   '13.3': [
     'Draw 12 agents in groups of 4 on paper, with one super-peer each. Which agents are in the second row?',
@@ -20,7 +20,7 @@ export const hints: Hints = {
   '13.4': [
     'Follow an update from one group to another. Through which agent does it leave the first one?',
     'Two groups of the highest level have no member in common, so nothing can go from one to the other.',
-    'The highest level must be one group. Make the third level one group, however large it is.',
+    'One group at the top connects all groups below it. Make the third level one group, however large it is.',
   ],
   '13.5': [
     'How likely is it that one super-peer has crashed? And that all of them have?',

@@ -75,18 +75,17 @@ const farOf = (group: Group): number => {
 export const farIn = (groups: readonly Group[]): number =>
   groups.reduce((sum, group) => sum + farOf(group), 0);
 
-/** For each group of the lowest level: the chance that nothing comes down to it from the levels above. */
-const chancesIn = ([groups = [], ...above]: Levels): readonly number[] => {
-  if (above.length === 0) return groups.map(() => 0);
+/** For each group: the chance that nothing comes down to it, given that chance for each group of the level above. */
+const chancesBelow = (groups: readonly Group[], above: readonly Group[], chances: readonly number[]): readonly number[] => {
   const upper = new Map<number, number>();
-  for (const [index, chance] of chancesIn(above).entries()) {
-    for (const agent of above[0]![index]!) upper.set(agent, chance);
+  for (const [index, chance] of chances.entries()) {
+    for (const agent of above[index]!) upper.set(agent, chance);
   }
   return groups.map((group) => {
     const speaking = group.filter((agent) => upper.has(agent));
     const allSilent = SILENT_SHARE ** speaking.length;
     // They may be in several groups above: the best connected one counts.
-    const fromAbove = Math.min(1, ...speaking.map((agent) => upper.get(agent)!));
+    const fromAbove = speaking.reduce((least, agent) => Math.min(least, upper.get(agent)!), 1);
     return allSilent + (1 - allSilent) * fromAbove;
   });
 };
@@ -97,7 +96,11 @@ const chancesIn = ([groups = [], ...above]: Levels): readonly number[] => {
  */
 export const cutOffShare = (levels: Levels): number => {
   const sizes = levels[0]!.map(({ length }) => length);
-  const cutOff = chancesIn(levels).reduce((sum, chance, index) => sum + chance * sizes[index]!, 0);
+  let chances: readonly number[] = levels.at(-1)!.map(() => 0);
+  for (let level = levels.length - 2; level >= 0; level--) {
+    chances = chancesBelow(levels[level]!, levels[level + 1]!, chances);
+  }
+  const cutOff = chances.reduce((sum, chance, index) => sum + chance * sizes[index]!, 0);
   return cutOff / sizes.reduce((sum, size) => sum + size, 0);
 };
 
@@ -133,7 +136,7 @@ export const farPerRoundIn = (agents: number, levels: Levels): number =>
 
 /** How many members the largest group of all levels has. */
 export const largestIn = (levels: Levels): number =>
-  Math.max(...levels.map((groups) => groups.reduce((most, { length }) => Math.max(most, length), 0)));
+  levels.flat().reduce((most, { length }) => Math.max(most, length), 0);
 
 /** What a swarm with these levels costs. */
 export const priceOf = (agents: number, levels: Levels): Price => {

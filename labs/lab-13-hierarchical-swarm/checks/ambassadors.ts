@@ -1,18 +1,19 @@
 /** 13.2: which members of a group are its super-peers. */
-import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { check, type Check, type Finding, type Parts, type Probe } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { rankBy, type Group, type Rank } from '../given.ts';
 import { functionsOf } from '../parts.ts';
+import { fails } from './excuse.ts';
 import { agentsFrom, listText } from './groups.ts';
 
 interface Asked {
   readonly group: Group;
   readonly count: number;
-  /** There are this many different ranks, so that some agents can have the same one. */
-  readonly ranks: number;
+  /** There are only this many different ranks, so that some agents have the same one. */
+  readonly ranks?: number;
   /** The ranks are the highest that there are. Otherwise they begin with 0. */
   readonly areHigh?: boolean;
   /** The case is tried with enough seeds to compare the chances of the members. */
@@ -47,7 +48,7 @@ const askedText = ({ group, count, ranks, earlier }: Asked): string =>
   [
     `the group [${listText(group)}]${group.length > SMALL_MAX ? ` of ${group.length} members` : ''}`,
     `count is ${count}`,
-    ...(ranks < RANKS ? ['ranks can be equal'] : []),
+    ...(ranks !== undefined ? ['ranks can be equal'] : []),
     ...(earlier
       ? [
           `the call before had the same rank, the same list object with [${listText(earlier.group)}], and count ${earlier.count}`,
@@ -57,38 +58,35 @@ const askedText = ({ group, count, ranks, earlier }: Asked): string =>
 
 const rankIn = ({ ranks, areHigh }: Asked, seed: number): Rank => {
   const rank = rankBy(seed);
-  return ranks === RANKS ? rank : (agent) => (areHigh ? RANKS - ranks : 0) + (rank(agent) % ranks);
+  return ranks === undefined
+    ? rank
+    : (agent) => (areHigh ? RANKS - ranks : 0) + (rank(agent) % ranks);
 };
 
 const drawAsked = (random: Random): Asked => {
   const first = random.integer(1_000);
   const group = Array.from({ length: 1 + random.integer(8) }, (_, place) => first + place);
-  return { group, count: 1 + random.integer(4), ranks: random.next() < 0.5 ? RANKS : 3 };
+  return { group, count: 1 + random.integer(4) };
 };
 
 const FIXED: readonly Asked[] = [
-  { group: [], count: 2, ranks: RANKS },
-  { group: [0], count: 1, ranks: RANKS },
-  { group: [3, 0, 7], count: 2, ranks: 1 },
-  ...around(4).map((count) => ({ group: [999_999, 10, 0, 9], count, ranks: RANKS })),
-  { group: agentsFrom(100, 30), count: 20, ranks: RANKS },
-  { group: [7, 2, 11], count: 1, ranks: RANKS, isCounted: true },
-  { group: agentsFrom(0, 4), count: 2, ranks: RANKS, isCounted: true },
-  { group: agentsFrom(100, 12), count: 3, ranks: RANKS, isCounted: true },
-  ...[2, 3, 4].map((count) => ({ group: [6, 0, 2], count, ranks: 2, areHigh: true })),
-  ...[
-    { group: [1, 2, 3, 4], count: 1 },
-    { group: [1, 2, 3, 4], count: 3 },
-    { group: [1, 7, 8, 4], count: 2 },
-  ].map((earlier) => ({ group: [1, 2, 3, 4], count: 2, ranks: RANKS, earlier })),
-  { group: agentsFrom(0, 300), count: 290, ranks: RANKS },
-  { group: agentsFrom(0, 600), count: 1, ranks: RANKS },
-  { group: agentsFrom(997_500, 2_500), count: 30, ranks: RANKS },
+  { group: [0, 1, 2, 3], count: 1 },
+  { group: [0, 1, 2, 3, 4, 5], count: 2 },
+  { group: [8, 9], count: 5 },
+  { group: [0], count: 1 },
+  ...around(4).map((count) => ({ group: [999_999, 10, 0, 9], count })),
+  { group: agentsFrom(100, 30), count: 20 },
+  { group: [7, 2, 11], count: 1, isCounted: true },
+  { group: agentsFrom(0, 4), count: 2, isCounted: true },
+  { group: agentsFrom(100, 12), count: 3, isCounted: true },
+  { group: agentsFrom(0, 300), count: 290 },
+  { group: agentsFrom(0, 600), count: 1 },
+  { group: agentsFrom(997_500, 2_500), count: 30 },
 ];
 
 /** Whether each member must be chosen with some seeds, and not with others. */
 const isLottery = ({ group, count, ranks, earlier }: Asked): boolean =>
-  ranks === RANKS && count < group.length && !earlier;
+  ranks === undefined && count < group.length && !earlier;
 
 const callOf = (seed: number): string => `seed ${seed}`;
 
@@ -209,11 +207,11 @@ const hasEnough = (asked: Asked, all: readonly Group[]): boolean => {
 const observeAsked = (parts: Parts, asked: Asked, load: () => Parts): Seen => {
   const { group, count, earlier } = asked;
   const { ambassadors } = functionsOf(parts);
-  // All calls get this one list, as in a caller that asks again with each new seed.
-  const given = [...group];
+  const reused: number[] = [];
   const all: Group[] = [];
   while (!hasEnough(asked, all)) {
     const rank = rankIn(asked, all.length);
+    const given = earlier ? reused : [...group];
     if (earlier) {
       given.splice(0, given.length, ...earlier.group);
       named('the call before', () => ambassadors(given, earlier.count, rank));
@@ -235,33 +233,66 @@ const observeAsked = (parts: Parts, asked: Asked, load: () => Parts): Seen => {
   return { all, changed: null };
 };
 
+const judge = (asked: Asked, seen: Seen): Finding | undefined => {
+  const { all, changed } = seen;
+  const input = askedText(asked);
+  const seed = all.length - 1;
+  const wrong = mistakeIn(asked, all[seed]!);
+  if (wrong) {
+    const ranksText = listText(asked.group.map(rankIn(asked, seed)));
+    return { ...wrong, input: `${input}; ranks [${ranksText}]`, call: callOf(seed) };
+  }
+  const mistake = changeIn(asked, changed) ?? disagreementIn(seen) ?? biasIn(asked, all);
+  return mistake && { ...mistake, input };
+};
+
+/** Whether 13.2 is red under every seed. */
+export const hasWrongAmbassadors = (load: () => Parts): boolean => {
+  const parts = load();
+  return fails(() => FIXED.some((asked) => judge(asked, observeAsked(parts, asked, load))));
+};
+
+/** In a swarm, `rankBy` gives the members different ranks, no group is empty, and each group is asked once. */
+const PROBES: readonly Probe<Asked, Seen>[] = [
+  {
+    name: 'equal-ranks',
+    inputs: () => [
+      { group: [4, 5, 6, 7], count: 2, ranks: 2 },
+      { group: [3, 0, 7], count: 2, ranks: 1 },
+      ...[1, 4].map((count) => ({ group: agentsFrom(10, 8), count, ranks: 3 })),
+      ...[2, 3, 4].map((count) => ({ group: [6, 0, 2], count, ranks: 2, areHigh: true })),
+    ],
+    text: ({ areHigh }) => `ambassadors fails for equal ranks near ${areHigh ? '2 ** 32' : 0}`,
+  },
+  {
+    name: 'empty-group',
+    inputs: () => [{ group: [], count: 2 }],
+    text: () => 'ambassadors fails for an empty group',
+  },
+  {
+    name: 'same-group-again',
+    inputs: () =>
+      [
+        { group: [1, 2, 3, 4], count: 1 },
+        { group: [1, 2, 3, 4], count: 3 },
+        { group: [1, 7, 8, 4], count: 2 },
+      ].map((earlier) => ({ group: [1, 2, 3, 4], count: 2, earlier })),
+    text: () => 'ambassadors fails in a second call with the same list',
+  },
+];
+
 export const ambassadorCheck: Check = check({
   id: '13.2',
-  law: 'Super-peers are members of their group, and nobody knows them before the seed',
+  law: 'The seed draws the super-peers fairly from their group, which stays unchanged',
   points: 14,
   place: { file: 'overlay.ts', symbol: 'ambassadors' },
   inputs: ({ random }): readonly Asked[] => [
-    { group: [0, 1, 2, 3], count: 1, ranks: RANKS },
-    { group: [0, 1, 2, 3, 4, 5], count: 2, ranks: RANKS },
-    { group: [8, 9], count: 5, ranks: RANKS },
-    { group: [4, 5, 6, 7], count: 2, ranks: 2 },
-    ...Array.from({ length: 8 }, () => drawAsked(random)),
     ...FIXED,
+    ...Array.from({ length: 8 }, () => drawAsked(random)),
   ],
   observe: (parts, asked, _, load = () => parts) => observeAsked(parts, asked, load),
-  judge(asked, seen): Finding | undefined {
-    const { all, changed } = seen;
-    const input = askedText(asked);
-    const seed = all.length - 1;
-    const wrong = mistakeIn(asked, all[seed]!);
-    if (wrong) {
-      const ranksText = listText(asked.group.map(rankIn(asked, seed)));
-      return { ...wrong, input: `${input}; ranks [${ranksText}]`, call: callOf(seed) };
-    }
-    const mistake = changeIn(asked, changed) ?? disagreementIn(seen) ?? biasIn(asked, all);
-    return mistake && { ...mistake, input };
-  },
+  judge,
+  probes: PROBES,
   inputText: askedText,
-  proves: (count) =>
-    `${count} groups of up to 2 500 members, with many seeds, some with equal ranks`,
+  proves: (count) => `${count} groups of up to 2 500 members, with many seeds`,
 });

@@ -4,45 +4,48 @@ import { counted } from '#labs/harness/context/layout.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
   AGENTS,
+  build,
   curveLines,
   curveThrough,
+  designsAround,
   designText,
   FAR_MAX,
   isSame,
   priceText,
   rowOf,
-  type Curve,
+  type Built,
   type Row,
 } from '../curve.ts';
 import { functionsOf } from '../parts.ts';
 import * as reference from '../reference/overlay.ts';
 import { farIn, SITE_AGENTS } from '../swarm.ts';
+import { fails } from './excuse.ts';
+import { agentsFrom } from './groups.ts';
 import { growsTooFast, readsOf } from './work.ts';
 
 interface Seen {
-  readonly own: Row;
-  readonly curve: Curve;
+  readonly own: Built;
+  /** For the curve. They do not change the verdict. */
+  readonly others: readonly Built[];
   /** Groups that fit into a site have members of many sites. */
   readonly areStrangers: boolean;
-  /** Most cross-site contacts are made in the lowest level. */
-  readonly isFarBelow: boolean;
 }
 
-const NEIGHBOURS = Array.from({ length: 10 * SITE_AGENTS }, (_, agent) => agent);
+const NEIGHBOURS = 10 * SITE_AGENTS;
 
 /** The goal: faster than groups of a whole site, with fewer contacts than the limit. */
 const GOAL = { rounds: 11, far: 2 };
 
 const GROUPS: Place = { file: 'overlay.ts', symbol: 'groups' };
 
-const why = ({ own, areStrangers, isFarBelow }: Seen): Omit<Finding, 'trace'> => {
+const why = (own: Row, seen: Seen): Omit<Finding, 'trace'> => {
   const common = {
     headline: `An agent makes ${own.far.toFixed(1)} cross-site contacts; the limit is ${FAR_MAX}`,
     input: `${grouped(AGENTS)} agents in sites of ${SITE_AGENTS}; ${designText(own)}`,
     saw: `${own.far.toFixed(1)} cross-site contacts of an agent, on average`,
     expected: `at most ${FAR_MAX}`,
   };
-  if (areStrangers) {
+  if (seen.areStrangers) {
     return {
       diagnosis: 'groups-of-strangers',
       ...common,
@@ -51,7 +54,7 @@ const why = ({ own, areStrangers, isFarBelow }: Seen): Omit<Finding, 'trace'> =>
       place: GROUPS,
     };
   }
-  if (isFarBelow) {
+  if (farIn(seen.own.levels[0]!) / AGENTS > own.farPerRound / 2) {
     return {
       diagnosis: 'groups-across-sites',
       ...common,
@@ -74,25 +77,27 @@ export const farCheck: Check = check({
   place: { file: 'overlay.ts', symbol: 'design' },
   // The world does not change: a design that has passed passes again.
   inputs: () => [null],
-  observe(parts): Seen {
+  observe(parts, _, __, load = () => parts): Seen {
     const functions = functionsOf(parts);
-    const own = rowOf(functions, functions.design());
-    /** Cross-site contacts of an agent in a round, in the lowest level. */
-    const farWith = (size: number): number =>
-      farIn(functions.groups(NEIGHBOURS, size)) / NEIGHBOURS.length;
+    const own = build(functions, functions.design());
+    const halves = functions.groups(agentsFrom(0, NEIGHBOURS), SITE_AGENTS / 2);
     // A slow `groups` is the subject of 13.7. With a dozen more designs, it would run out of time here.
-    const isSlow = growsTooFast(readsOf(parts));
-    return {
-      own,
-      curve: isSlow ? { byAmbassadors: [own], bySize: [own] } : curveThrough(functions, own),
-      areStrangers: farWith(SITE_AGENTS / 2) > 1 / 2,
-      isFarBelow: farWith(own.size) > own.farPerRound / 2,
-    };
+    const isSlow = fails(() => growsTooFast(readsOf(parts)));
+    const others = (isSlow ? [] : designsAround(own)).flatMap((design) => {
+      try {
+        return [build(functionsOf(load()), design)];
+      } catch {
+        // Other designs are the subject of 13.3. The curve only loses a row.
+        return [];
+      }
+    });
+    return { own, others, areStrangers: farIn(halves) > NEIGHBOURS / 2 };
   },
   judge(_, seen): Finding | undefined {
-    const { own, curve } = seen;
+    const own = rowOf(seen.own);
     if (own.far <= FAR_MAX) return undefined;
-    const finding = why(seen);
+    const curve = curveThrough(own, seen.others);
+    const finding = why(own, seen);
     const isSize = finding.diagnosis !== 'too-many-ambassadors';
     const rows = isSize ? curve.bySize : curve.byAmbassadors;
     return {
@@ -105,8 +110,9 @@ export const farCheck: Check = check({
   },
   inputText: () => `${grouped(AGENTS)} agents in sites of ${SITE_AGENTS}`,
   proves(_, observations) {
-    const { own, curve } = observations[0]!;
-    const other = rowOf(reference, reference.design());
+    const own = rowOf(observations[0]!.own);
+    const curve = curveThrough(own, observations[0]!.others);
+    const other = rowOf(build(reference, reference.design()));
     const textOf = (row: Row): string =>
       `${designText(row)} in ${counted(row.levels, 'level')}: ${priceText(row)}; the largest group has ${grouped(row.largest)} members`;
     return [
@@ -116,7 +122,7 @@ export const farCheck: Check = check({
     ].join('\n');
   },
   goal(observations): Goal {
-    const { own } = observations[0]!;
+    const own = rowOf(observations[0]!.own);
     return {
       isMet: (own.rounds ?? Infinity) <= GOAL.rounds && Number(own.far.toFixed(1)) <= GOAL.far,
       text: `at most ${GOAL.rounds} rounds and ${GOAL.far} cross-site contacts; yours has ${priceText(own)}`,

@@ -1,5 +1,5 @@
 /** 13.1: each member is in one group. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type Parts, type Probe } from '#checkpoint';
 import { around, BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -7,6 +7,7 @@ import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn } from '../swarm.ts';
+import { fails } from './excuse.ts';
 
 interface Asked {
   readonly members: Group;
@@ -52,8 +53,10 @@ const askedText = ({ members, size, earlier }: Asked): string =>
   ].join('; ');
 
 const FIXED: readonly Asked[] = [
-  { members: [0], size: 1 },
-  { members: [5, 0, 3], size: 1 },
+  { members: [0, 1, 2, 3], size: 2 },
+  { members: [0, 1, 2, 3, 4], size: 2 },
+  { members: [7, 12, 19], size: 2 },
+  { members: [0, 1], size: 5 },
   // The super-peers of a level come in any order, and with large numbers.
   { members: [10, 9, 0, 100, 2], size: 2 },
   { members: [999_999, BEYOND.bits16, 1], size: 2 },
@@ -63,15 +66,11 @@ const FIXED: readonly Asked[] = [
     size: BEYOND.bits8,
   })),
   // A division with a remainder, or with a rounding error, goes wrong only for some lengths.
-  ...[1, 2, 3, 4, 5, 7, 10, 50].map((size) => ({
+  ...[2, 3, 4, 5, 7, 10, 50].map((size) => ({
     members: agentsFrom(0, 110).map((index) => (37 * index + 5) % 110),
     size,
     isSwept: true,
   })),
-  ...[
-    { length: 4, size: 3 },
-    { length: 3, size: 2 },
-  ].map((earlier) => ({ members: [4, 5, 6, 7], size: 2, earlier })),
   { members: [2, 1, 3], size: 1_000_000 },
 ];
 
@@ -79,9 +78,9 @@ const drawAsked = (random: Random): Asked => {
   const all = Array.from({ length: 40 }, (_, agent) => agent);
   const members = random
     .shuffle(all)
-    .slice(0, random.integer(16))
+    .slice(0, 1 + random.integer(15))
     .sort((left, right) => left - right);
-  return { members, size: 1 + random.integer(6) };
+  return { members, size: 2 + random.integer(5) };
 };
 
 type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'expected' | 'because'>;
@@ -138,73 +137,105 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
 const ask = ({ groups }: Functions, { members, size, earlier }: Asked): Seen => {
   const given = members.slice(0, earlier?.length);
   const first = earlier && named('the call before', () => groups(given, earlier.size));
-  given.push(...members.slice(earlier?.length ?? members.length));
+  if (earlier) given.splice(0, given.length, ...members);
   const before = first && groupsText(first);
   const found = groups(given, size);
   return { members, given, found, ...(first && { kept: [before!, groupsText(first)] }) };
 };
 
-const findingOf = (asked: Asked, { members, given, found, kept }: Seen): Finding | undefined => {
+const findingOf = (asked: Asked, { members, found }: Seen): Finding | undefined => {
   const last = { ...asked, members };
-  if (given.length !== members.length || given.some((agent, index) => agent !== members[index])) {
-    return {
-      diagnosis: 'changes-the-members',
-      headline: 'groups changes the list that it is given',
-      input: askedText(last),
-      saw: `after the call, the list is [${listText(given)}]`,
-      expected: 'the list as it was',
-      because: 'the list belongs to the caller, which goes on using it',
-    };
-  }
   const mistake = mistakeIn(last, found);
-  if (mistake) return { ...mistake, input: askedText(last), saw: groupsText(found) };
-  if (!kept || kept[0] === kept[1]) return undefined;
-  return {
-    diagnosis: 'changes-an-earlier-result',
-    headline: 'A call of groups changes the result of the call before',
-    input: askedText(last),
-    saw: `the earlier result is now ${kept[1]}`,
-    expected: `${kept[0]}, as it was`,
-    because: 'the caller keeps the groups of one level while it makes the next',
-  };
+  return mistake && { ...mistake, input: askedText(last), saw: groupsText(found) };
 };
 
 /** The beginnings of the list, the shortest first. */
 const beginningsOf = ({ members, size }: Asked): readonly Asked[] =>
-  agentsFrom(0, members.length + 1).map((length) => ({ members: members.slice(0, length), size }));
+  agentsFrom(1, members.length).map((length) => ({ members: members.slice(0, length), size }));
+
+const observe = (parts: Parts, asked: Asked): Seen => {
+  const functions = functionsOf(parts);
+  if (!asked.isSwept) return ask(functions, asked);
+  let seen: Seen | undefined;
+  for (const each of beginningsOf(asked)) {
+    seen = ask(functions, each);
+    if (findingOf(each, seen)) break;
+  }
+  return seen!;
+};
+
+/** Whether 13.1 is red under every seed. */
+export const hasWrongGroups = (parts: Parts): boolean =>
+  fails(() => FIXED.some((asked) => findingOf(asked, observe(parts, asked))));
+
+/** Only the learner's own `levels` calls `groups`. A swarm has agents, and its group size is 2 or more. */
+const PROBES: readonly Probe<Asked, Seen>[] = [
+  {
+    name: 'nothing-to-group',
+    inputs: () => [
+      { members: [], size: 3 },
+      { members: agentsFrom(0, 110), size: 1, isSwept: true },
+    ],
+    text: ({ size }) => `groups fails for ${size === 1 ? 'the size 1' : 'an empty list'}`,
+  },
+  {
+    name: 'changed-members',
+    inputs: () => [2, 5, 6].map((size) => ({ members: [10, 9, 0, 100, 2], size })),
+    text: ({ members }) => `groups changes its argument [${listText(members)}]`,
+    judge: ({ members }, { given }) =>
+      given.join() === members.join()
+        ? undefined
+        : {
+            diagnosis: 'changes-the-members',
+            headline: 'groups changes the list that it is given',
+            saw: `after the call, the list is [${listText(given)}]`,
+            expected: 'the list as it was',
+            because: 'the list belongs to the caller, which may go on using it',
+          },
+  },
+  {
+    name: 'same-list-again',
+    inputs: () =>
+      [
+        { length: 4, size: 3 },
+        { length: 3, size: 2 },
+      ].map((earlier) => ({ members: [4, 5, 6, 7], size: 2, earlier })),
+    text: () => 'groups fails in a second call with the same list object',
+    judge(asked, seen) {
+      const [before, after] = seen.kept!;
+      if (before === after) return findingOf(asked, seen);
+      return {
+        diagnosis: 'changes-an-earlier-result',
+        headline: 'A call of groups changes the result of the call before',
+        saw: `the earlier result is now ${after}`,
+        expected: `${before}, as it was`,
+        because: 'a caller may keep the groups of one level while it makes the next',
+      };
+    },
+  },
+];
 
 export const groupCheck: Check = check({
   id: '13.1',
-  law: 'Each member is in exactly one group, and no group is too large',
+  law: 'Each member is in exactly one group; the groups are not too large or too many',
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
   inputs: ({ random }): readonly Asked[] => [
-    { members: [0, 1, 2, 3], size: 2 },
-    { members: [0, 1, 2, 3, 4], size: 2 },
-    { members: [7, 12, 19], size: 2 },
-    { members: [0, 1], size: 5 },
-    { members: [], size: 3 },
-    ...Array.from({ length: 30 }, () => drawAsked(random)),
     ...FIXED,
+    ...Array.from({ length: 30 }, () => drawAsked(random)),
   ],
-  observe(parts, asked): Seen {
-    const functions = functionsOf(parts);
-    if (!asked.isSwept) return ask(functions, asked);
-    let seen: Seen | undefined;
-    for (const each of beginningsOf(asked)) {
-      seen = ask(functions, each);
-      if (findingOf(each, seen)) break;
-    }
-    return seen!;
-  },
+  observe,
   judge: findingOf,
+  probes: PROBES,
   smaller: (asked) =>
     asked.isSwept
       ? beginningsOf(asked)
-      : [asked.members.slice(0, -1), asked.members.slice(1)].map((members) => ({
-          members,
-          size: asked.size,
-        })),
+      : [asked.members.slice(0, -1), asked.members.slice(1)]
+          .filter(({ length }) => length > 0)
+          .map((members) => ({
+            members,
+            size: asked.size,
+          })),
   inputText: askedText,
   proves: () =>
     'lists of every length up to 110 and some longer ones, in any order, with and without a remainder',

@@ -1,23 +1,35 @@
 /** 13.3: which agents take part in each level. */
 import { LEVELS_MAX } from '#contracts/hierarchy.ts';
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
-import { around, BEYOND, combinations } from '#labs/harness/checks/awkward.ts';
+import {
+  check,
+  type Check,
+  type Finding,
+  type Parts,
+  type Probe,
+  type TraceLine,
+} from '#checkpoint';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import type { Random } from '#reference/sim/random.ts';
-import { rankBy, type Design, type Group } from '../given.ts';
+import { grouped } from '#reference/commands/swarm/chart.ts';
+import { rankBy, type Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn, type Levels } from '../swarm.ts';
-import { haveSameMembers } from './ambassadors.ts';
-import { agentsFrom, listText } from './groups.ts';
+import { hasWrongAmbassadors, haveSameMembers } from './ambassadors.ts';
+import { fails, unlessExcused } from './excuse.ts';
+import { agentsFrom, hasWrongGroups, listText } from './groups.ts';
+import { unreachedIn } from './reach.ts';
 import { BEYOND_SHORT_STACK, overflowsShortStack } from './stack.ts';
+import {
+  askedText,
+  DEGENERATE,
+  drawAsked,
+  FIXED,
+  isPossible,
+  levelsOf,
+  levelsText,
+  type Asked,
+} from './swarms.ts';
 import { growsTooFast, readsOf } from './work.ts';
-
-export interface Asked extends Design {
-  readonly agents: number;
-  readonly seed: number;
-  /** There is a call before, with the same `rank` and these numbers. */
-  readonly earlier?: Design & { readonly agents: number };
-}
 
 interface Seen {
   readonly levels: Levels;
@@ -33,36 +45,6 @@ interface Election {
   readonly sent: Group;
 }
 
-export const askedText = ({ agents, size, ambassadors, earlier }: Omit<Asked, 'seed'>): string =>
-  `${counted(agents, 'agent')} in groups of ${size}, with ${counted(ambassadors, 'super-peer')} each${earlier ? `; the call before had the same rank, and ${askedText(earlier)}` : ''}`;
-
-export const drawAsked = (random: Random, agentsMax: number): Asked => ({
-  agents: 1 + random.integer(agentsMax),
-  size: 2 + random.integer(30),
-  ambassadors: 1 + random.integer(5),
-  seed: random.integer(1_000_000),
-});
-
-/** Small swarms that fill one, two or three levels exactly, with one agent less and one more. */
-export const BORDERS: readonly Asked[] = combinations({
-  agents: [...around(3), ...around(9), ...around(27)],
-  size: [3],
-  ambassadors: [1, 2, 4],
-  seed: [1],
-});
-
-/** Every small swarm, and larger ones at the round numbers that code may have in place of the design. */
-export const SWEPT: readonly Asked[] = [
-  ...combinations({
-    agents: [1, 2, 3, 4, 5, 6, 9, 17],
-    size: [1, 2, 4],
-    ambassadors: [1, 2, 3],
-    seed: [2],
-  }),
-  ...combinations({ agents: [100, 101, 201], size: [1, 10, 100], ambassadors: [1, 5], seed: [3] }),
-  { agents: 1_001, size: 2, ambassadors: 2, seed: 4 },
-];
-
 const LARGE: Asked = { agents: BEYOND.bits16, size: 100, ambassadors: 5, seed: 1 };
 
 const pairs = (count: number): Asked => ({ agents: 2 * count, size: 2, ambassadors: 1, seed: 1 });
@@ -77,14 +59,6 @@ const SAMPLED_SEEDS = 100;
 const RIGGED_SEEDS = 30;
 /** Larger swarms take too long for many seeds. */
 const RIGGED_AGENTS_MAX = 250;
-
-export const levelsOf = ({ levels }: Functions, asked: Asked): Levels => {
-  const rank = rankBy(asked.seed);
-  const call = ({ agents, size, ambassadors }: Omit<Asked, 'seed'>): Levels =>
-    levels(agents, Object.freeze({ size, ambassadors }), rank);
-  if (asked.earlier) call(asked.earlier);
-  return call(asked);
-};
 
 const electionsIn = (levels: Levels): readonly Election[] =>
   levels.slice(1).flatMap((above, level) => {
@@ -118,9 +92,6 @@ const riggedIn = (functions: Functions, asked: Asked, levels: Levels): Election 
 
 const neverAtTop = (functions: Functions): number | undefined => {
   const seeds = agentsFrom(0, SAMPLED_SEEDS);
-  // If `ambassadors` itself ignores the seed, that is the subject of 13.2.
-  const chosen = new Set(seeds.flatMap((seed) => functions.ambassadors([0, 1], 1, rankBy(seed))));
-  if (chosen.size < 2) return undefined;
   const top = new Set(
     seeds.flatMap((seed) =>
       levelsOf(functions, { ...SAMPLED, seed })
@@ -130,10 +101,6 @@ const neverAtTop = (functions: Functions): number | undefined => {
   );
   return agentsFrom(0, SAMPLED.agents).find((agent) => !top.has(agent));
 };
-
-/** `200 groups, 10 groups, 1 group`, the lowest level first. */
-export const levelsText = (levels: Levels): string =>
-  levels.map((groups) => counted(groups.length, 'group')).join(', ');
 
 /** The groups of a small level, or their number. */
 const lineOf = (groups: readonly Group[], level: number): TraceLine => {
@@ -176,41 +143,34 @@ const mistakeAbove = (
 ): Mistake | undefined => {
   const members = membersIn(groups);
   const present = new Set(members);
-  if (present.size < members.length) {
-    return {
-      diagnosis: 'twice-in-a-level',
-      headline: `Level ${level} has an agent twice`,
-      saw: `${counted(members.length, 'member')} in its groups, and only ${counted(present.size, 'agent')}`,
-      expected: 'each agent at most once in a level',
-      because: 'an agent in two groups of one level makes twice as many contacts there',
-    };
-  }
-  const strangers = new Set(present);
+  const common = {
+    diagnosis: 'not-the-ambassadors',
+    because: 'a level has the super-peers of all groups below it, once each, and nobody else',
+  };
+  let total = 0;
   for (const group of below) {
     const sent = group.filter((agent) => present.has(agent));
-    for (const agent of sent) strangers.delete(agent);
     const right = Math.min(ambassadors, group.length);
+    total += right;
     if (sent.length === right) continue;
     return {
-      diagnosis: sent.length === 0 ? 'group-without-ambassadors' : 'not-the-ambassadors',
+      ...common,
       headline: `A group of level ${level - 1} has ${counted(sent.length, 'member')} one level up, and should have ${right}`,
       saw: `of the group [${listText(group)}], level ${level} has [${listText(sent)}]`,
       expected: `${right}, its super-peers`,
-      because: 'a level has the super-peers of all groups below it, and nobody else',
     };
   }
-  const [stranger] = strangers;
-  if (stranger === undefined) return undefined;
+  if (members.length === total) return undefined;
   return {
-    diagnosis: 'not-from-below',
-    headline: `Agent ${stranger} is in level ${level}, and not in the level below`,
-    saw: `agent ${stranger} in level ${level}`,
-    expected: 'only super-peers of groups in the level below',
-    because: 'an agent can only bring an update to a group in which it is',
+    ...common,
+    headline: `Level ${level} has ${counted(members.length, 'member')}, and should have ${total}`,
+    saw: `[${listText(members)}]`,
+    expected: `the ${counted(total, 'super-peer')} of level ${level - 1}`,
   };
 };
 
-const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => {
+/** What is wrong with the members of these levels. */
+export const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => {
   if (levels.length > LEVELS_MAX) {
     return {
       diagnosis: 'too-many-levels',
@@ -262,53 +222,98 @@ const foreseenIn = ({ neverAtTop: never, rigged }: Seen): Mistake | undefined =>
   };
 };
 
+const observeLevels = (parts: Parts, asked: Asked): Seen => {
+  const functions = functionsOf(parts);
+  const levels = levelsOf(functions, asked);
+  if (asked.agents > RIGGED_AGENTS_MAX || mistakeIn(asked, levels)) return { levels };
+  const isSampled = JSON.stringify(asked) === JSON.stringify(SAMPLED);
+  const never = isSampled ? neverAtTop(functions) : undefined;
+  const rigged = riggedIn(functions, asked, levels);
+  return { levels, ...(never !== undefined && { neverAtTop: never }), ...(rigged && { rigged }) };
+};
+
+const judge = (asked: Asked, seen: Seen | null): Finding | undefined => {
+  if (!seen) return undefined;
+  const { levels } = seen;
+  const mistake = mistakeIn(asked, levels) ?? foreseenIn(seen);
+  return mistake && { ...mistake, input: askedText(asked), trace: levels.slice(0, 8).map(lineOf) };
+};
+
+const SMALL = { agents: 12, size: 4, ambassadors: 2, seed: 1 };
+
+/** A real swarm calls `levels` once, with a new `rank` and a copy of the learner's own design. */
+const PROBES: readonly Probe<Asked, Seen | null>[] = [
+  {
+    name: 'degenerate-design',
+    inputs: () => DEGENERATE,
+    text: ({ agents, size, ambassadors }) =>
+      `levels(${agents}, { size: ${size}, ambassadors: ${ambassadors} }) fails`,
+    judge: (asked, seen) =>
+      seen ? (judge(asked, seen) ?? unreachedIn({ ...asked, source: 0 }, seen.levels)) : undefined,
+  },
+  {
+    name: 'frozen-design',
+    inputs: () => [4, 13, 100].map((agents) => ({ ...SMALL, agents, isFrozen: true })),
+    text: () => 'levels changes its argument design',
+  },
+  {
+    name: 'same-rank-again',
+    inputs: () =>
+      [{ agents: 9 }, { size: 2 }, { ambassadors: 1 }].map((other) => ({
+        ...SMALL,
+        earlier: { ...SMALL, ...other },
+      })),
+    text: () => 'levels fails in a second call with the same rank',
+  },
+  {
+    name: 'many-groups',
+    inputs: () => [MANY_GROUPS],
+    text: () => 'levels fails for 400 000 agents in groups of 2',
+  },
+];
+
+/** The answers are kept for each loaded program, because a wrong function spoils many swarms. */
+const excuses = new WeakMap<Parts, boolean>();
+
+/** Whether `groups` or `ambassadors` fails its own check. */
+const isExcused = (parts: Parts, load: () => Parts): boolean => {
+  if (!excuses.has(parts)) excuses.set(parts, hasWrongGroups(load()) || hasWrongAmbassadors(load));
+  return excuses.get(parts)!;
+};
+
 export const levelCheck: Check = check({
   id: '13.3',
   law: 'Each level has the super-peers of all groups below it, and nobody else',
   points: 16,
   place: { file: 'overlay.ts', symbol: 'levels' },
   inputs: ({ random }): readonly Asked[] => [
-    { agents: 4, size: 5, ambassadors: 1, seed: 1 },
-    { agents: 8, size: 4, ambassadors: 2, seed: 1 },
-    { agents: 81, size: 3, ambassadors: 1, seed: 1 },
-    { agents: 1_000, size: 10, ambassadors: 2, seed: 1 },
-    { agents: 1, size: 3, ambassadors: 1, seed: 1 },
-    { agents: 100, size: 2, ambassadors: 2, seed: 1 },
-    ...Array.from({ length: 20 }, () => drawAsked(random, 1_000)),
-    ...BORDERS,
+    { agents: 8, size: 4, ambassadors: 2, seed: 1, isPlain: true },
+    { agents: 81, size: 3, ambassadors: 1, seed: 1, isPlain: true },
+    { agents: 1_000, size: 10, ambassadors: 2, seed: 1, isPlain: true },
+    ...FIXED,
     { agents: 700, size: 300, ambassadors: 20, seed: 1 },
-    { agents: 3, size: 1, ambassadors: 1, seed: 1 },
     SAMPLED,
-    ...SWEPT,
-    ...[{ agents: 9 }, { size: 2 }, { ambassadors: 1 }].map((other) => {
-      const numbers = { agents: 12, size: 4, ambassadors: 2 };
-      return { ...numbers, seed: 1, earlier: { ...numbers, ...other } };
-    }),
+    ...Array.from({ length: 20 }, () => drawAsked(random, 1_000)).filter(isPossible),
     LARGE,
-    MANY_GROUPS,
   ],
-  observe(parts, asked): Seen | null {
+  observe(parts, asked, _, load = () => parts): Seen | null {
+    if (asked.isPlain) return { levels: levelsOf(functionsOf(load()), asked) };
     // A slow `groups` fails 13.7. Here it would run out of time, and `levels` would get the blame.
-    if (asked.agents >= LARGE.agents && growsTooFast(readsOf(parts))) return null;
-    const functions = functionsOf(parts);
-    const withFewerGroups = (): Levels => levelsOf(functions, pairs(BEYOND_SHORT_STACK));
+    if (asked.agents >= LARGE.agents && fails(() => growsTooFast(readsOf(parts)))) return null;
+    const withFewerGroups = (): Levels => levelsOf(functionsOf(parts), pairs(BEYOND_SHORT_STACK));
     if (asked.agents === MANY_GROUPS.agents && !overflowsShortStack(withFewerGroups)) return null;
-    const levels = levelsOf(functions, asked);
-    const isSampled = JSON.stringify(asked) === JSON.stringify(SAMPLED);
-    const never = isSampled ? neverAtTop(functions) : undefined;
-    const isSearched = asked.agents <= RIGGED_AGENTS_MAX && !mistakeIn(asked, levels);
-    const rigged = isSearched ? riggedIn(functions, asked, levels) : undefined;
-    return { levels, ...(never !== undefined && { neverAtTop: never }), ...(rigged && { rigged }) };
-  },
-  judge(asked, seen): Finding | undefined {
-    if (!seen) return undefined;
-    const { levels } = seen;
-    const mistake = mistakeIn(asked, levels) ?? foreseenIn(seen);
-    return (
-      mistake && { ...mistake, input: askedText(asked), trace: levels.slice(0, 8).map(lineOf) }
+    return unlessExcused(
+      () => observeLevels(parts, asked),
+      (seen) => judge(asked, seen) !== undefined,
+      () => isExcused(parts, load),
     );
   },
-  smaller: ({ agents }) => [...BORDERS, ...SWEPT].filter((each) => each.agents < agents),
+  judge,
+  probes: PROBES,
+  smaller: ({ agents }) => FIXED.filter((each) => each.agents < agents),
   inputText: (asked: Asked) => askedText(asked),
-  proves: (count) => `${count} swarms of up to 65 537 agents, in one to three levels`,
+  proves(_, observations, inputs) {
+    const judged = inputs.filter((_each, index) => observations[index]).map(({ agents }) => agents);
+    return `${judged.length} swarms of up to ${grouped(Math.max(...judged))} agents, in one to three levels`;
+  },
 });

@@ -9,16 +9,20 @@ import { cutOffShare, SILENT_SHARE, type Levels } from '../swarm.ts';
 
 interface Seen {
   readonly design: Design;
-  readonly cutOff: number;
-  /** Groups that are cut off from the level above, in the first swarm that has any, and their crashed super-peers. */
-  readonly dark: readonly { readonly group: Group; readonly ambassadors: Group }[];
+  readonly levels: Levels;
+}
+
+/** A group that is cut off from the level above, and its crashed super-peers. */
+interface Dark {
+  readonly group: Group;
+  readonly ambassadors: Group;
 }
 
 const DARK_SHOWN = 4;
 const SWARMS = 30;
 
 /** Groups of which all super-peers have crashed. */
-const darkIn = ([lowest = [], above = []]: Levels, seed: number): Seen['dark'] => {
+const darkIn = ([lowest = [], above = []]: Levels, seed: number): readonly Dark[] => {
   const upper = new Set(above.flat());
   const silent = new Set(chosenAgents(AGENTS, SILENT_SHARE * AGENTS, seed));
   return lowest
@@ -27,7 +31,7 @@ const darkIn = ([lowest = [], above = []]: Levels, seed: number): Seen['dark'] =
 };
 
 /** Some of them, in the first swarm that has any. */
-const firstDark = (levels: Levels, seed: number): Seen['dark'] => {
+const firstDark = (levels: Levels, seed: number): readonly Dark[] => {
   for (let swarm = 0; swarm < SWARMS; swarm++) {
     const dark = darkIn(levels, seed + swarm);
     if (dark.length > 0) return dark.slice(0, DARK_SHOWN);
@@ -37,7 +41,7 @@ const firstDark = (levels: Levels, seed: number): Seen['dark'] => {
 
 const oneIn = (share: number): string => `1 in ${grouped(1 / share)}`;
 
-const darkLine = ({ group, ambassadors }: Seen['dark'][number]): TraceLine => {
+const darkLine = ({ group, ambassadors }: Dark): TraceLine => {
   const cause =
     ambassadors.length === 0 ? 'no super-peers' : `crashed super-peers: ${ambassadors.join(', ')}`;
   return { text: `agents ${group[0]} to ${group.at(-1)} are cut off; ${cause}` };
@@ -53,11 +57,10 @@ export const silentCheck: Check = check({
     const functions = functionsOf(parts);
     const { size, ambassadors } = functions.design();
     const design = { size, ambassadors };
-    const levels = functions.levels(AGENTS, design, rankBy(seed));
-    const cutOff = cutOffShare(levels);
-    return { design, cutOff, dark: cutOff > CUT_OFF_MAX ? firstDark(levels, seed) : [] };
+    return { design, levels: functions.levels(AGENTS, { ...design }, rankBy(seed)) };
   },
-  judge(_, { design, cutOff, dark }): Finding | undefined {
+  judge(seed, { design, levels }): Finding | undefined {
+    const cutOff = cutOffShare(levels);
     if (cutOff <= CUT_OFF_MAX) return undefined;
     return {
       diagnosis: 'cut-off-by-silence',
@@ -67,13 +70,13 @@ export const silentCheck: Check = check({
       expected: `at most ${oneIn(CUT_OFF_MAX)}`,
       because:
         'a group whose super-peers have all crashed is cut off, and so are all groups below it',
-      trace: dark.map(darkLine),
+      trace: firstDark(levels, seed).map(darkLine),
     };
   },
   inputText: () => `${grouped(AGENTS)} agents, one in ten crashed`,
   proves: (_, observations) => {
-    const { design, cutOff } = observations[0]!;
-    const of = `${(cutOff * AGENTS).toFixed(1)} of ${grouped(AGENTS)} agents`;
+    const { design, levels } = observations[0]!;
+    const of = `${(cutOffShare(levels) * AGENTS).toFixed(1)} of ${grouped(AGENTS)} agents`;
     return `with ${designText(design)}, ${of} are cut off on average; the limit is ${CUT_OFF_MAX * AGENTS}`;
   },
 });

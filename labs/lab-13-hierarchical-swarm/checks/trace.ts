@@ -80,7 +80,7 @@ export const traceCheck: Check = comparing<Swarm>({
   partsOf: (swarm, answer) =>
     MESSAGES.map(({ name, because }): Part => ({
       isRight: isSame(answer[name], darkIn(swarm, swarm[name])),
-      diagnosis: `trace-${name}`,
+      diagnosis: name === 'first' ? 'trace-first' : 'trace-second',
       headline: `The ${name} update misses other groups than you say`,
       saw: answer[name] === undefined ? 'no answer' : `your answer: ${printed(answer[name])}`,
       expected: 'another list of groups',

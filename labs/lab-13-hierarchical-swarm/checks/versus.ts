@@ -5,7 +5,7 @@ import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { rankBy } from '../given.ts';
 import { farPerRoundIn, overlayOf, spread } from '../swarm.ts';
-import { askedText, drawAsked, type Asked } from './levels.ts';
+import { askedText, drawAsked, type Asked } from './swarms.ts';
 
 const draw = (random: Random): Asked => drawAsked(random, 3_000);
 

@@ -9,8 +9,7 @@ import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
-import { largestIn } from '../swarm.ts';
-import { agentsFrom } from './groups.ts';
+import { agentsFrom, hasWrongGroups } from './groups.ts';
 
 const SIZE = 10;
 const FEW = 100;
@@ -21,11 +20,10 @@ interface Long {
   readonly size: number;
 }
 
-/** Many groups, and large groups. One pass takes some hundredths of a second, and a quadratic one many seconds. */
-const LONG: readonly Long[] = [
-  { members: 200_000, size: 1 },
-  { members: 300_000, size: 150_000 },
-];
+/** One pass takes some hundredths of a second, and one for each group takes many seconds. */
+const LONG: Long = { members: 400_000, size: 4 };
+/** No design that keeps its contacts inside a site has such groups. */
+const HUGE_GROUPS: Long = { members: 300_000, size: 150_000 };
 /** Sorting costs a little more for each member of a long list. */
 const SLACK = 2;
 
@@ -50,8 +48,8 @@ interface Reads {
 }
 
 interface Seen extends Reads {
-  /** What `groups` made of the long list: its groups, the largest, and the members that are in exactly one. */
-  readonly long?: { readonly groups: number; readonly largest: number; readonly placed: number };
+  /** What `groups` made of the long list, if that is wrong: its groups, the largest, and the members that are in exactly one. */
+  readonly wrong?: { readonly groups: number; readonly largest: number; readonly placed: number };
 }
 
 export const growsTooFast = ({ few, many }: Reads): boolean => many / MANY > (SLACK * few) / FEW;
@@ -93,29 +91,32 @@ export const workCheck: Check = check({
   law: 'For ten times as many members, groups costs about ten times as much work',
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
-  inputs: () => LONG,
-  observe(parts, { members, size }): Seen {
+  inputs: () => [LONG],
+  observe(parts, { members, size }, _, load = () => parts): Seen {
     const reads = readsOf(parts);
     if (growsTooFast(reads)) return reads;
-    const made = functionsOf(parts).groups(agentsFrom(0, members), size);
+    const made = functionsOf(load()).groups(agentsFrom(0, members), size);
     const placed = placedIn(made, members);
-    return { ...reads, long: { groups: made.length, largest: largestIn([made]), placed } };
+    const largest = made.reduce((most, { length }) => Math.max(most, length), 0);
+    if (placed === members && made.length === members / size && largest <= size) return reads;
+    // A mistake that short lists show too is the subject of 13.1, unless no work was done at all.
+    if (made.length > 1 && hasWrongGroups(load())) return reads;
+    return { ...reads, wrong: { groups: made.length, largest, placed } };
   },
   judge(asked, seen): Finding | undefined {
-    const { long } = seen;
-    if (long) {
-      const needed = Math.ceil(asked.members / asked.size);
-      if (long.placed === asked.members && long.groups === needed && long.largest <= asked.size)
-        return undefined;
+    const { wrong } = seen;
+    if (wrong) {
+      const needed = asked.members / asked.size;
       return {
         diagnosis: 'wrong-for-a-long-list',
         headline: 'The groups of a long list are wrong',
         input: longText(asked),
-        saw: `${grouped(long.groups)} groups of up to ${grouped(long.largest)}, and ${grouped(long.placed)} members are in exactly one`,
+        saw: `${grouped(wrong.groups)} groups of up to ${grouped(wrong.largest)}, and ${grouped(wrong.placed)} members are in exactly one`,
         expected: `${grouped(needed)} groups of at most ${grouped(asked.size)}, and each member in exactly one`,
         because: 'the properties of 13.1 hold for up to a million members',
       };
     }
+    if (!growsTooFast(seen)) return undefined;
     const { few, many } = seen;
     return {
       diagnosis: 'work-grows-too-fast',
@@ -127,10 +128,17 @@ export const workCheck: Check = check({
         'there can be a million members, so searching, moving or copying the list for each group would take hours',
     };
   },
+  probes: [
+    {
+      name: 'huge-groups',
+      inputs: () => [HUGE_GROUPS],
+      text: (asked) => `groups fails for ${longText(asked)}`,
+    },
+  ],
   inputText: (asked) =>
     `up to ${longText(asked)}; there is time to go through them once, but not to search, move or copy a list again and again`,
   proves(_, observations) {
     const { few, many } = observations[0]!;
-    return `groups reads its members ${grouped(few)} times for ${grouped(FEW)}, and ${grouped(many)} times for ${grouped(MANY)}; it also ends for ${grouped(LONG.at(-1)!.members)}`;
+    return `groups reads its members ${grouped(few)} times for ${grouped(FEW)}, and ${grouped(many)} times for ${grouped(MANY)}; it also ends for ${grouped(LONG.members)}`;
   },
 });

@@ -3,19 +3,18 @@
  *
  * An agent belongs to one group, and a super-peer to one more in each level that it reaches. In every round, each agent
  * contacts one other agent in each of its groups. If one of the two has the update, both have it after the round.
- * No function changes its arguments.
  */
 import { todo } from '#checkpoint';
 import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 /**
- * These members in groups. There can be a million members, or none, in any order. Their numbers are different,
+ * These members in groups. There can be a million members, in any order. Their numbers are different,
  * and below a million.
  *
  * 13.1 Each member is in exactly one group. No group has more than `size` members, and there are no more groups than
  * needed.
  *
- * 13.7 Ten times as many members cost about ten times as much work, with small groups and with large ones.
+ * 13.7 Ten times as many members cost about ten times as much work.
  */
 export const groups = (members: Group, size: number): readonly Group[] => {
   return todo('13.1');
@@ -25,21 +24,21 @@ export const groups = (members: Group, size: number): readonly Group[] => {
  * 13.2 The super-peers of a group: the members that also take part one level up.
  *
  * There are `count` of them, which is at least 1, or all members if the group is smaller. Each member has the same
- * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. Two
- * agents can have the same rank: break the tie by any fixed rule. A group has up to 2 500 members here.
+ * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. The
+ * list `group` stays as it is. A group has up to 2 500 members here.
  */
 export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
   return todo('13.2');
 };
 
 /**
- * The groups of each level, for 1 to a million agents and for any `design`. The lowest level comes first.
+ * The groups of each level, for up to a million agents and for any `design`. The lowest level comes first.
  *
  * 13.3 The lowest level has all agents from 0 to `agents - 1`, in groups of at most `design.size` unless it is the only
  * level. Each higher level has the super-peers of all groups of the level below, once each, and nobody else. They are
  * chosen with `rank`, or with ranks that you derive from it. There are at most three levels.
  *
- * 13.4 An update that begins anywhere reaches everybody. The highest level is one group.
+ * 13.4 An update that begins anywhere reaches everybody.
  */
 export const levels = (
   agents: number,

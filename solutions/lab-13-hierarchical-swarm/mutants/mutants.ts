@@ -16,6 +16,8 @@ const NEXT_LEVEL = 'all.length === 2 ? [members] : groups(members, size)';
 
 const DESIGN = '{ size: 100, ambassadors: 5 }';
 
+export const covers = ['labs/lab-13-hierarchical-swarm'];
+
 export const mutants: readonly Mutant[] = [
   // Wrong groups and ambassadors: 13.1, 13.2 and 13.7.
   {
@@ -23,6 +25,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'The members fill all groups.',
     edits: inOverlay('start < members.length', 'start + size <= members.length'),
     killedBy: '13.1',
+    isSlip: true,
     diagnosis: 'in-no-group',
     listedAs: ['The number of agents'],
   },
@@ -54,6 +57,39 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'group-too-large',
   },
   {
+    name: 'an-empty-group-at-the-end',
+    misconception: 'The last index of a list is its length.',
+    edits: inOverlay('start < members.length', 'start <= members.length'),
+    killedBy: '13.1',
+    isSlip: true,
+    diagnosis: 'too-many-groups',
+  },
+  {
+    name: 'a-short-list-is-one-group',
+    misconception: 'A list that fits into a group is that group.',
+    edits: inOverlay(
+      GROUPS_LOOP,
+      `if (members.length <= size) return [members];
+  ${GROUPS_LOOP}`,
+    ),
+    killedBy: '13.1',
+    remark: 'nothing-to-group',
+    diagnosis: 'too-many-groups',
+  },
+  {
+    name: 'one-result-for-all-calls',
+    misconception: 'Every caller copies the result.',
+    edits: [
+      ...inOverlay('export const groups', 'const all: Group[] = [];\nexport const groups'),
+      ...inOverlay('  const all: Group[] = [];', '  all.length = 0;'),
+      ...inOverlay('groups(everybody, size)', '[...groups(everybody, size)]'),
+      ...inOverlay(NEXT_LEVEL, '[members]'),
+    ],
+    killedBy: '13.1',
+    remark: 'same-list-again',
+    diagnosis: 'changes-an-earlier-result',
+  },
+  {
     name: 'the-first-ones-speak',
     misconception: 'Any members will do.',
     edits: inOverlay(CHOICE, 'group.slice(0, count)'),
@@ -72,8 +108,8 @@ export const mutants: readonly Mutant[] = [
     .map(([, agent]) => agent)`,
     ),
     killedBy: '13.2',
+    remark: 'equal-ranks',
     diagnosis: 'wrong-number-of-ambassadors',
-    listedAs: ['Two agents never'],
   },
   {
     name: 'each-throws-a-die',
@@ -103,8 +139,51 @@ export const mutants: readonly Mutant[] = [
       '(group as number[]).sort((one, other) => rank(one) - rank(other)).slice(0, count)',
     ),
     killedBy: '13.2',
+    isSlip: true,
     diagnosis: 'changes-the-group',
     listedAs: ['`sort` makes'],
+  },
+  {
+    name: 'ranks-in-place-of-agents',
+    misconception: 'After sorting the ranks, I have the agents.',
+    edits: inOverlay(
+      'group.toSorted((one, other) => rank(one) - rank(other))',
+      'group.map(rank).sort((one, other) => one - other)',
+    ),
+    killedBy: '13.2',
+    diagnosis: 'ambassador-of-another-group',
+  },
+  {
+    name: 'members-take-turns',
+    misconception: 'Taking turns is as good as a draw.',
+    edits: [
+      ...inOverlay('export const ambassadors', 'let turn = 0;\nexport const ambassadors'),
+      ...inOverlay(CHOICE, 'group.slice(0, count).map(() => group[turn++ % group.length]!)'),
+    ],
+    killedBy: '13.2',
+    diagnosis: 'not-determined-by-the-seed',
+  },
+  {
+    name: 'a-group-has-a-first-member',
+    misconception: 'A group without a second member has one member.',
+    edits: inOverlay(CHOICE, `group.length < 2 ? [group[0]!] : ${CHOICE}`),
+    killedBy: '13.2',
+    remark: 'empty-group',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'a-group-is-drawn-once',
+    misconception: 'The super-peers of a list never change.',
+    edits: [
+      ...inOverlay(
+        'export const ambassadors',
+        'const drawn = new WeakMap<Group, Group>();\nexport const ambassadors',
+      ),
+      ...inOverlay(CHOICE, `drawn.get(group) ?? drawn.set(group, ${CHOICE}).get(group)!`),
+    ],
+    killedBy: '13.2',
+    remark: 'same-group-again',
+    diagnosis: 'wrong-number-of-ambassadors',
   },
   {
     name: 'each-group-searches-the-list',
@@ -148,6 +227,25 @@ export const mutants: readonly Mutant[] = [
     listedAs: ['`splice(0, size)`'],
   },
   {
+    name: 'a-guard-against-endless-loops',
+    misconception: 'A million agents make at most 10 000 groups.',
+    edits: inOverlay('start < members.length', 'start < members.length && all.length < 10_000'),
+    killedBy: '13.7',
+    isSlip: true,
+    diagnosis: 'wrong-for-a-long-list',
+  },
+  {
+    name: 'an-argument-for-each-member',
+    misconception: 'A call takes a whole group as its arguments.',
+    edits: inOverlay(
+      'members.slice(start, start + size)',
+      'Array.of(...members.slice(start, start + size))',
+    ),
+    killedBy: '13.7',
+    remark: 'huge-groups',
+    diagnosis: NO_RESULT,
+  },
+  {
     name: 'sorts-the-members',
     misconception: 'The list is mine to sort.',
     edits: inOverlay(
@@ -155,6 +253,7 @@ export const mutants: readonly Mutant[] = [
       'const all: Group[] = [];\n  (members as number[]).sort((one, other) => one - other);',
     ),
     killedBy: '13.1',
+    remark: 'changed-members',
     diagnosis: 'changes-the-members',
   },
   {
@@ -165,6 +264,7 @@ export const mutants: readonly Mutant[] = [
       `Array.from({ length: count }, (_, index) => ${CHOICE}[index % group.length]!)`,
     ),
     killedBy: '13.2',
+    isSlip: true,
     diagnosis: 'ambassador-twice',
     listedAs: ['The last group'],
   },
@@ -209,6 +309,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Another level costs nothing.',
     edits: inOverlay(NEXT_LEVEL, 'groups(members, size)'),
     killedBy: '13.3',
+    isSlip: true,
     diagnosis: 'too-many-levels',
     listedAs: ['More levels'],
   },
@@ -248,10 +349,70 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'never-hears-it',
   },
   {
+    name: 'one-agent-too-many',
+    misconception: 'The last agent has the number `agents`.',
+    edits: inOverlay('length: agents', 'length: agents + 1'),
+    killedBy: '13.3',
+    isSlip: true,
+    diagnosis: 'too-many-in-the-lowest-level',
+  },
+  {
+    name: 'two-groups-need-no-top',
+    misconception: 'Two groups can talk to each other.',
+    edits: inOverlay(MORE, 'all.at(-1)!.length > 2'),
+    killedBy: '13.4',
+    isSlip: true,
+    diagnosis: 'never-hears-it',
+  },
+  {
+    name: 'stops-if-nobody-stays-below',
+    misconception: 'A level that is not smaller than the one below is useless.',
+    edits: inOverlay(MORE, `${MORE} && count < size`),
+    killedBy: '13.3',
+    remark: 'degenerate-design',
+    diagnosis: 'never-hears-it',
+  },
+  {
+    name: 'changes-the-design',
+    misconception: 'The design is mine to change.',
+    edits: [
+      ...inOverlay(
+        '{ size, ambassadors: count }: Design',
+        'given: { size: number; ambassadors: number }',
+      ),
+      ...inOverlay(
+        'const everybody',
+        'const { size, ambassadors: count } = given;\n  given.size *= count;\n  const everybody',
+      ),
+      ...inOverlay('groups(members, size)', 'groups(members, given.size)'),
+    ],
+    killedBy: '13.3',
+    remark: 'frozen-design',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'the-seed-decides-everything',
+    misconception: 'The same ranks give the same levels.',
+    edits: [
+      ...inOverlay(
+        'export const levels',
+        'const made = new WeakMap<Rank, (readonly Group[])[]>();\nexport const levels',
+      ),
+      ...inOverlay(
+        '[groups(everybody, size)];',
+        'made.get(rank) ?? [groups(everybody, size)];\n  made.set(rank, all);',
+      ),
+    ],
+    killedBy: '13.3',
+    remark: 'same-rank-again',
+    diagnosis: 'missing-in-the-lowest-level',
+  },
+  {
     name: 'size-is-a-site',
     misconception: 'A group always has 100 members.',
     edits: inOverlay('groups(everybody, size)', 'groups(everybody, 100)'),
     killedBy: '13.3',
+    isSlip: true,
     diagnosis: 'lowest-group-too-large',
   },
   {
@@ -262,6 +423,7 @@ export const mutants: readonly Mutant[] = [
       '([] as number[]).concat(...all.at(-1)!.map((group) => ambassadors(group, count, rank)))',
     ),
     killedBy: '13.3',
+    remark: 'many-groups',
     diagnosis: NO_RESULT,
   },
   {

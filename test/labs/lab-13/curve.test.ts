@@ -4,7 +4,13 @@
  */
 import { expect, it } from 'vitest';
 import { farCheck } from '#labs/lab-13-hierarchical-swarm/checks/far.ts';
-import { curveLines, curveThrough, rowOf } from '#labs/lab-13-hierarchical-swarm/curve.ts';
+import {
+  build,
+  curveLines,
+  curveThrough,
+  designsAround,
+  rowOf,
+} from '#labs/lab-13-hierarchical-swarm/curve.ts';
 import { rankBy } from '#labs/lab-13-hierarchical-swarm/given.ts';
 import {
   cutOffShare,
@@ -38,8 +44,9 @@ it('computes how many agents are cut off as often as it happens', () => {
 });
 
 it('draws the own design on both lines, in the 33 columns that a narrow terminal leaves', () => {
-  const own = rowOf(solution, { size: 40, ambassadors: 7 });
-  const lines = curveLines(curveThrough(solution, own), own);
+  const own = rowOf(build(solution, { size: 40, ambassadors: 7 }));
+  const others = designsAround(own).map((design) => build(solution, design));
+  const lines = curveLines(curveThrough(own, others), own);
   const rows = lines.filter((line) => /^[ @] *\d/.test(line));
   expect(rows.filter((row) => row.includes('@')).map((row) => row.split(/ +/)[1])).toEqual([
     '7',
@@ -52,21 +59,23 @@ it('draws the own design on both lines, in the 33 columns that a narrow terminal
 });
 
 it('shows that the own design cuts off too many agents', () => {
-  const own = rowOf(solution, { size: 100, ambassadors: 2 });
+  const own = rowOf(build(solution, { size: 100, ambassadors: 2 }));
   const lines = curveLines({ byAmbassadors: [own], bySize: [] }, own);
   expect(lines).toContainEqual(expect.stringMatching(/^@ +2 .*x/));
 });
 
 it('has a goal that small groups inside a site meet, and the first design that passes does not', () => {
   const isMet = [evenGroups, byHints].map((overlay) => {
-    const own = rowOf(overlay, overlay.design());
+    const own = build(overlay, overlay.design());
     return farCheck.goal!([{ own }], [null]).isMet;
   });
   expect(isMet).toEqual([true, false]);
 });
 
 it('shows that ambassadors cost far contacts and save rounds', () => {
-  const [few, many] = [4, 20].map((ambassadors) => rowOf(solution, { size: 100, ambassadors }));
+  const [few, many] = [4, 20].map((ambassadors) =>
+    rowOf(build(solution, { size: 100, ambassadors })),
+  );
   expect(many!.far).toBeGreaterThan(few!.far);
   expect(many!.rounds!).toBeLessThan(few!.rounds!);
 });

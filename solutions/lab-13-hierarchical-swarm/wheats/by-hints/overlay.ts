@@ -12,7 +12,7 @@ export const groups = (members: Group, size: number): Group[] => {
   return result;
 };
 
-// Sort a copy of the group by rank, and take the first `count` members. Keep both members if two have the same rank.
+// Sort a copy of the group by rank, and take the first `count` members.
 export const ambassadors = (group: Group, count: number, rank: Rank): Group =>
   [...group].sort((one, other) => rank(one) - rank(other)).slice(0, count);
 
@@ -26,7 +26,7 @@ export const levels = (agents: number, design: Design, rank: Rank): Group[][] =>
       .flatMap((group) => ambassadors(group, design.ambassadors, rank));
     result.push(groups(collected, design.size));
   }
-  // The highest level must be one group. Make the third level one group, however large it is.
+  // One group at the top connects all groups below it. Make the third level one group, however large it is.
   if (result[2]) result[2] = [result[2].flat()];
   return result;
 };

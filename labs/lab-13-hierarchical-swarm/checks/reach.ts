@@ -1,0 +1,54 @@
+/** Plays an update through the learner's levels, without crashes. This runs in the grading process. */
+import type { Finding, TraceLine } from '#checkpoint';
+import { overlayOf, spread, type Levels } from '../swarm.ts';
+import { listText } from './groups.ts';
+import { askedText, levelsText, type Asked } from './swarms.ts';
+
+export interface Begun extends Asked {
+  readonly source: number;
+}
+
+export const begunText = (begun: Begun): string =>
+  `${askedText(begun)}; the update begins with agent ${begun.source}`;
+
+/** How many agents have the update after each round, and the first group in which nobody ever has it. */
+export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
+  // A number that is no agent is the subject of 13.3.
+  const known = levels.map((groups) =>
+    groups.map((group) => group.filter((each) => each < agents)),
+  );
+  const run = spread(overlayOf(agents, known), { source, seed });
+  const informed = Array.from(run.rounds(), (round) => round.informed);
+  const isDark = (agent: number): boolean => run.learnedIn(agent) === undefined;
+  return { informed, dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)) };
+};
+
+/** Rounds that show how a run came to its end. */
+const linesOf = (informed: readonly number[], agents: number): readonly TraceLine[] => {
+  const last = informed.findIndex((count) => count === informed.at(-1));
+  const step = Math.max(1, Math.ceil(last / 5));
+  const shown = informed.flatMap((count, index): TraceLine[] =>
+    index < last && index % step === 0
+      ? [{ text: `round ${index + 1}: ${count} of ${agents} agents have it` }]
+      : [],
+  );
+  const end = `round ${last + 1}: ${informed[last]} of ${agents} agents have it`;
+  return [...shown, { text: end, bad: true, mark: 'it reaches nobody else' }];
+};
+
+/** A finding if some agents never get the update. */
+export const unreachedIn = (begun: Begun, levels: Levels): Finding | undefined => {
+  const { agents } = begun;
+  const { informed, dark } = play(begun, levels);
+  const last = informed.at(-1) ?? 1;
+  if (last === agents) return undefined;
+  return {
+    diagnosis: 'never-hears-it',
+    headline: `${agents - last} of ${agents} agents never get the update, and none has crashed`,
+    input: begunText(begun),
+    saw: `from the lowest level to the highest: ${levelsText(levels)}${dark ? `; it never reaches the group [${listText(dark)}]` : ''}`,
+    expected: 'everybody gets the update',
+    because: `only shared members carry an update between groups, ${levels.at(-1)!.length === 1 ? 'so each group needs a member in the next level' : 'and the highest level is not one group'}`,
+    trace: linesOf(informed, agents),
+  };
+};
