@@ -122,8 +122,10 @@ export interface Price {
 
 const roundsOf = (overlay: Overlay, seed: number): number | undefined => {
   const { agents } = overlay;
-  const silent = [...chosenAgents(agents, SILENT_SHARE * agents, seed)];
-  const run = spread(overlay, { source: 0, silent, seed, roundsMax: SPREAD_ROUNDS_MAX });
+  // Levels that have lost agent 0 fail a check of their own, and still have a price.
+  const source = overlay.levels[0]!.members?.includes(0) === false ? 1 : 0;
+  const silent = [...chosenAgents(agents, SILENT_SHARE * agents, seed, source)];
+  const run = spread(overlay, { source, silent, seed, roundsMax: SPREAD_ROUNDS_MAX });
   for (const { round, informed } of run.rounds()) {
     if (informed >= MOST * run.correct) return round;
   }

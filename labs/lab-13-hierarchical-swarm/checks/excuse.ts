@@ -1,4 +1,5 @@
-/** A function is not charged for a mistake of a function that it calls, because that one has a check of its own. */
+/** A slip is charged once: a check leaves out a failure that another red check explains. */
+import type { Parts } from '#checkpoint';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 
 /** Whether `isWrong` returns true or throws. What the learner's code prints meanwhile is not shown. */
@@ -23,4 +24,16 @@ export const unlessExcused = <Seen>(
     if (isExcused()) return null;
     throw error;
   }
+};
+
+/** Asks once for each program, because a slip can spoil many inputs. */
+export const askedOnce = (ask: (load: () => Parts) => boolean): typeof ask => {
+  const answers = new WeakMap<() => Parts, boolean>();
+  return (load) => answers.get(load) ?? answers.set(load, ask(load)).get(load)!;
+};
+
+/** What a pass says about the inputs that were left out. */
+export const leftOutText = (observations: readonly unknown[]): string => {
+  const count = observations.filter((seen) => seen === null).length;
+  return count === 0 ? '' : `; ${count} left out until the other checks pass`;
 };

@@ -10,14 +10,13 @@ import {
 } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import { grouped } from '#reference/commands/swarm/chart.ts';
 import { rankBy, type Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn, type Levels } from '../swarm.ts';
 import { hasWrongAmbassadors, haveSameMembers } from './ambassadors.ts';
-import { fails, unlessExcused } from './excuse.ts';
+import { askedOnce, fails, leftOutText, unlessExcused } from './excuse.ts';
 import { agentsFrom, hasWrongGroups, listText } from './groups.ts';
-import { unreachedIn } from './reach.ts';
+import { mostlyWorks, unreachedIn } from './reach.ts';
 import { BEYOND_SHORT_STACK, overflowsShortStack } from './stack.ts';
 import {
   askedText,
@@ -27,6 +26,7 @@ import {
   isPossible,
   levelsOf,
   levelsText,
+  PLAIN,
   type Asked,
 } from './swarms.ts';
 import { growsTooFast, readsOf } from './work.ts';
@@ -272,14 +272,10 @@ const PROBES: readonly Probe<Asked, Seen | null>[] = [
   },
 ];
 
-/** The answers are kept for each loaded program, because a wrong function spoils many swarms. */
-const excuses = new WeakMap<Parts, boolean>();
-
-/** Whether `groups` or `ambassadors` fails its own check. */
-const isExcused = (parts: Parts, load: () => Parts): boolean => {
-  if (!excuses.has(parts)) excuses.set(parts, hasWrongGroups(load()) || hasWrongAmbassadors(load));
-  return excuses.get(parts)!;
-};
+/** Whether `groups` or `ambassadors` has a slip, and fails its own check for it. */
+const isExcused = askedOnce(
+  (load) => (hasWrongGroups(load()) || hasWrongAmbassadors(load)) && mostlyWorks(load()),
+);
 
 export const levelCheck: Check = check({
   id: '13.3',
@@ -287,9 +283,9 @@ export const levelCheck: Check = check({
   points: 16,
   place: { file: 'overlay.ts', symbol: 'levels' },
   inputs: ({ random }): readonly Asked[] => [
-    { agents: 8, size: 4, ambassadors: 2, seed: 1, isPlain: true },
-    { agents: 81, size: 3, ambassadors: 1, seed: 1, isPlain: true },
-    { agents: 1_000, size: 10, ambassadors: 2, seed: 1, isPlain: true },
+    { agents: 8, size: 4, ambassadors: 2, seed: 1 },
+    { agents: 81, size: 3, ambassadors: 1, seed: 1 },
+    ...PLAIN,
     ...FIXED,
     { agents: 700, size: 300, ambassadors: 20, seed: 1 },
     SAMPLED,
@@ -297,7 +293,6 @@ export const levelCheck: Check = check({
     LARGE,
   ],
   observe(parts, asked, _, load = () => parts): Seen | null {
-    if (asked.isPlain) return { levels: levelsOf(functionsOf(load()), asked) };
     // A slow `groups` fails 13.7. Here it would run out of time, and `levels` would get the blame.
     if (asked.agents >= LARGE.agents && fails(() => growsTooFast(readsOf(parts)))) return null;
     const withFewerGroups = (): Levels => levelsOf(functionsOf(parts), pairs(BEYOND_SHORT_STACK));
@@ -305,15 +300,13 @@ export const levelCheck: Check = check({
     return unlessExcused(
       () => observeLevels(parts, asked),
       (seen) => judge(asked, seen) !== undefined,
-      () => isExcused(parts, load),
+      () => isExcused(load),
     );
   },
   judge,
   probes: PROBES,
   smaller: ({ agents }) => FIXED.filter((each) => each.agents < agents),
   inputText: (asked: Asked) => askedText(asked),
-  proves(_, observations, inputs) {
-    const judged = inputs.filter((_each, index) => observations[index]).map(({ agents }) => agents);
-    return `${judged.length} swarms of up to ${grouped(Math.max(...judged))} agents, in one to three levels`;
-  },
+  proves: (count, observations) =>
+    `${count} swarms of up to 65 537 agents, in one to three levels${leftOutText(observations)}`,
 });

@@ -2,19 +2,15 @@
 import { check, type Check } from '#checkpoint';
 import { functionsOf } from '../parts.ts';
 import type { Levels } from '../swarm.ts';
-import { unlessExcused } from './excuse.ts';
+import { askedOnce, leftOutText, unlessExcused } from './excuse.ts';
 import { mistakeIn } from './levels.ts';
-import { begunText, play, unreachedIn, type Begun } from './reach.ts';
-import { FIXED, levelsOf, type Asked } from './swarms.ts';
+import { begunText, mostlyWorks, play, unreachedIn, type Begun } from './reach.ts';
+import { FIXED, levelsOf, PLAIN } from './swarms.ts';
 
-const PLAIN: readonly Asked[] = [
-  { agents: 200, size: 5, ambassadors: 2 },
-  { agents: 3_000, size: 10, ambassadors: 2 },
-  // The upper levels are large too.
-  { agents: 10_000, size: 50, ambassadors: 25 },
-].map((numbers) => ({ ...numbers, seed: 1, isPlain: true }));
+/** 13.3 has all these swarms too, and is the check for levels with wrong members. */
+const isExcused = askedOnce((load) => mostlyWorks(load()));
 
-/** Swarms of 13.3 in which the levels shrink, and no group has fewer members than it needs super-peers. */
+/** Swarms in which the levels shrink, and no group has fewer members than it needs super-peers. */
 const SHARED: readonly Begun[] = FIXED.filter(
   ({ agents, size, ambassadors }) =>
     ambassadors < size && size % ambassadors === 0 && agents % ambassadors === 0,
@@ -32,8 +28,8 @@ export const newsCheck: Check = check({
   observe: (parts, begun, _, load = () => parts): Levels | null =>
     unlessExcused(
       () => levelsOf(functionsOf(load()), begun),
-      (levels) => mistakeIn(begun, levels) !== undefined,
-      () => !begun.isPlain,
+      (levels) => Boolean(mistakeIn(begun, levels) && unreachedIn(begun, levels)),
+      () => isExcused(load),
     ),
   judge: (begun, levels) => (levels ? unreachedIn(begun, levels) : undefined),
   smaller: ({ agents }) => SHARED.filter((each) => each.agents < agents),
@@ -42,6 +38,6 @@ export const newsCheck: Check = check({
     (levels ? play(begun, levels).informed : []).map((count, index) => ({
       text: `round ${index + 1}: ${count} of ${begun.agents} agents have it`,
     })),
-  proves: (_, observations) =>
-    `${observations.filter(Boolean).length} runs with up to 10 000 agents; the update began in any group`,
+  proves: (count, observations) =>
+    `${count} runs with up to 10 000 agents; the update began in any group${leftOutText(observations)}`,
 });

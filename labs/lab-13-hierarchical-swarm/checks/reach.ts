@@ -1,8 +1,10 @@
-/** Plays an update through the learner's levels, without crashes. This runs in the grading process. */
-import type { Finding, TraceLine } from '#checkpoint';
+/** Plays an update through the learner's levels, without crashes. */
+import type { Finding, Parts, TraceLine } from '#checkpoint';
+import { functionsOf } from '../parts.ts';
 import { overlayOf, spread, type Levels } from '../swarm.ts';
+import { fails } from './excuse.ts';
 import { listText } from './groups.ts';
-import { askedText, levelsText, type Asked } from './swarms.ts';
+import { askedText, levelsOf, levelsText, type Asked } from './swarms.ts';
 
 export interface Begun extends Asked {
   readonly source: number;
@@ -22,6 +24,14 @@ export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   const isDark = (agent: number): boolean => run.learnedIn(agent) === undefined;
   return { informed, dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)) };
 };
+
+const USUAL: Begun = { agents: 2_000, size: 100, ambassadors: 5, seed: 1, source: 1_234 };
+
+/** Whether an update reaches nine agents in ten with the usual design. A program with a slip does that. */
+export const mostlyWorks = (parts: Parts): boolean =>
+  !fails(
+    () => play(USUAL, levelsOf(functionsOf(parts), USUAL)).informed.at(-1)! < 0.9 * USUAL.agents,
+  );
 
 /** Rounds that show how a run came to its end. */
 const linesOf = (informed: readonly number[], agents: number): readonly TraceLine[] => {

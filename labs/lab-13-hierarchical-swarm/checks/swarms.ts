@@ -11,8 +11,6 @@ export interface Asked extends Design {
   readonly seed: number;
   /** There is a call before, with the same `rank` and these numbers. */
   readonly earlier?: Design & { readonly agents: number };
-  /** Every group is full, so a slip at a border does not show. A failure here is never excused. */
-  readonly isPlain?: boolean;
   /** The design is frozen, so that changing it throws. */
   readonly isFrozen?: boolean;
 }
@@ -51,7 +49,14 @@ const SWEPT: readonly Asked[] = [
 export const isPossible = ({ agents, size, ambassadors }: Asked): boolean =>
   2 <= size && size <= agents && ambassadors <= size;
 
-/** The same under every seed. */
+/** Swarms in which every group is full. The last one has large upper levels. */
+export const PLAIN: readonly Asked[] = [
+  { agents: 200, size: 5, ambassadors: 2, seed: 1 },
+  { agents: 3_000, size: 10, ambassadors: 2, seed: 1 },
+  { agents: 10_000, size: 50, ambassadors: 25, seed: 1 },
+];
+
+/** Swarms at the borders. */
 export const FIXED: readonly Asked[] = [...BORDERS, ...SWEPT].filter(isPossible);
 
 /** Numbers that are refused, or that make everybody a super-peer. */

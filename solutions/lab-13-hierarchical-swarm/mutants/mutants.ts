@@ -34,6 +34,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'News goes from one group to the next only if they have a member in common.',
     edits: inOverlay('start + size)', 'start + size + 1)'),
     killedBy: '13.1',
+    isSlip: true,
     diagnosis: 'in-two-groups',
   },
   {
@@ -63,6 +64,14 @@ export const mutants: readonly Mutant[] = [
     killedBy: '13.1',
     isSlip: true,
     diagnosis: 'too-many-groups',
+  },
+  {
+    name: 'agent-0-is-nobody',
+    misconception: '`filter(Boolean)` removes only missing members.',
+    edits: inOverlay('start + size))', 'start + size).filter(Boolean))'),
+    killedBy: '13.1',
+    isSlip: true,
+    diagnosis: 'in-no-group',
   },
   {
     name: 'a-short-list-is-one-group',
