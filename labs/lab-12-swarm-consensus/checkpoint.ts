@@ -1,12 +1,13 @@
 /** The checkpoint of lab 12, swarm consensus: quorums, agents that vote, swarms with faulty agents, three questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { acceptCheck } from './checks/accepting.ts';
+import { splitCheck } from './checks/agreement.ts';
 import { certificateCheck } from './checks/certificates.ts';
 import { committeeCheck } from './checks/committee.ts';
+import { silenceCheck } from './checks/crashes.ts';
 import { debugCheck } from './checks/debug.ts';
 import { explainCheck } from './checks/explain.ts';
 import { quorumCheck } from './checks/quorums.ts';
-import { swarmChecks } from './checks/swarms.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
 import { vouchCheck } from './checks/vouching.ts';
@@ -20,7 +21,8 @@ export const checkpoint: Checkpoint = {
     vouchCheck,
     acceptCheck,
     certificateCheck,
-    ...swarmChecks,
+    silenceCheck,
+    splitCheck,
     committeeCheck,
     traceCheck,
     explainCheck,

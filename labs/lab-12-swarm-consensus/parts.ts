@@ -37,3 +37,7 @@ export const functionsOf = (parts: Parts): Functions => {
     tells: calling(parts, ['agent', 'tells'], isVotes, 'a list of votes'),
   };
 };
+
+/** What `votesMin` returns, also if that is no whole number. */
+export const unroundedQuorum = (parts: Parts, members: number): number =>
+  Number((parts['quorum']!['votesMin'] as (members: number) => unknown)(members));

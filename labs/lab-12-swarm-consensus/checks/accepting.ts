@@ -74,8 +74,14 @@ export const drawOrder = (random: Random, mayEquivocate: boolean): Count => {
         : random.pick([[state], [state], [state], [state], [other], []]);
     return states.map((id) => ({ voter, state: id }));
   });
-  const states = random.shuffle([state, other]);
-  return { members, states, votes: random.shuffle(votes), self: random.pick(agents.slice(liars)) };
+  const picked = random.pick(agents.slice(liars));
+  const own = votes.find(({ voter }) => voter === picked);
+  const others = random.shuffle(votes.filter((vote) => vote !== own));
+  if (!own)
+    return { members, states: random.shuffle([state, other]), votes: others, self: members };
+  // A member votes for its first state before it receives any vote.
+  const states = own.state === state ? [state, other] : [other, state];
+  return { members, states, votes: [own, ...others], self: picked };
 };
 
 /** The same with one vote less, or without a state that has no votes. */
@@ -106,7 +112,14 @@ const FIXED: readonly Count[] = [
   // The votes are more than the 32 bits of a mask and the 255 of a byte.
   countOf(49, series('a', 0, 33)),
   countOf(1_000, `${series('b', 0, 333)} ${series('a', 333, 667)}`),
-  ...[2, 4].map((earlier) => ({ ...countOf(4, '0a 1a 2a'), earlier })),
+  // As strings, 11 votes are fewer than 5.
+  countOf(16, `${series('b', 11, 5)} ${series('a', 0, 11)}`),
+];
+
+/** The inputs of 12.3 that every seed has. */
+export const fixedCounts = (): readonly Count[] => [
+  ...FIXED,
+  ...dense(100, (random) => drawOrder(random, false)),
 ];
 
 /** Of a longer list, only the last three steps are asked about. */
@@ -232,11 +245,18 @@ export const acceptCheck: Check = check({
     ...Array.from({ length: 8 }, (_, index) =>
       drawCount(random, 4 + random.integer(60), index % 2 === 0 ? 'silent' : 'split'),
     ),
-    ...FIXED,
-    ...dense(100, (fixed) => drawOrder(fixed, false)),
+    ...fixedCounts(),
   ],
   observe: (parts, count: Count) => acceptedIn(functionsOf(parts).accepts, count),
   judge: findWrongDecision,
+  probes: [
+    {
+      // An agent has one quorum for its whole life.
+      name: 'same-memory-again',
+      inputs: () => [2, 4].map((earlier) => ({ ...countOf(4, '0a 1a 2a'), earlier })),
+      text: () => 'accepts fails for the same memory with another votesMin',
+    },
+  ],
   smaller: (count) => [
     ...FIXED.filter((each) => each.votes.length < count.votes.length),
     ...shorter(count),

@@ -1,27 +1,30 @@
 /** 12.4: whether a list of votes is a certificate. Some lists have votes that must not count. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { check, type Check, type Finding, type Probe, type TraceLine } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Vote } from '../given.ts';
-import { functionsOf } from '../parts.ts';
+import { functionsOf, unroundedQuorum } from '../parts.ts';
 import { dense, drawStates, frozen, series, short, STATES, votesIn, withoutOne } from './states.ts';
 
 /** Why a vote does not count. */
 const INVALID = {
   repeated: {
+    diagnosis: 'counts-repeated',
     headline: 'A vote that is in the list twice counts twice',
     words: 'a duplicate',
     because: 'a member has one vote, however often somebody copies it',
   },
   stranger: {
+    diagnosis: 'counts-stranger',
     headline: 'The vote of somebody who is no member counts',
     words: 'not by a member',
     because: 'anybody can make keys and sign with them, so only the votes of members count',
   },
   'other-state': {
+    diagnosis: 'counts-other-state',
     headline: 'A vote for another state counts',
     words: 'for another state',
     because: 'a vote supports only the state whose whole hash it contains',
@@ -41,13 +44,15 @@ interface Certificate {
   readonly votes: readonly Vote[];
   /** The same list is passed once before, with these arguments. */
   readonly earlier?: Pick<Certificate, 'state' | 'members'>;
+  /** The list is frozen, so that changing it throws. */
+  readonly isFrozen?: boolean;
 }
 
 interface Seen {
   /** For each of `listsOf`. */
   readonly answers: readonly boolean[];
-  /** The learner's quorum, where two sizes are right. */
-  readonly yours?: number;
+  /** The learner's quorum, right or wrong. NaN arrives as null. */
+  readonly yours: number | null;
 }
 
 /** Sizes at which only one number of votes is right. */
@@ -105,7 +110,7 @@ const FIXED: readonly Certificate[] = [
     ),
   ),
   // Several invalid votes, which may outnumber the valid ones.
-  ...['0a 1a 0a', '1a 1a 1a', '0a 1a 4a 5a', '0b 1b 2b', `0a 2a ${BEYOND.bits32}a`].map((votes) =>
+  ...['0a 1a 0a', '1a 1a 1a', '0a 1a 4a 5a', '0b 1b 2b', `0a 2a ${BEYOND.bits16}a`].map((votes) =>
     fixed(4, votes),
   ),
   ...['0a 0a 0a 1a 1a', series('a', 4, 9), series('b', 4, 9)].map((invalid) =>
@@ -124,14 +129,8 @@ const FIXED: readonly Certificate[] = [
     ];
   }),
   fixed(49, `${series('a', 17, 32)} 48a`),
-  ...[
-    { state: STATES.b, members: 4 },
-    { state: STATES.a, members: 7 },
-  ].map((earlier) => ({ ...fixed(4, '0a 1a 2a'), earlier })),
   // Invalid votes make a list longer than the members are many.
   fixed(4, `0a ${series('a', 4, 1_100)} 1a ${series('b', 4, 1_100)} 2a`),
-  // Four of six are a quorum if the learner's `votesMin` says so.
-  fixed(6, series('a', 0, 4)),
   // More copies of one vote than a byte can count, without and with a quorum.
   ...[BEYOND.bits8 - 1, BEYOND.bits8].flatMap((copies) =>
     ['1a', '1a 2a'].map((others) => fixed(4, '0a '.repeat(copies) + others)),
@@ -206,15 +205,22 @@ const sizesFor = (members: number): readonly [smallest: number, largest: number]
   return [votesMin, members - faultsMax];
 };
 
+/** A wrong `votesMin` is the subject of 12.1, so it counts here too, unless it makes every answer the same. */
+const quorumsFor = (members: number, yours: number | null): readonly number[] => {
+  const isUsable = yours !== null && (members < 4 || (0 < yours && yours <= members));
+  return [...(isUsable ? [yours] : []), ...sizesFor(members)];
+};
+
+/** An answer is right if it fits one of the quorums. */
 const findingOf = (
   certificate: Certificate,
   convinced: boolean,
-  yours = 0,
+  yours: number | null,
+  quorums = quorumsFor(certificate.members, yours),
 ): Finding | undefined => {
-  const [smallest, largest] = sizesFor(certificate.members);
-  const quorum = yours === largest ? largest : smallest;
   const valid = cleaned(certificate).votes.length;
-  if (convinced === valid >= quorum) return undefined;
+  if (quorums.some((each) => convinced === valid >= each)) return undefined;
+  const quorum = quorums[0]!;
   const found = {
     input: textOf(certificate),
     saw: String(convinced),
@@ -226,8 +232,8 @@ const findingOf = (
   const size = `${yours === quorum ? 'your votesMin' : 'a quorum'} is ${quorum}`;
   const voted = `${valid} of the ${counted(certificate.members, 'member')} voted for this state`;
   if (convinced && reason && more.length === 0) {
-    const { headline, because } = INVALID[reason];
-    return { ...found, diagnosis: `counts-${reason}`, headline, because };
+    const { words: _, ...mistake } = INVALID[reason];
+    return { ...found, ...mistake };
   }
   if (convinced) {
     return {
@@ -258,6 +264,37 @@ const listsOf = (certificate: Certificate): readonly Certificate[] => {
   return clean.votes.length < certificate.votes.length ? [clean, certificate] : [certificate];
 };
 
+const PROBES: readonly Probe<Certificate, Seen>[] = [
+  {
+    name: 'own-quorum',
+    inputs: () => [3, 6, 9].map((members) => fixed(members, series('a', 0, (2 * members) / 3))),
+    text: ({ votes, members }) =>
+      `convinces and votesMin disagree about ${votes.length} votes of ${members}`,
+    judge: (certificate, { answers, yours }) =>
+      yours === null ? undefined : findingOf(certificate, answers[0]!, yours, [yours]),
+  },
+  {
+    name: 'frozen-votes',
+    inputs: () => [{ ...fixed(4, '2a 4a 0a 3b 0a 1a'), isFrozen: true }],
+    text: () => 'convinces changes its argument votes',
+  },
+  {
+    name: 'same-votes-again',
+    inputs: () =>
+      [
+        { state: STATES.b, members: 4 },
+        { state: STATES.a, members: 7 },
+      ].map((earlier) => ({ ...fixed(4, '0a 1a 2a'), earlier })),
+    text: () => 'convinces fails in a second call with the same list',
+  },
+  {
+    // The number of a voter has 32 bits on the wire.
+    name: 'huge-voter',
+    inputs: () => [fixed(4, `0a 2a ${BEYOND.bits32}a`)],
+    text: () => `convinces fails for the voter ${BEYOND.bits32}`,
+  },
+];
+
 export const certificateCheck: Check = check({
   id: '12.4',
   law: 'Votes are a certificate if enough different members voted for this state',
@@ -280,20 +317,24 @@ export const certificateCheck: Check = check({
     ];
   },
   observe(parts, certificate: Certificate): Seen {
-    const { convinces, votesMin } = functionsOf(parts);
-    const { state, members, earlier } = certificate;
+    const { convinces } = functionsOf(parts);
+    const { state, members, earlier, isFrozen } = certificate;
     const answers = listsOf(certificate).map((list) => {
-      const votes = frozen(list.votes);
-      if (earlier) named('the call before', () => convinces(earlier.state, votes, earlier.members));
+      const votes = isFrozen ? frozen(list.votes) : list.votes.map((vote) => ({ ...vote }));
+      if (earlier) {
+        named('the call before', () => convinces(earlier.state, votes, earlier.members));
+        // A changed list has a probe of its own.
+        Object.assign(votes, list.votes);
+      }
       return named(callOf(list), () => convinces(state, votes, members));
     });
-    const [smallest, largest] = sizesFor(members);
-    return { answers, ...(smallest < largest && { yours: votesMin(members) }) };
+    return { answers, yours: unroundedQuorum(parts, members) };
   },
   judge: (certificate, { answers, yours }): Finding | undefined =>
     listsOf(certificate)
       .map((list, index) => findingOf(list, answers[index]!, yours))
       .find((finding) => finding !== undefined),
+  probes: PROBES,
   smaller: (certificate) => [
     ...FIXED.filter((each) => each.votes.length < certificate.votes.length),
     ...withoutOne(certificate.votes).map((votes) => ({ ...certificate, votes })),

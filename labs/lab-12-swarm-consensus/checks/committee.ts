@@ -88,7 +88,7 @@ export const committeeCheck: Check = check({
   judge(swarm, voters): Finding | undefined {
     const { agents, liars } = swarm;
     const found = { input: textOf(swarm), saw: `a committee of ${spaced(voters)}` };
-    if (voters < 1 || voters > agents) {
+    if (voters < 1) {
       return {
         ...found,
         diagnosis: 'no-such-committee',

@@ -82,53 +82,53 @@ export const answersIn = ({ accepts, tells }: AgentRules, count: Count): Answers
 
 const TELLS = { file: 'agent.ts', symbol: 'tells' } as const;
 
-/** The finding about an agent that has a quorum and no decision, in a swarm or alone. */
-export const UNDECIDED = {
-  diagnosis: 'enough-and-undecided',
-  because:
-    'every vote for a state counts, also if its voter equivocates: another agent may have decided with the same votes',
-} as const;
-
-/** The finding about an agent that keeps its certificate to itself, in a swarm or alone. */
-export const withheld = (state: StateId, relayed: number, votesMin: number): Finding => ({
-  diagnosis: 'proof-is-not-handed-on',
-  headline: 'An agent decides, and does not relay its certificate',
-  saw: `tells returns ${counted(relayed, 'vote')} of the memory for ${short(state)}`,
-  expected: `at least ${votesMin} votes for the decided state`,
-  because:
-    'Byzantine members can send their votes to one agent only, and the others must decide too',
-  place: TELLS,
-});
-
 export const findInOrder = (count: Count, { decided, relayed }: Answers): Finding | undefined => {
   const wrong = findWrongDecision(count, decided);
-  if (wrong) return wrong.diagnosis === 'accepts-too-early' ? wrong : { ...wrong, ...UNDECIDED };
+  if (wrong?.diagnosis === 'accepts-too-early') return wrong;
+  if (wrong) {
+    return {
+      ...wrong,
+      diagnosis: 'enough-and-undecided',
+      because:
+        'every vote for a state counts, also if its voter equivocates: another agent may have decided with the same votes',
+    };
+  }
   const { votesMin } = quorumOf(count.members);
   const stepOf = (round: number): number => Math.min(round, decided.length - 1);
   const round = relayed.findIndex(
-    ({ votes, forged }, index) =>
-      forged !== undefined || (decided[stepOf(index)] !== null && votes < votesMin),
+    ({ votes }, index) => decided[stepOf(index)] !== null && votes < votesMin,
   );
   if (round < 0) return undefined;
-  const { votes, forged } = relayed[round]!;
   const step = stepOf(round);
   const text = round > step ? 'tells is called a second time with this memory' : 'the agent relays';
-  const found = {
+  return {
+    diagnosis: 'proof-is-not-handed-on',
+    headline: 'An agent decides, and does not relay its certificate',
     input: countText(count),
+    saw: `tells returns ${counted(relayed[round]!.votes, 'vote')} of the memory for ${short(decided[step]!)}`,
+    expected: `at least ${votesMin} votes for the decided state`,
+    because:
+      'Byzantine members can send their votes to one agent only, and the others must decide too',
     trace: [
       ...traceTo(count, decided, step).map(({ text }) => ({ text })),
-      { text, bad: true, mark: forged ? 'a forged vote' : 'too few votes' },
+      { text, bad: true, mark: 'too few votes' },
     ],
     call: callOf('tells', memoriesOf(count)[step]!),
-  };
-  if (!forged) return { ...withheld(decided[step]!, votes, votesMin), ...found };
-  return {
-    ...found,
-    diagnosis: 'relays-forged-vote',
-    headline: 'The agent relays a vote that is not in its memory',
-    saw: JSON.stringify(forged),
-    expected: 'only votes of the memory',
-    because: 'an honest agent votes once, and nobody can sign for another member',
     place: TELLS,
   };
+};
+
+/** A relayed vote that is not in the memory. It does no harm in a swarm, where the kit drops it. */
+export const findForged = ({ relayed }: Answers): Finding | undefined => {
+  const forged = relayed.find((each) => each.forged)?.forged;
+  return (
+    forged && {
+      diagnosis: 'relays-forged-vote',
+      headline: 'The agent relays a vote that is not in its memory',
+      saw: JSON.stringify(forged),
+      expected: 'only votes of the memory',
+      because: 'an honest agent votes once, and nobody can sign for another member',
+      place: TELLS,
+    }
+  );
 };

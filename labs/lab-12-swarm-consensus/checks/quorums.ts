@@ -3,14 +3,16 @@ import { check, type Check, type Finding } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { functionsOf } from '../parts.ts';
 
-const MEMBERS_MAX = 10_000;
 /** A majority, or two thirds in any rounding, are wrong at some of the first ones. */
 const SIZES = [10, 4, 7, 5, 1, 2, 3, 6, 8, 100] as const;
 const DRAWN = 40;
 /** Each remainder of a division by 6, and each remainder of a division by 3 among large sizes. */
-const BORDERS = [9, 11, 12, 13, 14, 15, ...around(300), ...around(99_999), ...around(999_999)];
+const BORDERS = [9, 11, 12, 13, 14, 15, ...around(300), ...around(MESSAGE_AGENTS_MAX - 1)];
+/** The inputs that every seed has. */
+export const FIXED_SIZES: readonly number[] = [...SIZES, ...BORDERS];
 
 /** `members 0 to 5`. */
 const rangeText = (from: number, to: number): string => {
@@ -27,9 +29,8 @@ export const quorumCheck: Check = check({
   points: 12,
   place: { file: 'quorum.ts', symbol: 'votesMin' },
   inputs: ({ random }): readonly number[] => [
-    ...SIZES,
-    ...Array.from({ length: DRAWN }, () => 1 + random.integer(MEMBERS_MAX)),
-    ...BORDERS,
+    ...FIXED_SIZES,
+    ...Array.from({ length: DRAWN }, () => 1 + random.integer(MESSAGE_AGENTS_MAX)),
   ],
   observe: (parts, members: number) => functionsOf(parts).votesMin(members),
   judge(members, votes): Finding | undefined {
@@ -69,8 +70,15 @@ export const quorumCheck: Check = check({
       ],
     };
   },
-  smaller: (members) =>
-    members > 10 ? [...SIZES, ...BORDERS].filter((size) => size < members) : [],
+  probes: [
+    {
+      // In a larger swarm, only a committee votes.
+      name: 'many-members',
+      inputs: () => [9_999, 99_999, 999_999].flatMap(around),
+      text: (members) => `votesMin fails for ${members} members`,
+    },
+  ],
+  smaller: (members) => (members > 10 ? FIXED_SIZES.filter((size) => size < members) : []),
   inputText: (members) => counted(members, 'member'),
-  proves: (count) => `${count} sizes of up to 1 000 000 members, each with f faulty ones`,
+  proves: (count) => `${count} sizes of up to 2 000 members, each with f faulty ones`,
 });

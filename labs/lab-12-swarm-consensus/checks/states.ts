@@ -23,10 +23,15 @@ export const dense = <Case>(count: number, draw: (random: Random) => Case): read
 export const withoutOne = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
   items.length > 30 ? [] : items.map((_, index) => items.toSpliced(index, 1));
 
-const HASH = '3f9a17c2e0b1486d95a7c3e2f1d04b6a8c7e5d3b2a19f08e6d4c2b0a9e8f7d6';
+const PREFIX = '3f9a17c2e0b1486d';
 
-/** The states of the fixed cases. The hashes `c` and `d` differ only in their last digit. */
-export const STATES = { a: '81c05e6d', b: '2b7e9f14', c: `${HASH}1`, d: `${HASH}2` } as const;
+/** The states of the fixed cases. A writer can search for two hashes that begin alike, as `c` and `d` do. */
+export const STATES = {
+  a: '81c05e6d',
+  b: '2b7e9f14',
+  c: PREFIX.padEnd(64, '95a7c3'),
+  d: PREFIX.padEnd(64, 'e2f1d0'),
+} as const;
 
 /** Reads a short notation. In `'0a 3b'`, voter 0 votes for the state `a`, and voter 3 for `b`. */
 export const votesIn = (notation: string): readonly Vote[] =>

@@ -1,5 +1,6 @@
 /** A whole swarm of agents with the learner's functions, and faulty agents among them. */
 import type { Lie } from '#contracts/swarm.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
 import type { Memory } from '../given.ts';
@@ -18,6 +19,22 @@ export interface Setting {
   /** Agents that vote for all. By default everybody votes. */
   readonly committee?: readonly number[];
 }
+
+/** The rounds that a swarm of a check gets. */
+export const ROUNDS_MAX = 25;
+export const SEED_MAX = 2 ** 31;
+
+/** A swarm with f faulty agents. */
+export const settingOf = (lie: Setting['lie'], agents: number, seed: number): Setting => ({
+  agents,
+  liars: quorumOf(agents).faultsMax,
+  lie,
+  seed,
+  roundsMax: ROUNDS_MAX,
+});
+
+export const settingText = ({ agents, liars, lie }: Setting): string =>
+  `${agents} agents, of which ${liars} ${lie === 'silent' ? `${liars === 1 ? 'has' : 'have'} crashed` : 'equivocate'}`;
 
 /** Plays a swarm. Without rules, its agents are those of the reference. */
 export const playSwarm = (

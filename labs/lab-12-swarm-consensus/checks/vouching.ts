@@ -56,34 +56,41 @@ const { a, b, c, d } = STATES;
 
 const FIXED: readonly (readonly News[])[] = [
   [{}, receives(a), {}, {}],
-  [receives(a, b)],
-  [receives(b, a), {}, {}],
   [receives(c), receives(d)],
-  // Others have voted before this agent is first asked.
-  [{ states: [a], votes: votesIn('1a 2a') }],
-  [{ states: [a, b], votes: votesIn('1b 2b') }, ...oneByOne(votesIn('3a 4a 5a 6a'))],
   // Agents equivocate, and the other state gets a large quorum.
   [receives(a), receives(b), ...oneByOne(votesIn('1a 1b 2b 2a'))],
   [receives(a), receives(b), { votes: votesIn(series('b', 1, 700)) }],
 ];
 
-/** States and votes in any order, some of them in one message. A vote never comes before its state. */
+/** One state, then the rest in any order, several in one message. A vote never comes before its state. */
 const drawMixed = (random: Random): readonly News[] => {
   const [one, other] = random.shuffle([a, b]) as [string, string];
   const votes = random.shuffle([...votesFor(one, 1, 4), ...votesFor(other, 3, 4)]);
   const at = random.integer(votes.length);
   const early = votes.slice(0, at).filter((each) => each.votes![0]!.state === one);
-  const events = [receives(one), ...early, receives(other), ...votes.slice(at)];
+  const events = [...early, receives(other), ...votes.slice(at)];
   const messages: News[][] = [];
   for (const event of events) {
     if (messages.length === 0 || random.next() < 0.35) messages.push([]);
     messages.at(-1)!.push(event);
   }
-  return messages.map((message) => ({
+  return [[receives(one)], ...messages].map((message) => ({
     states: message.flatMap((event) => event.states ?? []),
     votes: message.flatMap((event) => event.votes ?? []),
   }));
 };
+
+/** The inputs that every seed has. */
+export const fixedNews = (): readonly (readonly News[])[] => [...FIXED, ...dense(80, drawMixed)];
+
+/** In a swarm, an agent is asked as soon as it has its first state, before it looks at the rest of the message. */
+const ASKED_LATE: readonly (readonly News[])[] = [
+  [receives(a, b), ...votesFor(b, 1, 3)],
+  [receives(b, a), {}, ...votesFor(a, 1, 3)],
+  [{ states: [a], votes: votesIn('1a 2a') }],
+  [{ states: [a, b], votes: votesIn('1b 2b') }, ...oneByOne(votesIn('3a 4a 5a 6a'))],
+  [{ states: [b, a], votes: votesIn('1a 1b') }, ...oneByOne(votesIn('2a 3b 4b'))],
+];
 
 export const vouchCheck: Check = check({
   id: '12.2',
@@ -97,10 +104,8 @@ export const vouchCheck: Check = check({
       [receives(small), receives(large)],
       [receives(large), receives(small)],
       [receives(small), receives(large), ...votesFor(large, 1, 3)],
-      [receives(large, small), ...votesFor(small, 1, 3)],
       ...Array.from({ length: 12 }, () => drawNews(random)),
-      ...FIXED,
-      ...dense(80, drawMixed),
+      ...fixedNews(),
     ];
   },
   observe: (parts, news: readonly News[]) => play(functionsOf(parts).vouch, news),
@@ -162,6 +167,14 @@ export const vouchCheck: Check = check({
       call: callOf(second.step),
     };
   },
+  probes: [
+    {
+      name: 'asked-late',
+      inputs: () => ASKED_LATE,
+      text: ([first]) =>
+        `vouch fails if its first call has ${first!.votes ? 'votes of others' : 'two states'}`,
+    },
+  ],
   smaller: (news) => [
     ...news.slice(1).map((_, index) => news.slice(0, index + 1)),
     ...news.flatMap((each, step) =>

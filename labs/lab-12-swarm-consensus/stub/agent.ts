@@ -10,7 +10,7 @@ import type { AgentNumber, Memory, StateId, Vote } from '#given/lab-12-swarm-con
  * 12.2 The state for which this agent votes, or `undefined`. `vouch` is called again after each message.
  *
  * An honest agent votes for one of the states that it has received, and never for another, whatever it receives later.
- * It does not wait for anybody, even if the writer has equivocated.
+ * It does not wait for anybody.
  */
 export const vouch = (memory: Memory): StateId | undefined => {
   return todo('12.2');

@@ -18,8 +18,7 @@ export const votesMin = (members: number): number => {
 
 /**
  * 12.4 Whether these votes are a certificate: they prove to an outsider that a quorum of the members voted for `state`.
- * Anybody can make a key and sign with it, and add any vote to a list. The list is frozen. A quorum is what your
- * `votesMin` says.
+ * Anybody can make a key and sign with it, and add any vote to a list.
  */
 export const convinces = (state: StateId, votes: readonly Vote[], members: number): boolean => {
   return todo('12.4');

@@ -1,5 +1,5 @@
 /** Mutants of `agent.ts`: 12.2, 12.3, 12.5 and 12.6. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const inAgent = inFile('agent.ts');
 
@@ -56,7 +56,16 @@ export const agentMutants: readonly Mutant[] = [
     misconception: 'If the writer has signed two states, an agent should sign for none of them.',
     edits: inAgent(VOUCH, 'vouched ?? (states.length === 1 ? states[0] : undefined)'),
     killedBy: '12.2',
+    remark: 'asked-late',
     diagnosis: 'never-signs',
+  },
+  {
+    name: 'no-state-is-an-empty-id',
+    misconception: 'An empty string means no vote.',
+    edits: inAgent(VOUCH, `${VOUCH} ?? ''`),
+    killedBy: '12.2',
+    isSlip: true,
+    diagnosis: 'signs-for-anything',
   },
   {
     name: 'signed-means-agreed',
@@ -83,6 +92,7 @@ export const agentMutants: readonly Mutant[] = [
     misconception: 'A state needs more votes than votesMin.',
     edits: inAgent('>= votesMin', '> votesMin'),
     killedBy: '12.3',
+    isSlip: true,
     diagnosis: 'waits-for-more',
   },
   {
@@ -124,6 +134,28 @@ export const agentMutants: readonly Mutant[] = [
     listedAs: ['A vote is for a version'],
   },
   {
+    name: 'sorts-the-states',
+    misconception: 'sort makes a new list.',
+    edits: inAgent('states.find(', '(states as StateId[]).sort().find('),
+    killedBy: '12.3',
+    isSlip: true,
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'a-memory-is-counted-once',
+    misconception: 'The same votes always give the same decision.',
+    edits: [
+      ...inAgent(
+        'export const accepts',
+        'const decided = new WeakMap<object, StateId | undefined>();\nexport const accepts',
+      ),
+      ...inAgent(ACCEPTS, `decided.get(votes) ?? decided.set(votes, ${ACCEPTS}).get(votes)`),
+    ],
+    killedBy: '12.3',
+    remark: 'same-memory-again',
+    diagnosis: 'accepts-too-early',
+  },
+  {
     name: 'others-will-ask-around',
     misconception: 'Each agent tells what it knows by itself: its own vote.',
     edits: inAgent(
@@ -140,6 +172,27 @@ export const agentMutants: readonly Mutant[] = [
     edits: inAgent('readonly Vote[] => votes;', 'readonly Vote[] => votes.slice(-8);'),
     killedBy: '12.5',
     diagnosis: 'votes-do-not-travel',
+  },
+  {
+    name: 'voter-0-is-nobody',
+    misconception: '`if (voter)` asks whether there is a voter.',
+    edits: inAgent(
+      'readonly Vote[] => votes;',
+      'readonly Vote[] => votes.filter(({ voter }) => voter);',
+    ),
+    killedBy: '12.5',
+    isSlip: true,
+    diagnosis: 'votes-do-not-travel',
+  },
+  {
+    name: 'every-agent-is-agent-0',
+    misconception: 'In its own memory, an agent has the number 0.',
+    edits: [
+      ...inAgent('({ vouched, states }: Memory)', '({ votes, states }: Memory)'),
+      ...inAgent(VOUCH, 'votes.findLast(({ voter }) => voter === 0)?.state ?? states[0]'),
+    ],
+    killedBy: '12.6',
+    diagnosis: 'no-common-decision',
   },
   {
     name: 'liars-lose-their-vote',
@@ -202,6 +255,7 @@ export const agentMutants: readonly Mutant[] = [
     misconception: 'The agent is asked after every vote, so it sees the moment of the quorum.',
     edits: inAgent('>= votesMin', '=== votesMin'),
     killedBy: '12.3',
+    isSlip: true,
     diagnosis: 'waits-for-more',
   },
   {
@@ -230,6 +284,7 @@ export const agentMutants: readonly Mutant[] = [
       '({ states, votes }: Memory, self: AgentNumber): readonly Vote[] =>\n  [...votes, ...states.map((state) => ({ voter: self, state }))];',
     ),
     killedBy: '12.6',
+    remark: 'forged-vote',
     diagnosis: 'relays-forged-vote',
   },
 ];

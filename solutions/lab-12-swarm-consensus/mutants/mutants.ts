@@ -1,5 +1,5 @@
 /** Mutants of lab 12: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import { agentMutants } from './agent.ts';
 
 const inQuorum = inFile('quorum.ts');
@@ -9,6 +9,8 @@ const VOTES_MIN = 'Math.floor((members + liarsMax) / 2) + 1';
 const COMMITTEE = `  let voters = 1;
   while (unsafeChance(agents, liarsMax, voters) > 1e-4) voters++;
   return voters;`;
+
+export const covers = ['labs/lab-12-swarm-consensus'];
 
 export const mutants: readonly Mutant[] = [
   // Wrong quorums, certificates and committees: 12.1, 12.4 and 12.7.
@@ -25,6 +27,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Two thirds decide, and it does not matter how that is rounded.',
     edits: inQuorum(VOTES_MIN, 'Math.floor((2 * members) / 3)'),
     killedBy: '12.1',
+    isSlip: true,
     diagnosis: 'two-decisions',
     listedAs: ['Rounding'],
   },
@@ -35,6 +38,22 @@ export const mutants: readonly Mutant[] = [
     killedBy: '12.1',
     diagnosis: 'liars-can-stop-it',
     listedAs: ['More votes are'],
+  },
+  {
+    name: 'half-a-vote',
+    misconception: 'A quorum need not be rounded.',
+    edits: inQuorum(VOTES_MIN, '(members + liarsMax) / 2 + 1'),
+    killedBy: '12.1',
+    isSlip: true,
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'two-thirds-in-five-digits',
+    misconception: '0.66667 is two thirds.',
+    edits: inQuorum(VOTES_MIN, 'Math.floor(members * 0.66667) + 1'),
+    killedBy: '12.1',
+    remark: 'many-members',
+    diagnosis: 'liars-can-stop-it',
   },
   {
     name: 'a-list-is-a-set',
@@ -64,6 +83,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'The votes must be more than the number that decides.',
     edits: inQuorum('.size >= votesMin(members)', '.size > votesMin(members)'),
     killedBy: '12.4',
+    isSlip: true,
     diagnosis: 'enough-is-refused',
   },
   {
@@ -94,6 +114,47 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'one-vote-spoils-it',
   },
   {
+    name: 'one-honest-voter-convinces',
+    misconception: 'Among f + 1 voters one is honest, and that is proof enough.',
+    edits: inQuorum('>= votesMin(members)', '> (members - 1) / 3'),
+    killedBy: '12.4',
+    diagnosis: 'counts-short',
+  },
+  {
+    name: 'sorts-the-votes',
+    misconception: 'The list is mine to sort.',
+    edits: inQuorum(
+      'votes.filter(',
+      '(votes as Vote[]).sort((one, other) => one.voter - other.voter).filter(',
+    ),
+    killedBy: '12.4',
+    remark: 'frozen-votes',
+    diagnosis: NO_RESULT,
+  },
+  {
+    name: 'a-list-is-checked-once',
+    misconception: 'The same list always has the same valid votes.',
+    edits: [
+      ...inQuorum(
+        'export const convinces',
+        'const valid = new WeakMap<object, Vote[]>();\nexport const convinces',
+      ),
+      ...inQuorum('votes.filter(', 'valid.get(votes) ?? votes.filter('),
+      ...inQuorum('return new Set', 'valid.set(votes, right);\n  return new Set'),
+    ],
+    killedBy: '12.4',
+    remark: 'same-votes-again',
+    diagnosis: 'enough-is-refused',
+  },
+  {
+    name: 'voters-have-32-bits',
+    misconception: '`>>> 0` only removes the sign.',
+    edits: inQuorum('vote.voter < members', 'vote.voter >>> 0 < members'),
+    killedBy: '12.4',
+    remark: 'huge-voter',
+    diagnosis: 'counts-stranger',
+  },
+  {
     name: 'twenty-are-a-fair-sample',
     misconception: 'A sample of 20 shows what all think, however many they are.',
     edits: inQuorum(COMMITTEE, '  return 20;'),
@@ -114,6 +175,14 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'too-often-unsafe',
   },
   {
+    name: 'no-liars-no-committee',
+    misconception: 'Without Byzantine agents, nobody has to vote.',
+    edits: inQuorum(COMMITTEE, `  if (liarsMax === 0) return 0;\n${COMMITTEE}`),
+    killedBy: '12.7',
+    isSlip: true,
+    diagnosis: 'no-such-committee',
+  },
+  {
     name: 'everybody-votes',
     misconception: 'Only if all agents vote, nobody can be unlucky.',
     edits: inQuorum(COMMITTEE, '  return agents;'),
@@ -125,6 +194,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'Of n members, the last one has the number n.',
     edits: inQuorum('vote.voter < members', 'vote.voter <= members'),
     killedBy: '12.4',
+    isSlip: true,
     diagnosis: 'counts-stranger',
     listedAs: ['Counting voter'],
   },
@@ -140,6 +210,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'More than two thirds are a quorum, whatever votesMin says.',
     edits: inQuorum('>= votesMin(members)', '> (2 * members) / 3'),
     killedBy: '12.4',
+    remark: 'own-quorum',
     diagnosis: 'enough-is-refused',
   },
 
@@ -179,6 +250,13 @@ export const mutants: readonly Mutant[] = [
     ).concat(inAnswers('proof[0]!.voter', 'proof[0]!.from')),
     killedBy: '12.10',
     diagnosis: 'debug-blames-the-messenger',
+  },
+  {
+    name: 'a-copy-is-a-second-vote',
+    misconception: 'An agent whose vote arrives twice has voted twice.',
+    edits: inAnswers('one.state !== other.state', 'one.state === other.state && one !== other'),
+    killedBy: '12.10',
+    diagnosis: 'debug-agent-wrong',
   },
   {
     name: 'one-vote-is-proof',

@@ -1,0 +1,157 @@
+/** 12.6: f agents equivocate. Single agents are judged vote by vote, and whole swarms by how they end. */
+import { check, type Check, type Finding, type Parts, type Place } from '#checkpoint';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import type { Memory, StateId } from '../given.ts';
+import { functionsOf, type AgentRules } from '../parts.ts';
+import * as agent from '../reference/agent.ts';
+import * as quorum from '../reference/quorum.ts';
+import { countText, shorter, type Count } from './accepting.ts';
+import {
+  answersIn,
+  findForged,
+  findInOrder,
+  mixedOrders,
+  ORDERS,
+  type Answers,
+} from './equivocation.ts';
+import { slipsIn } from './slips.ts';
+import { short, votesByState, votesText, type VotesByState } from './states.ts';
+import { playSwarm, SEED_MAX, settingOf, settingText, type Setting } from './swarm.ts';
+
+/** An honest agent at the moment at which it decided, or at the end. */
+interface Outcome {
+  readonly number: number;
+  readonly votes: VotesByState;
+  readonly state: StateId | null;
+}
+
+interface Decisions {
+  /** The quorum with which the swarm ran. */
+  readonly votesMin: number;
+  readonly outcomes: readonly Outcome[];
+}
+
+const decisionsIn = (rules: AgentRules, setting: Setting): Decisions => {
+  const last = new Map<number, readonly [Memory, StateId | null]>();
+  playSwarm(setting, rules, (number, memory, state) => last.set(number, [memory, state ?? null]));
+  return {
+    votesMin: rules.votesMin(setting.agents),
+    outcomes: [...last].map(([number, [memory, state]]) => ({
+      number,
+      votes: votesByState(memory),
+      state,
+    })),
+  };
+};
+
+/** Whether the agent has decided without a quorum, or has a quorum and no decision. */
+const miscounts = ({ votes, state }: Outcome, votesMin: number): boolean => {
+  const decided = votes.filter(([, count]) => count >= votesMin).map(([id]) => id);
+  return state === null ? decided.length > 0 : !decided.includes(state);
+};
+
+/** The function at fault, if these agents end wrongly. */
+const placeOf = (shown: readonly Outcome[], yours: number, votesMin: number): Place => {
+  if (yours !== votesMin) return { file: 'quorum.ts', symbol: 'votesMin' };
+  if (shown.some((each) => miscounts(each, votesMin)))
+    return { file: 'agent.ts', symbol: 'accepts' };
+  return {
+    file: 'agent.ts',
+    symbol: shown.some(({ state }) => state === null) ? 'tells' : 'vouch',
+  };
+};
+
+const outcomeText = ({ number, state }: Outcome): string =>
+  `agent ${number} ${state === null ? 'does not decide' : `decides ${short(state)}`}`;
+
+const findInSwarm = (
+  setting: Setting,
+  { votesMin: yours, outcomes }: Decisions,
+): Finding | undefined => {
+  const { votesMin } = quorumOf(setting.agents);
+  const one = outcomes.find(({ state }) => state !== null);
+  const other = outcomes.find((each) =>
+    one ? each.state !== one.state : miscounts(each, votesMin),
+  );
+  if (!other) return undefined;
+  const shown = one ? [one, other] : [other];
+  return {
+    diagnosis: 'no-common-decision',
+    headline: 'The honest agents do not all decide on the same state',
+    input: settingText(setting),
+    saw: shown.map(outcomeText).join(', and '),
+    expected: `at most one state gets ${votesMin} votes, and then all honest agents decide on it`,
+    because:
+      'two quorums share an honest agent, which votes once, and an agent that has decided relays its certificate',
+    trace: shown.map(({ number, votes }) => ({ text: `agent ${number} has ${votesText(votes)}` })),
+    place: placeOf(shown, yours, votesMin),
+  };
+};
+
+type Input = Setting | Count;
+type Slips = readonly (keyof AgentRules)[];
+type Seen = (Decisions | Answers) & { readonly slips: Slips };
+
+const REFERENCE: AgentRules = { ...quorum, ...agent };
+
+const judge = (input: Input, seen: Seen): Finding | undefined =>
+  'agents' in input ? findInSwarm(input, seen as Decisions) : findInOrder(input, seen as Answers);
+
+const observeWith = (parts: Parts, input: Input, slips: Slips): Seen => {
+  const rules = {
+    ...functionsOf(parts),
+    ...Object.fromEntries(slips.map((name) => [name, REFERENCE[name]])),
+  };
+  return { ...('agents' in input ? decisionsIn(rules, input) : answersIn(rules, input)), slips };
+};
+
+/** By the loader of a program. They are searched once, at its first failure. */
+const knownSlips = new WeakMap<() => Parts, Slips>();
+
+const SWARMS = 12;
+const LARGE = 49;
+
+export const splitCheck: Check = check({
+  id: '12.6',
+  law: 'If f agents equivocate, all honest agents decide on the same state, or none does',
+  points: 12,
+  place: { file: 'agent.ts', symbol: 'accepts' },
+  after: ['12.1', '12.2', '12.3', '12.5'],
+  inputs: ({ random }): readonly Input[] => [
+    ...ORDERS,
+    ...mixedOrders(),
+    ...[...Array<number>(SWARMS).fill(10), LARGE].map((agents) =>
+      settingOf('equivocate', agents, random.integer(SEED_MAX)),
+    ),
+  ],
+  observe(parts, input: Input, _, load = () => parts): Seen {
+    const known = knownSlips.get(load);
+    if (known) return observeWith(parts, input, known);
+    const hasSlips = (): boolean => knownSlips.set(load, slipsIn(load)).get(load)!.length > 0;
+    try {
+      const seen = observeWith(parts, input, []);
+      if (!judge(input, seen) || !hasSlips()) return seen;
+    } catch (error) {
+      if (!hasSlips()) throw error;
+    }
+    return observeWith(load(), input, knownSlips.get(load)!);
+  },
+  judge,
+  probes: [
+    {
+      name: 'forged-vote',
+      inputs: () => ORDERS.filter(({ members }) => members < 10),
+      text: () => 'tells returns a vote that is not in its memory',
+      judge: (_, seen) => findForged(seen as Answers),
+    },
+  ],
+  smaller: (input) => ('agents' in input ? [] : shorter(input)),
+  inputText: (input) => ('agents' in input ? settingText(input) : countText(input)),
+  proves: (count, observations) =>
+    [
+      `${SWARMS} swarms in which 3 of 10 agents equivocate, one with 16 of ${LARGE}, and ${count - SWARMS - 1} orders of votes that an attacker chose`,
+      ...observations
+        .at(-1)!
+        .slips.map((name) => `with the reference's ${name}, because yours fails its own check`),
+    ].join('; '),
+});

@@ -1,0 +1,104 @@
+/** 12.5: whole swarms, in which f agents crash. */
+import { check, type Check, type Finding } from '#checkpoint';
+import { named } from '#labs/harness/checks/calling.ts';
+import { counted } from '#labs/harness/context/layout.ts';
+import { remembering } from '#labs/harness/checks/remembering.ts';
+import { quorumOf } from '#reference/layers/swarm/quorum.ts';
+import type { Memory } from '../given.ts';
+import { functionsOf, type AgentRules } from '../parts.ts';
+import * as agent from '../reference/agent.ts';
+import * as quorum from '../reference/quorum.ts';
+import { genuine } from './equivocation.ts';
+import {
+  costOf,
+  costText,
+  playSwarm,
+  ROUNDS_MAX,
+  SEED_MAX,
+  settingOf,
+  settingText,
+  type Cost,
+  type Setting,
+} from './swarm.ts';
+
+/** The inputs that every seed has. A quorum of 49 is more than the 32 bits of a mask. */
+export const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
+  settingOf('silent', agents, 1),
+);
+
+interface Silence {
+  readonly cost: Cost;
+  /** The number of correct agents that have not decided. */
+  readonly undecided: number;
+  /** The one of them with the most votes, and the voters whose votes it does not relay. */
+  readonly best?: {
+    readonly agent: number;
+    readonly votes: number;
+    readonly omitted: readonly number[];
+  };
+}
+
+const callOf = (number: number): string => `tells of agent ${number}`;
+
+const costOfReference = remembering((setting: Setting) =>
+  costOf(playSwarm(setting), setting.agents),
+);
+
+export const silenceCheck: Check = check({
+  id: '12.5',
+  law: `If the writer is correct and f agents crash, all others decide within ${ROUNDS_MAX} rounds`,
+  points: 12,
+  place: { file: 'agent.ts', symbol: 'tells' },
+  // The largest comes last, when half of its keys are made and the engine is compiled: both count as time of an input.
+  inputs: ({ random }): readonly Setting[] => [
+    ...FIXED_CRASHES,
+    settingOf('silent', 100, random.integer(SEED_MAX)),
+  ],
+  observe(parts, setting: Setting): Silence {
+    // Only `tells` is the learner's: a mistake in another function does no harm here.
+    const { tells } = functionsOf(parts);
+    const rules: AgentRules = {
+      ...quorum,
+      ...agent,
+      tells: (memory, self) => named(callOf(self), () => tells(memory, self)),
+    };
+    const waiting = new Map<number, Memory>();
+    const run = playSwarm(setting, rules, (number, memory, accepted) => {
+      if (accepted === undefined) waiting.set(number, memory);
+      else waiting.delete(number);
+    });
+    const seen = { cost: costOf(run, setting.agents), undecided: waiting.size };
+    const [best] = [...waiting].sort(([, one], [, other]) => other.votes.length - one.votes.length);
+    if (!best) return seen;
+    const [number, memory] = best;
+    const relayed = genuine(memory, rules.tells(memory, number));
+    const omitted = memory.votes
+      .filter((vote) => !relayed.includes(vote))
+      .map(({ voter }) => voter);
+    return { ...seen, best: { agent: number, votes: memory.votes.length, omitted } };
+  },
+  judge(setting, { undecided, best }): Finding | undefined {
+    if (!best) return undefined;
+    const { agent: number, votes, omitted } = best;
+    const correct = setting.agents - setting.liars;
+    const voters = `${omitted.slice(0, 5).join(', ')}${omitted.length > 5 ? ', ...' : ''}`;
+    return {
+      diagnosis: 'votes-do-not-travel',
+      headline: `After ${ROUNDS_MAX} rounds, ${undecided} of ${correct} correct agents have not decided`,
+      input: settingText(setting),
+      saw: `agent ${number} has ${counted(votes, 'vote')}, and relays ${votes - omitted.length} of them`,
+      expected: `${quorumOf(setting.agents).votesMin} votes at each correct agent`,
+      because:
+        'every correct vote is needed, and an agent contacts only a few others in a round, so votes must be relayed again and again',
+      trace:
+        omitted.length > 0 ? [{ text: `voters that agent ${number} leaves out: ${voters}` }] : [],
+      call: callOf(number),
+    };
+  },
+  inputText: settingText,
+  proves(count, observations, inputs) {
+    const setting = inputs.at(-1)!;
+    const reference = costOfReference(setting);
+    return `${count} swarms; of ${settingText(setting)}: ${costText(observations.at(-1)!.cost)}; the reference needs ${costText(reference)}`;
+  },
+});
