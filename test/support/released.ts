@@ -27,7 +27,7 @@ export const FIRST_RELEASE = VERSIONS[0];
 export const ORDERING_RELEASES = VERSIONS.slice(2);
 
 /**
- * The files in the folder of each release, besides `program.tar.br`, `layout.json` and `balances.txt`, which all have.
+ * The files in the folder of each release, besides those that all have, such as `program.tar.br`.
  * `files.test.ts` compares this table with the folders.
  */
 export const FILES = {
