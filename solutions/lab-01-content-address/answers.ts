@@ -1,13 +1,16 @@
 /** Answers, computed: a solution must be right for the questions of every learner. Yours may be written down. */
 import type { Explain, Trace } from '#given/lab-01-content-address';
-import { nameOf } from './content.ts';
 
 const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** 01.8 The pairs whose hashes are equal. The canonical form takes the place of its hash. */
+/** A record without its own id, in one spelling. Given a list of keys, `stringify` writes them in that order. */
+const meaningOf = (text: string): string =>
+  JSON.stringify({ ...JSON.parse(text), id: undefined }, text.match(/\w+(?=":)/g)?.sort());
+
+/** 01.8 The pairs that mean the same. */
 export const trace: Trace = (pairs) => {
-  const names = (text: string) => nameOf(JSON.parse(text), (each) => each);
-  return LETTERS.filter((_, index) => names(pairs[index]!.left) === names(pairs[index]!.right));
+  const areSame = pairs.map(({ left, right }) => meaningOf(left) === meaningOf(right));
+  return LETTERS.filter((_, index) => areSame[index]);
 };
 
 /** 01.9 A string that looks like a second key, and an inner object in two orders. */

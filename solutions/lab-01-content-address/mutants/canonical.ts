@@ -113,6 +113,7 @@ export const canonicalMutants: readonly Mutant[] = [
       'Object.keys(value).filter((key) => value[key] !== null).sort();',
     ),
     killedBy: '01.4',
+    isSlip: true,
     diagnosis: 'reads-back-as-another',
   },
   {
@@ -128,6 +129,7 @@ export const canonicalMutants: readonly Mutant[] = [
     misconception: 'Whatever has the type object has keys.',
     edits: inContent('if (!isPlainObject(value)) return', "if (typeof value !== 'object') return"),
     killedBy: '01.4',
+    isSlip: true,
     diagnosis: NO_RESULT,
   },
   {

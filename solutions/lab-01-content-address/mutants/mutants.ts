@@ -219,17 +219,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'all-pairs-alike',
     misconception: 'Records that look alike share a hash.',
-    edits: inAnswers(
-      'LETTERS.filter((_, index) => names(pairs[index]!.left) === names(pairs[index]!.right))',
-      'LETTERS',
-    ),
+    edits: inAnswers('LETTERS.filter((_, index) => areSame[index])', 'LETTERS'),
     killedBy: '01.8',
     diagnosis: 'one-name-for-two-records',
   },
   {
     name: 'spelling-matters',
     misconception: 'Another spelling is another record.',
-    edits: inAnswers('nameOf(JSON.parse(text), (each) => each)', 'text'),
+    edits: inAnswers('meaningOf(left) === meaningOf(right)', 'left === right'),
     killedBy: '01.8',
     diagnosis: 'two-names-for-one-record',
   },

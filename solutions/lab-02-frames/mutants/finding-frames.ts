@@ -219,6 +219,7 @@ export const findingMutants: readonly Mutant[] = [
     misconception: 'What I have given away lies somewhere else.',
     edits: inFrames('        waiting = new Uint8Array(LENGTH_BYTES);\n', ''),
     killedBy: '02.5',
+    isSlip: true,
     diagnosis: 'body-overwritten',
   },
   {

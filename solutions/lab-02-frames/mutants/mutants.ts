@@ -48,6 +48,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'A body has more than 1 byte.',
     edits: inFrames('isOver = bodyBytes === 0', 'isOver = bodyBytes <= 1'),
     killedBy: '02.6',
+    isSlip: true,
     diagnosis: 'refuses-the-longest',
   },
   {
@@ -203,10 +204,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'answers-with-frames',
     misconception: 'The length belongs to the body that it describes.',
-    edits: [
-      ...inAnswers('import { createDecoder }', 'import { createDecoder, frame }'),
-      ...inAnswers('hexOf(body)', 'hexOf(frame(body as Uint8Array))'),
-    ],
+    edits: inAnswers('frame.slice(4)', 'frame'),
     killedBy: '02.9',
     diagnosis: 'trace-with-length',
   },
@@ -214,9 +212,8 @@ export const mutants: readonly Mutant[] = [
     name: 'begins-anew-with-each-piece',
     misconception: 'Each chunk begins with a length.',
     edits: [
-      ...inAnswers('  const decoder = createDecoder(20);\n', ''),
-      ...inAnswers('decoder.push(bytesOf(piece))', 'createDecoder(20).push(bytesOf(piece))'),
-      ...inAnswers('.map((body) =>', '.filter((body) => typeof body !== "string").map((body) =>'),
+      ...inAnswers('pending.push(', 'pending.splice(0, Infinity, '),
+      ...inAnswers('frame.slice(4))))', 'frame.slice(4)))).filter(Boolean)'),
     ],
     killedBy: '02.9',
     diagnosis: 'trace-piece-wrong',
