@@ -271,6 +271,12 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
   },
 );
 
+it('some mutant reaches each diagnosis that the labs share', () => {
+  const mutants = fields.flatMap((field) => field.mutants);
+  const found = unreachedBy({ mutants, covers: ['labs/harness/checks'] }, []);
+  expect(found.filter((words) => words.startsWith('no mutant'))).toEqual([]);
+});
+
 it('the function that is wrong is shown for nine of ten mutants', async () => {
   const rows = (await Promise.all(LABS.map(matrixOf))).flatMap((matrix) => matrix.rows);
   const killed = rows.filter(({ kind }) => kind === 'mutant');

@@ -43,6 +43,13 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'witness-too-weak',
   },
   {
+    name: 'steps-in-own-words',
+    misconception: 'A step may say it in any words.',
+    edits: inAnswers('is Known', 'becomes Known'),
+    killedBy: '04.9',
+    diagnosis: 'witness-no-step',
+  },
+  {
     name: 'counts-from-zero',
     misconception: 'The first message has number 0.',
     edits: inAnswers('[index + 1]', '[index]'),
