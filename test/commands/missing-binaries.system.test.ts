@@ -111,7 +111,8 @@ it.each(['21.7.3', '22.11.0'])(
   async (version) => {
     const [clone, folder] = [cloneWithoutViteBinary(), temporary()];
     const name = `node-${process.platform}-${process.arch}`;
-    await npmDone(folder, 'install', '--prefix', folder, `${name}@${version}`);
+    writeFileSync(join(folder, 'package.json'), '{}');
+    await npmDone(folder, 'install', `${name}@${version}`);
     const node = join(folder, 'node_modules', name, 'bin/node');
     expect(await type(clone, `${START} vitest`, node)).toEqual(says(4, /22\.12/));
     expect(await type(clone, `${LAB} 01 test`, node)).toEqual(says(4, /22\.12/));
