@@ -6,8 +6,16 @@ import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { type Sandbox, commandIn, ENVIRONMENT } from './sandbox.ts';
 import type { TimeLimit } from './time-limit.ts';
-import { LOOK_MS, residentMB, startStopwatch } from './usage.ts';
-import type { Died, Limits, Line, Load, Question, Rehearsal } from './wire.ts';
+import { hasProc, LOOK_MS, usageFromProc, usageFromReports } from './usage.ts';
+import {
+  type Died,
+  type Limits,
+  type Line,
+  type Load,
+  type Question,
+  type Rehearsal,
+  USAGE_REPORTS,
+} from './wire.ts';
 
 export interface Child {
   say(request: Rehearsal | Load | Question): void;
@@ -49,7 +57,9 @@ const INTERRUPT_MS = 1_000;
 const STACK_CHARACTERS_MAX = 20_000;
 
 const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProcess => {
+  const isReporting = !debug && !hasProc();
   const options = [
+    ...(isReporting && sandbox?.permission ? ['--allow-worker'] : []),
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     '--trace-sigint',
@@ -58,8 +68,8 @@ const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProc
   const [program, ...rest] = commandIn(sandbox, options, kit);
   return spawn(program!, [...rest, ...others], {
     cwd: ROOT,
-    stdio: ['pipe', 'ignore', debug ? 'inherit' : 'pipe', 'pipe'],
-    env: ENVIRONMENT,
+    stdio: ['pipe', 'ignore', debug ? 'inherit' : 'pipe', 'pipe', isReporting ? 'pipe' : 'ignore'],
+    env: { ...ENVIRONMENT, ...(isReporting && { [USAGE_REPORTS.variable]: '1' }) },
     windowsHide: true,
   });
 };
@@ -75,6 +85,8 @@ export const startChild = (options: ChildOptions): Child => {
 
   const nonce = randomUUID();
   const child = start(options);
+  const reports = child.stdio[USAGE_REPORTS.descriptor] as Readable | null;
+  const usage = reports ? usageFromReports(reports) : usageFromProc(child.pid ?? 0);
   const lines: Line[] = [];
   let died: Died['how'] | undefined;
   /** Why the computer could not start the child, or go on with it. */
@@ -142,7 +154,7 @@ export const startChild = (options: ChildOptions): Child => {
   const endNow = () => end();
   process.once('exit', endNow);
   const watch = setInterval(() => {
-    usedMB = residentMB(child.pid ?? 0) || usedMB;
+    usedMB = usage.residentMB() || usedMB;
     if (!debug && usedMB > limits.memoryMB + BESIDE_HEAP_MB) end('memory');
   }, CHECK_MEMORY_MS);
   watch.unref();
@@ -153,7 +165,7 @@ export const startChild = (options: ChildOptions): Child => {
   /** Resolves when a line is there or the child is gone. Ends the child when its time is over. */
   const arrival = (limitMs: () => number) =>
     new Promise<void>((resolve) => {
-      const spentMs = startStopwatch(child.pid ?? 0);
+      const spentMs = usage.startStopwatch();
       let arrived = false;
       const look = setInterval(() => {
         if (debug || spentMs() < limitMs()) return;

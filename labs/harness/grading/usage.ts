@@ -1,5 +1,7 @@
-/** Memory and time of a process, on systems that report them. */
+/** Memory and time of a process, from /proc on Linux, and from its own reports elsewhere. */
 import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 
 /** Memory of a process: buffers lie outside the heap that Node.js limits. */
 export const residentMB = (pid: number): number => {
@@ -54,5 +56,50 @@ export const startStopwatch = (pid: number): (() => number) => {
     spentMs += ran + (isReady(pid) ? 0 : Math.min(Math.max(idle, 0), IDLE_MS_MAX));
     [lookedMs, ranMs, waitedMs] = [nowMs, ranNowMs, waitedNowMs];
     return spentMs;
+  };
+};
+
+/** What one process uses. */
+export interface Usage {
+  /** 0 if it is unknown. */
+  readonly residentMB: () => number;
+  /** Returns a function that reads the stopwatch, in milliseconds. Call it every `LOOK_MS`. */
+  readonly startStopwatch: () => () => number;
+}
+
+export const hasProc = (): boolean => residentMB(process.pid) > 0;
+
+export const usageFromProc = (pid: number): Usage => ({
+  residentMB: () => residentMB(pid),
+  startStopwatch: () => startStopwatch(pid),
+});
+
+/**
+ * A process that uses no processor time may wait for a core, or sleep forever. Its reports do not show which, so this
+ * share of the time that passes always counts.
+ */
+const ELAPSED_SHARE = 1 / 10;
+
+/** Reads the lines of `child/usage-reports.ts`. */
+export const usageFromReports = (reports: Readable): Usage => {
+  let [usedMB, processorMs] = [0, 0];
+  createInterface({ input: reports })
+    .on('line', (line) => {
+      [usedMB = 0, processorMs = 0] = line.split(' ').map(Number);
+    })
+    // The end of the process is noticed elsewhere.
+    .on('error', () => {});
+  return {
+    residentMB: () => usedMB,
+    startStopwatch() {
+      let elapsedMs = 0;
+      // Taken at the first look, because older reports may still be unread now.
+      let startMs: number | undefined;
+      return () => {
+        elapsedMs += LOOK_MS;
+        startMs ??= processorMs;
+        return Math.max(processorMs - startMs, elapsedMs * ELAPSED_SHARE);
+      };
+    },
   };
 };

@@ -115,3 +115,13 @@ export type Line =
 
 /** What the grading process learns about one input. */
 export type Reply = (ChildOutcome | Died) & Printed;
+
+/**
+ * If this environment variable is set, the child writes lines with two numbers to this descriptor: its resident memory
+ * in MB, and its processor time in ms.
+ */
+export const USAGE_REPORTS = {
+  variable: 'MURMURATION_USAGE_REPORTS',
+  descriptor: 4,
+  intervalMs: 25,
+} as const;

@@ -16,8 +16,10 @@ import { checkOf } from '../known.ts';
 import { createPrinter } from './printed.ts';
 import { closeRealm } from './realm.ts';
 import { describeThrown } from './thrown.ts';
+import { startUsageReports } from './usage-reports.ts';
 import {
   LIMITS,
+  USAGE_REPORTS,
   VERSUS,
   type Load,
   type ChildOutcome,
@@ -229,16 +231,21 @@ export const serve = (
     else endRehearsal();
   };
 
-  process.on('unhandledRejection', note);
-  process.on('uncaughtException', note);
-  let received: string[] = [];
-  process.stdin.setEncoding('utf8');
-  process.stdin.on('data', (chunk: string) => {
-    const [end, ...begun] = chunk.split('\n');
-    received.push(end!);
-    for (const part of begun) {
-      receive(received.join(''));
-      received = [part];
-    }
-  });
+  const listen = (): void => {
+    process.on('unhandledRejection', note);
+    process.on('uncaughtException', note);
+    let received: string[] = [];
+    process.stdin.setEncoding('utf8');
+    process.stdin.on('data', (chunk: string) => {
+      const [end, ...begun] = chunk.split('\n');
+      received.push(end!);
+      for (const part of begun) {
+        receive(received.join(''));
+        received = [part];
+      }
+    });
+  };
+
+  if (process.env[USAGE_REPORTS.variable]) void startUsageReports().then(listen);
+  else listen();
 };
