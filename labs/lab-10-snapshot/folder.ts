@@ -1,16 +1,8 @@
 /** The disk of this lab on a real file system: one folder, through node:fs. */
-import {
-  closeSync,
-  constants,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, constants, fsyncSync, mkdirSync, openSync, readFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { platform } from 'node:process';
+import { renameSync } from '#start/busy-files.mjs';
 import type { Disk } from './given.ts';
 
 /** Does something with an open file, and closes it. */

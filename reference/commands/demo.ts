@@ -6,7 +6,7 @@
  * sides trade on; it heals; one is killed and comes back from its store. Every wait has a deadline
  * that names what it waited for; nothing is left behind, however it ends.
  */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import chalk from 'chalk';
@@ -15,6 +15,7 @@ import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { pageOf, readControl, type Control } from '#reference/operations/serving/client.ts';
 import { openInBrowser } from '#reference/picture/show.ts';
+import { discardFolder } from '#start/busy-files.mjs';
 import { createActor, type Actor } from './node-process.ts';
 import { startDemoPage } from './demo-page.ts';
 import { EXIT, reportFailure } from '../terminal/exit.ts';
@@ -216,6 +217,6 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
     return code;
   } finally {
     await Promise.all(actors.map((actor) => actor.stop()));
-    await rm(directory, { recursive: true, force: true });
+    discardFolder(directory);
   }
 };

@@ -43,9 +43,11 @@ export interface OldFile {
   close(): Promise<void>;
 }
 
-/** Distinguishes a file from its copies. Renaming the file or a folder above it changes neither field. */
+/** Distinguishes a file from its copies. Renaming the file or a folder above it changes no field. */
 export interface FileStamp {
   readonly inode: string;
-  /** The time of the last change to the file's content, owner or mode. No program can set this time. */
+  /** The time of the last change to the file's content, owner or mode, in ns. On NTFS, a copy can keep it. */
   readonly changed: string;
+  /** The time at which the file was created, in ns. Missing or 0 if the file system does not record it. */
+  readonly created?: string;
 }

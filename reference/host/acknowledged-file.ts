@@ -5,17 +5,20 @@
  *
  *   {"sha256":HEX,"noted":{"number":7,"place":{...},"note":{...}}}
  *
- * `home-mark` is an empty file beside it that nobody writes again. A copy of it has another change time, on
- * every file system; a home that was only renamed keeps it. rsync leaves an equal file as it is, but puts a new
+ * `home-mark` is an empty file beside it that nobody writes again. A copy of it has another change time on
+ * Unix; a home that was only renamed keeps it. rsync leaves an equal file as it is, but puts a new
  * one in the place of the note: so the note's own inode counts too, where inodes keep their numbers, as that
  * of `home-mark` shows.
+ *
+ * On NTFS a copy can keep the change time, so there the inode of the mark counts too. A copy that is written back over
+ * the home keeps the inodes as well. So on Windows each run replaces the file of the note, and an old note names an old
+ * inode.
  *
  * FAT and exFAT invent the inodes at each mount, where the same number can come back for another file. Their times
  * have hundredths of a second at most, and so are told from those of other file systems.
  *
- * Not noticed: a copy of a whole disk, or one that was set back; on FAT and exFAT a copy that keeps the times, as
- * `cp -a` and rsync do. A false alarm (owners or modes were changed,
- * another disk) costs a question to a peer.
+ * `modules/manual/storage.md` lists the copies that are not noticed. A false alarm (owners or modes were changed, another
+ * disk) costs a question to a peer.
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -45,10 +48,13 @@ interface Noted {
   readonly note: Json;
 }
 
+const startOfLine = (number: number): number => (number % LINES) * LINE_BYTES;
+
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 const lineOf = (noted: Noted): Buffer => {
-  const text = JSON.stringify(noted);
+  const { inode, changed, note } = noted.place;
+  const text = JSON.stringify({ ...noted, place: { inode, changed, note } });
   const line = `{"sha256":"${digestOf(text)}","noted":${text}}`;
   if (line.length >= LINE_BYTES) throw new Error(`a note of ${line.length} bytes has no room`);
   const blocks = Math.ceil((line.length + 1) / BLOCK_BYTES);
@@ -83,9 +89,11 @@ const readNoted = async (files: Files, path: string): Promise<Noted | 'none' | u
 const COARSE_NS = 10_000_000n;
 
 const isSame = (noted: Place, now: Place): boolean => {
-  const inodesStay = noted.inode === now.inode && BigInt(now.changed) % COARSE_NS !== 0n;
-  const isReplaced = inodesStay && noted.note !== undefined && noted.note !== now.note;
-  return noted.changed === now.changed && !isReplaced;
+  if (noted.changed !== now.changed) return false;
+  if (BigInt(now.changed) % COARSE_NS === 0n) return true;
+  if (noted.inode === now.inode) return noted.note === undefined || noted.note === now.note;
+  // On Unix, a network drive may have new inodes after a mount. But only a copy was created after its last change.
+  return process.platform !== 'win32' && BigInt(now.created ?? 0) <= BigInt(now.changed);
 };
 
 /** Opens the notes of the home in this folder. Nothing is written before the first `write`. */
@@ -128,7 +136,8 @@ export const openAcknowledged = async (
   const make = async (note: Json): Promise<void> => {
     const isMarkNew = await makeMark();
     const bytes = Buffer.alloc(LINES * LINE_BYTES, ' ');
-    bytes.set(lineOf({ number, place: place ?? (await files.stamp(mark)), note }));
+    const line = lineOf({ number, place: place ?? (await files.stamp(mark)), note });
+    bytes.set(line, startOfLine(number));
     await writeFileDurably(path, bytes, 0o600, { files }).catch(async (error: unknown) => {
       // On a full disk an empty file still has room. Without a note it marks nothing.
       if (isMarkNew) await files.remove(mark).catch(() => undefined);
@@ -138,7 +147,7 @@ export const openAcknowledged = async (
 
   const write = async (note: Json): Promise<void> => {
     if (!file) {
-      if (!found) await make(note);
+      if (!found || process.platform === 'win32') await make(note);
       file = await files.reopen(path);
     }
     if (!place) {
@@ -147,7 +156,7 @@ export const openAcknowledged = async (
     }
     number += 1;
     const line = lineOf({ number, place, note });
-    await file.writeDurably(line, (number % LINES) * LINE_BYTES);
+    await file.writeDurably(line, startOfLine(number));
   };
 
   const group = createGroupCommit(([last]) => write(JSON.parse(last!.value!) as Json));

@@ -1,12 +1,13 @@
 /** What a person can do about a disk that refused something; the end of a message that says what it refused. */
 import { messageOf } from '#contracts/faults.ts';
-import { DISK_FULL } from '#start/system-errors.mjs';
+import { DISK_FULL, isFileInUse } from '#start/system-errors.mjs';
 
 /** A folder that cannot be synced, or a lock that cannot be taken: some network drives and FUSE file systems. */
-const UNABLE = /EINVAL|ENOSYS|ENOTSUP|Invalid argument|not implemented|not supported/i;
+const UNABLE =
+  /EINVAL|ENOSYS|ENOTSUP|Invalid argument|not implemented|not supported|Incorrect function/i;
 
 export interface DiskAdviceOptions {
-  /** What to do once there is room on a full disk. */
+  /** What to do once the cause is removed, such as a full disk. */
   readonly again?: string;
   /** The advice for an error that this file does not know. */
   readonly otherwise?: string;
@@ -21,13 +22,19 @@ export const diskAdvice = (
 ): string => {
   const reason = messageOf(error);
   if (DISK_FULL.test(reason)) return `the disk is full. Make room on it, then ${again}`;
+  if (isFileInUse(reason))
+    return `another program has the file open, such as a virus scanner or OneDrive. Wait for it or close it, then ${again}`;
   if (UNABLE.test(reason))
     return 'this kind of disk cannot do that. Choose a directory on another disk';
   return otherwise;
 };
 
 /** The same for a file that a person named. */
-export const fileAdvice = (error: unknown): string =>
-  DISK_FULL.test(messageOf(error))
-    ? 'The disk is full: make room on it, or name a file on another disk'
-    : 'Name a file that can be written';
+export const fileAdvice = (error: unknown): string => {
+  const reason = messageOf(error);
+  if (DISK_FULL.test(reason))
+    return 'The disk is full: make room on it, or name a file on another disk';
+  if (isFileInUse(reason))
+    return 'Another program has it open: close it there, or name another file';
+  return 'Name a file that can be written';
+};

@@ -1,6 +1,7 @@
 /** The system's own files, through node:fs. */
-import { constants, link, open, readdir, rename, stat, unlink } from 'node:fs/promises';
+import { constants, link, open, readdir, stat, unlink } from 'node:fs/promises';
 import type { Files } from '#contracts/files.ts';
+import { rename, retryWhileBusy } from '#start/busy-files.mjs';
 import { readRegular } from './regular-file.ts';
 
 /** What systems answer to a call that a file system does not have. */
@@ -19,9 +20,9 @@ export const systemFiles: Files = {
     };
   },
   async reopen(path) {
-    // One call to the system in place of two. Windows has no such flag: there a sync follows.
-    const flag: number | undefined = constants.O_DSYNC;
-    const file = await open(path, constants.O_RDWR | (flag ?? 0));
+    // On Linux, O_DSYNC saves a call. On macOS it leaves the bytes in the drive's cache, which `datasync` flushes.
+    const flag = process.platform === 'linux' ? constants.O_DSYNC : undefined;
+    const file = await retryWhileBusy(() => open(path, constants.O_RDWR | (flag ?? 0)));
     return {
       async writeDurably(bytes, position) {
         for (let written = 0; written < bytes.length;) {
@@ -34,8 +35,8 @@ export const systemFiles: Files = {
     };
   },
   async stamp(path) {
-    const { ino, ctimeNs } = await stat(path, { bigint: true });
-    return { inode: String(ino), changed: String(ctimeNs) };
+    const { ino, ctimeNs, birthtimeNs } = await stat(path, { bigint: true });
+    return { inode: String(ino), changed: String(ctimeNs), created: String(birthtimeNs) };
   },
   rename,
   link,

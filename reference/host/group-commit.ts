@@ -52,7 +52,7 @@ export const createGroupCommit = (
     } catch (cause) {
       broken = new Fault(
         'store_failed',
-        `The store could not write (${messageOf(cause)}). Nothing is written any more: ` +
+        `The store could not write (${messageOf(cause).trimEnd()}). Nothing is written any more: ` +
           `${diskAdvice(cause, ADVICE)}.`,
         { cause },
       );

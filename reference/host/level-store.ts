@@ -14,15 +14,17 @@
  * should, always with a sentence for a person. A failed write is the last one (group-commit.ts).
  */
 import { existsSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { mkdir, stat } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
 import type { ClassicLevel } from 'classic-level';
-import { Fault, messageOf } from '#contracts/faults.ts';
-import type { DurableStore } from '#contracts/host.ts';
+import { Fault } from '#contracts/faults.ts';
+import type { DurableStore, Write } from '#contracts/host.ts';
+import { retryWhileBusy } from '#start/busy-files.mjs';
 import { otherPlatformAdvice } from '#start/system-errors.mjs';
 import { REINSTALL } from '#start/typed-in-clone.mjs';
-import { diskAdvice } from './disk-advice.ts';
+import { systemFiles } from './files.ts';
 import { createGroupCommit } from './group-commit.ts';
+import { causeOfFailedWrite, isRenameRefused, openingFault, readingFault } from './store-faults.ts';
 import { repairFolder } from './store-folder.ts';
 
 /** The platforms for which classic-level brings a binary. */
@@ -50,10 +52,10 @@ export const openStore = async (directory: string): Promise<DurableStore> => {
     const damage = await repairFolder(directory);
     if (damage) throw Object.assign(new Error(damage), { code: 'LEVEL_CORRUPTION' });
     const level = new Level(directory);
-    await level.open();
+    await retryWhileBusy(() => level.open(), isRenameRefused);
     return fillContract(level);
   } catch (cause) {
-    throw openingFault(directory, cause);
+    throw await openingFault(directory, cause);
   }
 };
 
@@ -68,11 +70,15 @@ export const noStore: DurableStore = {
 
 /** Not `recursive`: Node 20 then never answers where a folder exists and takes no children (/proc/x). */
 const makeFolder = async (directory: string): Promise<void> => {
-  if (existsSync(directory)) return;
+  if (existsSync(directory)) {
+    if ((await stat(directory)).isDirectory()) return;
+    // Below a file, Windows would report only that a path was not found.
+    throw Object.assign(new Error(`${directory} is not a directory`), { code: 'ENOTDIR' });
+  }
   await makeFolder(dirname(directory));
-  // Somebody else may have made it since; a file in the way is found by the opening.
-  await mkdir(directory, { mode: 0o700 }).catch((error: unknown) => {
-    if (codeOf(error) !== 'EEXIST') throw error;
+  // Somebody else may have made it since.
+  await mkdir(directory, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error;
   });
 };
 
@@ -89,15 +95,23 @@ const BATCH_OPTIONS = {
   valueEncoding: 'utf8',
 };
 
-const fillContract = (level: ClassicLevel): DurableStore => {
-  const group = createGroupCommit((writes) =>
-    level.batch(
+const writeDurably = async (level: ClassicLevel, writes: readonly Write[]): Promise<void> => {
+  try {
+    await level.batch(
       writes.map(({ key, value }) =>
         value === undefined ? { type: 'del', key } : { type: 'put', key, value },
       ),
       BATCH_OPTIONS,
-    ),
-  );
+    );
+  } catch (error) {
+    throw causeOfFailedWrite(level.location, error);
+  }
+  // On macOS, the fsync of LevelDB ends in the drive's cache. A sync by Node.js (F_FULLFSYNC) flushes all of that cache.
+  if (process.platform === 'darwin') await systemFiles.syncFolder(level.location);
+};
+
+const fillContract = (level: ClassicLevel): DurableStore => {
+  const group = createGroupCommit((writes) => writeDurably(level, writes));
   let closed: Promise<void> | undefined;
 
   return {
@@ -122,48 +136,3 @@ const fillContract = (level: ClassicLevel): DurableStore => {
     close: () => (closed ??= group.close().then(() => level.close())),
   };
 };
-
-const readingFault = (cause: unknown): Fault =>
-  new Fault(
-    'store_failed',
-    `The store could not be read (${messageOf(cause)}): ${OPENING_ADVICE[codeOf(cause) ?? ''] ?? diskAdvice(cause)}`,
-    { cause },
-  );
-
-/** A store that names a file which is not there: LevelDB calls that an error of input and output. */
-const isIncomplete = (directory: string, cause: unknown): boolean =>
-  existsSync(join(directory, 'CURRENT')) && /No such file/.test(messageOf(cause));
-
-/** LevelDB says little in its message and more in the code of the cause. */
-const openingFault = (directory: string, error: unknown): Fault => {
-  const cause = error instanceof Error && error.cause !== undefined ? error.cause : error;
-  const code = isIncomplete(directory, cause)
-    ? 'LEVEL_CORRUPTION'
-    : (codeOf(cause) ?? codeOf(error) ?? '');
-  if (code === 'LEVEL_LOCKED') {
-    const message = `another process has the store in ${directory} open. If a node runs there, use that node, or stop it with Ctrl-C in its terminal. If another command runs there, wait for its end`;
-    return new Fault('store_locked', message, { cause });
-  }
-  const advice = OPENING_ADVICE[code] ?? diskAdvice(cause);
-  return new Fault(
-    'store_failed',
-    `the store in ${directory} cannot be opened (${messageOf(cause)}): ${advice}`,
-    { cause },
-  );
-};
-
-const OPENING_ADVICE: { readonly [code: string]: string } = {
-  EEXIST: 'a file is in the way: move it, or choose another data directory',
-  ENOENT: 'no folder can be made there: choose another data directory',
-  ENOTDIR: 'a file is in the way: move it, or choose another data directory',
-  EACCES: 'this user may not write there: choose another data directory, or change its owner',
-  EPERM: 'this user may not write there: choose another data directory, or change its owner',
-  EROFS: 'nothing can be written there: choose another data directory',
-  LEVEL_CORRUPTION:
-    'its files are damaged: restore a backup into a new directory, or move the folder "store" away and let peers fill a new one',
-};
-
-const codeOf = (error: unknown): string | undefined =>
-  error instanceof Error && 'code' in error && typeof error.code === 'string'
-    ? error.code
-    : undefined;

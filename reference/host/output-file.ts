@@ -8,6 +8,7 @@ import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Fault, messageOf, type FaultCode } from '#contracts/faults.ts';
+import { renameSync } from '#start/busy-files.mjs';
 import { fileAdvice } from './disk-advice.ts';
 import { unmarked } from './plain-text.ts';
 
@@ -146,7 +147,7 @@ const writeNew = (path: string, content: string | Uint8Array, earlier?: fs.Stats
 const replace = (path: string, content: string | Uint8Array): void => {
   const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`;
   try {
-    if (writeNew(temporary, content, statOf(path))) return fs.renameSync(temporary, path);
+    if (writeNew(temporary, content, statOf(path))) return renameSync(temporary, path);
   } catch (error) {
     if (!NOT_REPLACEABLE.includes(codeOf(error))) throw error;
   } finally {

@@ -1,5 +1,6 @@
 /** Reads what should be a file of ours, and finds out first whether it is one. */
 import { constants, open } from 'node:fs/promises';
+import { retryWhileBusy } from '#start/busy-files.mjs';
 
 /**
  * All bytes of a regular file of at most `bytesMax`. Rejects with the system's error, or with one that
@@ -7,7 +8,9 @@ import { constants, open } from 'node:fs/promises';
  */
 export const readRegular = async (path: string, bytesMax: number, flags = 0): Promise<Buffer> => {
   // Without O_NONBLOCK a pipe would wait for its writer. Windows has no such flag; undefined counts as 0.
-  const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK | flags);
+  const file = await retryWhileBusy(() =>
+    open(path, constants.O_RDONLY | constants.O_NONBLOCK | flags),
+  );
   try {
     const status = await file.stat();
     // A device or a pipe has no size and may never end.

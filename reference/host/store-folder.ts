@@ -9,6 +9,7 @@
  * When LevelDB opens a store, it deletes every table that the manifest does not list. Without `CURRENT` it begins with
  * an empty manifest, and so deletes all of them.
  */
+import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileDurably } from './durable-file.ts';
@@ -31,6 +32,16 @@ const readIfThere = (path: string): Promise<Buffer | undefined> =>
     if (error.code === 'ENOENT') return undefined;
     throw error;
   });
+
+const manifestNamedBy = (current: Buffer | undefined): string | undefined =>
+  /^(MANIFEST-\d+)\n$/.exec(current?.toString() ?? '')?.[1];
+
+/** Whether `CURRENT` names a manifest that is missing. False if that cannot be found out. */
+export const lacksManifest = async (directory: string): Promise<boolean> => {
+  const current = await readIfThere(join(directory, 'CURRENT')).catch(() => undefined);
+  const name = manifestNamedBy(current);
+  return name !== undefined && !existsSync(join(directory, name));
+};
 
 /** A manifest is a series of records in blocks. The header of a record is a checksum, a length and a type. */
 const BLOCK_BYTES = 32_768;
@@ -79,7 +90,7 @@ export const repairFolder = async (directory: string): Promise<string | undefine
   if (!names.some((name) => DATA_FILE.test(name))) return undefined;
   const path = join(directory, 'CURRENT');
   const current = await readIfThere(path);
-  const named = /^(MANIFEST-\d+)\n$/.exec(current?.toString() ?? '')?.[1];
+  const named = manifestNamedBy(current);
   const [name, ...others] = named ? [named] : names.filter((each) => MANIFEST.test(each));
   if (name === undefined) return 'it has neither a valid CURRENT nor a MANIFEST';
   if (others.length > 0) return 'it has no valid CURRENT, and more than one MANIFEST';

@@ -17,12 +17,11 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
-  renameSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
+import { discardFolder, renameSync } from './busy-files.mjs';
 import { programOf, ROOT, scriptOptions } from './bundle.mjs';
 import { fallbackFolder } from './fallback-folder.mjs';
 
@@ -143,7 +142,7 @@ const tidy = (folder, name) => {
   for (const [index, { place, mtimeMs }] of builds.entries()) {
     const ageMs = Date.now() - mtimeMs;
     const isSpared = ageMs < RECENT_MS || (index < SPARED_MAX && ageMs < SPARED_MS);
-    if (index > 0 && !isSpared) rmSync(place, { recursive: true, force: true });
+    if (index > 0 && !isSpared) discardFolder(place);
   }
 };
 
@@ -178,7 +177,7 @@ const builtIn = async (name, contents, folder) => {
     renameSync(fresh, path.join(folder, `${name}.json`));
   } catch (error) {
     // A full disk is not filled further with each start.
-    rmSync(outdir, { recursive: true, force: true });
+    discardFolder(outdir);
     throw error;
   }
   tidy(folder, name);

@@ -6,7 +6,18 @@ const PACKAGE =
   /(?:Cannot find (?:package|module)|Could not resolve|The package) ['"]((?:@[\w.-]+\/)?\w[\w.-]*)/;
 
 /** What systems, LevelDB and esbuild say where a disk or a quota is full. */
-export const DISK_FULL = /ENOSPC|EDQUOT|No space left|quota exceeded/i;
+export const DISK_FULL =
+  /ENOSPC|EDQUOT|No space left|quota exceeded|not enough space on the disk|: (?:The disk is|Disk) full\./i;
+
+/**
+ * Whether this text of an error says that Windows keeps a file for another program.
+ *
+ * @param {string} text
+ * @returns {boolean}
+ */
+export const isFileInUse = (text) =>
+  process.platform === 'win32' &&
+  /\bEBUSY\b|\bEPERM: [^,]*, rename |IO error: RenameFile |used by another process/.test(text);
 
 /** @type {readonly { codes: RegExp, wordsFor: (place: string) => string }[]} */
 const ADVICE = [
@@ -55,7 +66,9 @@ export const systemAdvice = (error) => {
     dest = path,
   } = /** @type {NodeJS.ErrnoException & { dest?: string }} */ (error);
   const text = `${code} ${error.message}`;
-  const advice = ADVICE.find(({ codes }) => codes.test(text))?.wordsFor(dest);
+  const advice = isFileInUse(text)
+    ? `another program has ${dest || 'a file'} open: close it there, then try again`
+    : ADVICE.find(({ codes }) => codes.test(text))?.wordsFor(dest);
   const cause = /\bE[A-Z]+\b/.exec(text)?.[0];
   // "No such file" would only puzzle: the advice is about a folder that cannot be made.
   return advice && (!cause || cause === 'ENOENT' ? advice : `${advice} (${cause})`);

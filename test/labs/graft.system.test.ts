@@ -35,14 +35,14 @@ const temporaryIn = (folder: string): string => {
 };
 
 /** Types the command, and Ctrl-C once `until` was said; nothing may be left behind. */
-const graft = async (inside: string, of: string, until?: string): Promise<Ended> => {
+const graft = async (inside: string, of: string, until?: string, env = {}): Promise<Ended> => {
   const temporary = temporaryIn(inside);
   const child = spawn(
     process.execPath,
     ['reference/start/start.mjs', 'labs/cli.ts', LAB.number, 'graft', 'of', of],
     {
       cwd: ROOT,
-      env: { ...process.env, TMPDIR: temporary, NO_COLOR: '1', FORCE_COLOR: '0' },
+      env: { ...process.env, TMPDIR: temporary, NO_COLOR: '1', FORCE_COLOR: '0', ...env },
       // A group of its own: Ctrl-C reaches everybody in it.
       detached: true,
     },
@@ -105,6 +105,25 @@ describe.concurrent('a graft', () => {
       expect(text).not.toContain('labs/harness/graft');
       expect(code).toBe(1);
     }));
+
+  it.for(['yours', 'ann'])('does not blame the layer if the disk ends %s', (name, { expect }) =>
+    inFolder(async (folder) => {
+      const preload = join(folder, 'full-disk.cjs');
+      writeFileSync(
+        preload,
+        `const { promises } = require('node:fs');
+        const { rename } = promises;
+        promises.rename = async (from, to) => {
+          if (to.endsWith('${name}/control.json')) throw new Error('ENOSPC: no space left on device');
+          return rename(from, to);
+        };`,
+      );
+      const env = { NODE_OPTIONS: `--require "${preload}"` };
+      const { code, text } = await graft(folder, 'solution', undefined, env);
+      expect(text.replaceAll('\n', ' ')).toMatch(/Your code is not the cause.*the disk is full/);
+      expect(code).toBe(4);
+    }),
+  );
 
   it.for(['linked over QUIC', 'killed with SIGKILL'])(
     'is ended by Ctrl-C after "%s"',

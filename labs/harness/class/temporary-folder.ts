@@ -1,12 +1,13 @@
 /** A folder for the files that are graded. */
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { discardFolder } from '#start/busy-files.mjs';
 
 const folders: string[] = [];
 
 const removeAll = (): void => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+  for (const folder of folders) discardFolder(folder);
 };
 
 /** It is removed when this process ends, unless the process is killed. */

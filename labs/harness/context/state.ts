@@ -5,10 +5,11 @@
  * Fields of a newer kit are kept. A damaged file is set aside and never ends a command.
  */
 import { randomBytes } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { PROJECT } from '#start/typed-in-clone.mjs';
+import { renameSync, retryWhileBusySync } from '#start/busy-files.mjs';
 import type { CheckVerdict } from './verdict.ts';
 
 /** A grading by checks that an upgrade has replaced since. */
@@ -150,7 +151,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
   const read = (): LearnerState => {
     let text: string;
     try {
-      text = readFileSync(path, 'utf8');
+      text = retryWhileBusySync(() => readFileSync(path, 'utf8'));
     } catch (error) {
       if (!ABSENT.includes(messageOf(error))) setAside();
       return { labs: {} };

@@ -2,7 +2,7 @@
  * What the acts of a gate can do: operators order payments, nodes start, lose power and are cut off, and dan, a member
  * who keeps no rules, does what he can.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -11,6 +11,7 @@ import type { Mailbox } from '#contracts/mailbox.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { RETENTION_DEFAULT } from '#contracts/topics.ts';
 import { CURRENCY, type Cluster } from '#reference/sim/cluster.ts';
+import { discardFolder } from '#start/busy-files.mjs';
 import { createByzantineMember } from './byzantine-member.ts';
 
 /** The nodes of a gate, by their places in the cluster. */
@@ -174,7 +175,7 @@ export const createStage = (
       if (checkpoint.ok) void council.propose(checkpoint.value);
     },
     close() {
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+      if (folder !== undefined) discardFolder(folder);
     },
     async wait(ms) {
       const untilMs = cluster.scheduler.now() + ms;

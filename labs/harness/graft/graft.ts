@@ -5,19 +5,19 @@
  * grading and handed to `graft/member.ts`, where its adapter makes layers of it; the rest of the node is the
  * reference. However it ends, every process is ended and the folder removed.
  */
-import { rmSync } from 'node:fs';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import chalk from 'chalk';
-import { Fault } from '#contracts/faults.ts';
+import { Fault, messageOf } from '#contracts/faults.ts';
 import {
   createActor,
   NODE_ALONE,
   type Actor,
   type Program,
 } from '#reference/commands/node-process.ts';
+import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -31,6 +31,8 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
+import { discardFolder } from '#start/busy-files.mjs';
+import { DISK_FULL, isFileInUse } from '#start/system-errors.mjs';
 import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
 import { bundleOf, isBundled } from '../grading/others.ts';
@@ -217,6 +219,21 @@ const conclude = async (
   }
 };
 
+/** Throws `environment` if a story has failed because of the disk, so that nobody looks for the cause in their code. */
+const ruleOutDisk = (ending: StoryEnding, { actors }: Cast): void => {
+  const lines: string[] = [];
+  if (ending.how === 'trouble' && ending.trouble.kind === 'threw')
+    lines.push(ending.trouble.message);
+  if (ending.how === 'failed') {
+    const ended = actors.filter((actor) => actor.ended !== undefined);
+    lines.push(messageOf(ending.error), ...ended.flatMap((actor) => actor.lastWords()));
+  }
+  const reason = lines.join(' ');
+  if (!DISK_FULL.test(reason) && !isFileInUse(reason)) return;
+  const problem = `Your code is not the cause. A node cannot write a file below ${tmpdir()}`;
+  throw new Fault('environment', `${problem}: ${diskAdvice(reason)}`);
+};
+
 /** What is played, and with which layers in the node of yours. */
 export interface Play {
   readonly story: Story;
@@ -254,7 +271,7 @@ export const playNodes = async <Value>(
     for (const { pid, ended } of cast?.actors ?? []) {
       if (pid !== undefined && ended === undefined) process.kill(pid, 'SIGKILL');
     }
-    rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+    discardFolder(directory);
   };
   process.once('exit', endNow);
   let over = false;
@@ -279,10 +296,11 @@ export const playNodes = async <Value>(
     }
     if (ending.how === 'told') stopTimeoutMs = undefined;
     over = true;
+    ruleOutDisk(ending, cast);
     return await conclude(ending, { ...cast, say: teller });
   } finally {
     await Promise.all((cast?.actors ?? []).map((actor) => actor.stop(stopTimeoutMs)));
-    await rm(directory, { recursive: true, force: true });
+    discardFolder(directory);
     process.off('exit', endNow);
     for (const signal of signals) process.off(signal, onSignal);
   }

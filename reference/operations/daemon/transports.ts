@@ -1,5 +1,5 @@
 /** What a node may be told to speak, and how each of them is made of a home. */
-import { readFile, rename } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Transport } from '#contracts/transport.ts';
@@ -7,6 +7,7 @@ import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { addressHint, parseAddress } from '#reference/host/transport/address.ts';
 import type { CertificateKeeper } from '#reference/host/transport/webtransport/keeping.ts';
+import { rename } from '#start/busy-files.mjs';
 import type { Home } from '../home/home.ts';
 
 export const TRANSPORTS = ['quic', 'webtransport'] as const;

@@ -4,12 +4,13 @@
  * The results are written after each check. If Gradescope stops the grading at its time limit, the checks so far have
  * their points.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod';
 import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
+import { discardFolder } from '#start/busy-files.mjs';
 import { findSandbox } from '../../grading/sandbox.ts';
 import { readClassFile } from '#labs/harness/context/class-file.ts';
 import { LIST_FILE, readClassList, type Listed } from '../cohort/list.ts';
@@ -74,5 +75,5 @@ try {
     writeReportFile(results, kind, `${JSON.stringify({ score: 0, output })}\n`);
   throw error;
 } finally {
-  rmSync(clean, { recursive: true });
+  discardFolder(clean);
 }

@@ -1,17 +1,9 @@
 /** A new folder for what a command makes: it is there whole, or not at all. */
 import { randomUUID } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  realpathSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { discardFolder, renameSync } from '#start/busy-files.mjs';
 
 const isWithin = (folder: string, path: string): boolean => {
   const way = relative(folder, path);
@@ -66,6 +58,6 @@ export const makeFolder = async (
     if (existsSync(folder)) rmdirSync(folder);
     renameSync(draft, folder);
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    discardFolder(draft);
   }
 };
