@@ -130,9 +130,7 @@ const epilogue = async (
   }
   const page = await startDemoPage(controls);
   say('they stay until Ctrl-C; in another terminal:');
-  for (const { home, name } of actors) {
-    tell(`npm run node balances${dataWords(home)}   # as ${name} sees them`);
-  }
+  for (const { home } of actors) tell(`npm run node balances${dataWords(home)}`);
   tell(`npm run node fault cut alice bob${dataWords(charlie.home)}`);
   tell(`npm run node fault heal${dataWords(charlie.home)}`);
   say('and live, in a browser on this machine:');

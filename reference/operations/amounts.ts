@@ -6,10 +6,15 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 /** `10,5`, `1.000,50` and `1,000.50`, as people write amounts. */
 const WRITTEN = [/^(\d+|\d{1,3}(?:[.'’\s]\d{3})+),(\d+)$/u, /^(\d{1,3}(?:[,'’\s]\d{3})+)\.(\d+)$/u];
 
+/** PowerShell reads `1,05` as two numbers, and passes on `1,5`. The playground has no `process`. */
+const mayLackZeros = (text: string): boolean =>
+  typeof process !== 'undefined' && process.platform === 'win32' && text.includes(',');
+
 /** How to type an amount that has a comma or signs between thousands. `1,000` may mean 1 or 1000. */
 const adviceFor = (text: string, decimals: number): string => {
   const [, whole, fraction] = WRITTEN.map((form) => form.exec(text)).find(Boolean) ?? [];
-  if (whole !== undefined && fraction!.length <= decimals && fraction!.length !== 3) {
+  const isClear = whole !== undefined && fraction!.length <= decimals && fraction!.length !== 3;
+  if (isClear && !mayLackZeros(text)) {
     return `: type ${whole.replace(/\D/gu, '')}.${fraction}`;
   }
   return /^\d[\d.,'’\s]*\d$/u.test(text)

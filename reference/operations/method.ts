@@ -6,8 +6,10 @@ import { refused, type Accepted, type Outcome, type Refused } from '#contracts/o
 import { MEMO_BYTES_MAX } from '#contracts/records.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
+import { listed } from '#reference/terminal/lists.ts';
 import { knownTo } from './accounts.ts';
 import type { Loss } from './loss.ts';
+import { personNamed } from './people.ts';
 import { resolvePerson, type PersonStatus } from './resolve-person.ts';
 
 /**
@@ -93,6 +95,29 @@ export const who = (
     isMeant,
     isUnlinked: node.council.certificates().length === 0 && node.peers().length === 0,
   });
+
+/** An item of a list of people. It can be the whole list, see `peopleIn`. */
+export const people = z
+  .string()
+  .min(1, 'expected a name or a DID')
+  .max(8_192, 'expected a name or a DID');
+
+/**
+ * The people of a list, each as typed. A list whose commas PowerShell took arrives as one text. The node divides it,
+ * because a command does not know which names have spaces. A text with more than `max` people stays whole.
+ */
+export const peopleIn = (
+  node: Node,
+  typed: readonly string[],
+  max = Infinity,
+): readonly string[] => {
+  const [text = ''] = typed;
+  if (typed.length !== 1 || who(node, text).ok) return typed;
+  const isPerson = (each: string): boolean =>
+    /^(?:did:|\.{3}|…)\S+$/.test(each) || personNamed(each, node.network.genesis) !== undefined;
+  const items = listed(text, isPerson);
+  return items.length <= max ? items : typed;
+};
 
 /** For what makes sense on a network alone. */
 export const notRunning = (node: Node): Refused<'node_not_running'> | undefined =>

@@ -43,7 +43,8 @@ const ADVICE = [
   },
   {
     codes: /\b(?:EMFILE|ENFILE)\b/,
-    wordsFor: () => 'too many files are open: close other programs, or type "ulimit -n 4096"',
+    wordsFor: () =>
+      'too many files are open: close other programs, or type "ulimit -n 4096" in bash or zsh',
   },
   {
     codes: /\b(?:ENOMEM|EAGAIN)\b/,

@@ -51,8 +51,8 @@ export const explained = (
 export const fitted = (lines: readonly string[], columns = terminalColumns()): string[] =>
   lines.flatMap((line) => wrapped(commandsHere(line), columns));
 
-/** A command in a message: up to the end of its quotes, or of the line. */
-const COMMAND = /(?<=")(?:npm|npx) [^"]*(?=")|(?:npm run|npx) .*/g;
+/** A command in a message: up to the end of its quotes, which may hold quoted words, or of the line. */
+const COMMAND = /(?<=")(?:npm|npx)(?= )(?: "[^"]*"|[^"])*(?=")|(?:npm run|npx) .*/g;
 /** What a person copies from a line of its own stands behind as many spaces. */
 const COPIED = /^ {4}/;
 

@@ -6,6 +6,7 @@ import { counted, printable, printableInLine, time } from './printable.ts';
 import { asWritten } from './commands-here.ts';
 
 export { counted, printable, time };
+export { quoted } from './quoted.ts';
 
 /** Fields of answers with sentences of the kit, and so with commands of it. In all others, commands are people's text. */
 const OF_KIT = ['hindrance', 'note', 'notes', 'obstacle', 'reason', 'refused', 'risks'];
@@ -91,14 +92,4 @@ export const pairs = (facts: object): string[] => {
   );
   const width = Math.max(0, ...known.map(([name]) => stringWidth(name)));
   return known.map(([name, each]) => `${name}${spacesFor(name, width)}  ${text(each)}`);
-};
-
-/** Characters that no shell reads as its own. Of the signs of currencies, only `$` is such a character. */
-const PLAIN = /^(?:[\w./~:@+,-]|(?!\$)\p{Sc})+$/u;
-
-/** A path, a name or another word as it can be typed. A shell of Unix expands some characters in double quotes, too. */
-export const quoted = (word: string, platform = process.platform): string => {
-  if (PLAIN.test(word)) return word;
-  if (platform === 'win32') return JSON.stringify(word);
-  return /[$`!"\\]/.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : `"${word}"`;
 };

@@ -11,6 +11,8 @@ import { mayBePath, typedPath } from './path.ts';
 import { printWarning } from './print.ts';
 import { withoutMarks } from './printable.ts';
 
+export { listed } from './lists.ts';
+
 /** One word of a command and what follows it. */
 export interface Word {
   /** What the value is called in the help; undefined for a word that stands alone. */
@@ -146,9 +148,6 @@ export const withoutIdle = (
 /** The typed words that are none of these. */
 export const wordsBesides = ({ values }: ParsedArgs, used: readonly string[]): readonly string[] =>
   [...values.keys()].filter((word) => !used.includes(word));
-
-/** What a person lists between commas. */
-export const listed = (text: string): string[] => text.split(',').map((each) => each.trim());
 
 /** One of a closed list; undefined where the word was not said. Throws Fault `usage`. */
 export const oneOf = <Choice extends string>(

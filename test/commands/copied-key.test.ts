@@ -6,7 +6,10 @@ import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/
 
 let root: string;
 const at = (...names: readonly string[]): string => join(root, ...names);
-const say = (home: string, words: string) => inProcess(...words.split(' '), 'data', at(home));
+/** A word that begins with `./` is a file below the root, whose path may have spaces. */
+const wordOf = (word: string): string => (word.startsWith('./') ? at(word) : word);
+const say = (home: string, words: string) =>
+  inProcess(...words.split(' ').map(wordOf), 'data', at(home));
 const ask = async <Result>(home: string, words: string): Promise<Result> =>
   resultOf(await say(home, `${words} json`));
 const copy = (from: string, to: string, ...names: readonly string[]): void =>
@@ -16,16 +19,15 @@ const GRANT = 'council propose grant bob baseline 200';
 const REFUSED = refusal(
   1,
   'home_copied',
-  /may have signed before.*"npm run node claim data [^"]+"/,
+  /may have signed before.*"npm run node claim data "?[^"]+"/,
 );
 let founding: string;
-let joining: string;
+const joining = 'join ./alice/network.json';
 
 beforeAll(async () => {
   root = temporary();
   const { did } = await ask<{ did: string }>('bob', 'init');
   founding = `init network corner name alice members bob=${did}`;
-  joining = `join ${at('alice', 'network.json')}`;
   await ask('alice', founding);
   await ask('alice', GRANT);
 });
@@ -58,13 +60,13 @@ it('a directory of the first release signs, unless its store was deleted', async
 it('a member who joins with a key of this directory pays at once, and with a copy of it does not', async () => {
   expect(await ask('bob', joining)).not.toHaveProperty('isKeyCopied');
   await ask('bob', 'pay alice 20');
-  await ask('bob', `export ${at('books.jsonl')}`);
+  await ask('bob', 'export ./books.jsonl');
   copy('bob', 'member', 'key.json');
   expect((await say('member', joining)).out).toMatch(/signs nothing until a peer has answered/);
   expect(await ask('member', 'status')).toMatchObject({ home: { signs: false } });
   expect(await say('member', 'pay alice 2')).toEqual(REFUSED);
   // A file may be older than the last payment.
-  await ask('member', `import ${at('books.jsonl')}`);
+  await ask('member', 'import ./books.jsonl');
   expect(await say('member', 'pay alice 2')).toEqual(REFUSED);
   await ask('member', 'claim anyway');
   await ask('member', 'pay alice 2');

@@ -12,6 +12,7 @@ import {
   NO_PEERS_WARNING_MS,
 } from '#reference/operations/network/no-peers-warning.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
+import { quoted } from '#reference/terminal/text.ts';
 
 const home = homeAt('/home/ann/ann');
 const isWide = (line: string): boolean => line.length > 80;
@@ -156,7 +157,7 @@ describe('a node that finds nobody', () => {
     expect(printed).toEqual([]);
     scheduler.runUntil(10 * NO_PEERS_WARNING_MS);
     expect(printed.filter((line) => line.includes('no other node'))).toHaveLength(1);
-    expect(printed.at(-1)).toBe('    npm run node peers data /home/ann/ann');
+    expect(printed.at(-1)).toBe(`    npm run node peers data ${quoted(home.directory)}`);
     expect(printed.filter(isWide)).toEqual([]);
     expect(listeners.size).toBe(0);
   });

@@ -7,12 +7,14 @@ import type { ClassFile } from '../context/class-file.ts';
 
 /** The labs that were typed, such as `07 gossip` or `07,08`, in the order of the course. Throws Fault `usage`. */
 export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
-  const named = typed.flatMap(listed).map((name) => {
-    const lab = labOf(name);
-    if (lab) return lab;
-    const known = LABS.map(({ number }) => number).join(', ');
-    throw new Fault('usage', `this kit has no lab "${name}"; it has ${known}`);
-  });
+  const named = typed
+    .flatMap((text) => listed(text))
+    .map((name) => {
+      const lab = labOf(name);
+      if (lab) return lab;
+      const known = LABS.map(({ number }) => number).join(', ');
+      throw new Fault('usage', `this kit has no lab "${name}"; it has ${known}`);
+    });
   return LABS.filter((lab) => named.includes(lab));
 };
 

@@ -2,6 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import { wantsJson } from '#reference/terminal/envelope.ts';
 import {
+  listed,
   nearest,
   readWords,
   withoutIdle,
@@ -72,7 +73,7 @@ const labNamed = (name: string): Lab => {
 
 /** Labs by their layers or numbers: `gossip,05`. */
 const labsNamed = (word: string, names: string): readonly Lab[] =>
-  names.split(',').map((name) => {
+  listed(names).map((name) => {
     const lab = labOf(name);
     if (lab) return lab;
     throw usage(`${word}: "${name}" is not one of ${LABS.map(({ layer }) => layer).join(', ')}`);

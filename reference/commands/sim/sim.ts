@@ -9,6 +9,7 @@ import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { readNumbers } from '#reference/sim/nemesis/plan.ts';
 import type { Recorder } from '#reference/sim/recorder/recorder.ts';
 import type { SimulationOptions, SimulationReport } from '#reference/sim/simulation.ts';
+import { listed } from '#reference/terminal/lists.ts';
 import { isEnvelopeOpen, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
@@ -47,7 +48,9 @@ import {
 } from '../../terminal/words.ts';
 import { optionSpec } from './words.ts';
 
-const listed = (list: { readonly [name: string]: { readonly summary: string } }): string[] => {
+const summaryLines = (list: {
+  readonly [name: string]: { readonly summary: string };
+}): string[] => {
   const width = Math.max(...Object.keys(list).map((name) => name.length));
   return Object.entries(list).flatMap(([name, { summary }]) => explained(name, summary, width));
 };
@@ -70,10 +73,10 @@ const help = (): string =>
     ...describeWords(optionSpec),
     '',
     'Nemeses (faults around the nodes):',
-    ...listed(NEMESES),
+    ...summaryLines(NEMESES),
     '',
     'Canaries (planted bugs):',
-    ...listed(canaries),
+    ...summaryLines(canaries),
     '',
     'Exit codes:',
     ...Object.entries(EXITS).flatMap(([code, meaning]) => explained(code, meaning, 3)),
@@ -141,7 +144,7 @@ const readChurn = (args: ParsedArgs): ChurnOptions => {
 
 const readTrial = (args: ParsedArgs): Trial => {
   const canary = args.values.get('canary');
-  const nemeses = args.values.get('nemeses')?.split(',') ?? [];
+  const nemeses = args.values.has('nemeses') ? listed(args.values.get('nemeses')!) : [];
   const trial: Trial = {
     seed: args.values.get('seed') ?? freshSeed(),
     knobs: readKnobs(args),

@@ -13,7 +13,7 @@ import { MEMO_BYTES_MAX, type EntryLine } from '#contracts/records.ts';
 import { memoOf, ownCapability, readAgreement, stateOf } from './agreements.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
-import { change, currencyOf, method, ok, who } from '../method.ts';
+import { peopleIn, change, currencyOf, method, ok, who } from '../method.ts';
 import type { PersonStatus } from '../resolve-person.ts';
 
 const document: z.ZodType<Json, Json> = z.json();
@@ -72,7 +72,7 @@ const jsonOf = (
 const namesOf = (node: Node, name: string, type: 'list' | 'map', text: string) => {
   if (type === 'map') return invalid(name, 'the JSON of a map', text);
   const people: Json[] = [];
-  for (const each of text.split(',')) {
+  for (const each of peopleIn(node, [text])) {
     const found = who(node, each);
     if (!found.ok) return found;
     people.push({ did: found.value });

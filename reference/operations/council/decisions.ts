@@ -7,9 +7,10 @@ import { accepted, refused } from '#contracts/outcome.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
 import { MEMO_BYTES_MAX, type DisputeBody } from '#contracts/records.ts';
 import { NO_DISPUTE } from '#reference/layers/council/notices.ts';
+import { STEWARDS_MAX } from '#contracts/certificates.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
-import { currency, currencyOf, person, who } from '../method.ts';
+import { people, peopleIn, currency, currencyOf, person, who } from '../method.ts';
 import { nameOf, someOf } from '../people.ts';
 import { grantDecisionOf, grantGist, grantWish } from './grants.ts';
 import { currencyWish } from './currencies.ts';
@@ -39,7 +40,7 @@ export const wish = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('stewards'),
-    stewards: z.array(person).min(1).max(64),
+    stewards: z.array(people).min(1).max(64),
     quorum: z.int().min(1),
     anyway: z.boolean().optional(),
   }),
@@ -134,7 +135,7 @@ const rulingOf = (node: Node, asked: Extract<Wish, { readonly kind: 'ruling' }>)
 
 const stewardsOf = (node: Node, asked: Extract<Wish, { readonly kind: 'stewards' }>) => {
   const stewards: Did[] = [];
-  for (const name of asked.stewards) {
+  for (const name of peopleIn(node, asked.stewards, STEWARDS_MAX)) {
     const found = memberOf(node, name);
     if (!found.ok) return found;
     stewards.push(found.value);

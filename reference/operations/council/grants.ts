@@ -12,7 +12,7 @@ import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
-import { currency, currencyOf, person } from '../method.ts';
+import { people, peopleIn, currency, currencyOf } from '../method.ts';
 import { memberOf } from './member.ts';
 
 /** Leases of one decision that its gist names; of the others it says how many. */
@@ -26,7 +26,7 @@ type Limits = z.infer<z.ZodObject<typeof limits>>;
 /** The same lease for each of these people. */
 export const grantWish = z.strictObject({
   kind: z.literal('grant'),
-  accounts: z.array(person).min(1, 'nobody is named').max(COUNCIL_GRANTS_MAX),
+  accounts: z.array(people).min(1, 'nobody is named').max(COUNCIL_GRANTS_MAX),
   currency,
   baseline: amount,
   cap: amount,
@@ -72,7 +72,7 @@ export const grantDecisionOf = (node: Node, asked: GrantWish) => {
   const credit = creditOf(found.value, asked);
   if (!credit.ok) return credit;
   const accounts = new Set<Did>();
-  for (const each of asked.accounts) {
+  for (const each of peopleIn(node, asked.accounts, COUNCIL_GRANTS_MAX)) {
     const did = memberOf(node, each);
     if (!did.ok) return did;
     if (accounts.has(did.value)) return refused('person_twice', `${each} is named twice`);

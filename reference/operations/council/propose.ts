@@ -2,12 +2,12 @@
 import { Fault } from '#contracts/faults.ts';
 import { counted } from '#reference/terminal/text.ts';
 import {
-  listed,
   withoutIdle,
   wordsBesides,
   type ParsedArgs,
   type OptionSpec,
 } from '#reference/terminal/words.ts';
+import { listed, listedByCommas } from '#reference/terminal/lists.ts';
 import { ask } from '../ask.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
@@ -129,14 +129,14 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
     case 'stewards': {
       const quorum = need(args, 'quorum');
       if (!/^\d{1,3}$/.test(quorum)) throw usage(PROPOSE);
-      return { kind, stewards: listed(operand), quorum: Number(quorum) };
+      return { kind, stewards: listedByCommas(operand), quorum: Number(quorum) };
     }
     case 'grant': {
       const until = values.get('until');
       if (until !== undefined && !/^[1-9]\d{0,14}$/.test(until)) throw usage(PROPOSE);
       return {
         kind,
-        accounts: listed(operand),
+        accounts: listedByCommas(operand),
         currency,
         baseline: values.get('baseline') ?? '100',
         cap: values.get('cap') ?? '1000',

@@ -4,7 +4,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { Currency } from '#contracts/genesis.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
-import { listed } from '#reference/terminal/words.ts';
+import { listed, listedByCommas, quotesAdvice } from '#reference/terminal/lists.ts';
 import { creditOf } from '../council/grants.ts';
 
 export interface FoundingCurrency extends Currency {
@@ -12,12 +12,19 @@ export interface FoundingCurrency extends Currency {
   readonly credit: PromisedCredit;
 }
 
+/** `time credits` may be meant as one name, and a founding cannot be undone. `hours €` are two. */
+const mayBeOneName = (text: string): boolean => /\p{L} +[\p{L}\p{N}]/u.test(text);
+
+/** `1 500` may be meant as one amount. */
+const mayBeOneAmount = (text: string): boolean => /^\d{1,3}(?: \d{3})+(?:\.\d+)?$/.test(text);
+
 const readNames = (text: string): readonly Omit<Currency, 'decimals'>[] => {
   const names: Omit<Currency, 'decimals'>[] = [];
-  for (const typed of listed(text)) {
+  for (const typed of mayBeOneName(text) ? listedByCommas(text) : listed(text)) {
     const currency = currencyOfText(typed);
     if (!currency) {
-      throw new Fault('usage', `currency: expected letters from A to Z, digits, _ or -, or a sign such as €, got ${asTyped(typed)}`); // prettier-ignore
+      const advice = typed === text && mayBeOneName(text) ? `. ${quotesAdvice(text)}` : '';
+      throw new Fault('usage', `currency: expected letters from A to Z, digits, _ or -, or a sign such as €, got ${asTyped(typed)}${advice}`); // prettier-ignore
     }
     if (currencyNamed(names, currency.name)) {
       throw new Fault('usage', `currency: ${asTyped(typed)} is named twice`);
@@ -32,7 +39,10 @@ export const readCurrencies = (words: ReadonlyMap<string, string>): readonly Fou
   const names = readNames(words.get('currency') ?? 'hours');
   const valuesOf = (word: string, byDefault: string): ((index: number) => string) => {
     const text = words.get(word) ?? byDefault;
-    const values = listed(text);
+    const values = names.length === 1 ? listedByCommas(text) : listed(text);
+    if (values.length > 1 && mayBeOneAmount(text)) {
+      throw new Fault('usage', `${word}: if ${asTyped(text)} is one number, type it without spaces. ${quotesAdvice(text)}`); // prettier-ignore
+    }
     if (values.length === 1) return () => values[0]!;
     if (values.length === names.length) return (index) => values[index]!;
     throw new Fault('usage', `${word}: expected one value, or one for each currency (${names.map(({ name }) => name).join(', ')}), got ${asTyped(text)}. A fraction begins with a point: 10.5`); // prettier-ignore

@@ -21,7 +21,8 @@ const readOffice = (
   own: string,
 ): Pick<Genesis, 'stewards' | 'quorum'> => {
   const byName = new Map([...members].map(([name, did]) => [foldedName(name), did]));
-  const stewards = listed(words.get('stewards') ?? own).map((name) => {
+  const isName = (text: string): boolean => byName.has(foldedName(text));
+  const stewards = listed(words.get('stewards') ?? own, isName).map((name) => {
     const did = byName.get(foldedName(name));
     if (did === undefined) {
       throw new Fault('usage', `stewards: ${asTyped(name)} is none of ${someOf([...members.keys()])}`); // prettier-ignore

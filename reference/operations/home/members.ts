@@ -13,6 +13,7 @@ import {
   nameFault,
   normalName,
 } from '#reference/layers/shared/names/names.ts';
+import { listed } from '#reference/terminal/lists.ts';
 import { similarTo } from '../accounts.ts';
 import {
   cellOf,
@@ -48,9 +49,11 @@ export const readMembersFile = async (file: string): Promise<string> => {
   return text;
 };
 
-/** The text of the file that the word names; the word itself if it is a list. */
+const isPair = (text: string): boolean => /^[^=]+=did:[^\s=;]+$/.test(text);
+
+/** The text of the file that the word names; the word itself, with commas, if it is a list. */
 export const membersText = async (word: string): Promise<string> => {
-  if (word === '' || word.includes('=did:')) return word;
+  if (word === '' || word.includes('=did:')) return listed(word, isPair).join(',');
   const isTyped = !existsSync(word) && (word.includes('=') || !/[./\\]/.test(word));
   return isTyped ? word : readMembersFile(word);
 };

@@ -1,5 +1,5 @@
 /** The network at a terminal: `status`, `peers`, `dial`, `fault`. */
-import { allPrintable, pairs, printable, table } from '#reference/terminal/text.ts';
+import { quoted, allPrintable, pairs, printable, table } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
@@ -136,7 +136,7 @@ const adviceOn = (
     ...(isSilent ? ['Compare the address with the line "listening at" there.'] : []),
     ...(reason === NO_ANSWER && isOutside ? SEPARATED : []),
     `The node goes on dialling. The result: npm run node peers${data}`,
-    `To take the address back: npm run node dial ${address} forget${data}`,
+    `To take the address back: npm run node dial ${quoted(address)} forget${data}`,
   ];
 };
 

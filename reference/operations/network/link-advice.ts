@@ -95,7 +95,7 @@ export const joiningLines = (
       `  So everybody in ${ours} joins theirs. Stop this node,`,
       '  put their network.json into this folder, and type:',
       `    mkdir ${folder}`,
-      `    cp ${quoted(home.keyPath)} ${folder}`,
+      `    ${process.platform === 'win32' ? 'copy' : 'cp'} ${quoted(home.keyPath)} ${folder}`,
       `    npm run node join network.json data ${folder}`,
       `    npm run node start data ${folder}`,
     ];
@@ -168,7 +168,9 @@ export const dialLines = (addresses: readonly string[], home: Home): readonly st
   const isUsual = dataWords(home) === '';
   return [
     'To link by hand, type this where the other node runs:',
-    ...addresses.map((each) => `    npm run node dial ${each}${isUsual ? '' : ' data DIR'}`),
+    ...addresses.map(
+      (each) => `    npm run node dial ${quoted(each)}${isUsual ? '' : ' data DIR'}`,
+    ),
     ...(isUsual ? [] : ['In place of DIR, type the data directory of the node there.']),
     ...SEPARATED,
   ];

@@ -3,7 +3,8 @@ import { Fault } from '#contracts/faults.ts';
 import { RETENTION_DEFAULT, RETENTION_RECORDS_MAX } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { quoted, table, time } from '#reference/terminal/text.ts';
-import { listed, oneOf, wholeNumber } from '#reference/terminal/words.ts';
+import { oneOf, wholeNumber } from '#reference/terminal/words.ts';
+import { listedByCommas } from '#reference/terminal/lists.ts';
 import { openNode } from '../ask.ts';
 import { NOTES_MAX, TOPIC_DAYS_MAX } from '../limits.ts';
 import type { ResultOf } from '../methods.ts';
@@ -121,7 +122,7 @@ export const open = question({
   params(args) {
     const { values, rest } = args;
     const names = values.get('for');
-    const allowed = names === undefined ? undefined : listed(names);
+    const allowed = names === undefined ? undefined : listedByCommas(names);
     if (allowed?.includes('')) {
       throw new Fault('usage', 'for: expected names, separated by commas');
     }

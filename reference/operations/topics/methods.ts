@@ -17,8 +17,22 @@ import {
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { NOTES_MAX, TOPIC_DAYS_MAX } from '../limits.ts';
-import { change, method, none, notRunning, ok, person, who, type MethodAnswer } from '../method.ts';
+import {
+  people,
+  peopleIn,
+  change,
+  method,
+  none,
+  notRunning,
+  ok,
+  person,
+  who,
+  type MethodAnswer,
+} from '../method.ts';
 import { nameOf } from '../people.ts';
+
+/** The most people that a request can name for a private topic. */
+const ALLOWED_MAX = 1_024;
 
 const DAY_MS = 86_400_000;
 /** Ids of one answer; whoever wants all of a ledger exports it. */
@@ -106,7 +120,7 @@ const kept = async <Value>(
 
 const wish = z.strictObject({
   topic,
-  allowed: z.array(person).max(1_024).optional(),
+  allowed: z.array(people).max(ALLOWED_MAX).optional(),
   minTrust: z.enum(TRUST_CLASSES).optional(),
   by: person.optional(),
   public: z.boolean().default(false),
@@ -139,7 +153,7 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
   const opener = by === undefined ? undefined : who(node, by);
   if (opener?.ok === false) return opener;
   const dids: Did[] = [];
-  for (const text of allowed ?? []) {
+  for (const text of peopleIn(node, allowed ?? [], ALLOWED_MAX)) {
     const found = who(node, text);
     if (!found.ok) return found;
     dids.push(found.value);

@@ -4,6 +4,7 @@
  * with it and leaves every other as it was.
  */
 import { counted } from '#reference/terminal/printable.ts';
+import { listed } from '#reference/terminal/lists.ts';
 import type { Conditions } from '../network/conditions.ts';
 import type { DiskOperation } from '../disk.ts';
 
@@ -259,7 +260,7 @@ export const numbersText = (numbers: Iterable<number>): string => {
 /** Reads such numbers; undefined if it is no such text. A number above `max` is none. */
 export const readNumbers = (text: string, max: number): ReadonlySet<number> | undefined => {
   const numbers = new Set<number>();
-  for (const part of text.split(',')) {
+  for (const part of listed(text)) {
     const groups = /^(?<first>\d{1,6})(?:-(?<last>\d{1,6}))?$/.exec(part)?.groups;
     if (!groups) return undefined;
     const first = Number(groups['first']);

@@ -10,6 +10,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { cleanUp, inProcess, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
+import { quoted } from '#reference/terminal/text.ts';
 
 const NAMES = ['alice', 'bob', 'charlie'] as const;
 type Name = (typeof NAMES)[number];
@@ -21,7 +22,7 @@ const IDS = Array.from({ length: 4 }, (_, index) =>
 
 /** The words of a command line, as a shell splits them. */
 const wordsIn = (command: string): string[] =>
-  [...command.matchAll(/"(.*?)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  [...command.matchAll(/"(.*?)"|\S+/g)].map(([word, inQuotes]) => inQuotes ?? word);
 
 /** The first id in a text. */
 export const idIn = (text: string): string => /\b[0-9a-f]{16}/.exec(text)![0];
@@ -105,7 +106,10 @@ export const found = async (stewards = 'alice'): Promise<Cooperative> => {
         return IDS[seen.indexOf(id.slice(0, 8))]!.slice(0, id.length);
       };
       const text = NAMES.reduce(
-        (all, who) => all.replaceAll(of(who).directory, `./${who}`),
+        (all, who) =>
+          all
+            .replaceAll(quoted(of(who).directory), `./${who}`)
+            .replaceAll(of(who).directory, `./${who}`),
         shown.trimEnd(),
       );
       shown = '';
