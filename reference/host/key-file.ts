@@ -28,6 +28,7 @@ import {
 import { constants, open } from 'node:fs/promises';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
+import { quoted } from '#reference/terminal/quoted.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { writeFileDurably } from './durable-file.ts';
 import { isOpenMode, isOpenToOthers } from './private-file.ts';
@@ -255,7 +256,7 @@ const empty = (path: string): Fault =>
 const exposed = (path: string, mode: number): Fault =>
   new Fault(
     'key_unreadable',
-    `the key in ${path} is open to others (mode ${(mode & 0o777).toString(8).padStart(4, '0')}): "chmod 600 ${path}". If that changes nothing, this disk keeps no file modes: move the directory to one that does. "backup FILE sealed" there makes a copy that can be restored here`,
+    `the key in ${path} is open to others (mode ${(mode & 0o777).toString(8).padStart(4, '0')}): "chmod 600 ${quoted(path)}". If that changes nothing, this disk keeps no file modes: move the directory to one that does. "backup FILE sealed" there makes a copy that can be restored here`,
   );
 
 const noModes = (path: string): Fault =>

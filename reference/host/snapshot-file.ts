@@ -24,6 +24,7 @@ import {
   type Snapshot,
   type SnapshotStore,
 } from '#contracts/snapshot.ts';
+import { quoted } from '#reference/terminal/quoted.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { leftOvers, writeFileDurably } from './durable-file.ts';
 import { systemFiles } from './files.ts';
@@ -121,12 +122,16 @@ const SAVING_ADVICE: { readonly [code: string]: string } = {
   ENOTEMPTY: 'a folder is in the way: move it',
 };
 
+/** The command that gives a file this further extension. */
+const moveAside = (path: string, extension: string): string =>
+  `${process.platform === 'win32' ? 'move' : 'mv'} ${quoted(path)} ${quoted(`${path}.${extension}`)}`;
+
 const newerAdvice = (path: string): string =>
-  `Start the program that wrote it, or go on without this snapshot: mv ${path} ${path}.newer`;
+  `Start the program that wrote it, or go on without this snapshot: ${moveAside(path, 'newer')}`;
 
 /** A snapshot of somebody else's key: its topics and tips are not ours. */
 export const otherFault = (path: string, owner: string): Fault =>
   new Fault(
     'snapshot_other',
-    `${path} belongs to ${owner}: is this the right data directory? To go on without it: mv ${path} ${path}.other`,
+    `${path} belongs to ${owner}: is this the right data directory? To go on without it: ${moveAside(path, 'other')}`,
   );

@@ -8,6 +8,7 @@ import type { DurableStore } from '#contracts/host.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
 import { systemFiles } from '#reference/host/files.ts';
 import { openStore } from '#reference/host/level-store.ts';
+import { otherFault } from '#reference/host/snapshot-file.ts';
 import { createFiles } from '#reference/sim/files.ts';
 import { cleanUp, temporary } from '#test/support/cleanups.ts';
 import { playPlatform, replace, systemError } from '#test/support/other-system.ts';
@@ -95,6 +96,14 @@ describe('LevelDB on Windows, in any language', () => {
     expect((await commit(store))?.message).toContain('the disk is full. Make room');
     await store.close();
   });
+});
+
+it.each([
+  ['win32', 'C:\\my home\\snapshot', 'move'],
+  ['darwin', '/my home/snapshot', 'mv'],
+] as const)('advises a command of %s to move a snapshot aside', (platform, path, command) => {
+  playPlatform(platform);
+  expect(otherFault(path, 'ann').message).toContain(`${command} "${path}" "${path}.other"`);
 });
 
 describe('a home on NTFS, where a copy keeps the change time', () => {
