@@ -1,0 +1,18 @@
+/**
+ * Tests that need a certain operating system. Such a test says so in its name, and counts as skipped on the others.
+ *
+ *     itOnLinux('answers a folder below /proc', async () => { ... });
+ */
+import { it, type TestFunction } from 'vitest';
+
+const needing =
+  (system: string, isHere: boolean) =>
+  (name: string, test: TestFunction): void =>
+    // oxlint-disable-next-line vitest/expect-expect -- the assertions are in `test`
+    it.runIf(isHere)(`${name} (needs ${system})`, test);
+
+/** For `/proc`, `/dev/full`, and loopback addresses other than 127.0.0.1. */
+export const itOnLinux = needing('Linux', process.platform === 'linux');
+
+/** For modes of files, symbolic links to files, and names that Windows forbids. */
+export const itOnUnix = needing('Linux or macOS', process.platform !== 'win32');
