@@ -6,6 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vitest/config';
 
 /** The comments, imports and re-exports at the top of a module. Further down, a text may look like an import. */
@@ -35,7 +36,8 @@ export const plainImports: Plugin = {
   enforce: 'post',
   transform(code, file) {
     if (!/(?<!\.test)\.ts$/.test(file)) return undefined;
-    const { resolve } = createRequire(file);
+    // On Windows, vitest writes `C:/kit/a.ts`. From such a path, Node.js does not find the `imports` of package.json.
+    const { resolve } = createRequire(pathToFileURL(file));
     const isSteady = (from: string): boolean =>
       !/^export let /m.test(readFileSync(resolve(from), 'utf8'));
     return { code: withConstants(code, isSteady), map: null };
