@@ -41,6 +41,9 @@ export interface SimulatedFiles extends Files {
 
 const NOTHING = new Uint8Array();
 
+/** On Windows, `join` writes backslashes. This disk takes both separators on every system, and keeps slashes. */
+const slashed = (path: string): string => path.replaceAll('\\', '/');
+
 export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles => {
   const { image: initial = EMPTY, writeBytesMax = Number.MAX_SAFE_INTEGER } = options;
   const view = createView(initial);
@@ -57,7 +60,7 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     const failure = failures.get(calls.push(call) - 1);
     if (failure) fail(failure.code, path);
   };
-  const fileAt = (path: string): number => names.get(path) ?? fail('ENOENT', path);
+  const fileAt = (path: string): number => names.get(slashed(path)) ?? fail('ENOENT', path);
   const apply = (operation: FileOperation): void => {
     operations.push(operation);
     view.apply(operation);
@@ -105,14 +108,14 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     async list(folder) {
       called('list', folder);
       return [...names.keys()]
-        .filter((path) => dirname(path) === folder)
+        .filter((path) => dirname(path) === slashed(folder))
         .map((path) => path.slice(folder.length + 1));
     },
     async create(path, mode) {
       called('create', path);
-      if (names.has(path)) fail('EEXIST', path);
+      if (names.has(slashed(path))) fail('EEXIST', path);
       const file = view.nextFile();
-      apply({ operation: 'create', path, file, mode });
+      apply({ operation: 'create', path: slashed(path), file, mode });
       return handle(file, path);
     },
     async reopen(path) {
@@ -134,20 +137,20 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     },
     async rename(from, to) {
       called('rename', from);
-      apply({ operation: 'rename', from, to, file: fileAt(from) });
+      apply({ operation: 'rename', from: slashed(from), to: slashed(to), file: fileAt(from) });
     },
     async link(from, to) {
       called('link', from);
-      if (names.has(to)) fail('EEXIST', to);
-      apply({ operation: 'link', from, to, file: fileAt(from) });
+      if (names.has(slashed(to))) fail('EEXIST', to);
+      apply({ operation: 'link', from: slashed(from), to: slashed(to), file: fileAt(from) });
     },
     async remove(path) {
       called('remove', path);
-      apply({ operation: 'remove', path, file: fileAt(path) });
+      apply({ operation: 'remove', path: slashed(path), file: fileAt(path) });
     },
     async syncFolder(folder) {
       called('syncFolder', folder);
-      apply({ operation: 'sync folder', folder });
+      apply({ operation: 'sync folder', folder: slashed(folder) });
     },
   };
 };

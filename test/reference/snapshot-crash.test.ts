@@ -2,6 +2,7 @@
  * The power goes at every step of a save, in every way that a disk may have understood the steps before:
  * what is loaded afterwards is the old generation or the new one. And everything that can fail fails once.
  */
+import { posix, win32 } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
 import type { Files, NewFile } from '#contracts/files.ts';
@@ -195,6 +196,23 @@ describe('these tests', () => {
     const files = createFiles();
     const run = await saving(2, { files, through: without(files, what) });
     expect((await crashes(run)).broken).not.toEqual([]);
+  });
+
+  it('have the same disk where paths are joined as on Windows', async () => {
+    const usedWith = async (path: typeof posix) => {
+      const at = (name: string): string => path.join('/home', name);
+      const files = createFiles();
+      await files.create(at('a'), 0o600);
+      await files.link(at('a'), at('b'));
+      await expect(files.create(at('b'), 0o600)).rejects.toThrow('EEXIST');
+      await expect(files.link(at('a'), at('b'))).rejects.toThrow('EEXIST');
+      await files.rename(at('b'), at('c'));
+      await files.remove(at('a'));
+      await files.syncFolder(at('.'));
+      expect(await files.list(at('.'))).toEqual(['c']);
+      return files.operations;
+    };
+    expect(await usedWith(win32)).toEqual(await usedWith(posix));
   });
 
   it('notice a save in place', async () => {
