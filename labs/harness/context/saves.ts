@@ -4,7 +4,7 @@
  * The system is asked to report changes. Where it cannot (no watchers left, some network drives and containers),
  * the folder is looked at a few times a second.
  */
-import { existsSync, statSync, watch as watchSystem, type FSWatcher } from 'node:fs';
+import { existsSync, realpathSync, statSync, watch as watchSystem, type FSWatcher } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { filesIn, foldersIn } from './folder.ts';
@@ -54,7 +54,9 @@ const createWatchers = (
         watchers.delete(key);
       }
       for (const [key, path] of paths) {
-        if (!watchers.has(key)) watchers.set(key, system(path, reported).on('error', failed));
+        if (watchers.has(key)) continue;
+        // On Windows, a short name such as JURGEN~1 in a watched path can abort Node.js. `native` expands it.
+        watchers.set(key, system(realpathSync.native(path), reported).on('error', failed));
       }
     },
     close() {

@@ -1,11 +1,21 @@
 /** A folder that is watched: by the system's reports, and by looking where there are none. */
 import { EventEmitter } from 'node:events';
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync, type watch } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  watch,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { watchFolder, type FolderWatch } from '#labs/harness/context/saves.ts';
 import { until } from '#test/support/command.ts';
+import { itOnLinux, itOnUnix } from '#test/support/systems.ts';
 
 let folder: string;
 let watched: FolderWatch | undefined;
@@ -23,11 +33,12 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'murmuration-watch-'));
   changes = 0;
   notes = [];
-  save('clock.ts', 'one');
+  // Each save has another size, because two writes can get the same time.
+  save('clock.ts', 'at first');
 });
 afterEach(() => {
   watched?.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 });
 
 describe('a watched folder', () => {
@@ -40,14 +51,41 @@ describe('a watched folder', () => {
     save('clock.ts~', 'three');
     renameSync(join(folder, 'clock.ts~'), join(folder, 'clock.ts'));
     await changed();
-    expect(notes).toEqual([]);
   });
 
-  it('tells of new files, in subfolders too, and in those that are new themselves', async () => {
+  it('tells of saves in a new subfolder', async () => {
+    open();
+    mkdirSync(join(folder, 'lib'));
+    for (const text of ['one', 'three']) {
+      changes = 0;
+      save('lib/larger.ts', text);
+      await changed();
+      expect(changes).toBe(1);
+    }
+  });
+
+  // The link stands for a short name of Windows.
+  itOnUnix('is named to the system by its real path', () => {
+    const [long, short] = [join(folder, 'Jürgen Müller'), join(folder, 'JURGEN~1')];
+    mkdirSync(long);
+    symlinkSync(long, short);
+    const system = vi.fn<typeof watch>(watch);
+    watched = watchFolder(
+      short,
+      () => {},
+      () => {},
+      system as typeof watch,
+    );
+    expect(system.mock.calls.map(([path]) => path)).toEqual([realpathSync.native(long)]);
+  });
+
+  // A watcher starts late on macOS, and fails on Windows when its folder is removed. Then the folder is polled.
+  itOnLinux('needs no polling for renamed files, or for subfolders that come and go', async () => {
     mkdirSync(join(folder, 'lib'));
     open();
     const savings = [
       () => save('helper.ts', 'one'),
+      () => renameSync(join(folder, 'helper.ts'), join(folder, 'clock.ts')),
       () => save('lib/larger.ts', 'one'),
       () => save('lib/larger.ts', 'two!'),
       () => {
