@@ -82,3 +82,15 @@ describe('a file of the project', () => {
     expect(ran.err).toMatch(/^a defect of the kit: test\/support\/nowhere\.ts could not be built/);
   });
 });
+
+it.each([
+  ['win32', 4, expect.stringMatching(/need Linux[^]*npm test/)],
+  ['darwin', 4, expect.stringMatching(/need Linux[^]*npm test/)],
+  ['linux', 0, ''],
+])('on %s, the check before the system tests ends with %i', async (platform, code, err) => {
+  const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const [, ...check] = scripts['test:system'].split(' && ')[0].split(' ');
+  const pretend = `data:text/javascript,Object.defineProperty(process,'platform',{value:'${platform}'})`;
+  const { ended } = launch(process.execPath, ['--import', pretend, ...check]);
+  expect(await ended).toEqual({ code, out: '', err });
+});
