@@ -36,5 +36,5 @@ jobs:
           node-version: ${{ matrix.node }}
       - name: Install the development tools
         run: npm ci
-      - name: Pack the kit, install it, run the demo, labs and the examples of the library
+      - name: Pack the kit, install it, run the demo, labs, a graft, play and the examples of the library
         run: node .package/try-install.mjs

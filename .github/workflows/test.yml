@@ -1,4 +1,5 @@
 # The quick tests and the checks, on the oldest Node.js that the kit supports and on each maintained one.
+# The quick tests also run on macOS and Windows.
 name: Tests
 
 on:
@@ -19,12 +20,13 @@ concurrency:
 
 jobs:
   test:
-    name: Node.js ${{ matrix.node }}
-    runs-on: ubuntu-latest
+    name: ${{ matrix.system }}, Node.js ${{ matrix.node }}
+    runs-on: ${{ matrix.system }}
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
+        system: [ubuntu-latest, macos-latest, windows-latest]
         node: ['20.19', '22', '24', '26']
     steps:
       - name: Get the sources
@@ -40,4 +42,5 @@ jobs:
       - name: Run the quick tests
         run: npm test
       - name: Check format, lint and types
+        if: runner.os == 'Linux'
         run: npm run check

@@ -8,8 +8,11 @@ interface Job {
   readonly if?: string;
   readonly needs?: string | readonly string[];
   readonly uses?: string;
-  readonly strategy?: { readonly matrix: { readonly node?: readonly string[] } };
-  readonly steps?: readonly { readonly run?: string }[];
+  readonly 'runs-on'?: string;
+  readonly strategy?: {
+    readonly matrix: { readonly node?: readonly string[]; readonly system?: readonly string[] };
+  };
+  readonly steps?: readonly { readonly run?: string; readonly if?: string }[];
 }
 interface Workflow {
   readonly on: object;
@@ -28,6 +31,17 @@ it('tests and checks each push and pull request, also on the oldest Node of the 
   expect(Object.keys(on)).toEqual(['push', 'pull_request', 'workflow_call']);
   expect(commandsOf(jobs['test']!)).toEqual(expect.arrayContaining(['npm test', 'npm run check']));
   expect(jobs['test']!.strategy?.matrix.node).toContain(/\d+\.\d+/.exec(engines.node)?.[0]);
+});
+
+it.each([
+  ['test', 'npm test'],
+  ['install', 'node .package/try-install.mjs'],
+])('%s.yml runs "%s" on Linux, macOS and Windows', (name, command) => {
+  const job = workflow(`${name}.yml`).jobs[name]!;
+  expect(job['runs-on']).toBe('${{ matrix.system }}');
+  expect(job.strategy?.matrix.system).toEqual(['ubuntu-latest', 'macos-latest', 'windows-latest']);
+  const unconditional = job.steps?.filter((step) => step.if === undefined);
+  expect(unconditional?.map(({ run }) => run)).toContain(command);
 });
 
 it('publishes only after the tests and the installation have passed', () => {
