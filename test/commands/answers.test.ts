@@ -1,20 +1,25 @@
 /** Answers of `node` mean what they say: exit codes, JSON, words without effect, abbreviations and advice. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { quoted } from '#reference/terminal/text.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
+import { copyAll } from '#test/support/copy.ts';
 
 let root: string;
 let bob: string;
 /** A home has a space in its path. */
 const at = (name: string): string => join(root, `the ${name}`);
-const say = (home: string, words: string) => inProcess(...words.split(' '), 'data', at(home));
+/** A word that ends with `.jsonl` is a file in the root, whose path may have spaces. */
+const wordOf = (word: string): string => (word.endsWith('.jsonl') ? join(root, word) : word);
+const say = (home: string, words: string) =>
+  inProcess(...words.split(' ').map(wordOf), 'data', at(home));
 const ask = async <Result>(home: string, words: string): Promise<Result> =>
   resultOf(await say(home, `${words} json`));
 
 /** Gives the records of one home to another. */
 const carry = async (from: string, to: string): Promise<void> => {
-  const file = join(temporary(), 'books.jsonl');
+  const file = `${from}.jsonl`;
   await ask(from, `export ${file}`);
   await ask(to, `import ${file}`);
 };
@@ -36,9 +41,9 @@ it('an import that leaves a record out is not ok, and keeps its result', async (
   await pay('bob 1');
   await pay('bob 2');
   const file = join(root, 'part.jsonl');
-  await ask('alice', `export ${file}`);
+  await ask('alice', 'export part.jsonl');
   writeFileSync(file, readFileSync(file, 'utf8').trim().split('\n').at(-1)!);
-  const { code, out } = await say('bob', `import ${file} json`);
+  const { code, out } = await say('bob', 'import part.jsonl json');
   expect([code, JSON.parse(out)]).toMatchObject([
     1,
     { ok: false, status: 'import_incomplete', result: { offered: 1, taken: 0 } },
@@ -118,13 +123,13 @@ it('advice names the data directory, and a memo stays as it was written', async 
   const memo = 'npm run node status';
   await inProcess('pay', 'bob', '7', 'memo', memo, 'data', at('alice'));
   expect((await say('alice', 'history')).out).toContain(` ${memo}\n`);
-  const data = `data ${JSON.stringify(at('alice'))}`;
+  const data = `data ${quoted(at('alice'))}`;
   expect((await say('alice', 'balances')).out).toContain(`npm run node balances eur ${data}\n`);
   expect((await say('alice', 'freeze')).err).toContain(`npm run node freeze account ${data}\n`);
 });
 
 it('a fork in another currency than the first is listed', async () => {
-  cpSync(at('bob'), at('twin'), { recursive: true });
+  copyAll(at('bob'), at('twin'));
   await ask('twin', 'claim anyway');
   for (const home of ['bob', 'twin']) {
     await ask(home, `pay alice 1 eur memo ${home}`);

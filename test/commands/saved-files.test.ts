@@ -1,9 +1,10 @@
 /** Files that a node reads, as editors and shells of other systems save them again. */
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createKeyFile } from '#reference/host/key-file.ts';
 import { cleanUp, inProcess, resultOf, ROOT, temporary } from '#test/support/command.ts';
+import { copyAll } from '#test/support/copy.ts';
 
 let root: string;
 const at = (name: string): string => join(root, name);
@@ -38,7 +39,7 @@ describe.each(SAVED)('a file saved %s', (name, save) => {
 
   it('is a key', async () => {
     const home = at(`copy ${name}`);
-    cpSync(at('ann'), home, { recursive: true });
+    copyAll(at('ann'), home);
     saveAgain(at('ann/key.json'), join(home, 'key.json'));
     const { did } = resultOf<{ did: string }>(await inProcess('init', 'data', at('ann'), 'json'));
     expect(resultOf(await inProcess('init', 'data', home, 'json'))).toMatchObject({ did });
@@ -58,7 +59,7 @@ describe.each(SAVED)('a file saved %s', (name, save) => {
     const asReleased = readFileSync(file, 'utf8').replace(/\r?\n$/, '');
     for (const [index, passphrase] of ['secret', asReleased].entries()) {
       const home = at(`sealed ${index} ${name}`);
-      cpSync(at('ann'), home, { recursive: true, filter: (path) => !path.endsWith('key.json') });
+      copyAll(at('ann'), home, { filter: (path) => !path.endsWith('key.json') });
       await createKeyFile(join(home, 'key.json'), { passphrase, cost: 2 });
       vi.stubEnv('MURMURATION_PASSPHRASE_FILE', file);
       const opened = await inProcess('init', 'data', home, 'json');
@@ -107,7 +108,7 @@ describe('a key', () => {
   /** The answer of a home whose key was saved like this, and that nothing was written there. */
   const openWith = async (name: string, text: string) => {
     const home = at(name);
-    cpSync(at('ann'), home, { recursive: true });
+    copyAll(at('ann'), home);
     writeFileSync(join(home, 'key.json'), text);
     const before = readdirSync(home);
     const answer = await inProcess('init', 'data', home, 'json');

@@ -70,9 +70,10 @@ describe('the house', () => {
       .split('\n')
       .slice(1)
       .flatMap((line) => /^ +((?:[\w-]+(?:\/|\.ts) *)*)/.exec(line)?.[1]?.match(/\S+/g) ?? []);
-    const there = readdirSync(`${ROOT}reference`, { withFileTypes: true }).map((entry) =>
-      entry.isDirectory() ? `${entry.name}/` : entry.name,
-    );
+    const there = readdirSync(`${ROOT}reference`, { withFileTypes: true })
+      // The Finder of macOS leaves a file .DS_Store.
+      .filter(({ name }) => !name.startsWith('.'))
+      .map((entry) => (entry.isDirectory() ? `${entry.name}/` : entry.name));
     expect(['README.md', ...named].sort()).toEqual(there.sort());
   });
 

@@ -22,18 +22,18 @@ const isLoader = (name: string): boolean =>
 export const DIRECT = [process.execPath, ...MAIN, 'demo'] as const;
 export const NPM = ['npm', 'run', '--silent', 'demo'] as const;
 
-export const play = (
-  [program, ...first]: readonly [string, ...string[]],
-  ...words: string[]
-): Demo => {
+/** Windows has no process groups, and a symbolic link needs a privilege there. */
+const IS_UNIX = process.platform !== 'win32';
+
+export const play = ([program, ...first]: readonly string[], ...words: string[]): Demo => {
   const directory = temporary();
   // The loader keeps what it has translated; in an empty directory every process would do it again.
-  for (const name of readdirSync(tmpdir()).filter(isLoader)) {
+  for (const name of IS_UNIX ? readdirSync(tmpdir()).filter(isLoader) : []) {
     symlinkSync(join(tmpdir(), name), join(directory, name));
   }
-  const started = launch(program, [...first, ...words], {
-    env: { TMPDIR: directory },
-    detached: true,
+  const started = launch(program!, [...first, ...words], {
+    env: { TMPDIR: directory, TEMP: directory },
+    detached: IS_UNIX,
   });
   const group = -started.child.pid!;
   const tell = (signal: NodeJS.Signals | 0): boolean => {

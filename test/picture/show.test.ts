@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { checkPlace, showPage } from '#reference/picture/show.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
+import { itOnUnix } from '#test/support/systems.ts';
 import { sample } from './sample.ts';
 
 afterAll(cleanUp);
@@ -24,25 +25,38 @@ it('writes the file that was named, and replaces an earlier page', async () => {
   expect(readFileSync(file, 'utf8')).toBe(text);
 });
 
-it('says why it cannot write', async () => {
+/** What writing the page throws, and what looking at its place throws. */
+const errorsAt = (folder: string, to: string): Promise<unknown[]> =>
+  Promise.all(
+    [() => show(folder, to), async () => checkPlace(join(folder, to))].map((attempt) =>
+      attempt().catch((error: unknown) => error),
+    ),
+  );
+
+const bothSay = (reason: string): object[] => {
+  const refusal = {
+    code: 'usage',
+    message: expect.stringContaining(`cannot be written: ${reason}`),
+  };
+  return [refusal, refusal];
+};
+
+it.each([
+  ['nowhere/run.html', 'there is no such folder'],
+  ['file/run.html', 'there is no such folder'],
+  ['taken', 'it is a folder'],
+])('says why it cannot write %s', async (to, reason) => {
   const folder = temporary();
   mkdirSync(join(folder, 'taken'));
   writeFileSync(join(folder, 'file'), '');
-  const reasons = {
-    'nowhere/run.html': 'there is no such folder',
-    'file/run.html': 'there is no such folder',
-    taken: 'it is a folder',
-    [`${'x'.repeat(300)}.html`]: 'the name is too long',
-  };
-  for (const [to, reason] of Object.entries(reasons)) {
-    const refusal = {
-      code: 'usage',
-      message: expect.stringContaining(`cannot be written: ${reason}`),
-    };
-    await expect(show(folder, to)).rejects.toMatchObject(refusal);
-    expect(() => checkPlace(join(folder, to))).toThrow(expect.objectContaining(refusal));
-  }
+  expect(await errorsAt(folder, to)).toMatchObject(bothSay(reason));
   expect(existsSync(join(folder, 'nowhere'))).toBe(false);
+});
+
+// Windows reports an invalid name as a missing file.
+itOnUnix('says that a name is too long', async () => {
+  const to = `${'x'.repeat(300)}.html`;
+  expect(await errorsAt(temporary(), to)).toMatchObject(bothSay('the name is too long'));
 });
 
 it('looks at a place and writes nothing there', async () => {
@@ -53,11 +67,9 @@ it('looks at a place and writes nothing there', async () => {
   checkPlace(join(folder, 'run.html'));
 });
 
-it.skipIf(process.getuid?.() === 0)('says so where it may not write', async () => {
+itOnUnix('tells a user other than root where it may not write', async ({ skip }) => {
+  skip(process.getuid?.() === 0, 'root may write everywhere');
   const folder = temporary();
   chmodSync(folder, 0o500);
-  await expect(show(folder, 'run.html')).rejects.toMatchObject({
-    message: expect.stringContaining('you may not write there'),
-  });
-  expect(() => checkPlace(join(folder, 'run.html'))).toThrow('you may not write there');
+  expect(await errorsAt(folder, 'run.html')).toMatchObject(bothSay('you may not write there'));
 });

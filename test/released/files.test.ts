@@ -14,5 +14,7 @@ it('every folder is a listed release', () => {
 
 it.each(VERSIONS)('the folder of %s has exactly the listed files', (version) => {
   const listed = [...OF_EVERY_RELEASE, ...FILES[version]];
-  expect(readdirSync(join(RELEASED, version)).sort()).toEqual(listed.sort());
+  // The Finder of macOS leaves a file .DS_Store.
+  const names = readdirSync(join(RELEASED, version)).filter((name) => !name.startsWith('.'));
+  expect(names.sort()).toEqual(listed.sort());
 });

@@ -115,6 +115,10 @@ export const launch = (
   };
 };
 
+/** A command line that `launch` can start. On Windows, npm and its like are scripts for cmd.exe. */
+export const startable = (line: readonly string[]): readonly string[] =>
+  process.platform === 'win32' ? ['cmd', '/d', '/c', ...line] : line;
+
 /** Starts `npm run node ...` without npm. */
 export const start = (words: readonly string[], options: Launch = {}): Started =>
   launch(process.execPath, [...MAIN, ...words], options);

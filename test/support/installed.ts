@@ -12,7 +12,7 @@ import {
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inject } from 'vitest';
-import { launch, ROOT, temporary, until, within, type Ran } from './command.ts';
+import { launch, ROOT, startable, temporary, until, within, type Ran } from './command.ts';
 
 /** The name of the package, and of its command. */
 export const KIT = 'murmuration-kit';
@@ -30,13 +30,13 @@ const SETTINGS = {
 
 type Environment = { readonly [name: string]: string };
 
-/** Runs a command line to its end. Windows starts npm and its like with its shell only. */
+/** Runs a command line to its end. */
 export const typeIn = (
   cwd: string,
   line: readonly string[],
   env: Environment = {},
 ): Promise<Ran> => {
-  const [program, ...words] = process.platform === 'win32' ? ['cmd', '/d', '/c', ...line] : line;
+  const [program, ...words] = startable(line);
   const { ended } = launch(program!, words, { cwd, env: { ...SETTINGS, ...env } });
   return within(line.join(' '), ended, NPM_MS);
 };

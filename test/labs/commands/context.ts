@@ -1,11 +1,12 @@
 /** A context without a terminal: a lab with a stub and a solution in a folder of its own. */
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findLab, type Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '#labs/harness/context/context.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import { createStateFile } from '#labs/harness/context/state.ts';
+import { copyAll } from '#test/support/copy.ts';
 
 export const LAB: Lab = {
   ...findLab('07')!,
@@ -57,10 +58,10 @@ export const openContext = (): TestContext => {
     },
     files: () => Object.fromEntries(names.map((name) => [name, readFileSync(path(name), 'utf8')])),
     write(name, text) {
-      cpSync(places.stub(), join(root, 'mine'), { recursive: true, force: false });
+      copyAll(places.stub(), join(root, 'mine'), { force: false });
       writeFileSync(path(name), text);
     },
     remove: (name) => rmSync(path(name)),
-    end: () => rmSync(root, { recursive: true, force: true }),
+    end: () => rmSync(root, { recursive: true, force: true, maxRetries: 10 }),
   };
 };

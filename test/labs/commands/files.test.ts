@@ -13,6 +13,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { seedIn } from '#labs/harness/context/seed.ts';
 import { addExample, reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
+import { itOnUnix } from '#test/support/systems.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
 let context: TestContext;
@@ -141,7 +142,7 @@ describe("a learner's own files", () => {
     expect(readFileSync(join(mine(), 'notes.md'), 'utf8')).toBe('later\n');
   });
 
-  it.skipIf(process.platform === 'win32')(
+  itOnUnix(
     'are not packages, a history, or what a link leads to elsewhere: these stay untouched',
     () => {
       const elsewhere = join(context.places.root, 'elsewhere');

@@ -15,6 +15,7 @@ import { fitTerminal } from '#labs/harness/context/layout.ts';
 import type { LabProgress } from '#labs/harness/context/state.ts';
 import { errorOutputOf } from '#labs/harness/context/trouble.ts';
 import { countBeats } from '#test/support/beats.ts';
+import { itOnUnix } from '#test/support/systems.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
 let context: TestContext;
@@ -200,7 +201,7 @@ describe('the doctor', () => {
     for (const { problem = ': ' } of findings) expect(problem).toMatch(/: /);
   });
 
-  it.skipIf(process.platform === 'win32')(
+  itOnUnix(
     'waits a fraction of a second for a program that does not answer, and does not call it missing',
     async () => {
       const { root } = context.places;

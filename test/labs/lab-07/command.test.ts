@@ -1,14 +1,15 @@
 /** `npm run lab 07` from the command to the verdict: the bundler, the sandbox and all checks. */
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { launch, ROOT, temporary, within } from '#test/support/command.ts';
+import { copyAll } from '#test/support/copy.ts';
 
 const LAB = 'lab-07-gossip-sync';
 
 it('the solution passes, is remembered with its hash, and leads to the real node', async () => {
   const home = temporary();
-  cpSync(join(ROOT, 'solutions', LAB), join(home, LAB), { recursive: true });
+  copyAll(join(ROOT, 'solutions', LAB), join(home, LAB));
   const env = { MURMURATION_STATE: join(home, 'state'), MURMURATION_LABS: home };
   const words = ['reference/start/start.mjs', 'labs/cli.ts', '07'];
   const { code, out } = await within('the verdict', launch(process.execPath, words, { env }).ended);
