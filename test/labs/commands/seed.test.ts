@@ -23,8 +23,8 @@ afterEach(() => context.end());
 const put = (text: string, encoding: BufferEncoding = 'utf8'): void =>
   writeFileSync(join(folder, SEED_FILE), text, encoding);
 /** The questions, without the paths below them. */
-const asked = async (words = ''): Promise<string> => {
-  await perform(readRequest(`07 case${words}`.split(' ')), context);
+const asked = async (...words: readonly string[]): Promise<string> => {
+  await perform(readRequest(['07', 'case', ...words]), context);
   return context.said().replaceAll(/^ {5}(?:answer|next|all that) .*\n?/gm, '');
 };
 const gradingOf = (name: string): Grading => ({
@@ -77,10 +77,10 @@ describe('the questions', () => {
     const state = join(context.places.state, 'labs.json');
     writeFileSync(state, JSON.stringify({ ownSeed: 'ffffffffffff', labs: {} }));
     expect(await asked()).toBe(first);
-    expect(await asked(` of ${folder}`)).toBe(first);
+    expect(await asked('of', folder)).toBe(first);
     put('');
     expect(await asked()).not.toBe(first);
-    expect(await asked(` of ${folder}`)).not.toBe(first);
+    expect(await asked('of', folder)).not.toBe(first);
   });
 
   const wrong: Result = {
