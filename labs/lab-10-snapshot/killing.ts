@@ -4,7 +4,8 @@
  * The order is a file beside the node's snapshot, and the node ends itself: a signal from outside does not hit a
  * certain call. SIGKILL leaves a process no time for anything, whoever sends it.
  */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { removeFile } from '#start/busy-files.mjs';
 
 const orderOf = (snapshotPath: string): string => `${snapshotPath}.kill`;
 
@@ -24,7 +25,7 @@ export const killAt = (snapshotPath: string, count: number): void =>
 /** Takes the order back. Gives the call at which the node was killed, if it was. */
 export const killedAt = (snapshotPath: string): string | undefined => {
   const order = readOrder(snapshotPath);
-  rmSync(orderOf(snapshotPath), { force: true });
+  removeFile(orderOf(snapshotPath));
   return order === undefined || /^\d+$/.test(order) ? undefined : order;
 };
 

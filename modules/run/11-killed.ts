@@ -4,7 +4,8 @@
  * The file lies in a folder that is removed at the end.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -23,5 +24,5 @@ for (const program of PROGRAMS) {
   spawnSync(process.execPath, ['--eval', TOOLS + program], { cwd: folder });
   console.log(program);
   console.log(`  "${readFileSync(join(folder, 'state'), 'utf8')}"`);
-  rmSync(folder, { recursive: true });
+  await rm(folder, { recursive: true });
 }

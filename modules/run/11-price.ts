@@ -2,7 +2,8 @@
  * Chapter 11: four ways to save a state on the disk of this machine, and the fastest save of each. They take turns,
  * so that other work of the disk slows all of them. If `/tmp` is in memory, choose another folder.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Disk } from '#given/lab-10-snapshot';
@@ -39,4 +40,4 @@ for (let count = 0; count < SAVES; count++) {
   }
 }
 for (const { name, fastestMs } of ways) console.log(`${name} ${fastestMs.toFixed(1)} ms`);
-rmSync(folder, { recursive: true });
+await rm(folder, { recursive: true });

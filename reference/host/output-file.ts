@@ -8,7 +8,7 @@ import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Fault, messageOf, type FaultCode } from '#contracts/faults.ts';
-import { renameSync } from '#start/busy-files.mjs';
+import { removeFile, renameSync } from '#start/busy-files.mjs';
 import { fileAdvice } from './disk-advice.ts';
 import { unmarked } from './plain-text.ts';
 
@@ -96,8 +96,10 @@ export const checkOutput = (file: string, kind: OutputKind): string | undefined 
       throw new Fault('usage', `${file} exists and is not ${kind.name}: choose another name, or move that file away`); // prettier-ignore
     }
     const path = followLinks(file);
-    // With the dot, the call also fails if the parent is no folder.
-    fs.accessSync(found ? path : `${dirname(path)}/.`, fs.constants.W_OK);
+    if (!found && !fs.statSync(dirname(path)).isDirectory()) {
+      throw Object.assign(new Error(file), { code: 'ENOTDIR' });
+    }
+    fs.accessSync(found ? path : dirname(path), fs.constants.W_OK);
     return path;
   } catch (error) {
     throw notWritten(file, kind, error);
@@ -151,7 +153,7 @@ const replace = (path: string, content: string | Uint8Array): void => {
   } catch (error) {
     if (!NOT_REPLACEABLE.includes(codeOf(error))) throw error;
   } finally {
-    if (fs.existsSync(temporary)) fs.rmSync(temporary);
+    if (fs.existsSync(temporary)) removeFile(temporary);
   }
   fs.writeFileSync(path, content);
 };

@@ -4,6 +4,7 @@
  * are tried again there. On other systems, the same errors are permanent.
  */
 import fs from 'node:fs';
+import { join } from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -14,12 +15,11 @@ const PAUSES = 63;
 /** 0.9 s, for a caller that blocks its thread: after 2 s, a graft would report an endless loop. */
 const BLOCKING_PAUSES = 42;
 
-/**
- * @param {unknown} error
- * @returns {boolean}
- */
-const hasBusyCode = (error) =>
-  /^(?:EPERM|EACCES|EBUSY)$/.test(/** @type {NodeJS.ErrnoException} */ (error).code ?? '');
+/** @type {(error: unknown) => string} */
+const codeOf = (error) => /** @type {NodeJS.ErrnoException} */ (error).code ?? '';
+
+/** @type {(error: unknown) => boolean} */
+const hasBusyCode = (error) => ['EPERM', 'EACCES', 'EBUSY'].includes(codeOf(error));
 
 /**
  * Repeats an operation while its file is busy. Rejects with the last error if the file stays busy.
@@ -66,6 +66,31 @@ export const rename = (from, to) => retryWhileBusy(() => fs.promises.rename(from
 export const renameSync = (from, to) => retryWhileBusySync(() => fs.renameSync(from, to));
 
 /**
+ * Removes a file or a link, if it exists. This file avoids `rmSync`: on Windows, Node.js 23 to 24.13.0 crashes in it or
+ * removes nothing if the path has a letter such as ü (https://github.com/nodejs/node/issues/56049).
+ *
+ * @param {string} file
+ * @returns {void}
+ */
+export const removeFile = (file) => {
+  try {
+    retryWhileBusySync(() => fs.unlinkSync(file));
+  } catch (error) {
+    if (codeOf(error) !== 'ENOENT') throw error;
+  }
+};
+
+/** @type {(path: string) => void} */
+const removeTree = (path) => {
+  if (!fs.lstatSync(path, { throwIfNoEntry: false })?.isDirectory()) return removeFile(path);
+  for (const name of fs.readdirSync(path)) removeTree(join(path, name));
+  return retryWhileBusySync(() => fs.rmdirSync(path));
+};
+
+/** Another process may remove the same folder, and one that was killed may still add a file to it. */
+const REMOVALS_MAX = 3;
+
+/**
  * Removes a folder that is no longer needed. If it stays busy, it is left there, because the work of the command is
  * done.
  *
@@ -73,10 +98,13 @@ export const renameSync = (from, to) => retryWhileBusySync(() => fs.renameSync(f
  * @returns {void}
  */
 export const discardFolder = (folder) => {
-  try {
-    fs.rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  } catch (error) {
-    const { code } = /** @type {NodeJS.ErrnoException} */ (error);
-    if (!hasBusyCode(error) && code !== 'ENOTEMPTY') throw error;
+  for (let count = 0; count < REMOVALS_MAX; count += 1) {
+    try {
+      removeTree(folder);
+      return;
+    } catch (error) {
+      if (hasBusyCode(error)) return;
+      if (!['ENOENT', 'ENOTEMPTY'].includes(codeOf(error))) throw error;
+    }
   }
 };

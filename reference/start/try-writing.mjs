@@ -1,6 +1,7 @@
 /** Whether files can be written to a folder. */
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { removeFile } from './busy-files.mjs';
 
 /** Small files may still find room on a disk that is full for all others. */
 const TRIED_BYTES = 65_536;
@@ -23,7 +24,7 @@ export const tryWriting = (folder) => {
     throw Object.assign(/** @type {Error} */ (error), { path: folder });
   } finally {
     try {
-      rmSync(file, { force: true });
+      removeFile(file);
     } catch {
       // A file that cannot be written cannot be removed either.
     }

@@ -89,9 +89,19 @@ it.each([
 
 it('ends no command because its temporary folder is busy', () => {
   const { folder } = oldFile();
-  refuse(fs, 'rmSync', 'EBUSY', 1);
+  playPlatform('win32');
+  refuse(fs, 'unlinkSync', 'EBUSY', Infinity);
   discardFolder(folder);
   expect(fs.existsSync(folder)).toBe(true);
+});
+
+it('removes a folder that is busy for a moment, without rmSync, and follows no link', () => {
+  const [{ folder }, other] = [oldFile(), oldFile()];
+  fs.mkdirSync(join(folder, 'Tür'));
+  fs.symlinkSync(other.folder, join(folder, 'Tür', 'link'), 'junction');
+  playPlatform('win32');
+  replace(fs, 'rmSync', () => {});
+  refuse(fs, 'unlinkSync', 'EBUSY');
   discardFolder(folder);
-  expect(fs.existsSync(folder)).toBe(false);
+  expect([fs.existsSync(folder), fs.existsSync(other.file)]).toEqual([false, true]);
 });

@@ -8,12 +8,12 @@ import {
   readFileSync,
   readdirSync,
   realpathSync,
-  rmSync,
   rmdirSync,
   statSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { unmarked } from '#reference/host/plain-text.ts';
+import { removeFile } from '#start/busy-files.mjs';
 
 /** Folders that no command reads, copies or removes. */
 const LEFT_ALONE = new Set(['node_modules', '.git']);
@@ -53,7 +53,7 @@ const removeLinks = (folder: string, name: string): void => {
   if (name === '.') return;
   removeLinks(folder, dirname(name));
   const path = join(folder, name);
-  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) rmSync(path);
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) removeFile(path);
 };
 
 /** Copies these files. Fails if one is there already. */
@@ -68,7 +68,7 @@ export const copyFiles = (from: string, to: string, names: readonly string[]): v
 
 /** Removes these files, and the subfolders that are empty then. */
 export const removeFiles = (folder: string, names: readonly string[]): void => {
-  for (const name of names) rmSync(join(folder, name), { force: true });
+  for (const name of names) removeFile(join(folder, name));
   for (const name of names) {
     for (let below = dirname(name); below !== '.'; below = dirname(below)) {
       const path = join(folder, below);

@@ -5,11 +5,11 @@
  * Fields of a newer kit are kept. A damaged file is set aside and never ends a command.
  */
 import { randomBytes } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { PROJECT } from '#start/typed-in-clone.mjs';
-import { renameSync, retryWhileBusySync } from '#start/busy-files.mjs';
+import { removeFile, renameSync, retryWhileBusySync } from '#start/busy-files.mjs';
 import type { CheckVerdict } from './verdict.ts';
 
 /** A grading by checks that an upgrade has replaced since. */
@@ -133,7 +133,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
 
   const discard = (draft: string): void => {
     try {
-      rmSync(draft, { force: true });
+      removeFile(draft);
     } catch {
       // What cannot be written cannot be removed either.
     }
