@@ -181,7 +181,7 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
     ],
     [
       'a key that others may read',
-      'reference/key-file.system.test.ts',
+      'reference/key-file.test.ts',
       'that others may read or write is refused',
     ],
     [

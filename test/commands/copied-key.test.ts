@@ -1,8 +1,9 @@
 /** A key that may have signed before is in a directory without its records. It then signs nothing alone. */
-import { cpSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
+import { copyAll } from '#test/support/copy.ts';
 
 let root: string;
 const at = (...names: readonly string[]): string => join(root, ...names);
@@ -13,7 +14,7 @@ const say = (home: string, words: string) =>
 const ask = async <Result>(home: string, words: string): Promise<Result> =>
   resultOf(await say(home, `${words} json`));
 const copy = (from: string, to: string, ...names: readonly string[]): void =>
-  names.forEach((name) => cpSync(at(from, name), at(to, name), { recursive: true }));
+  names.forEach((name) => copyAll(at(from, name), at(to, name)));
 
 const GRANT = 'council propose grant bob baseline 200';
 const REFUSED = refusal(

@@ -9,6 +9,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { createDisk } from '#reference/sim/disk.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
+import { itOnLinux } from '#test/support/systems.ts';
 
 /** Where stores are kept: opened again and again, as by a node that restarts. */
 interface Place {
@@ -450,7 +451,7 @@ describe('LevelDB in a bad place', () => {
     });
   }
 
-  it.runIf(process.platform === 'linux')('answers a folder that takes no children', async () => {
+  itOnLinux('answers a folder that takes no children', async () => {
     await expect(openStore('/proc/murmuration/store')).rejects.toMatchObject({
       code: 'store_failed',
       message: expect.stringContaining('choose another data directory'),
