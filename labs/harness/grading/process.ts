@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
+import { editorVariables } from './editor-debugger.ts';
 import { type Sandbox, commandIn, ENVIRONMENT } from './sandbox.ts';
 import type { TimeLimit } from './time-limit.ts';
 import { hasProc, LOOK_MS, usageFromProc, usageFromReports } from './usage.ts';
@@ -58,18 +59,20 @@ const STACK_CHARACTERS_MAX = 20_000;
 
 const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProcess => {
   const isReporting = !debug && !hasProc();
+  const editor = debug ? editorVariables() : undefined;
+  const inspect = editor ? [] : ['--inspect-brk=127.0.0.1:0'];
   const options = [
     ...(isReporting && sandbox?.permission ? ['--allow-worker'] : []),
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     '--trace-sigint',
-    debug ? '--inspect-brk=127.0.0.1:0' : `--max-old-space-size=${limits.memoryMB}`,
+    ...(debug ? inspect : [`--max-old-space-size=${limits.memoryMB}`]),
   ];
   const [program, ...rest] = commandIn(sandbox, options, kit);
   return spawn(program!, [...rest, ...others], {
     cwd: ROOT,
     stdio: ['pipe', 'ignore', debug ? 'inherit' : 'pipe', 'pipe', isReporting ? 'pipe' : 'ignore'],
-    env: { ...ENVIRONMENT, ...(isReporting && { [USAGE_REPORTS.variable]: '1' }) },
+    env: { ...ENVIRONMENT, ...editor, ...(isReporting && { [USAGE_REPORTS.variable]: '1' }) },
     windowsHide: true,
   });
 };

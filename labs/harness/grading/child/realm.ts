@@ -55,6 +55,9 @@ const OF_LIBRARIES = /^__/;
 /** Libraries ask `typeof navigator` to know their platform. It has to be absent, as in Node 20. */
 const ABSENT = 'navigator';
 
+/** The debugger of VS Code sets this global to `true`, and it cannot be deleted or defined again. */
+const DEBUGGER_MARK = '$jsDebugIsRegistered';
+
 /** Refuses a name. The stack begins below `guard`: at the line that used the name. */
 const refuse = (name: string, guard: (...given: never[]) => unknown): never => {
   const error = new Forbidden(`uses ${name}: ${REASONS[name] ?? ELSE}`);
@@ -180,7 +183,7 @@ export const closeRealm = (console: object): void => {
   for (const name of names.filter((name) => !isKept(name))) {
     // Some are loaded when they are first touched, and to define them anew is a touch.
     Reflect.deleteProperty(globalThis, name);
-    if (name === ABSENT) continue;
+    if (name === ABSENT || name === DEBUGGER_MARK) continue;
     const guard = refusing(name);
     Object.defineProperty(globalThis, name, { configurable: false, get: guard, set: guard });
   }
