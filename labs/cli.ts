@@ -4,6 +4,7 @@ import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { addPrograms } from './harness/commands/chapter-programs.ts';
 import { optionSpec } from './harness/commands/grammar.ts';
+import { withLabOfFile } from './harness/commands/open-file.ts';
 import { readRequest } from './harness/commands/request.ts';
 import { openContext } from './harness/context/open.ts';
 import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
@@ -22,7 +23,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 const main = async (): Promise<number> => {
   try {
     await refuseDashes(['lab', ...typed], process.env, optionSpec);
-    const request = readRequest(typed);
+    const request = readRequest(withLabOfFile(typed, context.places));
     // These have processes to end in order, and listen to the signals themselves.
     const isOrderly = request.isPlayed || ['graft', 'versus'].includes(request.action);
     if (!isOrderly) endOnSignals();

@@ -12,6 +12,7 @@ import type { GradedLab } from './gate.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
+import { editorVariables } from '../grading/editor-debugger.ts';
 import { optionSpec, type LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
 
@@ -70,7 +71,7 @@ const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Pr
   if (grading.subject.name === 'mine' && !request.json) {
     (await import('./files.ts')).addExample(lab, context);
   }
-  if (grading.debug)
+  if (grading.debug && !editorVariables())
     context.note('the inspector waits: open chrome://inspect, or attach your editor');
   if (request.action !== 'watch') return gradeLab(grading, context, request.json, openGrader);
   const { watch } = await import('./watch.ts');

@@ -40,7 +40,8 @@ export const placesFor = ({
   solution: (lab) => join(ROOT, 'solutions', lab.name),
 });
 
-const isBelow = (folder: string, path: string): boolean => {
+/** Whether the path is that folder, or lies in it at any depth. */
+export const isBelow = (folder: string, path: string): boolean => {
   const way = relative(folder, path);
   return !/^\.\.(?:[/\\]|$)/.test(way) && !isAbsolute(way);
 };

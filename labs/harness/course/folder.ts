@@ -3,6 +3,7 @@
  */
 import { toolVersions } from '../commands/verdict/tools.ts';
 import { KIT } from '../context/manifest.ts';
+import { COURSE_FOLDER, editorFilesOf } from './editor-files.ts';
 
 export const COMMANDS = {
   lab: 'the map of the course; lab 01 begins the first lab',
@@ -69,13 +70,13 @@ const readme = (address: string): string => `# My course
 
 You rebuild a replicated ledger in 13 labs. Your code then runs in a real node.
 
-\`\`\`sh
-npm install        # once
-npm run lab        # the map of the course, and what comes next
-npm run lab 01     # the first lab: its files come to lab-01-content-address/
-npm test           # your own tests of all labs, the files NAME.test.ts
-npm run grade      # the points of all your labs
-\`\`\`
+| type | what it does |
+| --- | --- |
+| \`npm install\` | installs the kit; type it once |
+| \`npm run lab\` | shows the map of the course, and what comes next |
+| \`npm run lab 01\` | begins the first lab: its files come to \`lab-01-content-address/\` |
+| \`npm test\` | runs your own tests of all labs, the files NAME.test.ts |
+| \`npm run grade\` | shows the points of all your labs |
 
 - Begin with [the first chapter](node_modules/${KIT}/modules/01-environment.md). Then read
   [the plan of the course](node_modules/${KIT}/modules/README.md).
@@ -84,6 +85,7 @@ npm run grade      # the points of all your labs
   this folder.
 - The programs of the chapters are in \`modules/run/\`. \`npm run lab\` adds those that are missing. If you delete one that
   you have changed, you get the original again.
+- In VS Code, F5 [debugs the lab of the open file](node_modules/${KIT}/modules/manual/grading.md#editor-and-debugger).
 - Everything outside of \`node_modules/\` is yours. An upgrade changes none of these files.
 - To upgrade the kit: ${upgradeOf(address)}
 - npm may warn about an install script of the kit. The kit does not need it.
@@ -91,7 +93,7 @@ npm run grade      # the points of all your labs
 - To keep a history of your work: \`git init\`. Git ignores the keys of your nodes and the progress on the map.
 `;
 
-/** The texts of the files, by file name. */
+/** The texts of the files, by their paths in the folder. */
 export const filesOf = (address: string): { readonly [name: string]: string } => ({
   'package.json': manifest(address),
   'tsconfig.json': json({
@@ -105,4 +107,7 @@ export const filesOf = (address: string): { readonly [name: string]: string } =>
   'pnpm-workspace.yaml': PNPM,
   '.yarnrc.yml': `${FLAT}\nnodeLinker: node-modules\n`,
   ...npmrc(address),
+  ...Object.fromEntries(
+    Object.entries(editorFilesOf(COURSE_FOLDER)).map(([name, value]) => [name, json(value)]),
+  ),
 });

@@ -46,6 +46,8 @@ const write = (folder: string, typed: string): Address => {
     if (made !== undefined) written.push(made);
     for (const [name, text] of Object.entries(filesOf(address.text))) {
       const file = path.join(folder, name);
+      const parent = makeFolder(path.dirname(file));
+      if (parent !== undefined) written.push(parent);
       writeFileSync(file, text, { flag: 'wx' });
       written.push(file);
     }

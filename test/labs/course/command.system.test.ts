@@ -57,7 +57,9 @@ describe('new', () => {
     });
     const course = join(folder, 'my course');
     const files = [
+      '.devcontainer',
       '.gitignore',
+      '.vscode',
       '.yarnrc.yml',
       'README.md',
       'package.json',

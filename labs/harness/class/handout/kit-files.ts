@@ -6,6 +6,7 @@ import { listed } from './git.ts';
 
 /** Everything else at the top of a clone stays with the teacher: solutions, class lists, marks. */
 const PARTS = [
+  '.devcontainer/devcontainer.json',
   '.docs',
   '.gitattributes',
   '.gitignore',
@@ -13,6 +14,7 @@ const PARTS = [
   '.oxlintrc.json',
   '.package',
   '.prettierignore',
+  '.vscode/launch.json',
   'LICENSE',
   'README.md',
   'labs',
