@@ -15,8 +15,18 @@ export const hasDisplay = (environment: Environment, platform: string): boolean 
 };
 
 /** What to do where no browser can be seen. */
-export const remoteLines = (address: string): readonly string[] => {
-  const { port } = new URL(address);
+export const remoteLines = (address: string, environment: Environment = {}): readonly string[] => {
+  const { port, hash } = new URL(address);
+  const { CODESPACE_NAME: name, GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN: domain } = environment;
+  if (name && domain) {
+    return [
+      '          In a codespace, open',
+      `          https://${name}-${port}.${domain}/${hash}`,
+    ];
+  }
+  if (environment['TERM_PROGRAM'] === 'vscode') {
+    return ['          Open the address above:', '          VS Code forwards its port.'];
+  }
   return [
     '          No browser was opened: this terminal has no display. On your own computer, type',
     `          ssh -L ${port}:127.0.0.1:${port} ${hostname()}`,

@@ -74,7 +74,7 @@ export const play = async (playing: Playing): Promise<number> => {
       ended.catch(() => undefined);
       if (hasDisplay(process.env, process.platform)) {
         forget = await openPrivately(address, context.places.state);
-      } else context.say(...remoteLines(address));
+      } else context.say(...remoteLines(address, process.env));
       await ended;
     } finally {
       await forget?.();
