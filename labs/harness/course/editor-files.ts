@@ -38,7 +38,7 @@ const configuration = ({ program, command }: Project, name: string, operand: str
   // The learner's code is bundled in memory, so breakpoints can only be placed while it loads.
   pauseForSourceMap: true,
   outFiles: [],
-  resolveSourceMapLocations: null,
+  resolveSourceMapLocations: ['**', '!**/node_modules/**'],
   skipFiles: ['<node_internals>/**'],
 });
 
