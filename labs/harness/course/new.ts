@@ -1,11 +1,12 @@
 /** `murmuration-kit new my-course`: makes a course folder, and never changes a file that exists. */
-import { copyFileSync, existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { quoted } from '#reference/terminal/text.ts';
+import { discardFolder } from '#start/busy-files.mjs';
 import { DISK_FULL } from '#start/system-errors.mjs';
 import { print } from '../naming.ts';
 import { KIT } from '../context/manifest.ts';
@@ -57,15 +58,19 @@ const write = (folder: string, typed: string): Address => {
       copyFileSync(address.file, copy);
     }
   } catch (error) {
-    for (const each of written) rmSync(each, { recursive: true, force: true });
+    for (const each of written) discardFolder(each);
     throw refusal(error, typed);
   }
   return address;
 };
 
+/** In cmd.exe, `cd` stays on the current drive. PowerShell and bash know `pushd` too. */
+const enterCommand = (folder: string): string =>
+  path.isAbsolute(path.relative('.', folder)) ? 'pushd' : 'cd';
+
 /** What to type next, a command a line: in the new folder `npm run lab` is one. */
 const commandsFor = (folder: string, typed: string): string[] => [
-  ...(path.relative(folder, '.') === '' ? [] : [`cd ${quoted(typed)}`]),
+  ...(path.relative(folder, '.') === '' ? [] : [`${enterCommand(folder)} ${quoted(typed)}`]),
   'npm install',
   'npm run lab',
 ];
@@ -77,7 +82,7 @@ export const newCourse = (words: readonly string[]): number => {
     throw new Fault('usage', `new: type a name for your course folder: npx ${KIT} new my-course`);
   }
   if (more.length > 0) {
-    throw new Fault('usage', `new: expected one name. A name with spaces stands in quotes: npx ${KIT} new "${words.join(' ')}"`); // prettier-ignore
+    throw new Fault('usage', `new: expected one name. A name with spaces stands in quotes: npx ${KIT} new ${quoted(words.join(' '))}`); // prettier-ignore
   }
   if (typed.startsWith('-')) {
     throw new Fault('usage', `new: a name cannot begin with a dash: npx ${KIT} new my-course`);
