@@ -11,6 +11,7 @@ import { discardFolder, rename, renameSync } from '#start/busy-files.mjs';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { cleanUp, temporary } from '#test/support/cleanups.ts';
 import { playPlatform, replace, systemError } from '#test/support/other-system.ts';
+import { linkFolder } from '#test/support/systems.ts';
 
 afterAll(cleanUp);
 
@@ -95,10 +96,10 @@ it('ends no command because its temporary folder is busy', () => {
   expect(fs.existsSync(folder)).toBe(true);
 });
 
-it('removes a folder that is busy for a moment, without rmSync, and follows no link', () => {
+it('removes a folder that is busy for a moment, without rmSync, and follows no link', (context) => {
   const [{ folder }, other] = [oldFile(), oldFile()];
   fs.mkdirSync(join(folder, 'Tür'));
-  fs.symlinkSync(other.folder, join(folder, 'Tür', 'link'), 'junction');
+  linkFolder(other.folder, join(folder, 'Tür', 'link'), context);
   playPlatform('win32');
   replace(fs, 'rmSync', () => {});
   refuse(fs, 'unlinkSync', 'EBUSY');

@@ -3,7 +3,8 @@
  *
  *     itOnLinux('answers a folder below /proc', async () => { ... });
  */
-import { it, type TestFunction } from 'vitest';
+import { symlinkSync } from 'node:fs';
+import { it, type TestContext, type TestFunction } from 'vitest';
 
 const needing =
   (system: string, isHere: boolean) =>
@@ -16,3 +17,14 @@ export const itOnLinux = needing('Linux', process.platform === 'linux');
 
 /** For modes of files, symbolic links to files, and names that Windows forbids. */
 export const itOnUnix = needing('Linux or macOS', process.platform !== 'win32');
+
+/** Makes a link to a folder. On Windows that is a junction, which NTFS has and Wine lacks: there the test is skipped. */
+export const linkFolder = (folder: string, link: string, context: TestContext): void => {
+  try {
+    symlinkSync(folder, link, 'junction');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    context.skip(process.platform === 'win32' && code === 'ENOTSUP', 'needs junctions');
+    throw error;
+  }
+};

@@ -1,5 +1,5 @@
 /** The settings for editors, and the way from an open file to its lab. */
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { withLabOfFile } from '#labs/harness/commands/open-file.ts';
@@ -7,6 +7,7 @@ import { placesFor } from '#labs/harness/context/places.ts';
 import { CLONE, editorFilesOf } from '#labs/harness/course/editor-files.ts';
 import { remoteLines } from '#labs/harness/play/opening.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
+import { linkFolder } from '#test/support/systems.ts';
 import { textOf } from '#test/support/text.ts';
 
 afterAll(cleanUp);
@@ -19,9 +20,9 @@ it.each(Object.entries(editorFilesOf(CLONE)))('%s equals its source', (file, val
   expect(JSON.parse(textOf(file))).toEqual(value);
 });
 
-it('finds the lab of a path, also through a symbolic link', () => {
+it('finds the lab of a path, also through a symbolic link', (context) => {
   const link = join(temporary(), 'link');
-  symlinkSync(mine, link, 'junction');
+  linkFolder(mine, link, context);
   for (const folder of [mine, link]) {
     const typed = ['debug', join(folder, 'lab-02-frames/helpers'), 'json'];
     expect(withLabOfFile(typed, places)).toEqual(['debug', '02', 'json']);
