@@ -14,6 +14,7 @@ import { createStateFile } from '#labs/harness/context/state.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
+import { preloadInChildren } from '#test/support/other-system.ts';
 
 let home: string;
 beforeEach(() => {
@@ -87,6 +88,11 @@ const edit = (file: string, find: string, replace: string): void => {
   expect(text.split(find)).toHaveLength(2);
   writeFileSync(path, text.replace(find, replace));
 };
+
+it('reports a grading process that cannot start as a problem of the computer', async () => {
+  preloadInChildren('process.exit(134);');
+  await expect(playGate(1)).rejects.toMatchObject({ code: 'environment' });
+});
 
 describe('a gate that is passed', () => {
   it('runs both layers of phase 1 in one node, and the map remembers it', async () => {

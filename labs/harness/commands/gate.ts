@@ -3,6 +3,7 @@
  * layers that the learner has written, among two of the reference. If the three do not agree, the layer at fault is named.
  */
 import { join, relative, resolve } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
@@ -55,6 +56,7 @@ const playScenario = async (
   const { checks } = await grade({ ...target, limits: LIMITS, seed: 'gate', ownSeed: 'gate' });
   const [scenario] = checks;
   if (scenario!.verdict === 'pass' || scenario!.verdict === 'blocked') return scenario!;
+  if (scenario!.verdict === 'environment') throw new Fault('environment', scenario!.reason!);
   throw new Error(`the scenario of gate ${number} fails among the reference's layers`);
 };
 
