@@ -49,7 +49,7 @@ export const describeInstaller = (command: string, installer: string): void => {
     });
 
     it('has the pages that its README links to', () => {
-      const links = readFileSync(join(course, 'README.md'), 'utf8').match(/(?<=\]\()[^)]+/g)!;
+      const links = readFileSync(join(course, 'README.md'), 'utf8').match(/(?<=\]\()[^)#]+/g)!;
       expect(links.filter((link) => !existsSync(join(course, link)))).toEqual([]);
     });
 
