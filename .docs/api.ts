@@ -1,18 +1,25 @@
-/** The API pages: which files get one, how they are named, and what introduces them. */
-import { readFileSync } from 'node:fs';
-import { readFile, readdir } from 'node:fs/promises';
-import { Comment, ReflectionKind, type DeclarationReflection } from 'typedoc';
-import { linksOf, type Page } from './contents.ts';
+/** The pages of the API. Typedoc writes them as Markdown, so that they are pages of the book like all others. */
+import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import {
+  Application,
+  Comment,
+  ReflectionKind,
+  type DeclarationReflection,
+  type TypeDocOptions,
+} from 'typedoc';
+import { load, type PluginOptions } from 'typedoc-plugin-markdown';
+import { linksOf, readText, type Page } from '../labs/harness/book/contents.ts';
 
 const CONTRACTS = 'reference/contracts';
 const LIBRARY = 'reference/library';
-const READING_PATH = 'reference/README.md';
-export const PACKAGE = 'murmuration-kit';
+const PACKAGE = 'murmuration-kit';
 /** Entry points besides the library, the contracts and the factories of the layers. */
 const OTHERS = ['node/node.ts', 'layers/layers.ts', 'config.ts', 'host/host.ts', 'sim/cluster.ts'];
 
 /** What the reference opens to others: the factories of `layers.ts`, and what the pages point at. */
-export const entryPoints = async (pages: readonly Page[]): Promise<string[]> => {
+const entryPoints = async (pages: readonly Page[]): Promise<string[]> => {
   const layers = await readFile('reference/layers/layers.ts', 'utf8');
   const factories = [...layers.matchAll(/from '\.\/(.+)'/g)].map(([, path]) => `layers/${path}`);
   const linked = pages.flatMap(linksOf).filter((path) => path.endsWith('.ts'));
@@ -35,24 +42,105 @@ const headerOf = (source: string): string | undefined =>
     .replace(/(?<=\n\n)(?! +(?:-|\d+\.) )(?: {2}.*(?:\n|$))+/g, '```text\n$&```\n');
 
 /** Exports without a comment. What a module passes on is documented where it stands. */
-export const undocumentedIn = (module: DeclarationReflection): string[] =>
+const undocumentedIn = (module: DeclarationReflection): string[] =>
   (module.children ?? [])
     .filter((item) => !item.kindOf(ReflectionKind.Reference))
     .filter((item) => !item.hasComment() && !item.signatures?.some((each) => each.hasComment()))
-    .map(({ name }) => name);
+    .map(({ name }) => `${name} in ${module.name}.ts`);
 
-/** The files that the reading path sends its reader to. */
-export const filesToRead = (pages: readonly Page[]): ReadonlySet<string> =>
-  new Set(pages.filter(({ path }) => path === READING_PATH).flatMap(linksOf));
+const OPTIONS: TypeDocOptions & PluginOptions = {
+  plugin: [load],
+  readme: 'none',
+  entryPointStrategy: 'expand',
+  tsconfig: 'tsconfig.json',
+  // `npm run check` checks the types.
+  skipErrorChecking: true,
+  excludeExternals: true,
+  disableSources: true,
+  displayBasePath: '.',
+  sort: ['source-order'],
+  logLevel: 'Warn',
+  validation: { invalidLink: true, invalidPath: true, notDocumented: false, notExported: false },
+  // One page for each file.
+  router: 'module',
+  // Typedoc numbers equal names in its own way, so its links get their own anchors.
+  useHTMLAnchors: true,
+  anchorPrefix: 'api-',
+  hidePageHeader: true,
+  hidePageTitle: true,
+  hideBreadcrumbs: true,
+  useHTMLEncodedBrackets: true,
+  expandObjects: true,
+  parametersFormat: 'table',
+  interfacePropertiesFormat: 'table',
+  classPropertiesFormat: 'table',
+  typeDeclarationFormat: 'table',
+  propertyMembersFormat: 'table',
+  tableColumnSettings: { hideModifiers: true, hideInherited: true, hideOverrides: true },
+};
 
-/**
- * Gives a module the name by which readers know it, and the first comment of its file. A file to read is shown whole.
- */
-export const introduce = (module: DeclarationReflection, toRead: ReadonlySet<string>): void => {
-  const file = `${module.name}.ts`;
-  const source = readFileSync(file, 'utf8');
-  const text = toRead.has(file) ? `\`\`\`\`ts\n${source}\`\`\`\`` : headerOf(source);
-  if (text !== undefined) module.comment = new Comment([{ kind: 'text', text }]);
-  // Others import a file of the library by the name of the package.
-  module.name = module.name.replace(`${LIBRARY}/`, `${PACKAGE}/`).replace(/^reference\//, '');
+/** Others import a file of the library by the name of the package. */
+const titleOf = (name: string): string =>
+  name.replace(`${LIBRARY}/`, `${PACKAGE}/`).replace(/^reference\//, '');
+
+/** @param name The path of the module's file, without `.ts`. */
+const pageOf = (name: string, markdown: string): Page => ({
+  path: `${name}.md`,
+  title: titleOf(name),
+  url: `api/${name}.html`,
+  text: `# ${titleOf(name)}\n\nSource: [${name}.ts](${posix.basename(name)}.ts)\n\n${markdown}`,
+});
+
+/** The library comes first, then the interfaces of the layers, then the other folders. */
+const listOf = (pages: readonly Page[]): Page => {
+  const folderOf = ({ title }: Page): string => title.split('/')[0]!;
+  const lists = [...new Set([PACKAGE, 'contracts', ...pages.map(folderOf)])].map((folder) => {
+    const inside = pages.filter((page) => folderOf(page) === folder);
+    return `## ${folder}\n\n${inside.map(({ title, path }) => `- [${title}](${path})`).join('\n')}`;
+  });
+  const title = 'All modules';
+  return {
+    path: 'modules.md',
+    title,
+    url: 'api/modules.html',
+    text: [`# ${title}`, ...lists].join('\n\n'),
+  };
+};
+
+export interface Api {
+  /** The list of the modules, and then a page for each. */
+  readonly pages: readonly Page[];
+  readonly undocumented: readonly string[];
+  /** Links in comments that lead nowhere. Typedoc has printed them. */
+  readonly brokenCount: number;
+}
+
+/** @throws Error if typedoc fails. */
+export const readApi = async (book: readonly Page[]): Promise<Api> => {
+  const out = await mkdtemp(join(tmpdir(), 'murmuration-api-'));
+  try {
+    const app = await Application.bootstrapWithPlugins({
+      ...OPTIONS,
+      out,
+      entryPoints: await entryPoints(book),
+    });
+    const project = await app.convert();
+    if (!project?.children) throw new Error('typedoc found nothing to document');
+    const modules = project.children;
+    for (const module of modules) {
+      const text = headerOf(readText('.', `${module.name}.ts`));
+      if (text !== undefined) module.comment = new Comment([{ kind: 'text', text }]);
+    }
+    app.validate(project);
+    await app.generateOutputs(project);
+    if (app.logger.hasErrors()) throw new Error('typedoc has failed; its reasons are above');
+    const pages = modules.map(({ name }) => pageOf(name, readText(out, `${name}.md`)));
+    return {
+      pages: [listOf(pages), ...pages],
+      undocumented: modules.flatMap(undocumentedIn),
+      brokenCount: app.logger.validationWarningCount,
+    };
+  } finally {
+    await rm(out, { recursive: true, force: true });
+  }
 };

@@ -128,6 +128,8 @@ try {
 
   type(folder, `npx --yes --package=./${tarball} murmuration-kit new my-course`);
   type(course, 'npm install');
+  // Without a terminal, it opens no browser.
+  type(course, 'npm run lab read > read.log');
   type(course, 'npm run lab 01', STUB);
   type(course, 'npm run lab 07 of solution');
   type(course, 'npm run lab 10 graft of solution');

@@ -60,7 +60,7 @@ export const bundlePage = async (entry: string): Promise<PageBundle> => {
 };
 
 /** Text as it stands in HTML, in an element or in a quoted attribute. */
-const escaped = (text: string): string =>
+export const escaped = (text: string): string =>
   text.replaceAll(/[&<>"']/g, (letter) => `&#${letter.codePointAt(0)};`);
 
 const hashOf = (text: string): string =>

@@ -4,15 +4,16 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
-import { cleanUp, run, temporary, until } from '#test/support/command.ts';
+import { cleanUp, run, until } from '#test/support/command.ts';
 import { messagesOf } from '#test/docs/playground/worker.ts';
-import { readContents } from '../../.docs/contents.ts';
-import { writePlayground } from '../../.docs/playground/build.ts';
+import { readContents } from '#labs/harness/book/contents.ts';
+import { ROOT } from '#start/built.mjs';
+import { writtenSite } from '#test/docs/site.ts';
 import type { Report } from '../../.docs/playground/predictions/prediction.ts';
 import { needsOf, scriptOf } from '../../.docs/playground/predictions/script.ts';
 import { sectionOf, type Section } from '../../.docs/playground/predictions/section.ts';
 
-const pages = readContents().flatMap((part) => part.pages);
+const pages = readContents(ROOT).flatMap((part) => part.pages);
 const sections = pages.flatMap((page) => sectionOf(page) ?? []);
 
 afterAll(cleanUp);
@@ -55,8 +56,7 @@ describe.skipIf(browserMissing)('the page of the predictions', () => {
   };
 
   beforeAll(async () => {
-    folder = temporary();
-    await writePlayground(folder, pages);
+    folder = join(await writtenSite(), 'playground');
     const address = `${pathToFileURL(join(folder, 'predictions.html')).href}#08`;
     page = await openPage(address, { offline: true });
     await page.resize(360, 740);
@@ -80,7 +80,7 @@ describe.skipIf(browserMissing)('the page of the predictions', () => {
 
   it('says that a recorded output was not run', async () => {
     await choose('03');
-    expect(await textOf('form')).toContain('needs a real TCP socket');
+    expect(await textOf('main form')).toContain('needs a real TCP socket');
     await page.click('Show the recorded output');
     expect(await shown('.output h2')).toBe('Recorded output, not run here');
     expect(await textOf('.output pre')).toBe(quotedIn('03'));

@@ -1,19 +1,18 @@
 /** The village of the playground in a real browser: opened as a file, with the network off, on a phone. */
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
-import { cleanUp, temporary } from '#test/support/command.ts';
+import { cleanUp } from '#test/support/command.ts';
 import { playPartition, showing } from '#test/support/live-page.ts';
-import { villageFile } from '../../.docs/playground/village/file.ts';
+import { writtenSite } from '#test/docs/site.ts';
 
 describe.skipIf(browserMissing)('the village', () => {
   let page: Page;
 
   beforeAll(async () => {
-    const file = join(temporary(), 'index.html');
-    writeFileSync(file, await villageFile());
+    // This address leads to the first page.
+    const file = join(await writtenSite(), 'playground/index.html');
     page = await openPage(pathToFileURL(file).href, { offline: true });
     await page.resize(360, 740);
     await showing(page, '.payments', 'bread for a week');

@@ -1,8 +1,11 @@
 /** The kit as a package: what is in it, and that its commands and its library work where npm installs it. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { browserMissing, openPage } from '#test/support/browser.ts';
+import { showing } from '#test/support/live-page.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';
 import {
   install,
@@ -50,7 +53,7 @@ describe('the package', () => {
 
   it('has what its sources import', () => {
     const isForReading =
-      /^(?:labs\/(?:[^/]+\/stub|harness\/play\/page)|modules|reference|solutions)\/.+\.tsx?$|\/given\.ts$/;
+      /^(?:labs\/(?:[^/]+\/stub|harness\/(?:book|play)\/page)|modules|reference|solutions)\/.+\.tsx?$|\/given\.ts$/;
     const roots = tarball.names.filter((name) => isForReading.test(name));
     const module = ts.ModuleKind.NodeNext;
     const options = { module, jsx: ts.JsxEmit.Preserve, noLib: true, types: [] };
@@ -116,6 +119,7 @@ describe('installed from a tarball', () => {
     ['node help', 0, /SUBCOMMAND/],
     ['sim seed 1', 0, /^held/m],
     ['lab 01', 3, /lab 01/],
+    ['lab 07 read', 0, /\.state\/book\/course\/08-network-and-gossip\.html/],
     ['lab 01 test', 4, /npm install --save-dev vitest@4\n$/],
     ['grade 01 of solution', 0, /100 of 100/],
   ] as const)('runs %s', async (words, code, printed) => {
@@ -191,6 +195,18 @@ describe('a course folder', () => {
     await npmDone(project.folder, 'exec', '--offline', '--', KIT, 'new', 'my course');
     folder = join(project.folder, 'my course');
     await npmDone(folder, 'install');
+  });
+
+  it.skipIf(browserMissing)('opens a chapter with its diagrams, without a network', async () => {
+    const { out } = await type('docs', '07');
+    const file = join(folder, /\S+\.html/.exec(out)![0]);
+    const page = await openPage(pathToFileURL(file).href, { offline: true });
+    try {
+      await showing(page, '.diagram svg', 'PullRequest');
+      expect(page.complaints).toEqual([]);
+    } finally {
+      await page.close();
+    }
   });
 
   it('has the files of a lab after its first start', async () => {

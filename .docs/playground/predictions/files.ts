@@ -7,22 +7,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Marked } from 'playground-marked';
-import type { Page } from '../../contents.ts';
-import { playgroundDocument } from '../document.ts';
+import { htmlOf } from '../../../labs/harness/book/markdown.ts';
 import { ROOT } from '../worker-script.ts';
 import { programFile, type Prediction } from './prediction.ts';
 import { needsOf, scriptOf } from './script.ts';
-import { sectionOf, type Experiment, type Section } from './section.ts';
+import type { Experiment, Section } from './section.ts';
 
 /** A link becomes its text, because its address is relative to the chapter's file. */
-const markdown = new Marked({
-  renderer: {
-    link({ tokens }) {
-      return this.parser.parseInline(tokens);
-    },
-  },
-});
+const withoutLinks = (markdown: string): string => htmlOf(markdown, { hrefOf: () => undefined });
 
 const commandOf = (experiment: Experiment): Pick<Prediction, 'command' | 'source'> => {
   switch (experiment.kind) {
@@ -37,36 +29,34 @@ const commandOf = (experiment: Experiment): Pick<Prediction, 'command' | 'source
   }
 };
 
-const predictionOf = (section: Section): Prediction => {
+/** What the page shows of a section. */
+export const predictionOf = (section: Section): Prediction => {
   const { chapter, number, question, experiment, quoted, explanation } = section;
   const needs = needsOf(experiment);
   return {
     number,
     title: chapter.title.replace(/^\d+: /, ''),
     url: `../${chapter.url}#predict-before-you-code`,
-    questionHtml: markdown.parse(question, { async: false }),
-    explanationHtml: markdown.parse(explanation, { async: false }),
+    questionHtml: withoutLinks(question),
+    explanationHtml: withoutLinks(explanation),
     ...commandOf(experiment),
     ...(needs !== undefined && { recorded: { needs, output: quoted } }),
   };
 };
 
 /**
- * The text of each file, by its path in the playground.
+ * The script of each prediction, by its path in the site.
  *
  * @throws Error if the prediction of a chapter cannot be played in a browser.
  */
-export const predictionFiles = async (pages: readonly Page[]): Promise<Record<string, string>> => {
-  const sections = pages.flatMap((page) => sectionOf(page) ?? []);
+export const programFiles = async (
+  sections: readonly Section[],
+): Promise<Record<string, string>> => {
   const files: Record<string, string> = {};
   for (const section of sections.filter(({ experiment }) => needsOf(experiment) === undefined)) {
     const script = JSON.stringify(await scriptOf(section));
-    files[programFile(section.number)] = `document.currentScript.dataset.worker = ${script};\n`;
+    files[`playground/${programFile(section.number)}`] =
+      `document.currentScript.dataset.worker = ${script};\n`;
   }
-  files['predictions.html'] = await playgroundDocument({
-    title: 'Predictions',
-    entry: join(import.meta.dirname, 'page/main.tsx'),
-    data: sections.map(predictionOf),
-  });
   return files;
 };

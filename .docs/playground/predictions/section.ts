@@ -1,5 +1,5 @@
 /** Finds the parts of the section "Predict Before You Code" in the Markdown of a chapter. */
-import type { Page } from '../../contents.ts';
+import type { Page } from '../../../labs/harness/book/contents.ts';
 
 /** What answers the question. */
 export type Experiment =
@@ -19,7 +19,8 @@ export interface Section {
   readonly explanation: string;
 }
 
-const HEADING = /^## Predict Before You Code\n/m;
+/** The first line of the section. */
+export const HEADING = /^## Predict Before You Code\n/m;
 const PARTS = /^(.*?)<details>\n<summary>.*?<\/summary>(.*?)<\/details>(.*)/s;
 const QUOTE = /<!-- (?:ran|played).*? -->\s+```text\n(.*?)```/s;
 /** A command at the end of a text. The page has a button in its place. */

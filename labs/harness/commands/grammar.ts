@@ -4,6 +4,10 @@ import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** Every word of the command. */
 export const optionSpec: OptionSpec = {
+  read: {
+    summary: 'opens the course as a book in the browser; `07 read`: at the chapter of that lab',
+    mayBeValue: true,
+  },
   watch: { summary: 'grades again at every save, the red check first' },
   hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
   case: {
@@ -87,6 +91,7 @@ export interface ActionSpec {
 const SPECS = {
   map: { takes: [], words: ['json'] },
   grade: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'] },
+  read: { takes: ['lab?'], words: [] },
   watch: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed'] },
   hint: { takes: ['lab', 'check?'], words: [] },
   case: { takes: ['lab', 'check?', 'node?'], words: ['of', 'as', 'html', 'to'], operandsMax: 3 },

@@ -158,6 +158,8 @@ export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
 interface Step {
   readonly next: string;
   readonly note?: readonly [name: string, text: string];
+  /** The command that opens the chapter of the note. */
+  readonly book?: string;
 }
 
 /** What was begun comes first, then the gate of what is done, then the next lab; at the end the real node. */
@@ -169,7 +171,10 @@ const stepOf = (known: Known, places: Places): Step => {
   const [open, gate] = [openLab(known), openGate(known)];
   if (open && having('begun').includes(open)) return { next: `npm run lab ${open.number}` };
   if (gate) return { next: `npm run lab gate ${gate.number}` };
-  if (open) return { next: `npm run lab ${open.number}`, note: ['read', pageOf(open.chapter)] };
+  if (open) {
+    const next = `npm run lab ${open.number}`;
+    return { next, note: ['read', pageOf(open.chapter)], book: `${next} read` };
+  }
   const fresh = having('yours').find((lab) => progressOf(lab).grafted !== true);
   if (fresh && !hasCapstone) return { next: `npm run lab ${fresh.number} graft` };
   // Whoever gave up may look, and still try.
@@ -229,7 +234,7 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   const counting = labs.filter(({ number }) => classFile?.labs?.includes(number));
   const assigned = counting.length > 0 ? counting : labs;
   const known: Known = { labs, assigned, progressOf, hasPassed, hasPassedEarlier, hasCapstone };
-  const { next, note: above } = stepOf(known, places);
+  const { next, note: above, book } = stepOf(known, places);
   if (json) {
     const mark = (byEarlierChecks: boolean): object => (byEarlierChecks ? { byEarlierChecks } : {});
     const rows = labs.map((lab) => {
@@ -285,6 +290,6 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
     PHASES.some(hasPassedEarlier) ||
     labs.some((lab) => keptOf(lab, progressOf(lab)).byEarlierChecks);
   say('', ...(hasStar ? field('*', STAR) : []), ...lostLines(known));
-  say(...(above ? field(...above) : []), nextLine(next));
+  say(...(above ? field(...above) : []), ...(book ? field('book', book) : []), nextLine(next));
   return 0;
 };

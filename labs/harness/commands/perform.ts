@@ -227,6 +227,7 @@ export const perform = async (request: LabRequest, context: CommandContext): Pro
   if (ASKING.includes(action) && of === undefined && as === undefined) {
     for (const line of classNotes(context).flatMap((note) => hanging('', note))) context.note(line);
   }
+  if (action === 'read') return (await import('./read.ts')).read(lab, context);
   if (action === 'replay') return replay(request, context);
   if (action === 'test') return (await import('./own-tests/command.ts')).test(request, context);
   if (phase) return gate(phase, request, context);

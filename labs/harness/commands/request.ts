@@ -103,9 +103,10 @@ const splitGraft = (typed: readonly string[]): readonly [readonly string[], read
 const joinNames = (typed: readonly string[]): readonly string[] => {
   const at = typed.findIndex((word) => word === 'as' || word === 'name') + 1;
   if (at === 0) return typed;
-  // `test` goes with neither word, so it is a part of the name.
+  // `read` and `test` go with neither word, so they are a part of the name.
   const isOther = (word: string): boolean =>
-    (word !== 'test' && Object.hasOwn(optionSpec, word)) || /^\d{1,2}(?:\.\d+)?$/.test(word);
+    (!['read', 'test'].includes(word) && Object.hasOwn(optionSpec, word)) ||
+    /^\d{1,2}(?:\.\d+)?$/.test(word);
   const end = typed.findIndex((word, place) => place > at && isOther(word));
   const name = typed.slice(at, end === -1 ? undefined : end);
   return name.length < 2 ? typed : typed.toSpliced(at, name.length, name.join(' '));

@@ -52,6 +52,7 @@ const manifest = (address: string): string =>
     scripts: {
       ...Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, `${KIT} ${name}`])),
       test: `${KIT} lab test`,
+      docs: `${KIT} lab read`,
     },
     dependencies: { [KIT]: address },
     devDependencies: toolVersions(),
@@ -73,6 +74,7 @@ You rebuild a replicated ledger in 13 labs. Your code then runs in a real node.
 | type | what it does |
 | --- | --- |
 | \`npm install\` | installs the kit; type it once |
+| \`npm run lab read\` | opens the chapters and the manual as a book in your browser, without a network |
 | \`npm run lab\` | shows the map of the course, and what comes next |
 | \`npm run lab 01\` | begins the first lab: its files come to \`lab-01-content-address/\` |
 | \`npm test\` | runs your own tests of all labs, the files NAME.test.ts |

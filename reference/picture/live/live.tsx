@@ -25,6 +25,8 @@ import './live.css';
 
 interface LiveProps {
   readonly source: SceneSource;
+  /** It is a part of a page that has its own `main` and its own title. */
+  readonly isEmbedded?: boolean;
   /** Above the heading. */
   readonly introduction?: string;
   /** What to do if the source does not answer. */
@@ -53,7 +55,7 @@ const Announcement = ({ headline }: { readonly headline: string | undefined }) =
   );
 };
 
-export const Live = ({ source, introduction, advice, children }: LiveProps) => {
+export const Live = ({ source, isEmbedded, introduction, advice, children }: LiveProps) => {
   const [wish, setWish] = useState<Wish>({});
   const { scene, failedAtMs } = useScene(source, wish);
   const [node] = scene?.nodes ?? [];
@@ -77,8 +79,9 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
       )}
     </div>
   );
+  const Frame = isEmbedded ? 'div' : 'main';
   if (!scene || !node)
-    return <main class="live">{failedAtMs === undefined ? <p>Loading.</p> : trouble}</main>;
+    return <Frame class="live">{failedAtMs === undefined ? <p>Loading.</p> : trouble}</Frame>;
 
   const { nodes, canAct } = scene;
   const { currencies, currency } = node;
@@ -86,10 +89,12 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
   const chosen = currencies.findIndex(({ code }) => code === currency);
   const shared = { nodes, unit: currencies[chosen]?.unit ?? currency, look: lookAmong(node) };
   return (
-    <main class="live" data-stale={failedAtMs !== undefined || undefined}>
+    <Frame class="live" data-stale={failedAtMs !== undefined || undefined}>
       {introduction !== undefined && <p class="introduction">{introduction}</p>}
       <header>
-        <h1 data-tone={tone}>{title}</h1>
+        <h1 data-tone={tone} aria-level={isEmbedded ? 2 : 1}>
+          {title}
+        </h1>
         <p>{text}</p>
       </header>
       <Announcement headline={nodes.length === 1 ? text : tone === 'plain' ? undefined : title} />
@@ -114,6 +119,6 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
         <Payments {...shared} />
       </div>
       {children ?? <Details nodes={nodes} show={(details) => setWish({ ...wish, details })} />}
-    </main>
+    </Frame>
   );
 };

@@ -1,10 +1,11 @@
 /** How the playground reads the predictions of the chapters. `test/browser/predictions.system.test.ts` plays them. */
 import { describe, expect, it } from 'vitest';
-import { readContents } from '../../../.docs/contents.ts';
+import { readContents } from '#labs/harness/book/contents.ts';
+import { ROOT } from '#start/built.mjs';
 import { scriptOf } from '../../../.docs/playground/predictions/script.ts';
 import { sectionOf } from '../../../.docs/playground/predictions/section.ts';
 
-const pages = readContents().flatMap((part) => part.pages);
+const pages = readContents(ROOT).flatMap((part) => part.pages);
 const sections = pages.flatMap((page) => sectionOf(page) ?? []);
 
 const chapterWith = (answer: string) => ({

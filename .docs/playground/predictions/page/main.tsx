@@ -1,7 +1,6 @@
 /** The page "Predictions": a list of the chapters, and the prediction that the fragment of the address names. */
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Nav } from '../../nav.tsx';
 import type { Prediction } from '../prediction.ts';
 import { Question, type Attempt } from './question.tsx';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
@@ -39,30 +38,27 @@ const Page = () => {
     ['ended', 'recorded'].includes(attempts[each.number]?.run?.state ?? '');
 
   return (
-    <>
-      <Nav here="Predictions" />
-      <div class="predictions">
-        <nav class="chapters" aria-label="Predictions">
-          {predictions.map((each) => (
-            <a
-              key={each.number}
-              href={`#${each.number}`}
-              aria-current={each === prediction || undefined}
-              aria-label={`${each.number} ${each.title}${isPlayed(each) ? ', played' : ''}`}
-              data-played={isPlayed(each) || undefined}
-            >
-              <small>{each.number}</small> <span>{each.title}</span>
-            </a>
-          ))}
-        </nav>
-        <Question
-          key={number}
-          {...{ prediction, change }}
-          next={predictions[place + 1]}
-          attempt={attempts[number] ?? {}}
-        />
-      </div>
-    </>
+    <div class="predictions">
+      <nav class="chapters" aria-label="Predictions">
+        {predictions.map((each) => (
+          <a
+            key={each.number}
+            href={`#${each.number}`}
+            aria-current={each === prediction || undefined}
+            aria-label={`${each.number} ${each.title}${isPlayed(each) ? ', played' : ''}`}
+            data-played={isPlayed(each) || undefined}
+          >
+            <small>{each.number}</small> <span>{each.title}</span>
+          </a>
+        ))}
+      </nav>
+      <Question
+        key={number}
+        {...{ prediction, change }}
+        next={predictions[place + 1]}
+        attempt={attempts[number] ?? {}}
+      />
+    </div>
   );
 };
 

@@ -63,7 +63,7 @@ export const Question = (props: QuestionProps) => {
     requestAnimationFrame(() => document.getElementById('guess')?.focus());
   };
   return (
-    <main>
+    <main id="_main">
       <p class="hint">
         A prediction from <a href={url}>chapter {number}</a>
       </p>

@@ -1,0 +1,51 @@
+/** Puts the book, the playground and the API together. It needs only the packages of the root, so tests can import it. */
+import { posix } from 'node:path';
+import { makeBook, type Book, type Files } from '../labs/harness/book/book.ts';
+import { readContents, type Page } from '../labs/harness/book/contents.ts';
+import { makePlayground, withPlayLink } from './playground/build.ts';
+import { ROOT } from './playground/worker-script.ts';
+
+/** Each link to a file or a heading that the site lacks, as `PAGE: TARGET`. */
+export const lostTargets = (files: Files): string[] => {
+  const documents = Object.keys(files).filter((url) => url.endsWith('.html'));
+  const valuesIn = (url: string, pattern: RegExp): string[] =>
+    String(files[url])
+      .replaceAll(/<script>.*?<\/script>/gs, '')
+      .match(pattern) ?? [];
+  const ids = new Map(documents.map((url) => [url, new Set(valuesIn(url, /(?<= id=")[^"]+/g))]));
+  const isThere = (from: string, href: string): boolean => {
+    const [file, id] = decodeURI(href).split('#');
+    const url = file ? posix.join(posix.dirname(from), file) : from;
+    // The script of a playground's page reads the fragment itself.
+    return url in files && (!id || url.startsWith('playground/') || ids.get(url)?.has(id) === true);
+  };
+  return documents.flatMap((url) =>
+    valuesIn(url, /(?<= href=")[^":]+(?=")/g)
+      .filter((href) => !isThere(url, href))
+      .map((href) => `${url}: ${href}`),
+  );
+};
+
+/**
+ * @param api The list of the modules, and then a page for each.
+ * @param drawings Diagrams as SVG, by their mermaid code.
+ */
+export const makeSite = async (
+  api: readonly Page[] = [],
+  drawings: ReadonlyMap<string, string> = new Map(),
+): Promise<Book> => {
+  const contents = readContents(ROOT);
+  const playground = await makePlayground(contents.flatMap(({ pages }) => pages));
+  const parts = contents.map(({ title, pages }) => ({
+    title,
+    pages: title === 'API' ? [...pages, ...api.slice(0, 1)] : pages.map(withPlayLink),
+  }));
+  const book = await makeBook(ROOT, parts, {
+    api,
+    drawings,
+    showpiece: playground.village,
+    sheets: [playground.predictions],
+  });
+  const files = { ...book.files, ...playground.files };
+  return { files, broken: [...book.broken, ...lostTargets(files)] };
+};

@@ -1,0 +1,129 @@
+/**
+ * Makes a book for the browser from the Markdown of the kit. It works as files, without a network.
+ * `npm run lab read` writes it as it is, and `npm run docs` adds the playground and the API.
+ *
+ *   contents.ts   the pages, in order
+ *   markdown.ts   their text as HTML;  links.ts   where its links lead;  glossary.ts   its terms
+ *   layout.ts     what stands around the text
+ *   page/         what runs in the browser: search, definitions, diagrams and the style
+ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { bundlePage, escaped } from '#reference/picture/document.ts';
+import { GLOSSARY, type Page, type Part } from './contents.ts';
+import { createTermMarker, termsOf, type Term, type TermMarker } from './glossary.ts';
+import { documentOf, frontSheet, textSheet, type Sheet } from './layout.ts';
+import { createLinks, type Links } from './links.ts';
+import { htmlOf, sectionsOf, type Section } from './markdown.ts';
+import type { Entry } from './page/ranking.ts';
+
+/** What the site adds to the book. */
+export interface Additions {
+  /** Pages that the contents do not list. A search shows them after all others. */
+  readonly api?: readonly Page[];
+  /** Diagrams as SVG, by their mermaid code. */
+  readonly drawings?: ReadonlyMap<string, string>;
+  /** HTML for the first page. */
+  readonly showpiece?: string;
+  /** Each gets a link in the header. */
+  readonly sheets?: readonly Sheet[];
+}
+
+/** The content of each file, by its path. */
+export type Files = Readonly<Record<string, string | Uint8Array>>;
+
+export interface Book {
+  readonly files: Files;
+  /** The links that are shown as text, because this kit lacks their files. */
+  readonly broken: readonly string[];
+}
+
+/** Each term is a link into the glossary, and its definition is a hidden element at the end. */
+const withDefinitions = (
+  { path, url }: Page,
+  html: string,
+  markTerms: TermMarker,
+  links: Links,
+): string => {
+  const hrefOf = (target: string) => links.follow({ path: GLOSSARY, url }, target);
+  const used = new Set<Term>();
+  const text = markTerms({ path, html }, (words, term) => {
+    used.add(term);
+    return `<a class="term" href="${hrefOf(`#${term.id}`)}" aria-describedby="term:${term.id}">${words}</a>`;
+  });
+  const definitionOf = ({ id, heading, definition }: Term): string =>
+    `<div class="definition" id="term:${id}" role="tooltip" hidden>
+<b>${escaped(heading)}</b> ${htmlOf(definition, { hrefOf })}</div>`;
+  return text + [...used].map(definitionOf).join('\n');
+};
+
+const entriesOf = (page: Page, sections: readonly Section[], terms: readonly Term[]): Entry[] =>
+  sections.map(({ level, id, title, text }) => {
+    const anchor = level === 1 ? '' : `#${id}`;
+    const explains = terms
+      .filter((term) => term.path === page.path && term.anchor === anchor)
+      .map(({ word }) => word);
+    return { url: page.url + anchor, page: page.title, title, text, explains };
+  });
+
+const SEARCH = `<h1>Search</h1><noscript><p>The search needs scripts.</p></noscript>
+<div id="_results"></div><script src="search-index.js"></script>`;
+
+/** The script and the style of all pages, and mermaid with its licence. */
+const assets = async (): Promise<Files> => {
+  const { script, style } = await bundlePage(
+    fileURLToPath(new URL('page/main.ts', import.meta.url)),
+  );
+  const ofMermaid = (file: string): string =>
+    readFileSync(createRequire(import.meta.url).resolve(`@mermaid-js/tiny/${file}`), 'utf8');
+  const mermaid = `/* ${ofMermaid('LICENSE')} */\n${ofMermaid('dist/mermaid.tiny.js')}`;
+  return { 'book.js': script, 'book.css': style, 'mermaid.js': mermaid };
+};
+
+/** @param root The folder of the kit. */
+export const makeBook = async (
+  root: string,
+  parts: readonly Part[],
+  { api = [], drawings, showpiece = '', sheets: added = [] }: Additions = {},
+): Promise<Book> => {
+  const listed = parts.flatMap(({ pages }) => pages);
+  const links = createLinks(root, [...listed, ...api]);
+  const terms = listed.filter(({ path }) => path === GLOSSARY).flatMap(termsOf);
+  const markTerms = createTermMarker(terms);
+  const index = { book: [] as Entry[], api: [] as Entry[] };
+  const search = textSheet(parts, { title: 'Search', url: 'search.html' }, SEARCH);
+  const sheets = [frontSheet(parts, showpiece), search, ...added];
+
+  // The loop also reaches the pages that its own links add.
+  for (const page of links.pages.values()) {
+    const html = htmlOf(page.text, { hrefOf: (target) => links.follow(page, target), drawings });
+    const sections = sectionsOf(html);
+    const kind = api.includes(page) ? 'api' : listed.includes(page) ? 'book' : undefined;
+    if (kind) index[kind].push(...entriesOf(page, sections, terms));
+    const hasTerms = kind === 'book' && page.path !== GLOSSARY;
+    const text = hasTerms ? withDefinitions(page, html, markTerms, links) : html;
+    // A page of the API has its exports on the third level.
+    const outline = sections.filter(({ level }) => level === (kind === 'api' ? 3 : 2));
+    sheets.push(textSheet(parts, page, text, outline));
+  }
+
+  const tabs = [...parts.map(({ title, pages }) => ({ title, url: pages[0]!.url })), ...added];
+  const files = {
+    ...Object.fromEntries([...links.copies].map((path) => [path, readFileSync(join(root, path))])),
+    ...Object.fromEntries(sheets.map((sheet) => [sheet.url, documentOf(sheet, tabs)])),
+    ...(await assets()),
+    // A script, because a page that is opened as a file may not fetch data.
+    'search-index.js': `const searchIndex = ${JSON.stringify(index)};\n`,
+  };
+  return { files, broken: links.broken };
+};
+
+/** Writes the files into the folder, and makes the folders that are missing. */
+export const writeFiles = (folder: string, files: Files): void => {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+};

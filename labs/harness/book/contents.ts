@@ -1,0 +1,80 @@
+/**
+ * The pages of the book, in the order in which they are read. The plan of the course and the first page of the manual
+ * give that order by their tables.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { LABS } from '#labs/catalog.ts';
+
+export interface Page {
+  /** Its file, from the root of the kit. Its links are relative to this path. */
+  readonly path: string;
+  /** Markdown. */
+  readonly text: string;
+  /** Its first heading, without a subtitle. */
+  readonly title: string;
+  /** From the root of the book. */
+  readonly url: string;
+}
+
+export interface Part {
+  readonly title: string;
+  readonly pages: readonly Page[];
+}
+
+export const GLOSSARY = 'modules/glossary.md';
+
+/** The text of a file of the kit, with the line ends of Unix and without a byte order mark. */
+export const readText = (root: string, path: string): string =>
+  new TextDecoder().decode(readFileSync(join(root, path))).replaceAll('\r\n', '\n');
+
+/** The paths, from the root of the kit, of the files that a text links to. */
+export const linksOf = ({ path, text }: Pick<Page, 'path' | 'text'>): string[] =>
+  [...text.matchAll(/\]\(([^:)#]+)(?:#[^)]*)?\)/g)].map(([, to = '']) =>
+    posix.join(posix.dirname(path), to),
+  );
+
+/** The link from one file of the book to another. It is relative, so that the book works in any folder. */
+export const hrefFrom = (from: string, to: string): string =>
+  '../'.repeat(from.split('/').length - 1) + to;
+
+/** `modules/manual/storage.md` is `storage`, and `labs/README.md` is `labs`. */
+const nameOf = (path: string): string =>
+  posix
+    .basename(path.replace(/(?:\/README)?\.md$/, ''))
+    .toLowerCase()
+    .replace(/^modules$/, 'plan');
+
+const titleOf = (path: string, text: string): string =>
+  path === 'README.md' ? 'About the kit' : (/^# (.+?)(?: — |$)/m.exec(text)?.[1] ?? nameOf(path));
+
+/** The parts of the book. Pages that this kit lacks are left out: a class's kit has none for teachers. */
+export const readContents = (root: string): readonly Part[] => {
+  const withItsTable = (path: string): string[] => {
+    const rows = readText(root, path).match(/^\| \[.*$/gm) ?? [];
+    return [path, ...linksOf({ path, text: rows.join('\n') })];
+  };
+  const partOf = (title: string, paths: readonly string[]): Part => ({
+    title,
+    pages: [...new Set(paths)]
+      .filter((path) => existsSync(join(root, path)))
+      .map((path) => {
+        const text = readText(root, path);
+        const url = `${title.toLowerCase()}/${nameOf(path)}.html`;
+        return { path, text, title: titleOf(path, text), url };
+      }),
+  });
+  return [
+    partOf('Course', [
+      ...withItsTable('modules/README.md'),
+      // A teacher's own lab need not be in the plan.
+      ...LABS.flatMap(({ chapter, name }) => [chapter, `labs/${name}/README.md`]),
+      'reference/README.md',
+      'modules/gossip-without-consensus.md',
+      GLOSSARY,
+    ]),
+    partOf('Teaching', ['modules/teaching.md', 'labs/README.md']),
+    partOf('Manual', ['README.md', ...withItsTable('manual.md')]),
+    partOf('API', ['reference/library/README.md']),
+  ].filter(({ pages }) => pages.length > 0);
+};

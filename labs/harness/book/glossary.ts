@@ -1,0 +1,111 @@
+/** Reads the glossary, and finds its terms in the text of a page. */
+import { LABS } from '#labs/catalog.ts';
+import { linksOf, type Page } from './contents.ts';
+import { idOf } from './markdown.ts';
+
+export interface Term {
+  /** As in the glossary: `gate (of a node)`. */
+  readonly heading: string;
+  /** Of that heading. */
+  readonly id: string;
+  /** As in a text: `gate`. */
+  readonly word: string;
+  /** Markdown. It ends with a link to the section that explains the term. */
+  readonly definition: string;
+  /** The page of that section, from the root of the kit. */
+  readonly path: string;
+  /** Of that section, with `#`. Empty for a whole page. */
+  readonly anchor: string;
+}
+
+/** Terms that are also everyday words, or have another meaning in another chapter. So does every term with brackets. */
+const AMBIGUOUS = new Set(
+  `account, agreement, approval, asynchronous, authentication, author, balance, batch, body, branch, budget, burst,
+  capacity, certificate, chain, challenge, chunk, collision, component, concurrent, conduct, connection, correct,
+  credit, cut off, deadline, depth, digest, dispute, effect, entry, fingerprint, frame, generation, goodbye, grant,
+  group, handler, handshake, head, Hello, honest, id, layer, leader, level, node, note, notice, operator, outcome,
+  parent, peer, property, proposal, pull, push, range, record, reference, safety, seed, sequence, settled, site,
+  snapshot, status, step, stranger, swarm, synchronous, tip, topic, validity, verdict, view, vote, writer`.split(
+    /,\s+/,
+  ),
+);
+
+/** The entries of the glossary. */
+export const termsOf = (glossary: Page): Term[] =>
+  glossary.text
+    .split('## Other words')[0]!
+    .split(/^## /m)
+    .slice(1)
+    .map((section) => {
+      const [heading = '', ...lines] = section.split('\n');
+      const definition = lines.join(' ').trim();
+      return {
+        heading,
+        id: idOf(heading),
+        word: heading.split(' (')[0]!,
+        definition,
+        path: linksOf({ ...glossary, text: definition }).at(-1) ?? glossary.path,
+        anchor: /(#[^()]+)\)$/.exec(definition)?.[1] ?? '',
+      };
+    });
+
+const isAmbiguous = ({ heading, word }: Term): boolean => heading !== word || AMBIGUOUS.has(word);
+
+/** Also the plural, and a capital at the start of a sentence. "DID" is never "did". */
+const spellingsOf = ({ word }: Term): string[] =>
+  [word, `${word}s`, `${word}es`, word.replace(/y$/, 'ies')].flatMap((form) => [
+    form,
+    form.charAt(0).toUpperCase() + form.slice(1),
+  ]);
+
+/** An element whose text gets no link, any other tag, or text. */
+const PIECE = /<(a|code|figure|h\d|summary|th)\b.*?<\/\1>|<[^>]*>|[^<]+/gs;
+const LINK_TO_TERM = /^<a href="[^"]*\/glossary\.html#(.+?)">(.*)<\/a>$/s;
+const ARTICLE = /\b(?:an?|the)\s$/i;
+
+/** Returns the HTML of a page, with what `mark` returns in the place of its terms. */
+export type TermMarker = (
+  page: { readonly path: string; readonly html: string },
+  mark: (words: string, term: Term) => string,
+) => string;
+
+/**
+ * Marks each link to a term, and the first use of a term in each section. A wrong explanation is worse than none, so an
+ * ambiguous term is marked only in its own chapter and that chapter's lab: once, after an article.
+ */
+export const createTermMarker = (terms: readonly Term[]): TermMarker => {
+  const meanings = new Map<string, Term[]>();
+  for (const term of terms) {
+    for (const form of spellingsOf(term)) meanings.set(form, [...(meanings.get(form) ?? []), term]);
+  }
+  // The longest is first: "hash graph" goes before "hash".
+  const forms = [...meanings.keys()].sort((a, b) => b.length - a.length);
+  const choice = forms
+    .join('|')
+    .replaceAll(/[^\w |-]/g, '\\$&')
+    .replaceAll(' ', '\\s');
+  const pattern = new RegExp(`(?<![\\w-])(?:${choice})(?![\\w-])`, 'g');
+
+  return ({ path, html }, mark) => {
+    const chapter = LABS.find(({ name }) => path === `labs/${name}/README.md`)?.chapter;
+    const isMeant = (term: Term, before: string): boolean =>
+      !isAmbiguous(term) || ([path, chapter].includes(term.path) && ARTICLE.test(before));
+    let marked: Term[] = [];
+    return html.replaceAll(PIECE, (piece) => {
+      if (piece.startsWith('<h2')) marked = marked.filter(isAmbiguous);
+      if (piece.startsWith('<')) {
+        const [, id, words = ''] = LINK_TO_TERM.exec(piece) ?? [];
+        const linked = id && terms.find((term) => term.id === id);
+        return linked ? mark(words, linked) : piece;
+      }
+      return piece.replaceAll(pattern, (words: string, start: number) => {
+        const term = meanings
+          .get(words.replaceAll('\n', ' '))
+          ?.find((each) => isMeant(each, piece.slice(0, start)));
+        if (!term || marked.includes(term)) return words;
+        marked.push(term);
+        return mark(words, term);
+      });
+    });
+  };
+};

@@ -1,0 +1,103 @@
+/** The HTML around the text of a page: the header, the contents, and the links to the previous and the next page. */
+import { escaped } from '#reference/picture/document.ts';
+import { hrefFrom, type Page, type Part } from './contents.ts';
+import type { Section } from './markdown.ts';
+
+/** A file of the book, as a link names it. */
+export type Place = Pick<Page, 'title' | 'url'>;
+
+/** A file of the book, with what stands below its header. */
+export interface Sheet extends Place {
+  /** HTML. Its element `main` has the id `_main`, which no heading can have. */
+  readonly body: string;
+}
+
+const linkTo = ({ title, url }: Place, from: string): string =>
+  `<a href="${escaped(hrefFrom(from, url))}"${url === from ? ' aria-current="page"' : ''}>${escaped(title)}</a>`;
+
+/** The pages of a part, with the sections of the page at `from`. */
+const listOf = (
+  pages: readonly Place[],
+  from: string,
+  sections: readonly Section[] = [],
+): string => {
+  const inside = sections.map(({ id, title }) => `<li><a href="#${id}">${escaped(title)}</a>`);
+  const items = pages.map((page) => {
+    const below = page.url === from && inside.length > 0 ? `<ul>${inside.join('')}</ul>` : '';
+    return `<li${page.url.startsWith('course/lab-') ? ' class="lab"' : ''}>${linkTo(page, from)}${below}`;
+  });
+  return `<ul>${items.join('\n')}</ul>`;
+};
+
+/** Beside the text. In a narrow window, a button opens it. The reader's own page is always in it. */
+const contentsOf = (parts: readonly Part[], page: Place, sections: readonly Section[]): string => {
+  const lists = parts.map(({ title, pages }) => {
+    const isHere = page.url.startsWith(`${title.toLowerCase()}/`);
+    const places = isHere ? [...new Set([...pages, page])] : pages;
+    return `<details${isHere ? ' open' : ''}><summary>${title}</summary>
+${listOf(places, page.url, sections)}</details>`;
+  });
+  return `<nav class="contents" aria-label="Contents"><button popovertarget="_contents">Contents</button>
+<div id="_contents" popover>${lists.join('\n')}</div></nav>`;
+};
+
+const neighboursOf = (parts: readonly Part[], from: string): string => {
+  const pages = parts.flatMap((part) => part.pages);
+  const place = pages.findIndex(({ url }) => url === from);
+  if (place === -1) return '';
+  const link = (rel: string, label: string, page: Page | undefined): string =>
+    page
+      ? `<a rel="${rel}" href="${escaped(hrefFrom(from, page.url))}"><small>${label}</small> ${escaped(page.title)}</a>`
+      : '';
+  return `<nav class="neighbours" aria-label="Previous and next">
+${link('prev', 'Previous', pages[place - 1])}${link('next', 'Next', pages[place + 1])}</nav>`;
+};
+
+/** A page for reading. */
+export const textSheet = (
+  parts: readonly Part[],
+  page: Place,
+  html: string,
+  sections: readonly Section[] = [],
+): Sheet => ({
+  ...page,
+  body: `<div class="book">${contentsOf(parts, page, sections)}
+<main id="_main"><article>${html}</article>${neighboursOf(parts, page.url)}</main></div>`,
+});
+
+/** The first page. `showpiece` is HTML that stands between the title and the contents. */
+export const frontSheet = (parts: readonly Part[], showpiece: string): Sheet => ({
+  title: 'Distributed systems, by building one',
+  url: 'index.html',
+  body: `<main id="_main" class="front">
+<header><div><h1>Learn distributed systems by building one</h1>
+<p>You rebuild a replicated ledger in TypeScript, layer by layer. A grader shows the smallest run in which your code fails.</p></div>
+<p><a class="button first" href="course/01-environment.html">Begin with chapter 01</a>
+<a class="button" href="manual/readme.html">About the kit</a></p></header>
+${showpiece}
+<nav class="overview" aria-label="Contents">
+${parts.map((part) => `<h2>${part.title}</h2>${listOf(part.pages, 'index.html')}`).join('\n')}</nav></main>`,
+});
+
+/** A whole file. The header has a link to each of `tabs`. */
+export const documentOf = ({ title, url, body }: Sheet, tabs: readonly Place[]): string => {
+  const root = hrefFrom(url, '');
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${escaped(title)} | Murmuration</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="${root}book.css">
+<script defer src="${root}book.js"></script>
+<header class="site">
+<a class="skip button" href="#_main">Skip to the text</a>
+<a class="name" href="${root}index.html">Murmuration</a>
+<nav aria-label="Parts">${tabs.map((tab) => linkTo(tab, url)).join('\n')}</nav>
+<form role="search" action="${root}search.html"><input type="search" name="q" placeholder="Search" aria-label="Search" autocomplete="off"></form>
+</header>
+${body}
+</html>
+`;
+};

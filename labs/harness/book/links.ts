@@ -1,0 +1,49 @@
+/** Leads the links of the Markdown files to files of the book. A source file that a page links to gets a page too. */
+import { statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { unescape } from 'node:querystring';
+import { hrefFrom, readText, type Page } from './contents.ts';
+
+export interface Links {
+  /** By their paths. Following a link can add one. */
+  readonly pages: ReadonlyMap<string, Page>;
+  /** The paths of pictures and other files that the book needs as they are. It has them at the same paths. */
+  readonly copies: ReadonlySet<string>;
+  /** Each link to a file that this kit lacks, as `PAGE: TARGET`. */
+  readonly broken: readonly string[];
+  /** The address for a link that was written in the file `path` and is shown at `url`. A broken link has none. */
+  follow(from: Pick<Page, 'path' | 'url'>, target: string): string | undefined;
+}
+
+const IS_TEXT = /\.(?:json|md|m?[jt]sx?|ya?ml)$|^LICENSE$/;
+
+const sourcePage = (root: string, path: string): Page => {
+  const language = posix.extname(path).slice(1) || 'text';
+  const source = readText(root, path);
+  const text = language === 'md' ? source : `# ${path}\n\n~~~~~${language}\n${source}\n~~~~~`;
+  return { path, text, title: path, url: `source/${path}.html` };
+};
+
+export const createLinks = (root: string, known: readonly Page[]): Links => {
+  const pages = new Map(known.map((page) => [page.path, page]));
+  const copies = new Set<string>();
+  const broken: string[] = [];
+
+  const urlOf = (path: string): string | undefined => {
+    if (pages.has(path)) return pages.get(path)!.url;
+    const isFile = statSync(join(root, path), { throwIfNoEntry: false })?.isFile();
+    if (path.startsWith('..') || !isFile) return undefined;
+    if (IS_TEXT.test(path)) pages.set(path, sourcePage(root, path));
+    else copies.add(path);
+    return pages.get(path)?.url ?? path;
+  };
+
+  const follow: Links['follow'] = (from, target) => {
+    if (/^\w+:/.test(target)) return target;
+    const [, file = '', anchor = ''] = /^([^#]*)(.*)/.exec(target)!;
+    const url = urlOf(file ? posix.join(posix.dirname(from.path), unescape(file)) : from.path);
+    if (url === undefined) broken.push(`${from.path}: ${target}`);
+    return url && hrefFrom(from.url, encodeURI(url)) + anchor;
+  };
+  return { pages, copies, broken, follow };
+};

@@ -1,0 +1,116 @@
+/** Turns the Markdown of a page into HTML. Headings get the ids that they have on GitHub, so that links work in both. */
+import { Marked, type Token, type Tokens } from 'marked';
+import { parse, type ParsedToken } from 'sugar-high/core';
+import * as typescript from 'sugar-high/lang/typescript';
+import { escaped } from '#reference/picture/document.ts';
+
+export interface Surroundings {
+  /** The address in the book of a link or a picture. Without one, a link becomes its text. */
+  readonly hrefOf: (target: string) => string | undefined;
+  /** Diagrams as SVG, by their mermaid code. The reader's browser draws the others. */
+  readonly drawings?: ReadonlyMap<string, string> | undefined;
+}
+
+/** A heading and the text up to the next one. */
+export interface Section {
+  readonly level: number;
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
+
+/** What a reader sees of this HTML, without its diagrams. */
+const plainOf = (html: string): string =>
+  html
+    .replaceAll(/<figure.*?<\/figure>|<!--.*?-->|<[^>]*>/gs, '')
+    .replaceAll(/&(?:#(\d+)|(\w+));/g, (_, code: string | undefined, name: string) =>
+      code ? String.fromCodePoint(Number(code)) : (ENTITIES[name] ?? ' '),
+    )
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+
+/** The id of the first heading with this text. */
+export const idOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}_ -]/gu, '')
+    .replaceAll(' ', '-');
+
+const coloured = ({ type, value }: ParsedToken): string =>
+  ['keyword', 'string', 'comment'].includes(type)
+    ? `<span class="${type}">${escaped(value)}</span>`
+    : escaped(value);
+
+const codeHtml = ({ text, lang = '' }: Tokens.Code): string => {
+  const lines = /^m?[jt]sx?$/.test(lang)
+    ? parse(text, typescript).lines.map(({ tokens }) => tokens.map(coloured).join(''))
+    : [escaped(text)];
+  // What can scroll must be in reach of the keyboard.
+  return `<pre tabindex="0" data-language="${escaped(lang)}"><code>${lines.join('\n')}</code></pre>`;
+};
+
+/** A cell of this length has a sentence. On a phone, it needs the whole width. */
+const SENTENCE_CHARACTERS_MIN = 40;
+
+/** On a phone, `text.css` shows each row of a table with sentences as a block. There a cell repeats its heading. */
+const tableHtml = ({ header, rows }: Tokens.Table, inline: (tokens: Token[]) => string): string => {
+  const headings = header.map(({ tokens }) => inline(tokens));
+  const cellOf = ({ tokens, header: isHeading, align }: Tokens.TableCell, column: number) => {
+    const tag = isHeading && tokens.length > 0 ? 'th' : 'td';
+    const heading = header.length > 2 ? escaped(plainOf(headings[column]!)) : '';
+    const attributes = `${heading && ` data-heading="${heading}"`}${align ? ` align="${align}"` : ''}`;
+    return `<${tag}${attributes}>${inline(tokens)}</${tag}>`;
+  };
+  const rowOf = (cells: Tokens.TableCell[]): string => `<tr>${cells.map(cellOf).join('\n')}</tr>\n`;
+  const hasSentences = rows.flat().some(({ text }) => text.length >= SENTENCE_CHARACTERS_MIN);
+  return `<div class="table" tabindex="0"><table${hasSentences ? ' class="sentences"' : ''}>
+<thead>${rowOf(header)}</thead><tbody>${rows.map(rowOf).join('')}</tbody></table></div>\n`;
+};
+
+/** HTML in the Markdown is passed on: its author is the author of the kit. */
+export const htmlOf = (markdown: string, { hrefOf, drawings }: Surroundings): string => {
+  const uses = new Map<string, number>();
+  return new Marked({
+    renderer: {
+      heading({ tokens, depth }) {
+        const html = this.parser.parseInline(tokens);
+        const first = idOf(plainOf(html));
+        const count = uses.get(first) ?? 0;
+        uses.set(first, count + 1);
+        const shown = depth === 1 ? html.replace(/ — (.+)/, ' <small>$1</small>') : html;
+        return `<h${depth} id="${count === 0 ? first : `${first}-${count}`}">${shown}</h${depth}>\n`;
+      },
+      link({ href: target, tokens }) {
+        const href = hrefOf(target);
+        const html = this.parser.parseInline(tokens);
+        return href === undefined ? html : `<a href="${escaped(href)}">${html}</a>`;
+      },
+      image: ({ href, text }) =>
+        `<img src="${escaped(hrefOf(href) ?? '')}" alt="${escaped(text)}">`,
+      html: ({ text }) =>
+        text
+          .replaceAll(/<!--.*?-->/gs, '')
+          .replaceAll(/(?<=\ssrc(?:set)?=")[^" ]+/g, (target) => escaped(hrefOf(target) ?? '')),
+      code: (code) =>
+        code.lang === 'mermaid'
+          ? `<figure class="diagram" tabindex="0">${drawings?.get(code.text) ?? codeHtml(code)}</figure>\n`
+          : `<div class="listing">${codeHtml(code)}</div>\n`,
+      table(table) {
+        return tableHtml(table, (tokens) => this.parser.parseInline(tokens));
+      },
+    },
+  }).parse(markdown, { async: false });
+};
+
+/** The sections of what `htmlOf` has returned, down to the third level. */
+export const sectionsOf = (html: string): Section[] =>
+  [...html.matchAll(/<h([1-3]) id="(.*?)">(.*?)<\/h\1>(.*?)(?=<h[1-3] |$)/gs)].map(
+    ([, level, id = '', title = '', text = '']) => ({
+      level: Number(level),
+      id,
+      title: plainOf(title),
+      text: plainOf(text),
+    }),
+  );

@@ -1,0 +1,24 @@
+/** How mermaid draws, both in the reader's browser and in mermaid-cli. */
+
+/** SVG text and no HTML in it, so that the style of the page around it changes nothing. */
+export const MERMAID = {
+  theme: 'base',
+  fontFamily: 'Arial, Helvetica, sans-serif',
+  htmlLabels: false,
+  flowchart: { htmlLabels: false },
+  sequence: { width: 120, actorMargin: 24, diagramMarginX: 8 },
+  themeVariables: {
+    primaryColor: '#e8f0fa',
+    primaryBorderColor: '#7a92b0',
+    lineColor: '#4a5a6a',
+    noteBkgColor: '#fdf6dc',
+    noteBorderColor: '#d8c88a',
+    clusterBkg: '#fafafa',
+    clusterBorder: '#b8b8b8',
+    edgeLabelBackground: '#ffffff',
+  },
+} as const;
+
+/** A diagram shrinks only as far as its text can be read. Then it scrolls. */
+export const withLeastWidth = (svg: string): string =>
+  svg.replace(/max-width: ([\d.]+px);/, '$& min-width: calc(0.65 * $1);');

@@ -1,0 +1,80 @@
+/** The script of every page of the book. The text and its links work without it. */
+import { startDefinitions } from './definitions.ts';
+import { MERMAID, withLeastWidth } from './diagram-style.ts';
+import { startSearch } from './search.tsx';
+// oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
+import './book.css';
+
+/** From `mermaid.js`. */
+declare const mermaid: {
+  initialize(settings: object): void;
+  render(id: string, code: string): Promise<{ readonly svg: string }>;
+};
+
+/** Draws the diagrams that are still code. Mermaid is large, so only a page that has such a diagram loads it. */
+const drawDiagrams = (): void => {
+  const blocks = [...document.querySelectorAll('.diagram pre')];
+  if (blocks.length === 0) return;
+  const script = document.createElement('script');
+  script.src = new URL('mermaid.js', (document.currentScript as HTMLScriptElement).src).href;
+  script.addEventListener('load', () => {
+    mermaid.initialize({ ...MERMAID, startOnLoad: false, suppressErrorRendering: true });
+    for (const [index, block] of blocks.entries()) {
+      mermaid.render(`_diagram-${index}`, block.textContent).then(
+        ({ svg }) => (block.outerHTML = withLeastWidth(svg)),
+        (error: Error) => block.append(`\n\nThis diagram cannot be drawn. ${error.message}`),
+      );
+    }
+  });
+  document.head.append(script);
+};
+
+/** For commands and programs. Their output has the language `text`. */
+const addCopyButtons = (): void => {
+  for (const block of document.querySelectorAll('article .listing pre:not([data-language=text])')) {
+    const button = document.createElement('button');
+    const label = (text: string) => (): void => void (button.textContent = text);
+    button.textContent = 'Copy';
+    button.addEventListener('blur', label('Copy'));
+    button.addEventListener('click', () => {
+      navigator.clipboard
+        .writeText(block.textContent.trimEnd())
+        .then(label('Copied'), label('Not copied'));
+    });
+    block.after(button);
+  }
+};
+
+/** The contents show the reader's place, and close when the reader leaves them. */
+const startContents = (contents: HTMLElement): void => {
+  const showPlace = (): void => {
+    const here = contents.querySelector<HTMLElement>('[aria-current]');
+    contents.scrollTop = (here?.offsetTop ?? 0) - contents.clientHeight / 3;
+  };
+  showPlace();
+  contents.addEventListener('toggle', showPlace);
+  contents.addEventListener('click', ({ target }) => {
+    if (target instanceof HTMLAnchorElement) contents.hidePopover();
+  });
+  document.querySelector('main')!.addEventListener('focusin', () => contents.hidePopover());
+};
+
+const field = document.querySelector<HTMLInputElement>('.site input')!;
+addEventListener('keydown', (event) => {
+  if (event.key !== '/' || (event.target as Element).matches('input, textarea, select')) return;
+  event.preventDefault();
+  field.focus();
+});
+// The fragment of the address must stay as it is: the predictions keep their place in it.
+document.querySelector('.skip')!.addEventListener('click', (event) => {
+  event.preventDefault();
+  Object.assign(document.querySelector('main')!, { tabIndex: -1 }).focus();
+});
+
+const [results, contents] = ['_results', '_contents'].map((id) => document.getElementById(id));
+if (results) startSearch(field, results);
+if (contents) startContents(contents);
+// Only a secure page has a clipboard.
+if (isSecureContext) addCopyButtons();
+startDefinitions();
+drawDiagrams();

@@ -1,0 +1,132 @@
+/** The parts of the book that need no browser: HTML, links, terms and the order of search results. */
+import { describe, expect, it } from 'vitest';
+import { GLOSSARY, readContents } from '#labs/harness/book/contents.ts';
+import { createTermMarker, termsOf } from '#labs/harness/book/glossary.ts';
+import { createLinks } from '#labs/harness/book/links.ts';
+import { htmlOf, sectionsOf } from '#labs/harness/book/markdown.ts';
+import { excerptOf, rank } from '#labs/harness/book/page/ranking.ts';
+import { ROOT } from '#start/built.mjs';
+import { adviceFor, findBrowser } from '../../.docs/browser.ts';
+import { lostTargets } from '../../.docs/site.ts';
+import { PAGES } from './pages.ts';
+
+const pages = readContents(ROOT).flatMap((part) => part.pages);
+const rendered = (markdown: string) => htmlOf(markdown, { hrefOf: (target) => target });
+
+it('has every page of the kit, each at its own address', () => {
+  expect(pages.map(({ path }) => path).sort()).toEqual([...PAGES].sort());
+  expect(new Set(pages.map(({ url }) => url)).size).toBe(pages.length);
+});
+
+describe('the HTML of a page', () => {
+  it('has the ids of GitHub', () => {
+    const html = rendered("# A — B\n## What You'll Build\n## `a_b` & c\n## What You'll Build");
+    expect(sectionsOf(html).map(({ id }) => id)).toEqual([
+      'a--b',
+      'what-youll-build',
+      'a_b--c',
+      'what-youll-build-1',
+    ]);
+  });
+
+  it.each(['ts', 'text'])('shows code in %s as it is written', (language) => {
+    const code = 'const a = <T>(b: T) => "</pre>&amp;"; // <b>';
+    expect(sectionsOf(rendered(`# A\n~~~${language}\n${code}\n~~~`))[0].text).toBe(code);
+  });
+});
+
+describe('a link', () => {
+  const from = { path: 'modules/models.md', url: 'course/models.html' };
+
+  it.each([
+    ['manual/storage.md#backup', '../manual/storage.html#backup'],
+    ['../reference/config.ts', '../source/reference/config.ts.html'],
+    ['https://example.org/a.md', 'https://example.org/a.md'],
+    ['nothing.md', undefined],
+    ['../..', undefined],
+  ])('to %s leads to %s', (target, href) => {
+    const links = createLinks(ROOT, pages);
+    expect(links.follow(from, target)).toBe(href);
+    expect(links.broken).toEqual(href ? [] : [`modules/models.md: ${target}`]);
+  });
+
+  it('to a missing file or heading is reported by the site', () => {
+    const files = {
+      'a/b.html': rendered('[1](../c.html#c) [2](../c.html#d) [3](c.html)'),
+      'c.html': rendered('# C'),
+    };
+    expect(lostTargets(files)).toEqual(['a/b.html: ../c.html#d', 'a/b.html: c.html']);
+  });
+});
+
+describe('the terms that explain themselves', () => {
+  const markTerms = createTermMarker(termsOf(pages.find(({ path }) => path === GLOSSARY)));
+
+  it.each([
+    [
+      'manual.md',
+      'Quorums of Bloom\nfilters in a hash graph',
+      ['quorum', 'Bloom filter', 'hash graph'],
+    ],
+    ['manual.md', 'quorum, quorum\n## B\nquorum', ['quorum', 'quorum']],
+    ['manual.md', '## quorum\n`quorum` [quorum](a.html) did quorum-free', []],
+    ['manual.md', 'a round, the site, a note', []],
+    ['manual.md', '[notes](../course/glossary.html#note)', ['note']],
+    ['modules/13-swarm-consensus.md', 'a round', ['round (of a swarm)']],
+    ['modules/13-swarm-consensus.md', 'round it up', []],
+    ['labs/lab-08-pull-protocol/README.md', 'a round', ['round (of the pull protocol)']],
+  ])('in %s, %j has %j', (path, text, expected) => {
+    const marked = [];
+    const html = markTerms({ path, html: rendered(`# A\n${text}`) }, (words, { heading }) => {
+      marked.push(heading);
+      return words;
+    });
+    expect(marked).toEqual(expected);
+    expect(sectionsOf(html)).toEqual(sectionsOf(rendered(`# A\n${text}`)));
+  });
+});
+
+describe('a search', () => {
+  const entries = [
+    ['apart', 'Flowers', 'They bloom, and filter light.'],
+    ['phrase', 'Pull', 'One Bloom filter has the hash of an entry. It is over_limit.'],
+    ['name', 'createBloomFilter()', ''],
+    ['title', 'Bloom filter', ''],
+    ['chapter', 'Summaries', '', 'Bloom filter'],
+  ].map(([url, title, text, ...explains]) => ({ url, title, text, explains, page: '' }));
+
+  it.each([
+    [' BLOOM-filters ', ['chapter', 'title', 'name', 'phrase', 'apart']],
+    ['hashes entries', ['phrase']],
+    ['over_limit', ['phrase']],
+    ['createbloom', ['name']],
+    ['loom', []],
+    ['bloom raft', []],
+    ['.*', []],
+  ])('for "%s" finds %j', (query, expected) => {
+    expect(rank(entries, query).map(({ url }) => url)).toEqual(expected);
+  });
+
+  it('shows the words where they stand together', () => {
+    expect(excerptOf('They bloom. A Bloom filter.', 'bloom filters')).toEqual([
+      'They bloom. A ',
+      'Bloom filter',
+      '.',
+    ]);
+  });
+});
+
+describe('the browser for the diagrams', () => {
+  it('is the one that is named, so that a wrong name is reported', () => {
+    expect(findBrowser({ ...process.env, PUPPETEER_EXECUTABLE_PATH: 'nowhere' })).toBe('nowhere');
+  });
+
+  it.each([
+    ['linux', 'apt'],
+    ['darwin', 'brew'],
+    ['win32', 'winget'],
+  ])('is installed on %s with %s', (platform, tool) => {
+    expect(adviceFor(platform)).toContain(`${tool} install`);
+    expect(adviceFor(platform)).not.toMatch(/.{41}/);
+  });
+});
