@@ -58,6 +58,19 @@ it('publishes only after the tests and the installation have passed', () => {
   expect(condition).toBeUndefined();
 });
 
+it('publishes the site of main, and gives the right for that to no job that runs a command', () => {
+  const { on, jobs, permissions } = parse(textOf(`${OWN}/pages.yml`));
+  expect(on.push.branches).toEqual(['main']);
+  expect(commandsOf(jobs.build)).toContain('npm run docs');
+  expect(jobs.build.steps.at(-1).with.path).toBe('site');
+  expect({ ...permissions, ...jobs.build.permissions }).toEqual({ contents: 'read' });
+  expect(jobs.deploy).toMatchObject({
+    needs: 'build',
+    permissions: { pages: 'write', 'id-token': 'write' },
+  });
+  expect(commandsOf(jobs.deploy)).toEqual([]);
+});
+
 it('pins each action to one commit, also in the handout', () => {
   const own = readdirSync(new URL(`../../${OWN}`, import.meta.url)).map((name) => `${OWN}/${name}`);
   const pins = new Set(
