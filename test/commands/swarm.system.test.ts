@@ -95,6 +95,26 @@ it.each(['1000000', '100 rule relayed-votes liars 33 fanout 3'])(
   },
 );
 
+describe('a writer that lies', () => {
+  it.each([
+    ['rule relayed-votes lie equivocate liars 3', 'converged', 0],
+    ['rule relayed-votes lie equivocate liars 1', 'undecided', 6],
+    ['rule direct-votes lie equivocate liars 1', 'undecided', 6],
+    ['rule direct-votes lie equivocate liars 3', 'partial', 6],
+    ['rule direct-votes lie three-states liars 3', 'partial', 6],
+  ])(
+    'violates totality only if some decide and others do not: %s',
+    async (words, verdict, exit) => {
+      const { code, out } = await say(`10 ${words} seed 1`);
+      expect(out.includes('totality is violated')).toBe(verdict === 'partial');
+      expect(out.includes('nobody may relay them')).toBe(verdict === 'partial');
+      expect(out.includes('nobody is deceived')).toBe(verdict === 'undecided');
+      expect(code).toBe(exit);
+      expect(JSON.parse((await say(`10 ${words} seed 1 json`)).out)).toMatchObject({ verdict });
+    },
+  );
+});
+
 describe('a swarm with more liars than its rule survives', () => {
   it('decides nothing where they are silent', async () => {
     const { code, out } = await say('10 liars 4 rule relayed-votes anyway fanout 3 seed 1');

@@ -59,7 +59,7 @@ const countsOf = ({ accepted }: SwarmRun): string =>
     .map(([id, count]) => `${count} accepted ${id.slice(0, 8)}`)
     .join(', ');
 
-const whyNot = (plan: Plan, voters: number): string => {
+const whyNot = (plan: Plan, voters: number, verdict: SwarmVerdict): string => {
   const { votesMin } = quorumOf(voters);
   const { rule, liars, lie, isBeyond } = plan;
   if (isBeyond) {
@@ -68,7 +68,10 @@ const whyNot = (plan: Plan, voters: number): string => {
   if (lie === 'three-states' && rule === 'direct-votes') {
     return 'the liars withhold their votes from one agent, and under direct-votes nobody may relay them';
   }
-  if (lie === 'equivocate') {
+  if (lie === 'equivocate' && rule === 'direct-votes' && verdict === 'partial') {
+    return 'the liars send different votes to different agents, and under direct-votes nobody may relay them';
+  }
+  if (lie === 'equivocate' && verdict === 'undecided') {
     return 'the writer lies, and a writer that lies may make its version undecidable: nobody is deceived';
   }
   if (rule === 'version-votes') return 'nobody can be the first to see enough holders of a version';
@@ -91,7 +94,9 @@ export const explain = (
     case 'split':
       return [
         `SAFETY IS BROKEN: correct agents accepted different states of one version (${countsOf(decision!)})`,
-        plan.isBeyond ? whyNot(plan, voters) : `${plan.rule} falls to a writer that signs twice`,
+        plan.isBeyond
+          ? whyNot(plan, voters, verdict)
+          : `${plan.rule} falls to a writer that signs twice`,
       ];
     case 'felled':
       return [
@@ -99,12 +104,19 @@ export const explain = (
         `${plan.rule} falls to one liar: a hash that fits proves that nothing was changed, not who wrote it`,
       ];
     case 'undecided':
-      return [`NOBODY DECIDED: no correct agent accepted anything. ${whyNot(plan, voters)}`];
+      return [
+        `NOBODY DECIDED: no correct agent accepted anything. ${whyNot(plan, voters, verdict)}`,
+      ];
     case 'partial':
       return [
         `NOT EVERYBODY: ${grouped(informed)} of ${grouped(correct)} correct agents, ${percent(informed / correct)}, after ${rounds.length} rounds`,
         // A committee's decision stands; what did not reach everybody is its certificate.
-        ...(decision && !committee ? [whyNot(plan, voters)] : []),
+        ...(decision && !committee
+          ? [
+              whyNot(plan, voters, verdict),
+              'totality is violated: some correct agents accepted, and others did not',
+            ]
+          : []),
         ...(plan.groups && plan.liars > 0
           ? ['groups whose ambassadors are all silent are cut off: more ambassadors help']
           : []),
