@@ -6,8 +6,7 @@
  *
  * Why not lmdb, which reads and bulk-writes faster: LevelDB holds its folder with a lock of the operating
  * system, so a second process is refused, where lmdb lets it in and two nodes would author with one
- * key; its files are small (40 MB for a million keys, lmdb 270 MB); and what a node does most, single
- * durable commits, costs the same in both (2 990/s and 2 950/s on the project's machine). The price:
+ * key; its files are smaller; and what a node does most, single durable commits, costs the same in both. The price:
  * iteration is asynchronous, so reading back is a `load` at start and not a query.
  *
  * Faults: `store_locked`, and `store_failed` for a disk, a folder, a file or a binary that does not do what it

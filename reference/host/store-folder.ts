@@ -82,8 +82,8 @@ const isOutdated = (manifest: Buffer, names: readonly string[]): boolean => {
 };
 
 /**
- * Writes a missing or garbled `CURRENT` again, if the store has exactly one manifest. Returns the damage for which
- * LevelDB must not open the folder, or undefined if it may.
+ * Writes `CURRENT` again if it is missing or malformed, and the store has exactly one manifest. A well-formed name with
+ * a wrong number stays. Returns the damage for which LevelDB must not open the folder, or undefined if it may.
  */
 export const repairFolder = async (directory: string): Promise<string | undefined> => {
   const names = await readdir(directory);

@@ -1,19 +1,16 @@
 /**
  * Links over QUIC: the real network behind the Transport contract.
  *
- * We stand on the native layer of @chainsafe/libp2p-quic and not on libp2p. Over loopback on the same
- * work it makes two to three times the messages (145 000 to 235 000 of 500 B per second against 84 000 to
- * 125 000), dials in 2 ms against 4 to 7, and pushes back where libp2p's wrapper swallowed 300 MB for a
- * sleeping reader. libp2p 2.10 also handed back a link to whoever answered, and died on Node 20 at a
- * peer's disconnect. What it would add is interoperability with other libp2p programs, which nothing
- * here needs.
+ * This uses the native layer of @chainsafe/libp2p-quic without libp2p. The native layer is faster, and it applies
+ * backpressure where libp2p's wrapper keeps buffering for a slow reader. libp2p would add interoperability with other
+ * libp2p programs, which nothing here needs.
  *
  * The handshake proves the Ed25519 key of both ends, and a node's DID is its key: so `proven` is a fact,
- * and a dial that names whom it expects compares. Whoever answers in another's place is left before a
- * byte is said, and its listener never hears of a link.
+ * and a dial that names whom it expects compares. If another key answers, the dialler closes the connection
+ * before it sends a byte, and that listener gets no link.
  *
- * Rules that a trap taught us, each with its test in test/network/quic.system.test.ts: a deadline of our own on
- * every step of a dial; one stream a connection and none more granted; every rejection of the native layer caught.
+ * Three rules, each tested in test/network/quic.system.test.ts: every step of a dial has a deadline of our own, a
+ * connection is granted only one stream, and every rejection of the native layer is caught.
  *
  * A host may be a name; all its addresses are dialled (race.ts). One UDP socket serves all dials of a family.
  */

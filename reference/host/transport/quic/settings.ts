@@ -5,7 +5,7 @@ export interface QuicSettings {
   readonly dialTimeoutMs: number;
   /**
    * Silence after which a peer is lost. Keep-alives come from the native threads, so a busy event loop
-   * is not silence and a killed process is. Measured with 2 s: a killed peer noticed after 2.05 s.
+   * is not silence and a killed process is.
    */
   readonly idleTimeoutMs: number;
   /** A fifth of the idle time-out: four in a row must be lost before a living peer seems dead. */
