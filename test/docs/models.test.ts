@@ -22,6 +22,14 @@ hasTables(PAGE, {
   timing: () => fenced('text', ...results.slice(3)),
 });
 
+it('is right about the round in which Raft decides with a longer timeout', async () => {
+  const [, timeout, round] = /`(timeout \d+)`\s+they\s+decide\s+in\s+round\s+(\d+)/.exec(
+    pageOf(PAGE),
+  )!;
+  const result = await resultOf(commands[3].replace(/timeout \d+/, timeout));
+  expect(result).toContain(`after ${round} rounds`);
+});
+
 it('is right that six nodes of Raft tolerate two crashes, and not three', async () => {
   expect(await resultOf('6 algorithm raft liars 2 seed 1')).toMatch(/^all 4 /);
   expect(await resultOf('6 algorithm raft liars 3 seed 1')).toMatch(/^PROGRESS IS BROKEN/);

@@ -87,7 +87,7 @@ export const COMMITTEE_AGENTS_MIN = 100;
 
 /**
  * Prefers consensus among all agents, which survives most faults, then consensus in a committee, and then gossip, which
- * is only reliable broadcast. If nothing is in time, it chooses the fastest consensus.
+ * is only Byzantine reliable broadcast. If nothing is in time, it chooses the fastest consensus.
  */
 export const chooseStrategy = (demand: Demand, prices: Prices = PRICES_DEFAULT): Strategy => {
   const { agents, latencyMsMax } = demand;

@@ -95,7 +95,7 @@ export const PROMISES: Section = {
 };
 
 export const BROADCAST_NOTE =
-  'Gossip solves an easier problem, reliable broadcast: it never replaces its leader, and may never decide if the leader is faulty.';
+  'Gossip solves an easier problem, Byzantine reliable broadcast: it never replaces its leader, and may never decide if the leader is faulty.';
 
 /** For each row of costs: its figure, and how that is written. */
 const COSTS = {

@@ -1,5 +1,5 @@
 /**
- * Rounds: the nodes of the stewards agree on one value. The voting rules are those of Tendermint.
+ * Rounds: the nodes of the stewards agree on one value, by a variant of Tendermint (arXiv 1807.04938).
  *
  * In each round a steward signs at most one prevote. If a quorum has prevoted for one value, stewards precommit to it,
  * and a quorum of precommits in one round decides it.
@@ -9,8 +9,8 @@
  * ever the first to get such a quorum.
  *
  * Liveness comes from leaders, and from time-outs that double with each round. Unlike in Tendermint, a round has a
- * time-out only if its prevotes conflict, and round 0 has no leader. So stewards who are online one after the other
- * finish the round that they find, and nobody waits for a leader who is on holiday.
+ * time-out only if its prevotes conflict, round 0 has no leader, and there are no nil votes. So stewards who are online
+ * one after the other finish the round that they find, and nobody waits for a leader who is on holiday.
  *
  * All ballots are signed records, which gossip brings to every node. They are the whole state, also after a crash.
  */
