@@ -32,6 +32,7 @@ const PARTS = [
  * Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers.
  */
 const WITHOUT = [
+  '.docs/pictures/',
   '.package/try-install.mjs',
   'labs/README.md',
   'labs/harness/class/cohort/',

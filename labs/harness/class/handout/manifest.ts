@@ -3,7 +3,7 @@ import { CLASS_FILE } from '#labs/harness/context/class-file.ts';
 import { COMPILED } from './programs.ts';
 
 /** They need solutions or tests that students do not have. */
-const SCRIPTS = ['bench', 'ci', 'matrix', 'test:long', 'test:system'];
+const SCRIPTS = ['bench', 'ci', 'matrix', 'pictures', 'test:long', 'test:system'];
 
 interface Manifest {
   readonly files: readonly string[];
