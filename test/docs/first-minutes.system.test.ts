@@ -1,5 +1,5 @@
 /**
- * Chapter 01 is a session at a terminal. It is played here from its first line to its last, as a learner types it.
+ * Chapter 01 and the README are sessions at a terminal. Each is played here from top to bottom, as a learner types it.
  *
  *   <!-- typed: npm run lab 01 -->          the fence below is what the command prints; after `typed, end:`, what it
  *                                           prints behind the empty line
@@ -14,7 +14,6 @@ import { afterAll, expect, it } from 'vitest';
 import { ROOT, cleanUp, launch, temporary, within } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 
-const PAGE = 'modules/01-environment.md';
 const LAB = 'lab-01-content-address';
 const BLOCK =
   /<!-- (typed|typed, end|written): (.+?) -->\n\n```(?:text|js)\n(.*?)^```$|<!-- (removed): (.+?) -->/gms;
@@ -24,7 +23,10 @@ const steady = (text: string): string => text.replaceAll(/(?<=npm run lab replay
 
 afterAll(cleanUp);
 
-it('chapter 01 shows what its reader sees', async () => {
+it.each([
+  ['modules/01-environment.md', 3],
+  ['README.md', 1],
+])('%s shows what its reader sees', async (pagePath, outputs) => {
   const home = temporary();
   const state = join(home, 'state');
   mkdirSync(state);
@@ -45,7 +47,10 @@ it('chapter 01 shows what its reader sees', async () => {
     writeFileSync(path, before.replace(old, text.trim().replaceAll('\n', '\n  ')));
   };
 
-  let page = textOf(PAGE);
+  // The first run makes the learner's files. The README does not show its output.
+  if (pagePath === 'README.md') await type('npm run lab 01');
+
+  let page = textOf(pagePath);
   for (const [block, kind, what = '', text = '', removed, gone = ''] of page.matchAll(BLOCK)) {
     if (removed) write(gone, '');
     else if (kind === 'written') write(what, text);
@@ -56,7 +61,7 @@ it('chapter 01 shows what its reader sees', async () => {
       page = page.replace(block, () => `${lead}\`\`\`text\n${printed}\`\`\``);
     }
   }
-  if (process.env['UPDATE_COURSE'] !== undefined) writeFileSync(join(ROOT, PAGE), page);
-  expect(steady(textOf(PAGE))).toBe(steady(page));
-  expect(page.match(/<!-- typed/g)).toHaveLength(3);
+  if (process.env['UPDATE_COURSE'] !== undefined) writeFileSync(join(ROOT, pagePath), page);
+  expect(steady(textOf(pagePath))).toBe(steady(page));
+  expect(page.match(/<!-- typed/g)).toHaveLength(outputs);
 });

@@ -63,8 +63,8 @@ describe('the house', () => {
     expect(sources.filter((name) => isFolder(name.slice(0, -3)))).toEqual([]);
   });
 
-  it('has every room of the node on the map of the README', () => {
-    const [, map = ''] = textOf('README.md').split(/^## The map$/m);
+  it('has every room of the node on the map', () => {
+    const [, map = ''] = textOf('reference/README.md').split(/^## The map$/m);
     const [, rooms = ''] = /^ {4}reference\/(.*?)^ {4}labs\//ms.exec(map) ?? [];
     const named = rooms
       .split('\n')

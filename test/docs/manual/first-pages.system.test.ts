@@ -60,6 +60,10 @@ it.each(MANUAL_PAGES)('%s has no row twice in a table', (page) => {
   expect(twice).toEqual([]);
 });
 
+it('the README has at most 120 lines', () => {
+  expect(pageOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(120);
+});
+
 it('the README has the default number of links', () => {
   expect(sectionOf('README.md', 'Limits')).toContain(`${readSettings().peering.linksMax} links`);
 });

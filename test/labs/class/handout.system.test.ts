@@ -105,6 +105,17 @@ describe('a handout', () => {
     expect(read('README.md')).toContain('    git push\n\n## ');
   });
 
+  it('has the pictures of the README byte for byte, and no code of a lab on that page', () => {
+    const pictures = read('README.md').match(/modules\/pictures\/[\w.-]+/g) ?? [];
+    expect(pictures).not.toEqual([]);
+    const isSame = (path: string): boolean =>
+      readFileSync(join(out, path)).equals(readFileSync(join(clone, path)));
+    expect(pictures.filter((path) => !isSame(path))).toEqual([]);
+    expect(read('README.md')).not.toMatch(/```[jt]s/);
+    // Its program names a mutant.
+    expect(files).not.toContain('.docs/pictures');
+  });
+
   it('speaks of nothing that students do not have', () => {
     const isThere = (path: string): boolean => path === '.' || files.includes(path);
     const pages = files.filter((file) => file.endsWith('.md'));
