@@ -248,7 +248,7 @@ export const openPage = async (
       await ask('Emulation.setEmulatedMedia', { features }, session);
     },
     async screenshot(file, clip) {
-      const encoding = file.endsWith('.webp') ? { format: 'webp', quality: 90 } : { format: 'png' };
+      const encoding = file.endsWith('.webp') ? { format: 'webp', quality: 80 } : { format: 'png' };
       const { data } = await ask('Page.captureScreenshot', { ...encoding, clip }, session);
       writeFileSync(file, Buffer.from(data as string, 'base64'));
     },
