@@ -95,6 +95,14 @@ it.each(['1000000', '100 rule relayed-votes liars 33 fanout 3'])(
   },
 );
 
+it('does not blame missing votes under a rule that has none', async () => {
+  const { out } = await say(
+    '16 liars 5 groups 4 ambassadors 1 rule signed-writer lie silent seed 1',
+  );
+  expect(out).toContain('the state did not reach all agents');
+  expect(out).not.toContain('votes were not gathered');
+});
+
 describe('a writer that lies', () => {
   it.each([
     ['rule relayed-votes lie equivocate liars 3', 'converged', 0],

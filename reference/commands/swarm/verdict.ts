@@ -69,12 +69,15 @@ const whyNot = (plan: Plan, voters: number, verdict: SwarmVerdict): string => {
     return 'the liars withhold their votes from one agent, and under direct-votes nobody may relay them';
   }
   if (lie === 'equivocate' && rule === 'direct-votes' && verdict === 'partial') {
-    return 'the liars send different votes to different agents, and under direct-votes nobody may relay them';
+    return 'the liars send conflicting votes, and under direct-votes nobody may relay them';
   }
   if (lie === 'equivocate' && verdict === 'undecided') {
     return 'the writer lies, and a writer that lies may make its version undecidable: nobody is deceived';
   }
   if (rule === 'version-votes') return 'nobody can be the first to see enough holders of a version';
+  if (rule === 'highest-version' || rule === 'signed-writer') {
+    return 'the state did not reach all agents in the rounds that were played';
+  }
   return `${votesMin} of ${voters} votes were not gathered in the rounds that were played`;
 };
 
