@@ -73,6 +73,7 @@ describe.skipIf(browserMissing)('the site', () => {
     await visit('search.html');
     await page.type('.site input', '<img src=x> (');
     await showing(page, '[role=status]', 'No section has “<img src=x> (”');
+    expect(await textsOf(page, 'img')).toEqual([]);
   });
 
   it('skips to the text, and explains a term at the focus until Escape', async () => {

@@ -53,7 +53,7 @@ const neighboursOf = (parts: readonly Part[], from: string): string => {
 ${link('prev', 'Previous', pages[place - 1])}${link('next', 'Next', pages[place + 1])}</nav>`;
 };
 
-/** A page for reading. */
+/** A page for reading. A source file has long lines, and so no contents beside it. */
 export const textSheet = (
   parts: readonly Part[],
   page: Place,
@@ -61,7 +61,7 @@ export const textSheet = (
   sections: readonly Section[] = [],
 ): Sheet => ({
   ...page,
-  body: `<div class="book">${contentsOf(parts, page, sections)}
+  body: `<div class="book">${page.url.startsWith('source/') ? '' : contentsOf(parts, page, sections)}
 <main id="_main"><article>${html}</article>${neighboursOf(parts, page.url)}</main></div>`,
 });
 
