@@ -24,7 +24,10 @@ const entryPoints = async (pages: readonly Page[]): Promise<string[]> => {
   const factories = [...layers.matchAll(/from '\.\/(.+)'/g)].map(([, path]) => `layers/${path}`);
   const linked = pages.flatMap(linksOf).filter((path) => path.endsWith('.ts'));
   const others = [...factories, ...OTHERS].map((path) => `reference/${path}`);
-  const library = (await readdir(LIBRARY)).filter((name) => name.endsWith('.ts'));
+  const { exports } = JSON.parse(await readFile('package.json', 'utf8')) as { exports: object };
+  const library = (await readdir(LIBRARY)).filter(
+    (name) => `./${posix.basename(name, '.ts')}` in exports,
+  );
   const paths = [
     ...new Set([...library.map((name) => `${LIBRARY}/${name}`), ...others, ...linked]),
   ];

@@ -104,7 +104,8 @@ describe.skipIf(browserMissing)('the site', () => {
     ['dark', 360],
   ])('%s, at a width of %i', (scheme, widthPx) => {
     it.each([
-      ['index.html', 'nodes agree'],
+      // After this payment, the village comes to rest.
+      ['index.html', 'bread for a week'],
       [CHAPTER, 'Bloom'],
       ['search.html?q=quorum', 'In the book'],
       ['playground/predictions.html', 'Run it'],
@@ -112,6 +113,7 @@ describe.skipIf(browserMissing)('the site', () => {
       await page.prefer({ 'prefers-color-scheme': scheme, 'prefers-reduced-motion': 'reduce' });
       await visit(url, widthPx);
       await showing(page, 'main', words);
+      await waitFor(`!document.querySelector('.travel, .live h1:not([data-tone=good])')`);
       await page.evaluate(axe.source);
       const findings = await page.evaluate(`axe.run({ preload: false, resultTypes: ['violations'] })
         .then(({ violations }) => violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))

@@ -1,7 +1,6 @@
 /** The kit as a package: what is in it, and that its commands and its library work where npm installs it. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browserMissing, openPage } from '#test/support/browser.ts';
@@ -200,8 +199,10 @@ describe('a course folder', () => {
 
   it.skipIf(browserMissing)('opens a chapter with its diagrams, without a network', async () => {
     const { out } = await type('docs', '07');
-    const file = join(folder, /\S+\.html/.exec(out)![0]);
-    const page = await openPage(pathToFileURL(file).href, { offline: true });
+    const [address] = /file:\S+/.exec(out)!;
+    const labPage = readFileSync(new URL('lab-07-gossip-sync.html', address), 'utf8');
+    expect(labPage).toContain('<code>lab-07-gossip-sync/</code>');
+    const page = await openPage(address, { offline: true });
     try {
       await showing(page, '.diagram svg', 'PullRequest');
       expect(page.complaints).toEqual([]);

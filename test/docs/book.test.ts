@@ -29,6 +29,12 @@ describe('the HTML of a page', () => {
     ]);
   });
 
+  it('gives no folded answer to the search', () => {
+    expect(sectionsOf(rendered('# A\nWhy?\n\n<details>\n\nBecause.\n\n</details>'))[0].text).toBe(
+      'Why?',
+    );
+  });
+
   it.each(['ts', 'text'])('shows code in %s as it is written', (language) => {
     const code = 'const a = <T>(b: T) => "</pre>&amp;"; // <b>';
     expect(sectionsOf(rendered(`# A\n~~~${language}\n${code}\n~~~`))[0].text).toBe(code);
@@ -48,6 +54,11 @@ describe('a link', () => {
     const links = createLinks(ROOT, pages);
     expect(links.follow(from, target)).toBe(href);
     expect(links.broken).toEqual(href ? [] : [`modules/models.md: ${target}`]);
+  });
+
+  it('with the name of a function leads to its declaration', () => {
+    const href = createLinks(ROOT, pages).follow(from, '../reference/node/node.ts', '`createNode`');
+    expect(href).toContain('node.ts.html#:~:text=const%20createNode');
   });
 
   it('to a missing file or heading is reported by the site', () => {
@@ -92,6 +103,8 @@ describe('a search', () => {
     ['phrase', 'Pull', 'One Bloom filter has the hash of an entry. It is over_limit.'],
     ['name', 'createBloomFilter()', ''],
     ['title', 'Bloom filter', ''],
+    ['07', '07: Identity', ''],
+    ['lab', 'Lab 07: gossip', ''],
     ['chapter', 'Summaries', '', 'Bloom filter'],
   ].map(([url, title, text, ...explains]) => ({ url, title, text, explains, page: '' }));
 
@@ -100,6 +113,9 @@ describe('a search', () => {
     ['hashes entries', ['phrase']],
     ['over_limit', ['phrase']],
     ['createbloom', ['name']],
+    ['What is a hash?', ['phrase']],
+    ['lab 7', ['lab']],
+    ['Chapter 07', ['07']],
     ['loom', []],
     ['bloom raft', []],
     ['.*', []],
@@ -108,6 +124,7 @@ describe('a search', () => {
   });
 
   it('shows the words where they stand together', () => {
+    expect(excerptOf('A name. This name is taken.', 'name is taken')[1]).toBe('name is taken');
     expect(excerptOf('They bloom. A Bloom filter.', 'bloom filters')).toEqual([
       'They bloom. A ',
       'Bloom filter',

@@ -98,7 +98,7 @@ export const makeBook = async (
 
   // The loop also reaches the pages that its own links add.
   for (const page of links.pages.values()) {
-    const html = htmlOf(page.text, { hrefOf: (target) => links.follow(page, target), drawings });
+    const html = htmlOf(page.text, { hrefOf: (...link) => links.follow(page, ...link), drawings });
     const sections = sectionsOf(html);
     const kind = api.includes(page) ? 'api' : listed.includes(page) ? 'book' : undefined;
     if (kind) index[kind].push(...entriesOf(page, sections, terms));

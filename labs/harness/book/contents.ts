@@ -74,7 +74,7 @@ export const readContents = (root: string): readonly Part[] => {
       GLOSSARY,
     ]),
     partOf('Teaching', ['modules/teaching.md', 'labs/README.md']),
-    partOf('Manual', ['README.md', ...withItsTable('manual.md')]),
+    partOf('Manual', [...withItsTable('manual.md'), 'README.md']),
     partOf('API', ['reference/library/README.md']),
   ].filter(({ pages }) => pages.length > 0);
 };

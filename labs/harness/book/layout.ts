@@ -12,8 +12,8 @@ export interface Sheet extends Place {
   readonly body: string;
 }
 
-const linkTo = ({ title, url }: Place, from: string): string =>
-  `<a href="${escaped(hrefFrom(from, url))}"${url === from ? ' aria-current="page"' : ''}>${escaped(title)}</a>`;
+const linkTo = ({ title, url }: Place, from: string, isCurrent = url === from): string =>
+  `<a href="${escaped(hrefFrom(from, url))}"${isCurrent ? ' aria-current="true"' : ''}>${escaped(title)}</a>`;
 
 /** The pages of a part, with the sections of the page at `from`. */
 const listOf = (
@@ -38,7 +38,7 @@ const contentsOf = (parts: readonly Part[], page: Place, sections: readonly Sect
 ${listOf(places, page.url, sections)}</details>`;
   });
   return `<nav class="contents" aria-label="Contents"><button popovertarget="_contents">Contents</button>
-<div id="_contents" popover>${lists.join('\n')}</div></nav>`;
+<div id="_contents" popover><button popovertarget="_contents">Close</button>${lists.join('\n')}</div></nav>`;
 };
 
 const neighboursOf = (parts: readonly Part[], from: string): string => {
@@ -82,6 +82,7 @@ ${parts.map((part) => `<h2>${part.title}</h2>${listOf(part.pages, 'index.html')}
 /** A whole file. The header has a link to each of `tabs`. */
 export const documentOf = ({ title, url, body }: Sheet, tabs: readonly Place[]): string => {
   const root = hrefFrom(url, '');
+  const [folder] = url.split('/');
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -94,7 +95,7 @@ export const documentOf = ({ title, url, body }: Sheet, tabs: readonly Place[]):
 <header class="site">
 <a class="skip button" href="#_main">Skip to the text</a>
 <a class="name" href="${root}index.html">Murmuration</a>
-<nav aria-label="Parts">${tabs.map((tab) => linkTo(tab, url)).join('\n')}</nav>
+<nav aria-label="Parts">${tabs.map((tab) => linkTo(tab, url, tab.url.startsWith(`${folder}/`))).join('\n')}</nav>
 <form role="search" action="${root}search.html"><input type="search" name="q" placeholder="Search" aria-label="Search" autocomplete="off"></form>
 </header>
 ${body}

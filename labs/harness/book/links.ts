@@ -12,7 +12,7 @@ export interface Links {
   /** Each link to a file that this kit lacks, as `PAGE: TARGET`. */
   readonly broken: readonly string[];
   /** The address for a link that was written in the file `path` and is shown at `url`. A broken link has none. */
-  follow(from: Pick<Page, 'path' | 'url'>, target: string): string | undefined;
+  follow(from: Pick<Page, 'path' | 'url'>, target: string, label?: string): string | undefined;
 }
 
 const IS_TEXT = /\.(?:json|md|m?[jt]sx?|ya?ml)$|^LICENSE$/;
@@ -22,6 +22,17 @@ const sourcePage = (root: string, path: string): Page => {
   const source = readText(root, path);
   const text = language === 'md' ? source : `# ${path}\n\n~~~~~${language}\n${source}\n~~~~~`;
   return { path, text, title: path, url: `source/${path}.html` };
+};
+
+/** If a link's label is a name in backticks: a text fragment, with which the browser marks the line that declares it. */
+const declarationOf = (label: string, source: string): string => {
+  const [, name] = /^`(\w+)`$/.exec(label) ?? [];
+  if (name === undefined) return '';
+  const [line] = [
+    String.raw`\b(?:const|function\*?|class|interface|type) ${name}\b.*`,
+    String.raw`^ +(?:async )?${name}(?:\(.*\{|: .*=>.*)$`,
+  ].flatMap((pattern) => new RegExp(pattern, 'm').exec(source) ?? []);
+  return line ? `#:~:text=${encodeURIComponent(line.trim()).replaceAll('-', '%2D')}` : '';
 };
 
 export const createLinks = (root: string, known: readonly Page[]): Links => {
@@ -38,12 +49,14 @@ export const createLinks = (root: string, known: readonly Page[]): Links => {
     return pages.get(path)?.url ?? path;
   };
 
-  const follow: Links['follow'] = (from, target) => {
+  const follow: Links['follow'] = (from, target, label = '') => {
     if (/^\w+:/.test(target)) return target;
     const [, file = '', anchor = ''] = /^([^#]*)(.*)/.exec(target)!;
-    const url = urlOf(file ? posix.join(posix.dirname(from.path), unescape(file)) : from.path);
+    const path = file ? posix.join(posix.dirname(from.path), unescape(file)) : from.path;
+    const url = urlOf(path);
     if (url === undefined) broken.push(`${from.path}: ${target}`);
-    return url && hrefFrom(from.url, encodeURI(url)) + anchor;
+    const place = url?.startsWith('source/') ? declarationOf(label, pages.get(path)!.text) : '';
+    return url && hrefFrom(from.url, encodeURI(url)) + (anchor || place);
   };
   return { pages, copies, broken, follow };
 };

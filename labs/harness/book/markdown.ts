@@ -6,7 +6,7 @@ import { escaped } from '#reference/picture/document.ts';
 
 export interface Surroundings {
   /** The address in the book of a link or a picture. Without one, a link becomes its text. */
-  readonly hrefOf: (target: string) => string | undefined;
+  readonly hrefOf: (target: string, label?: string) => string | undefined;
   /** Diagrams as SVG, by their mermaid code. The reader's browser draws the others. */
   readonly drawings?: ReadonlyMap<string, string> | undefined;
 }
@@ -21,10 +21,10 @@ export interface Section {
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
 
-/** What a reader sees of this HTML, without its diagrams. */
+/** What a reader sees of this HTML, without its diagrams and its folded answers. */
 const plainOf = (html: string): string =>
   html
-    .replaceAll(/<figure.*?<\/figure>|<!--.*?-->|<[^>]*>/gs, '')
+    .replaceAll(/<(figure|details).*?<\/\1>|<!--.*?-->|<[^>]*>/gs, '')
     .replaceAll(/&(?:#(\d+)|(\w+));/g, (_, code: string | undefined, name: string) =>
       code ? String.fromCodePoint(Number(code)) : (ENTITIES[name] ?? ' '),
     )
@@ -59,7 +59,7 @@ const tableHtml = ({ header, rows }: Tokens.Table, inline: (tokens: Token[]) => 
   const headings = header.map(({ tokens }) => inline(tokens));
   const cellOf = ({ tokens, header: isHeading, align }: Tokens.TableCell, column: number) => {
     const tag = isHeading && tokens.length > 0 ? 'th' : 'td';
-    const heading = header.length > 2 ? escaped(plainOf(headings[column]!)) : '';
+    const heading = escaped(plainOf(headings[column]!));
     const attributes = `${heading && ` data-heading="${heading}"`}${align ? ` align="${align}"` : ''}`;
     return `<${tag}${attributes}>${inline(tokens)}</${tag}>`;
   };
@@ -82,8 +82,8 @@ export const htmlOf = (markdown: string, { hrefOf, drawings }: Surroundings): st
         const shown = depth === 1 ? html.replace(/ — (.+)/, ' <small>$1</small>') : html;
         return `<h${depth} id="${count === 0 ? first : `${first}-${count}`}">${shown}</h${depth}>\n`;
       },
-      link({ href: target, tokens }) {
-        const href = hrefOf(target);
+      link({ href: target, text, tokens }) {
+        const href = hrefOf(target, text);
         const html = this.parser.parseInline(tokens);
         return href === undefined ? html : `<a href="${escaped(href)}">${html}</a>`;
       },

@@ -1,21 +1,32 @@
 /** `npm run lab read`: writes the course and the manual as a book, and opens it. With a lab, it opens that lab's chapter. */
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { openInBrowser } from '#reference/picture/show.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { makeBook, writeFiles } from '../book/book.ts';
-import { readContents } from '../book/contents.ts';
+import { readContents, type Part } from '../book/contents.ts';
 import type { CommandContext } from '../context/context.ts';
-import { field, nextLine } from '../context/layout.ts';
-import { shown } from '../context/places.ts';
+import { field, fieldLine, nextLine } from '../context/layout.ts';
+
+/** Chapters and labs name a learner's files as they lie in a clone. The manual names both places. */
+const forCourseFolder = (part: Part): Part => {
+  if (part.title !== 'Course') return part;
+  const pages = part.pages.map((page) => ({
+    ...page,
+    text: page.text.replaceAll('labs/mine/lab-', 'lab-'),
+  }));
+  return { ...part, pages };
+};
 
 /** The book is written again each time, so it is never older than the kit. */
 export const read = async (
   lab: Lab | undefined,
   { places, say }: CommandContext,
 ): Promise<number> => {
-  const parts = readContents(places.root);
+  const contents = readContents(places.root);
+  const parts = places.course === places.root ? contents : contents.map(forCourseFolder);
   const { files } = await makeBook(places.root, parts);
   const folder = join(places.state, 'book');
   makeStateFolder(places.state);
@@ -25,8 +36,8 @@ export const read = async (
   const file = join(folder, chapter?.url ?? 'index.html');
   await openInBrowser(file);
   say(
-    ...field('page', shown(places, file)),
-    ...field('note', 'if no browser shows it, open this file in one; it needs no network'),
+    fieldLine('page', pathToFileURL(file).href),
+    ...field('note', 'if no browser shows it, paste this address into one'),
     nextLine(lab ? `npm run lab ${lab.number}` : 'npm run lab'),
   );
   return EXIT.ok;

@@ -11,15 +11,29 @@ export interface Entry {
   readonly explains: readonly string[];
 }
 
+/** The words of a question that say nothing about its subject. */
+const STOP_WORDS = 'a an are can do does how i is my the to what why'.split(' ');
+/** What may stand between two words of a phrase. */
+const GAP = `[^a-z0-9]+(?:(?:${STOP_WORDS.join('|')}) )*`;
+
 /** In lower case, and without the ending of a plural. They have only letters and digits. */
 const wordsOf = (text: string): string[] =>
-  (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) =>
-    word.replace(/(?<=.{3})(?:ies|(?<=[cs]h|x|ss)es|(?<!s)s)$|(?<=.{4})y$/, ''),
-  );
+  (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [])
+    .filter(
+      (word, _, all) =>
+        !STOP_WORDS.includes(word) || all.every((each) => STOP_WORDS.includes(each)),
+    )
+    .map((word) => word.replace(/(?<=.{3})(?:ies|(?<=[cs]h|x|ss)es|(?<!s)s)$|(?<=.{4})y$/, ''));
+
+/** For "lab 7" or "chapter 8": matches the title of that page. */
+const titleFor = (query: string): RegExp | undefined => {
+  const [, lab, number] = /^(?:(lab)|chapter)\W*0?(\d\d?)$/i.exec(query.trim()) ?? [];
+  return number === undefined ? undefined : new RegExp(`^${lab ? 'Lab ' : ''}0?${number}:`);
+};
 
 /** Matches these words in a row, each as the beginning of a word. */
 const patternOf = (words: readonly string[]): RegExp =>
-  new RegExp(`(?<![a-z0-9])${words.map((word) => `${word}[a-z]*`).join('[^a-z0-9]+')}`, 'gi');
+  new RegExp(`(?<![a-z0-9])${words.map((word) => `${word}[a-z]*`).join(GAP)}`, 'gi');
 
 const count = (pattern: RegExp, text: string): number => text.match(pattern)?.length ?? 0;
 
@@ -32,9 +46,10 @@ export const rank = (entries: readonly Entry[], query: string): Entry[] => {
   if (words.length === 0) return [];
   const phrase = patternOf(words);
   const patterns = words.map((word) => patternOf([word]));
+  const wanted = titleFor(query);
   const isQuery = (text: string): boolean => wordsOf(text).join(' ') === words.join(' ');
   const scoreOf = ({ title, text, explains }: Entry): number => {
-    if (explains.some(isQuery)) return 1000;
+    if (explains.some(isQuery) || wanted?.test(title)) return 1000;
     // "bloom" finds `createBloomFilter`.
     const name = `${title} ${title.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')}`;
     const counts = patterns.map((pattern) => count(pattern, `${name} ${text}`));
