@@ -21,7 +21,7 @@ const BY_NPX = /^(['"]?)murmuration-kit\1$/;
 export const isByNpm = (name) => script.startsWith(SCRIPT + name) || BY_NPX.test(script);
 
 /** What a course folder has as the script that npm runs now. */
-const inCourse = SCRIPT + (event === 'test' ? 'lab test' : event);
+const inCourse = SCRIPT + (event === 'test' ? 'lab test' : event === 'docs' ? 'lab read' : event);
 
 /**
  * `npm run lab` is a command where package.json has the script `"lab": "murmuration-kit lab"`. If npm runs such a

@@ -199,6 +199,7 @@ describe('a course folder', () => {
 
   it.skipIf(browserMissing)('opens a chapter with its diagrams, without a network', async () => {
     const { out } = await type('docs', '07');
+    expect(out).toMatch(/npm run lab 07\n$/);
     const [address] = /file:\S+/.exec(out)!;
     const labPage = readFileSync(new URL('lab-07-gossip-sync.html', address), 'utf8');
     expect(labPage).toContain('<code>lab-07-gossip-sync/</code>');

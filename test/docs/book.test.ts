@@ -61,6 +61,11 @@ describe('a link', () => {
     expect(href).toContain('node.ts.html#:~:text=const%20createNode');
   });
 
+  it('to a folder is no link in the book, and is not broken', () => {
+    const links = createLinks(ROOT, pages);
+    expect([links.follow(from, 'run/'), links.broken]).toEqual([undefined, []]);
+  });
+
   it('to a missing file or heading is reported by the site', () => {
     const files = {
       'a/b.html': rendered('[1](../c.html#c) [2](../c.html#d) [3](c.html)'),

@@ -8,7 +8,7 @@ export type Place = Pick<Page, 'title' | 'url'>;
 
 /** A file of the book, with what stands below its header. */
 export interface Sheet extends Place {
-  /** HTML. Its element `main` has the id `_main`, which no heading can have. */
+  /** HTML. Its element `main` has the id `_main`. The underscore keeps such ids apart from those of headings. */
   readonly body: string;
 }
 

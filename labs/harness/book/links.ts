@@ -1,5 +1,5 @@
 /** Leads the links of the Markdown files to files of the book. A source file that a page links to gets a page too. */
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { hrefFrom, readText, type Page } from './contents.ts';
@@ -11,7 +11,7 @@ export interface Links {
   readonly copies: ReadonlySet<string>;
   /** Each link to a file that this kit lacks, as `PAGE: TARGET`. */
   readonly broken: readonly string[];
-  /** The address for a link that was written in the file `path` and is shown at `url`. A broken link has none. */
+  /** The address for a link in the file `path`, shown at `url`. A broken link has none, nor has one to a folder. */
   follow(from: Pick<Page, 'path' | 'url'>, target: string, label?: string): string | undefined;
 }
 
@@ -54,7 +54,8 @@ export const createLinks = (root: string, known: readonly Page[]): Links => {
     const [, file = '', anchor = ''] = /^([^#]*)(.*)/.exec(target)!;
     const path = file ? posix.join(posix.dirname(from.path), unescape(file)) : from.path;
     const url = urlOf(path);
-    if (url === undefined) broken.push(`${from.path}: ${target}`);
+    const isBroken = url === undefined && (path.startsWith('..') || !existsSync(join(root, path)));
+    if (isBroken) broken.push(`${from.path}: ${target}`);
     const place = url?.startsWith('source/') ? declarationOf(label, pages.get(path)!.text) : '';
     return url && hrefFrom(from.url, encodeURI(url)) + (anchor || place);
   };
