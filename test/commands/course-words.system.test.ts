@@ -101,6 +101,7 @@ const TRIALS: readonly (readonly [string, Trial])[] = [
   ['lab 01 graft', ends(0, /agreed/)],
   ['lab 13 graft of solution', ends(0, /done/)],
   ['lab 07 07.1 with mine seed 1', ends(1, /clock\.ts/)],
+  ['lab read', ends(0, /book\/index\.html/)],
   ['lab 07 hint', ends(0, /1\/3/)],
   ['lab 07 case', ends(0, /answers\.ts/)],
   ['lab 07 diff', ends(0, /^\+.*Math\.min/m)],
