@@ -51,7 +51,9 @@ const undocumentedIn = (module: DeclarationReflection): string[] =>
     .filter((item) => !item.hasComment() && !item.signatures?.some((each) => each.hasComment()))
     .map(({ name }) => `${name} in ${module.name}.ts`);
 
-const OPTIONS: TypeDocOptions & PluginOptions = {
+interface Options extends TypeDocOptions, PluginOptions {}
+
+const OPTIONS: Options = {
   plugin: [load],
   readme: 'none',
   entryPointStrategy: 'expand',
