@@ -116,7 +116,7 @@ export interface Council {
   /** The number of the next certificate, and the id of the certificate that it must follow. */
   readonly next: { readonly number: number; readonly certificate: RecordId | null };
   /**
-   * Defined if two proposals with one number both have a quorum. Then more stewards lie than the quorum tolerates. The
+   * Defined if two proposals with one number both have a quorum. Then too many stewards have voted twice. The
    * certificate that this node had first stays valid, like all earlier ones. No further proposal is certified.
    */
   readonly broken: { readonly number: number; readonly proposals: readonly RecordId[] } | undefined;
@@ -159,6 +159,16 @@ export interface Replaced {
 export interface Replacement extends Replaced {
   readonly id: RecordId;
   readonly number: number;
+}
+
+/** A proposal to replace a key that a list of stewards has. */
+export interface OpenReplacement extends Replaced {
+  /** The id of the proposal. */
+  readonly id: RecordId;
+  /** Its proposer, and the stewards who approve it. */
+  readonly supporters: readonly Did[];
+  /** Whether the list removes all supporters, and the other stewards, this one among them, are a quorum. */
+  readonly isOverruled: boolean;
 }
 
 /**
@@ -297,6 +307,21 @@ export const REOPEN_STATUSES = [
 /** One of `REOPEN_STATUSES`. */
 export type ReopenStatus = (typeof REOPEN_STATUSES)[number];
 
+/** Why a proposal was not withdrawn. The first five are checked first, in this order. */
+export const WITHDRAW_STATUSES = [
+  'council_impossible',
+  'not_a_steward',
+  'council_stopped',
+  'council_behind',
+  'council_unheard',
+  'proposal_unknown',
+  /** The proposal is certified or passed over, or it has votes that nobody can take back. */
+  'proposal_not_open',
+  'not_the_proposer',
+] as const;
+/** One of `WITHDRAW_STATUSES`. */
+export type WithdrawStatus = (typeof WITHDRAW_STATUSES)[number];
+
 /** Why this node does not vote for an open proposal automatically. */
 export const ABSTENTIONS = [
   'waits_for_turn',
@@ -357,6 +382,10 @@ export interface CouncilView {
   readonly passedOver: readonly ProposalView[];
   /** The proposals of all stewards that ordering has passed over, the oldest first. */
   readonly dropped: readonly PassedOver[];
+  /** The proposals that their proposers have taken back, the oldest first. */
+  readonly withdrawn: readonly PassedOver[];
+  /** Open checkpoints for which a newer one stands. Nodes skip them, but a person can still vote for one. */
+  readonly covered: readonly ProposalView[];
   /** Proposals from before the stewards began to vote directly. They keep their approvals, but can get no more now. */
   readonly suspended: readonly ProposalView[];
   /** The id of the newest open proposal that this steward has voted for. */
@@ -389,6 +418,12 @@ export interface NodeCouncil {
    * completes the quorum waits a few seconds for the certificate.
    */
   vote(proposal: RecordId): Promise<Outcome<RecordId, VoteStatus | HomeStatus>>;
+  /** Takes back an own proposal. Only a quorum of nodes that lack the withdrawal can still certify it. */
+  withdraw(proposal: RecordId): Promise<Outcome<RecordId, WithdrawStatus | HomeStatus>>;
+  /** The stewards whose nodes may be of a version that does not show this open decision. */
+  hiddenFrom(decision: Decision): readonly Did[];
+  /** For a list of stewards: the open proposals that replace one of its keys. */
+  openReplacements(decision: Decision): readonly OpenReplacement[];
   /** Agrees to vote on the next number a second time, as soon as so many stewards have agreed: a quorum at least. */
   reopen(stewardsNeeded: number): Promise<Outcome<RecordId, ReopenStatus | HomeStatus>>;
   /** The ids that `propose` gave for the decision of a certificate, other than the id of the certificate. */

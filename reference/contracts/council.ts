@@ -146,6 +146,8 @@ export interface Validity {
   isValid(decision: Decision): boolean;
   /** Why a decision cannot be the next certificate, whatever records arrive. Otherwise undefined. */
   faultOf(decision: Decision): string | undefined;
+  /** The checkpoints of the agenda for which a newer one stands, open or certified. */
+  covered?(): ReadonlySet<RecordId>;
 }
 
 /** The interface through which the node uses the council layer. */
@@ -186,6 +188,8 @@ export interface CouncilLayer {
    * on.
    */
   turnOf(steward: Did): number;
+  /** How many of the stewards in office may lie. */
+  faultsMax(): number;
   /** Why a decision can never be certified; undefined if it can. */
   faultOf(decision: Decision): string | undefined;
   /**

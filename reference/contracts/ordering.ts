@@ -15,7 +15,7 @@ import type { SignedRecord } from './records.ts';
 
 /** What a tagged record is. The position in this list is part of the protocol. */
 export const STEPS = [
-  /** The author's node can order. Every other tagged record shows that too. */
+  /** The author's node can order. Every other tagged record shows that too. From index 1 on, it honours withdrawals. */
   'announcement',
   /** A motion (as a proposal) or an approval (as a vote) by a person. It stays valid when the number changes. */
   'by_person',
@@ -27,6 +27,8 @@ export const STEPS = [
   'precommit',
   /** The author gives up its binding records for this number, as soon as `index` stewards have done so. */
   'reopening',
+  /** The author takes back its own proposal, which the vote names. */
+  'withdrawal',
 ] as const;
 /** One of `STEPS`. */
 export type Step = (typeof STEPS)[number];
@@ -56,9 +58,9 @@ export const tagOf = (epoch: number): Tag | undefined => {
 export const VOTING_MODES = [
   /** Every steward has announced ordering. */
   'ordered',
-  /** Some stewards have signed nothing. The others order, and make proposals that an earlier version can vote for. */
+  /** Some stewards have not announced it. The others order, and make proposals that an earlier version can vote for. */
   'undetermined',
-  /** A person's yes is the binding vote: there is only one steward, or a steward's node is of an earlier version. */
+  /** A person's yes is the binding vote: there is only one steward, or no quorum without an earlier version. */
   'direct',
 ] as const;
 /** One of `VOTING_MODES`. */
@@ -76,6 +78,8 @@ export interface AgendaItem {
   readonly approvers: readonly Did[];
   /** Those of them whose approval is a person's, and so stays valid at later numbers. */
   readonly byHand: readonly Did[];
+  /** Whether an approval names this very record. */
+  readonly hasApproval: boolean;
   /** The highest certificate number at which somebody proposed or approved it. */
   readonly lastNumber: number;
 }
@@ -84,6 +88,8 @@ export interface AgendaItem {
 export interface OrderingInput {
   /** Whether this node has checked that a decision may be the next certificate. */
   readonly isValid: (decision: Decision) => boolean;
+  /** The checkpoints of the agenda for which a newer one stands. */
+  readonly covered?: () => ReadonlySet<RecordId>;
   /** Milliseconds since the first call with this name. The time goes on while the node is stopped. */
   readonly elapsedMs: (timer: string) => number;
 }
@@ -91,15 +97,29 @@ export interface OrderingInput {
 /** The record to sign now, or the time until there may be one. Undefined: only another record changes anything. */
 export type OrderingMove = CouncilDraft | { readonly waitMs: number } | undefined;
 
+/** Stewards of whom some must act, and how many. */
+export interface Awaited {
+  readonly stewards: readonly Did[];
+  readonly needed: number;
+}
+
 /** The state of ordering for the next number. */
 export interface OrderingView {
   readonly mode: VotingMode;
   /** The stewards who have not announced ordering. Empty if there is only one steward. */
   readonly unannounced: readonly Did[];
+  /** Those of them who have proposed or voted, as a node of an earlier version does. */
+  readonly earlier: readonly Did[];
+  /** The stewards who have not announced that their nodes honour withdrawals. */
+  readonly withoutWithdrawals: readonly Did[];
   /** While an approved decision waits: the stewards whose nodes have not taken the next step, and how many must. */
-  readonly awaited: { readonly stewards: readonly Did[]; readonly needed: number } | undefined;
+  readonly awaited: Awaited | undefined;
   /** Whether binding votes that were signed without ordering may keep this number from being decided. */
   readonly isBlocked: boolean;
+  /** If such votes leave no quorum for anything else: the proposals that can still win, and by whose votes. */
+  readonly completable: readonly (Awaited & { readonly proposal: RecordId })[];
+  /** Whether no proposal can win unless the stewards reopen this number. */
+  readonly needsReopening: boolean;
   /** The stewards who have agreed to reopen this number. */
   readonly reopenedBy: readonly Did[];
   /** Whether enough stewards have agreed. */
@@ -113,10 +133,16 @@ export interface Ordering {
   agenda(): readonly AgendaItem[];
   /** What was not certified before the stewards changed. */
   lapsed(): readonly AgendaItem[];
+  /** What its proposer has taken back. */
+  withdrawn(): readonly AgendaItem[];
   /** The item of the agenda that has an equal decision. */
   find(decision: Decision): AgendaItem | undefined;
   /** The ids by which people know the decision of a certificate. Empty if that is only the certificate's own id. */
   motionsOf(certificate: RecordId): readonly RecordId[];
+  /** Whether a steward has prevoted for a decision, or given it a binding vote. */
+  isBeingOrdered(decision: Decision): boolean;
+  /** The stewards whose nodes may not show a decision, because no binding proposal for the next number has it. */
+  hiddenFrom(decision: Decision): readonly Did[];
 
   /** The announcement, if this steward has to sign it before anything else. */
   announcement(): CouncilDraft | undefined;
@@ -128,8 +154,14 @@ export interface Ordering {
   yes(proposal: RecordId, origin: Origin): CouncilDraft;
   /** The agreement to reopen the next number as soon as so many have agreed. Undefined if it would add nothing. */
   reopening(stewardsNeeded: number): CouncilDraft | undefined;
+  /** The withdrawal of an own proposal of the agenda. Undefined if it is too late for that. */
+  withdrawal(item: AgendaItem, isValid: OrderingInput['isValid']): CouncilDraft | undefined;
   /** What this steward's node signs by itself. */
   nextMove(input: OrderingInput): OrderingMove;
 
-  view(isValid: OrderingInput['isValid']): OrderingView;
+  /** `faultOf` says why a decision can never be the next certificate. */
+  view(
+    isValid: OrderingInput['isValid'],
+    faultOf?: (decision: Decision) => string | undefined,
+  ): OrderingView;
 }

@@ -76,17 +76,8 @@ describe('stewards who are never online together', () => {
   test.each(['new', 'released'])('decide in five sessions, next to a %s relay', async (relay) => {
     const isOld = (index: number) => index === dan && relay === 'released';
     const { cluster } = await startMixed('laptops', 4, { stewards: 3, names: names.slice(0, 4), isOld }); // prettier-ignore
-    const { at, grant, vote, lines } = over(cluster);
+    const { at, grant, vote, lines, session } = over(cluster);
     for (const steward of [ann, ben, cleo]) cluster.crash(steward);
-    const session = async <Value>(steward: number, work: () => Promise<Value>) => {
-      await cluster.start(steward);
-      await run(cluster, 5_000);
-      const value = await work();
-      await run(cluster, 1_000);
-      cluster.crash(steward);
-      await run(cluster, 30_000, 5_000);
-      return value;
-    };
     const id = await session(ann, () => grant(ann, 200));
     await session(ben, () => vote(ben, id));
     expect(await session(ann, () => lines(ann))).toMatch(/waits for the node of ben or cleo/);
@@ -133,7 +124,7 @@ describe('a steward who has signed nothing', () => {
     expect(await accepted(40_000)).toEqual([2]);
   });
 
-  test('can vote with a released node, and then the others vote directly', async () => {
+  test('can vote with a released node, and the others are told what it cannot see', async () => {
     const { cluster, at, grant, accepted, lines } = await withoutCleo('old', (index) => index === cleo); // prettier-ignore
     await grant(ann, 200);
     const hidden = await grant(ann, 300);
@@ -141,8 +132,10 @@ describe('a steward who has signed nothing', () => {
     await runUntil(cluster, () => at(cleo).council.view().open.length > 0);
     void at(cleo).council.vote(at(cleo).council.view().open[0]!.record.id);
     expect(await accepted()).toEqual([1]);
-    expect(await lines(ben)).toMatch(/cleo.*only one vote/s);
-    expect(await lines(ben)).toContain(`${hidden.slice(0, 16)} is hidden from earlier versions`);
+    expect(await lines(ben)).toMatch(/only one vote for a number: cleo/);
+    expect(await lines(ben)).toContain(
+      `${hidden.slice(0, 16)} is hidden from earlier versions, so cleo must upgrade`,
+    );
   });
 });
 
@@ -167,18 +160,19 @@ test('a steward who has gone back to a released version still decides with one o
 });
 
 describe('votes that released nodes have split', () => {
-  /** Four stewards vote two to two. Then those in `upgraded` run this version. Eve keeps the released one. */
-  const split = async (seed: string, upgraded: readonly number[]) => {
+  /** Ann and Ben vote against the others. Then those in `upgraded` run this version. Eve keeps the released one. */
+  const split = async (
+    seed: string,
+    upgraded: readonly number[],
+    others: number[] = [cleo, dan],
+  ) => {
     let current: readonly number[] = [];
     const isOld = (index: number) => !current.includes(index);
     const { cluster, brokenLaws } = await startMixed(seed, 5, { stewards: 4, names, isOld });
     const council = over(cluster);
     await run(cluster, 2_000);
     const ids = [];
-    for (const [at, side] of [
-      [ann, ben],
-      [cleo, dan],
-    ].entries()) {
+    for (const [at, side] of [[ann, ben], others].entries()) {
       const grants = cluster.cooperative.genesis.grants.slice(at, at + 1);
       const id = await answerOf(cluster, council.at(side[0]!).council.propose({ kind: 'grant', grants })); // prettier-ignore
       if (!id.ok) throw new Error(id.reason);
@@ -216,6 +210,32 @@ describe('votes that released nodes have split', () => {
     expect(at(eve).council.view().evidence.length).toBeGreaterThan(0);
     expect(await brokenLaws()).toEqual([]);
     expect(await ask(ann, 'reopen', { anyway: true })).toMatchObject({ status: 'council_not_blocked' }); // prettier-ignore
+  });
+
+  test('are not reopened on advice while the last steward can decide', async () => {
+    const { ids, ask, vote, lines, accepted } = await split('2:1', [ann, ben, cleo, dan], [cleo]);
+    expect(await lines(ann)).toContain(`dan can decide it with: npm run node council vote ${ids[0]!.slice(0, 16)}`); // prettier-ignore
+    // The other proposal gets a quorum of approvals, but dan's node keeps its ballot for the one that can win.
+    for (const steward of [ann, ben]) await vote(steward, ids[1]!);
+    expect(await accepted()).toEqual([0]);
+    expect(await lines(ann)).not.toMatch(/reopen|waits for the node/);
+    expect(await ask(ann, 'reopen')).toMatchObject({ reason: expect.stringContaining('without a risk') }); // prettier-ignore
+    await vote(dan, ids[0]!);
+    expect(await accepted()).toEqual([1]);
+  });
+
+  test('are no ballots for a steward who has agreed to reopen, and is then cut off', async () => {
+    const { cluster, ids, ask, cut, vote, status, accepted } = await split('cut', [ann, ben, cleo, dan], [cleo]); // prettier-ignore
+    await ask(dan, 'reopen', { anyway: true });
+    await run(cluster, 1_000);
+    const heal = cut([dan], [ann, ben, cleo, eve]);
+    for (const steward of [ann, ben, cleo]) await ask(steward, 'reopen', { anyway: true });
+    await vote(dan, ids[0]!);
+    for (const steward of [ann, ben]) await vote(steward, ids[1]!);
+    expect(await accepted()).toEqual([1, 0]);
+    heal();
+    expect(await accepted(60_000)).toEqual([1]);
+    expect(await status(dan)).toMatchObject({ broken: null, last: { id: ids[1] } });
   });
 
   test('are reopened without a lost steward, if the others say how many they are', async () => {

@@ -292,25 +292,22 @@ describe('what an operator asks', () => {
 
   test.each([2, 3])('the last of %i who vote directly cannot split the votes', async (stewards) => {
     const { cluster } = await startDirect(`split ${stewards}`, stewards, { stewards });
-    const released = nodeOf(cluster.places[0]).council;
-    const own = await answerOf(cluster, released.propose({ kind: 'grant', grants: cluster.cooperative.genesis.grants })); // prettier-ignore
-    if (own.ok) void released.vote(own.value);
-    await run(cluster, 3_000);
-    const last = stewards - 1;
-    const grant = (index: number) =>
-      asked(cluster, index, 'consensus.propose', { kind: 'grant', accounts: [cluster.places[0]!.did], baseline: `${index + 1}`, cap: '9', anyway: true }); // prettier-ignore
-    for (let index = 1; index < last; index++) {
-      expect(await grant(index)).toMatchObject({ ok: true, value: { voted: true } });
-      expect(await grant(index)).toMatchObject({ status: 'already_proposed' });
+    const { grants } = cluster.cooperative.genesis;
+    for (const place of cluster.places.toSpliced(1, 1)) {
+      const { council } = nodeOf(place);
+      const own = await answerOf(cluster, council.propose({ kind: 'grant', grants: grants.slice(place.index) })); // prettier-ignore
+      if (own.ok) void council.vote(own.value);
       await run(cluster, 3_000);
     }
-    expect(await grant(last)).toMatchObject({ ok: false, status: 'votes_split' });
-    const { open, undecidable } = nodeOf(cluster.places[last]).council.view();
-    expect([open.length, undecidable]).toEqual([last, false]);
-    expect((await asked(cluster, last, 'consensus.vote', { id: open[0]!.record.id })).ok).toBe(
-      true,
-    );
+    const grant = () =>
+      asked(cluster, 1, 'consensus.propose', { kind: 'grant', accounts: [cluster.places[0]!.did], baseline: '2', cap: '9', anyway: true }); // prettier-ignore
+    expect(await grant()).toMatchObject({ ok: false, status: 'votes_split' });
+    const { open, undecidable } = nodeOf(cluster.places[1]).council.view();
+    expect([open.length, undecidable]).toEqual([stewards - 1, false]);
+    expect((await asked(cluster, 1, 'consensus.vote', { id: open[0]!.record.id })).ok).toBe(true);
     expect(await runUntil(cluster, settled(cluster, 2))).toBeDefined();
+    expect(await grant()).toMatchObject({ ok: true, value: { voted: true } });
+    expect(await grant()).toMatchObject({ status: 'already_proposed' });
   });
 
   test('of a network of four stewards and one member, refused and done', async () => {

@@ -67,13 +67,14 @@ describe('a member who joins later', () => {
   });
 
   test('is left to those who voted for it, if the stewards vote directly', async () => {
-    const { cluster } = await startDirect('others vote', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [released, anna, ben, other, , eve] = cluster.places.map(nodeOf);
+    const { cluster } = await startDirect('others vote', 6, { stewards: 5, newcomers: 1 });
+    const [released, anna, ben, other, alsoReleased, eve] = cluster.places.map(nodeOf);
     const statement = { names: [{ account: eve!.did, name: 'Eve' }], credit };
     const proposed = await answerOf(cluster, anna!.council.announce(statement));
     if (!proposed.ok) throw new Error(proposed.reason);
     await run(cluster, 1_000);
-    for (const { council } of [released!, ben!]) void council.vote(proposed.value.id);
+    for (const { council } of [released!, alsoReleased!, ben!])
+      void council.vote(proposed.value.id);
     const reasonOf = () => other!.council.view().open[0]?.abstention?.why;
     expect(await runUntil(cluster, () => reasonOf() === 'others_vote')).toBeDefined();
   });
@@ -135,8 +136,7 @@ describe('a member who joins later', () => {
     if (!chosen.ok) throw new Error(chosen.reason);
     await run(cluster, 3_000);
     const { id } = chosen.value as { readonly id: string };
-    expect(await ask(cleo, 'council.vote', { id })).toMatchObject({ ok: true });
-    void nodeOf(released).council.vote(id as RecordId);
+    for (const each of [released, cleo]) void nodeOf(each).council.vote(id as RecordId);
     await run(cluster, 3_000);
     const notChosen = [expect.stringMatching(/^Eve joins/)];
     expect(await ask(anna, 'council.status')).toMatchObject({ value: { notChosen } });

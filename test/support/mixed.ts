@@ -127,9 +127,13 @@ export const startMixed = async (seed: string, nodes: number, given: MixedOption
   return { cluster, brokenLaws: () => brokenLaws(cluster, refusals) };
 };
 
-/** A mixed cluster whose stewards vote directly: the first one runs the released program, and has voted on a grant. */
+/**
+ * A mixed cluster of up to five stewards who vote directly, and have voted on a grant. The first one runs the released
+ * program. Of more than two, the last one does too, so that the others are no quorum.
+ */
 export const startDirect = async (seed: string, nodes: number, given: MixedOptions) => {
-  const mixed = await startMixed(seed, nodes, { isOld: (index) => index === 0, ...given });
+  const isOld = (index: number) => index === 0 || (index > 1 && index === given.stewards! - 1);
+  const mixed = await startMixed(seed, nodes, { isOld, ...given });
   const { cluster } = mixed;
   await run(cluster, 1_000);
   const [first, ...others] = cluster.places.slice(0, given.stewards).map(nodeOf);

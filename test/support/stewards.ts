@@ -31,6 +31,17 @@ export const over = (cluster: Cluster) => {
     grant: (index: number, baseline: number) =>
       propose(index, { kind: 'grant', accounts: ['ann'], baseline: `${baseline}`, cap: '999' }),
     vote: (index: number, id: string) => value<{ notes: string[] }>(index, 'vote', { id }),
+    withdraw: (index: number, id: string) => value<{ notes: string[] }>(index, 'withdraw', { id }),
+    /** Starts a node that is down, and stops it again some seconds after the work. */
+    async session<Value>(steward: number, work: () => Promise<Value>) {
+      await cluster.start(steward);
+      await run(cluster, 5_000);
+      const result = await work();
+      await run(cluster, 3_000);
+      cluster.crash(steward);
+      await run(cluster, 30_000, 5_000);
+      return result;
+    },
     cut: (one: number[], other: number[]) =>
       cluster.network.partition(addresses(one), addresses(other)),
     /** How many certificates each running node has accepted, after some time. */

@@ -52,7 +52,8 @@ export const create: CreateCouncilLayer = (options) => {
   const { accepted } = acceptance;
   /** The certificates that have their votes, accepted or not. */
   const certificates: Certified[] = [];
-  const ordering = createOrdering({ self, content, chain, certified: certificates });
+  const faultsMax = (): number => swarm.quorum(chain.office.stewards.length).faultsMax;
+  const ordering = createOrdering({ self, content, chain, certified: certificates, faultsMax });
   const succession = createSuccession({
     ...options,
     chain,
@@ -147,7 +148,7 @@ export const create: CreateCouncilLayer = (options) => {
       return refused('not_a_steward', `stewards now: ${office.stewards.join(', ')}`);
     }
     if (broken) {
-      return refused('council_stopped', `certificate ${broken.number} exists twice: more stewards lie than a quorum allows for`); // prettier-ignore
+      return refused('council_stopped', `certificate ${broken.number} exists twice, so the stewards can decide nothing more. "council status" shows how to go on`); // prettier-ignore
     }
     if (!hindrance) return undefined;
     const { number, missing, reason } = hindrance;
@@ -175,6 +176,7 @@ export const create: CreateCouncilLayer = (options) => {
     objection,
     open: () => openOf(chain, ordering),
     turnOf: (steward) => turnsIn(chain).indexOf(steward),
+    faultsMax,
     faultOf: (decision) => faultOf(decision, votesMin),
     examine(decision) {
       if (decision.kind === 'checkpoint') return examine(merkle, ledger, decision);

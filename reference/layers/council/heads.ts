@@ -85,11 +85,11 @@ export const createHeads = ({ topics, ledger, merkle }: HeadsOptions): Heads => 
         : cutAt(heads);
     },
     decides({ heads }) {
+      const forks = topics.flatMap(undecidedForks);
+      if (forks.length === 0) return [];
       const cut = ledger.cut(heads);
       const ids = new Set(cut.ok ? cut.value.ids : []);
-      return topics
-        .flatMap(undecidedForks)
-        .flatMap(({ children }) => children.filter((id) => ids.has(id)));
+      return forks.flatMap(({ children }) => children.filter((id) => ids.has(id)));
     },
   };
 };

@@ -8,7 +8,7 @@ import type {
   ProposalView,
 } from '#contracts/certificates.ts';
 import type { Validity } from '#contracts/council.ts';
-import type { Did } from '#contracts/identifiers.ts';
+import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { AgendaItem, Ordering } from '#contracts/ordering.ts';
 import type { Acceptance } from './acceptance.ts';
 import { openIn, turnsIn } from './chain.ts';
@@ -32,24 +32,41 @@ const asOpen = ({ record, approvers }: AgendaItem): ProposalView => ({
   voters: approvers,
 });
 
-/** The proposals to which a steward can say yes, with the stewards who have. */
+/**
+ * The proposals to which a steward can say yes, with the stewards who have. With direct votes, a withdrawn proposal stays
+ * among them if it has a vote, because the number may have no other way to a quorum.
+ */
 export const openOf = (chain: Council, ordering: Ordering): readonly ProposalView[] =>
-  ordering.mode() === 'direct' ? openIn(chain) : ordering.agenda().map(asOpen);
+  ordering.mode() === 'direct'
+    ? openIn(chain).filter(
+        ({ record, voters }) =>
+          voters.length > 0 || ordering.withdrawn().every((each) => each.record !== record),
+      )
+    : ordering.agenda().map(asOpen);
+
+const asPassedOver = ({ next }: Council, item: AgendaItem, reason: string): PassedOver => ({
+  ...asOpen(item),
+  state: 'passed_over',
+  reason,
+  isRecent: next.number - item.lastNumber <= RECENT_NUMBERS,
+});
 
 /** Proposals of the agenda that will not be certified, each with the reason. */
-const passedOverOf = ({ chain, ordering, validity }: ViewOptions): readonly PassedOver[] => {
-  const { number } = chain.next;
-  const reasonAgainst = ({ record: { body } }: AgendaItem): string | undefined =>
-    body.number < number ? validity?.faultOf(body.decision) : undefined;
-  const passedOver = (item: AgendaItem, reason: string | undefined): readonly PassedOver[] =>
-    reason === undefined
-      ? []
-      : [{ ...asOpen(item), state: 'passed_over', reason, isRecent: number - item.lastNumber <= RECENT_NUMBERS }]; // prettier-ignore
-  return [
-    ...ordering.lapsed().flatMap((item) => passedOver(item, 'the stewards have changed')),
-    ...ordering.agenda().flatMap((item) => passedOver(item, reasonAgainst(item))),
-  ];
-};
+const passedOverOf = (
+  { chain, ordering, validity }: ViewOptions,
+  covered: ReadonlySet<RecordId>,
+): readonly PassedOver[] => [
+  ...ordering.lapsed().map((item) => asPassedOver(chain, item, 'the stewards have changed')),
+  ...ordering.agenda().flatMap((item) => {
+    const { id, body } = item.record;
+    const fault = body.number < chain.next.number ? validity?.faultOf(body.decision) : undefined;
+    if (fault === undefined) return [];
+    // Nothing is lost with a covered checkpoint, so it is no news.
+    return covered.has(id)
+      ? { ...asPassedOver(chain, item, 'a newer checkpoint covers it'), isRecent: false }
+      : asPassedOver(chain, item, fault);
+  }),
+];
 
 /** What stewards proposed with ordering, and what no binding proposal shows to those who vote directly now. */
 const suspendedIn = (chain: Council, ordering: Ordering): readonly ProposalView[] => {
@@ -82,16 +99,24 @@ export const viewOf = (options: ViewOptions): CouncilView => {
   const { office, next } = chain;
   const isDirect = ordering.mode() === 'direct';
   const isSteward = office.stewards.includes(self);
-  const dropped = passedOverOf(options);
+  const covered = validity?.covered?.() ?? new Set<RecordId>();
+  const dropped = passedOverOf(options, covered);
+  const withdrawn = ordering
+    .withdrawn()
+    .map((item) => asPassedOver(chain, item, 'its proposer has withdrawn it'));
   const isLeft = ({ record }: ProposalView): boolean =>
     !dropped.some((each) => each.record === record);
-  const open = openOf(chain, ordering).filter(isLeft);
+  const left = openOf(chain, ordering).filter(isLeft);
+  const open = left.filter(({ record }) => !covered.has(record.id));
   const voted = isDirect
     ? chain.voteOf(self, office.epoch, next.number)
     : open.findLast(({ voters }) => voters.includes(self))?.record.id;
   const mayVote = ({ voters }: ProposalView): boolean =>
     isSteward && (isDirect ? voted === undefined : !voters.includes(self));
-  const progress = ordering.view((decision) => validity?.isValid(decision) ?? true);
+  const progress = ordering.view(
+    (decision) => validity?.isValid(decision) ?? true,
+    (decision) => validity?.faultOf(decision),
+  );
   return {
     office,
     next,
@@ -106,10 +131,14 @@ export const viewOf = (options: ViewOptions): CouncilView => {
     open: open.map((each) => ({ ...each, abstention: mayVote(each) ? judge(each) : undefined })),
     passedOver: [
       // A binding proposal without votes was signed only for ordering, and its decision is still on the agenda.
-      ...beatenIn(chain, self).filter(({ voters }) => isDirect || voters.length > 0),
+      ...beatenIn(chain, self)
+        .filter(({ voters }) => isDirect || voters.length > 0)
+        .filter(({ record }) => withdrawn.every((each) => each.record !== record)),
       ...dropped.filter(({ record, isRecent }) => isRecent && record.author === self),
     ],
     dropped,
+    withdrawn,
+    covered: left.filter(({ record }) => covered.has(record.id)),
     suspended: isDirect ? suspendedIn(chain, ordering).filter(isLeft) : [],
     undecidable: isSplit(chain) && !progress.isReopened,
     ordering: progress,

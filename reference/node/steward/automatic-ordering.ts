@@ -8,6 +8,7 @@ import type { CouncilLayer, Validity } from '#contracts/council.ts';
 import type { Host, Write } from '#contracts/host.ts';
 import type { OrderingInput } from '#contracts/ordering.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
+import type { Covering } from './covering.ts';
 import { createLoop, type Loop } from './loop.ts';
 import type { Signing } from './signing.ts';
 
@@ -20,12 +21,13 @@ export interface AutomaticOrderingOptions {
   readonly council: CouncilLayer;
   readonly host: Pick<Host, 'after' | 'now' | 'store'>;
   readonly isValid: Validity['isValid'];
+  readonly covered: Covering['covered'];
   readonly sign: Signing['sign'];
   readonly write: (writes: readonly Write[]) => Promise<void>;
 }
 
 export const createAutomaticOrdering = (options: AutomaticOrderingOptions): Loop => {
-  const { council, host, isValid, sign, write } = options;
+  const { council, host, isValid, covered, sign, write } = options;
   let timer = host.store.get(TIMER_KEY) ?? '';
 
   const elapsedMs: OrderingInput['elapsedMs'] = (name) => {
@@ -38,7 +40,7 @@ export const createAutomaticOrdering = (options: AutomaticOrderingOptions): Loop
     return 0;
   };
 
-  const nextMove = () => council.ordering.nextMove({ isValid, elapsedMs });
+  const nextMove = () => council.ordering.nextMove({ isValid, covered, elapsedMs });
 
   return createLoop(host, council, () => {
     const move = nextMove();

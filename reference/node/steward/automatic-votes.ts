@@ -17,6 +17,7 @@ import { tagOf } from '#contracts/ordering.ts';
 import type { CouncilSettings } from '#contracts/settings.ts';
 import type { CommandLines } from '../command-lines.ts';
 import type { Ledgers } from '../currencies/ledgers.ts';
+import type { Covering } from './covering.ts';
 import { createLoop, type Look, type Loop } from './loop.ts';
 import type { Signing } from './signing.ts';
 import { notFollowed, type Checks } from './validity.ts';
@@ -33,6 +34,9 @@ export interface AutomaticVotesOptions {
   readonly ledger: Pick<Ledgers, 'carriedBy' | 'isFollowed'>;
   readonly commandLines: CommandLines;
   readonly checks: Checks;
+  readonly covering: Covering;
+  /** Whether another proposal of a decision would show it to stewards who cannot see it. */
+  readonly wouldReveal: (decision: Decision) => boolean;
   readonly vote: Signing['vote'];
   /** What this node has to propose by itself. */
   readonly due: () => Decision | undefined;
@@ -48,7 +52,7 @@ export interface AutomaticVotes extends Loop {
 const because = (why: Abstention, reason: string): OpenProposal['abstention'] => ({ why, reason });
 
 export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticVotes => {
-  const { council, host, settings, ledger, checks } = options;
+  const { council, host, settings, ledger, checks, covering } = options;
   const { self, chain, ordering, succession } = council;
   /** When each open proposal was first seen. */
   let seen = new Map<RecordId, number>();
@@ -75,7 +79,9 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     return council.open().some((other) => {
       const { decision } = other.record.body;
       const isAhead = settledBy(decision)
-        ? other.voters.includes(self) && seenAt(other) < seenAt(checkpoint)
+        ? other.voters.includes(self) &&
+          seenAt(other) < seenAt(checkpoint) &&
+          !covering.covers(own, decision)
         : other.voters.length >= chain.office.quorum;
       return isAhead && checks.isValid(decision);
     });
@@ -150,7 +156,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   const proposeInTurn: Look = () => {
     if (settings.councilVotes === 0 || (isDirect() && council.open().length > 0)) return undefined;
     const decision = options.due();
-    if (!decision || (!isDirect() && isProposed(decision))) return undefined;
+    if (!decision) return undefined;
+    if (!isDirect() && isProposed(decision) && !options.wouldReveal(decision)) return undefined;
     const { number } = chain.next;
     if (idle.number !== number) idle = { number, at: host.monotonic() };
     const turnMs = Math.min(settings.councilTurnMs, isDirect() ? Infinity : ORDERED_TURN_MS);
@@ -166,7 +173,10 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     if (current.number !== next.number) current = { number: next.number, at: now };
     if (isDirect() && chain.voteOf(self, office.epoch, next.number) !== undefined) return undefined;
     const rankOf = isDirect() ? dueAt : seenAt;
-    const waiting = open.filter(({ voters }) => !voters.includes(self));
+    const covered = covering.covered();
+    const waiting = open.filter(
+      ({ record, voters }) => !voters.includes(self) && !covered.has(record.id),
+    );
     let waitMs: number | undefined;
     for (const proposal of waiting.toSorted((a, b) => rankOf(a) - rankOf(b))) {
       const { id, body } = proposal.record;

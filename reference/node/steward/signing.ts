@@ -1,5 +1,5 @@
 /**
- * Signing: a steward proposes, votes and reopens. Each record is checked in the step that signs it.
+ * Signing: a steward proposes, votes, withdraws and reopens. Each record is checked in the step that signs it.
  *
  * The check reads the records that the node holds in that step, and no note next to them. So a steward never gives two
  * votes for one number or round, however many people and timers ask at once.
@@ -13,6 +13,7 @@ import {
   type ProposeStatus,
   type ReopenStatus,
   type VoteStatus,
+  type WithdrawStatus,
 } from '#contracts/certificates.ts';
 import type { CouncilLayer, CouncilObjection } from '#contracts/council.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -36,7 +37,7 @@ export interface SigningOptions {
 /** Why a steward can sign nothing now. */
 type Objection = CouncilObjection | 'council_unheard' | HomeStatus;
 
-export interface Signing extends Pick<NodeCouncil, 'reopen'> {
+export interface Signing extends Pick<NodeCouncil, 'withdraw' | 'reopen'> {
   /** Signs what `draft` gives in the step that signs. Resolves with the id when the record is durable. */
   sign<Status extends string>(
     draft: () => Outcome<CouncilDraft, Status>,
@@ -102,9 +103,11 @@ export const createSigning = (options: SigningOptions): Signing => {
     { record, voters }: ProposalView,
     origin: Origin,
   ): Refused<'already_voted'> | undefined => {
+    const { byHand, hasApproval } = ordering.agenda().find((each) => each.record === record)!;
+    // A steward who proposes a decision again, so that earlier versions see it, also approves it again.
+    if (record.author === self && !hasApproval) return undefined;
     // A person may repeat the approval of the node, which is valid for one number only.
-    const given = origin === 'by_person' ? ordering.find(record.body.decision)!.byHand : voters;
-    return given.includes(self)
+    return (origin === 'by_person' ? byHand : voters).includes(self)
       ? refused(
           'already_voted',
           `this steward has approved that: see "${commandLines.showCouncil}"`,
@@ -113,7 +116,9 @@ export const createSigning = (options: SigningOptions): Signing => {
   };
 
   const ownProposal = (): Refused<'already_proposed'> | undefined => {
-    const own = council.open().find(({ record }) => record.author === self);
+    const own = chain
+      .proposals(chain.office.epoch, chain.next.number)
+      .find(({ record }) => record.author === self);
     if (!own) return undefined;
     const proposed = `this steward proposed ${own.record.id} for number ${chain.next.number}`;
     return refused(
@@ -123,6 +128,9 @@ export const createSigning = (options: SigningOptions): Signing => {
   };
 
   const notOpen = (id: RecordId): Refused<'proposal_unknown' | 'proposal_not_open'> => {
+    if (ordering.withdrawn().some(({ record }) => record.id === id)) {
+      return refused('proposal_not_open', 'its proposer has withdrawn the proposal');
+    }
     const known = chain.proposal(id);
     return known
       ? refused(
@@ -152,10 +160,28 @@ export const createSigning = (options: SigningOptions): Signing => {
           accepted(ordering.yes(id, origin))
         );
       }),
+    withdraw: (id) =>
+      signAnnounced<WithdrawStatus>(() => {
+        const item = ordering.agenda().find(({ record }) => record.id === id);
+        if (!item) return notOpen(id);
+        if (item.record.author !== self) {
+          return refused('not_the_proposer', `only ${item.record.author} can withdraw this proposal`); // prettier-ignore
+        }
+        // Nobody else could propose something for this number.
+        if (chain.office.stewards.length === 1) {
+          return refused('proposal_not_open', 'a single steward has one proposal for each number, and cannot withdraw it'); // prettier-ignore
+        }
+        const withdrawal = ordering.withdrawal(item, checks.isValid);
+        if (withdrawal) return accepted(withdrawal);
+        const votes = chain.proposal(id)!.voters.includes(self)
+          ? 'your binding vote, which nobody can take back'
+          : 'so many votes that the nodes finish it by themselves';
+        return refused('proposal_not_open', `it is too late to withdraw the proposal: it has ${votes}`); // prettier-ignore
+      }),
     reopen: (stewardsNeeded) =>
       sign<ReopenStatus>(() => {
         const { number } = chain.next;
-        const { isBlocked, reopenedBy } = ordering.view(checks.isValid);
+        const { isBlocked, reopenedBy } = ordering.view(checks.isValid, checks.faultOf);
         if (!isBlocked && reopenedBy.length === 0) {
           return refused('council_not_blocked', `no vote keeps number ${number} from being decided: see "${commandLines.showCouncil}"`); // prettier-ignore
         }

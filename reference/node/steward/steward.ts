@@ -3,6 +3,8 @@
  *
  *   signing.ts             proposals and votes, each checked in the step that signs it
  *   validity.ts            whether a decision may be the next certificate
+ *   eligibility.ts         no replaced key becomes a steward
+ *   covering.ts            the newest checkpoint stands for the older ones
  *   automatic-votes.ts     the node votes for checkpoints, and proposes the next steps after a notice
  *   automatic-ordering.ts  the node takes part in the rounds that choose among approved decisions
  *   loop.ts                when the last two look for work
@@ -19,6 +21,8 @@ import type { Contests } from '../authoring/contest.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
 import { createAutomaticOrdering } from './automatic-ordering.ts';
 import { createAutomaticVotes } from './automatic-votes.ts';
+import { createCovering, type CoveringOptions } from './covering.ts';
+import { createEligibility } from './eligibility.ts';
 import { createFounding } from './founding.ts';
 import type { Loop } from './loop.ts';
 import { createOutcomes } from './outcome.ts';
@@ -26,7 +30,8 @@ import { createSigning, type SigningOptions } from './signing.ts';
 import { createChecks, type ChecksOptions } from './validity.ts';
 
 export interface StewardOptions
-  extends Omit<SigningOptions, 'checks'>, Omit<ChecksOptions, 'council'> {
+  extends Omit<SigningOptions, 'checks'>, Omit<ChecksOptions, 'council' | 'eligibility'> {
+  readonly ledger: ChecksOptions['ledger'] & CoveringOptions['ledger'];
   readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'log' | 'store'>;
   readonly settings: CouncilSettings;
   readonly contest: Contests['contest'];
@@ -39,15 +44,24 @@ export const createSteward = (options: StewardOptions): Steward => {
   const { host, settings, genesis, council, ledger, read, author, publish, contest } = options;
   const { isWitnessed, commandLines, write } = options;
   const { self, chain, ordering, succession } = council;
-  const checks = createChecks({ council, genesis, ledger, read, commandLines });
+  const eligibility = createEligibility(council);
+  const checks = createChecks({ council, genesis, eligibility, ledger, read, commandLines });
   const signing = createSigning({ council, checks, author, publish, commandLines, isWitnessed });
+  const { isValid, faultOf } = checks;
+  const covering = createCovering({ council, ledger, read, isValid });
+  const { covered } = covering;
   const outcomes = createOutcomes(host, council);
   const disputeFor = createDisputeFor({ council, ledger, contest, read });
 
-  /** With ordering, a second proposal of an open decision would add nothing. */
+  const wouldReveal = (decision: Decision): boolean =>
+    ordering.proposesDirectly() && ordering.hiddenFrom(decision).length > 0;
+
+  /** With ordering, a second proposal of a decision that all stewards see would add nothing. */
   const equalTo = (decision: Decision) => {
     const equal = ordering.mode() === 'direct' ? undefined : ordering.find(decision);
-    if (!equal || !checks.isValid(equal.record.body.decision)) return undefined;
+    if (!equal || wouldReveal(decision)) return undefined;
+    const open = equal.record.body.decision;
+    if (checks.misfit(open) ?? checks.veto(open)) return undefined;
     return equal.byHand.includes(self)
       ? refused('already_proposed', `that is proposal ${equal.record.id}, and this steward has voted for it: see "${commandLines.showCouncil}"`) // prettier-ignore
       : accepted(equal.record.id);
@@ -106,20 +120,27 @@ export const createSteward = (options: StewardOptions): Steward => {
     ledger,
     commandLines,
     checks,
+    covering,
+    wouldReveal,
     vote: signing.vote,
     due,
     proposeDue,
   });
-  const { isValid } = checks;
   const { sign } = signing;
-  const loops = [automaticVotes, createAutomaticOrdering({ council, host, isValid, sign, write })];
+  const loops = [
+    automaticVotes,
+    createAutomaticOrdering({ council, host, isValid, covered, sign, write }),
+  ];
   return {
-    view: () => council.view(automaticVotes.abstention, checks),
+    view: () => council.view(automaticVotes.abstention, { isValid, faultOf, covered }),
     certificates: () => chain.certificates(),
     checkpoint: council.checkpoint,
     propose,
     vote,
+    withdraw: signing.withdraw,
     reopen: signing.reopen,
+    hiddenFrom: ordering.hiddenFrom,
+    openReplacements: eligibility.openFor,
     motionsOf: ordering.motionsOf,
     replacements: succession.views,
     keysOf: succession.keysOf,

@@ -13,6 +13,7 @@ import { refused, type Refused } from '#contracts/outcome.ts';
 import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
 import type { CommandLines } from '../command-lines.ts';
 import type { Ledgers } from '../currencies/ledgers.ts';
+import type { Eligibility } from './eligibility.ts';
 
 export interface ChecksOptions {
   readonly council: Pick<
@@ -20,13 +21,14 @@ export interface ChecksOptions {
     'accepted' | 'hindrance' | 'succession' | 'faultOf' | 'examine'
   >;
   readonly genesis: Genesis;
+  readonly eligibility: Eligibility;
   readonly ledger: Pick<Ledgers, 'disputes' | 'carriedBy' | 'isFollowed' | 'decided'>;
   readonly read: (id: RecordId) => SignedRecord | undefined;
   readonly commandLines: CommandLines;
 }
 
 export interface Checks extends Validity {
-  /** Why a decision does not fit this network now. */
+  /** Why this steward neither proposes nor approves a decision now. */
   misfit(decision: Decision): Refused<'decision_invalid'> | undefined;
   /** Why this node does not confirm a checkpoint. */
   veto(decision: Decision): Refused<'cut_not_held' | 'checkpoint_wrong'> | undefined;
@@ -52,7 +54,7 @@ const namesIn = ({ currencies }: Pick<Genesis, 'currencies'>): readonly string[]
   currencies.map(({ name }) => name);
 
 export const createChecks = (options: ChecksOptions): Checks => {
-  const { council, genesis, ledger, read, commandLines } = options;
+  const { council, genesis, eligibility, ledger, read, commandLines } = options;
   const { succession } = council;
   /** A checkpoint that was right is folded again after each certificate. One that was wrong stays wrong. */
   const folds = new WeakMap<Decision, { readonly accepted: number; readonly finding: Finding }>();
@@ -93,7 +95,7 @@ export const createChecks = (options: ChecksOptions): Checks => {
   };
 
   const misfitOf = (decision: Decision): Misfit | undefined => {
-    const fault = council.faultOf(decision);
+    const fault = council.faultOf(decision) ?? eligibility.replacedIn(decision);
     if (fault !== undefined) return { reason: fault };
     if (decision.kind === 'ruling') return misfitOfRuling(decision);
     if (decision.kind !== 'grant') return undefined;
@@ -126,11 +128,12 @@ export const createChecks = (options: ChecksOptions): Checks => {
 
   return {
     misfit(decision) {
-      const misfit = misfitOf(decision);
-      return misfit && refused('decision_invalid', misfit.reason);
+      const reason = misfitOf(decision)?.reason ?? eligibility.objectionTo(decision);
+      return reason === undefined ? undefined : refused('decision_invalid', reason);
     },
     veto,
-    isValid: (decision) => !misfitOf(decision) && !veto(decision),
+    isValid: (decision) =>
+      !misfitOf(decision) && !veto(decision) && !eligibility.isOnHold(decision),
     faultOf(decision) {
       // A node that lacks the effects of a certificate cannot judge what follows it.
       if (council.hindrance) return undefined;

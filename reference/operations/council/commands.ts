@@ -1,4 +1,4 @@
-/** `council` at a terminal: its state, propose, vote, reopen; a chain of certificates as a file. */
+/** `council` at a terminal: its state, propose, vote, withdraw, reopen; a chain of certificates as a file. */
 import { STEWARDS_MAX } from '#contracts/certificates.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
@@ -11,7 +11,7 @@ import { verify } from '../books/commands.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
-import { short } from '../phrases.ts';
+import { short, toldTo } from '../phrases.ts';
 import { readNamedText } from '../read-input.ts';
 import { choice, show, subcommand, type Older } from '../subcommand.ts';
 import type { Proven } from './certificate-file.ts';
@@ -26,6 +26,19 @@ const printVoted = ({
   `voted for ${short(proposal)}${gist === undefined ? '' : `: ${gist}`}`,
   ...notes,
 ];
+
+const vote = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const asked = { id: args.rest[0]!, ...(args.values.has('anyway') && { anyway: true }) };
+  return show(newer(await ask(home, 'council.vote', asked)), args, printVoted);
+};
+
+const withdraw = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const answer = newer(await ask(home, 'council.withdraw', { id: args.rest[0]! }));
+  return show(answer, args, ({ proposal, gist, peers, notes }) => [
+    `withdrew ${short(proposal)}: ${gist}; ${toldTo(peers)}`,
+    ...notes,
+  ]);
+};
 
 const printReopened = ({
   number,
@@ -94,6 +107,12 @@ const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
   return show(verifyCertificates(referenceLayers, network, bytes), args, printProven);
 };
 
+/** `council help` has one line for each word, whichever verbs share it. */
+const anyway = {
+  summary: `${propose.words['anyway']!.summary}; vote, reopen: accepts the risk that the refusal names`,
+  isNewer: true,
+} as const;
+
 export const council = choice({
   name: 'council',
   summary: 'shows or makes the decisions of the stewards',
@@ -108,17 +127,20 @@ export const council = choice({
       usage: 'ID',
       restMin: 1,
       restMax: 1,
-      run: async (home, args) =>
-        show(await ask(home, 'council.vote', { id: args.rest[0]! }), args, printVoted),
+      words: { anyway },
+      run: vote,
+    }),
+    withdraw: subcommand({
+      summary: 'takes back a proposal of yours',
+      usage: 'ID',
+      restMin: 1,
+      restMax: 1,
+      run: withdraw,
     }),
     reopen: subcommand({
       summary: 'agrees to vote again on a number whose votes are split',
-      // `council help` has one line for each word, and `propose` has these two as well.
       words: {
-        anyway: {
-          summary: `${propose.words['anyway']!.summary}; reopen: accepts the risks`,
-          isNewer: true,
-        },
+        anyway,
         quorum: {
           value: 'N',
           summary: `${propose.words['quorum']!.summary}; reopen: stewards who must agree, if not all`,

@@ -161,6 +161,10 @@ export const decisionOf = (node: Node, asked: Wish) => {
 export const named = (node: Node, dids: readonly Did[]): readonly string[] =>
   dids.map((did) => nameOf(did, node.network.genesis));
 
+/** A text of the node, with names in place of DIDs. */
+export const withNamesIn = (node: Node, text: string): string =>
+  text.replaceAll(/did:key:\w+/g, (did) => nameOf(did as Did, node.network.genesis));
+
 /** Who gains and who loses how much, and why: what a steward has to know before a vote. */
 const rulingGist = (node: Node, { topic, accounts, dispute, reason }: Ruling): string => {
   const currency = currencyIn(topic);

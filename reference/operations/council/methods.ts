@@ -1,4 +1,4 @@
-/** The council in a node: its state, proposals, votes, reopening, and the chain of certificates for a file. */
+/** The council in a node: its state, proposals, votes, withdrawals, reopening, and the chain of certificates for a file. */
 import * as z from 'zod';
 import type { CertificateFile, ProposalView } from '#contracts/certificates.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -8,12 +8,12 @@ import { idPrefix, onlyOne } from '../entries.ts';
 import { change, method, none, notRunning, ok, type MethodAnswer } from '../method.ts';
 import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
-import { decisionOf, gist, named, wish } from './decisions.ts';
+import { decisionOf, gist, wish, withNamesIn } from './decisions.ts';
 import { nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
-import { replace } from './replacements.ts';
+import { replace, unconfirmedList } from './replacements.ts';
 import { status } from './status.ts';
-import { callToVote, certificateOf, outcomeOf, splitBy } from './votes.ts';
+import { afterWithdrawal, callToVote, certificateOf, outcomeOf, splitBy } from './votes.ts';
 
 /** Where several stewards decide, each signs only what fits what the others hold of it. */
 const needsOthers = (node: Node) => {
@@ -31,9 +31,11 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   if (asked.kind === 'currency') return addCurrency(node, asked);
   const decision = decisionOf(node, asked);
   if (!decision.ok) return decision;
+  const unconfirmed = asked.anyway ? undefined : unconfirmedList(node, decision.value);
+  if (unconfirmed) return unconfirmed;
   const words = gist(node, decision.value);
   const proposed = await node.council.propose(decision.value);
-  if (!proposed.ok) return proposed;
+  if (!proposed.ok) return withNames(node, proposed);
   // A running node votes for a plain checkpoint in its turn. All else is a vote of the person who proposes it.
   const byHand =
     asked.kind !== 'checkpoint' || (asked.deciding ?? []).length > 0 || node.address === undefined;
@@ -55,39 +57,63 @@ const decidedAlready = (node: Node, prefix: string) => {
 };
 
 const notOpen = (node: Node, prefix: string) => {
-  const { dropped, suspended } = node.council.view();
+  const { dropped, withdrawn, suspended } = node.council.view();
   const isMeant = ({ record }: ProposalView): boolean => record.id.startsWith(prefix);
-  const passedOver = dropped.find(isMeant);
+  const passedOver = [...withdrawn, ...dropped].find(isMeant);
   if (passedOver) return refused('proposal_not_open', `${prefix} was passed over: ${passedOver.reason}`); // prettier-ignore
   return suspended.some(isMeant)
     ? refused('proposal_not_open', `${prefix} is hidden from a steward of an earlier version: propose it again`) // prettier-ignore
     : undefined;
 };
 
-const vote = async (node: Node, asked: { readonly id: string }) => {
-  const alone = needsOthers(node);
-  if (alone) return alone;
-  const open = node.council.view().open;
+/** The one of these proposals whose id begins like this, or what has become of it. */
+const proposalAmong = (node: Node, proposals: readonly ProposalView[], prefix: string) => {
   const found = onlyOne(
-    open.filter(({ record }) => record.id.startsWith(asked.id)),
+    proposals.map(({ record }) => record).filter(({ id }) => id.startsWith(prefix)),
     {
-      what: `open proposal ${asked.id}`,
+      what: `open proposal ${prefix}`,
       unknown: 'proposal_unknown',
       ambiguous: 'proposal_ambiguous',
-      signedBy: asked.id,
+      signedBy: prefix,
     },
-    ({ record }) => record.id,
+    ({ id }) => id,
   );
-  if (!found.ok) return decidedAlready(node, asked.id) ?? notOpen(node, asked.id) ?? found;
-  const { id } = found.value.record;
-  const split = splitBy(node, id);
-  if (split) return split;
-  const { decision } = found.value.record.body;
+  return found.ok ? found : (decidedAlready(node, prefix) ?? notOpen(node, prefix) ?? found);
+};
+
+const voteWish = z.strictObject({ id: idPrefix, anyway: z.boolean().optional() });
+
+const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
+  const { open, covered } = node.council.view();
+  const found = needsOthers(node) ?? proposalAmong(node, [...open, ...covered], asked.id);
+  if (!found.ok) return found;
+  const { id } = found.value;
+  const { decision } = found.value.body;
+  const objection =
+    splitBy(node, id) ?? (asked.anyway ? undefined : unconfirmedList(node, decision));
+  if (objection) return objection;
   const words = gist(node, decision);
   const voted = await node.council.vote(id);
   if (!voted.ok) return voted;
   const notes = outcomeOf(node, id);
   return ok({ id: voted.value, proposal: id, gist: words, peers: node.peers().length, notes });
+};
+
+const withdraw = async (node: Node, asked: { readonly id: string }) => {
+  const { open, covered, suspended } = node.council.view();
+  const found =
+    needsOthers(node) ?? proposalAmong(node, [...open, ...covered, ...suspended], asked.id);
+  if (!found.ok) return found;
+  const { id, body } = found.value;
+  const signed = await node.council.withdraw(id);
+  if (!signed.ok) return signed;
+  return ok({
+    id: signed.value,
+    proposal: id,
+    gist: gist(node, body.decision),
+    peers: node.peers().length,
+    notes: afterWithdrawal(node, body.decision),
+  });
 };
 
 const certificates = (node: Node) => {
@@ -99,14 +125,12 @@ const certificates = (node: Node) => {
   return ok({ ...file, certificates: file.certificates as unknown as readonly Json[] });
 };
 
-/** Whom to ask in place of this node: people know names. */
-const withNames = <Value, Status extends string>(
+/** People know names. */
+const withNames = <Value = never, Status extends string = string>(
   node: Node,
   answer: MethodAnswer<Value, Status>,
 ): MethodAnswer<Value, Status> =>
-  !answer.ok && answer.status === 'not_a_steward'
-    ? refused(answer.status, `stewards now: ${named(node, node.council.view().office.stewards).join(', ')}`) // prettier-ignore
-    : answer;
+  answer.ok ? answer : refused(answer.status, withNamesIn(node, answer.reason));
 
 export const councilMethods = {
   'council.status': method(
@@ -114,13 +138,18 @@ export const councilMethods = {
     none,
     status,
   ),
-  'council.propose': change('proposes the next certificate', wish, async (node, asked) =>
-    withNames(node, await propose(node, asked)),
+  'council.propose': change('proposes the next certificate', wish, async (node, asked) => {
+    // Other refusals repeat a DID that was typed.
+    const answer = await propose(node, asked);
+    return !answer.ok && answer.status === 'not_a_steward' ? withNames(node, answer) : answer;
+  }),
+  'council.vote': change('votes for an open proposal', voteWish, async (node, asked) =>
+    withNames(node, await vote(node, asked)),
   ),
-  'council.vote': change(
-    'votes for an open proposal',
+  'council.withdraw': change(
+    'takes back an own proposal',
     z.strictObject({ id: idPrefix }),
-    async (node, asked) => withNames(node, await vote(node, asked)),
+    async (node, asked) => withNames(node, await withdraw(node, asked)),
   ),
   'council.reopen': change(
     'agrees to vote again on a number whose votes are split',

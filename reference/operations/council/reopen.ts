@@ -37,7 +37,10 @@ export const reopen = async (node: Node, asked: z.infer<typeof reopenWish>) => {
       asked.quorum === undefined && quorum < needed
         ? `. If a steward is gone for good, all others also add "quorum ${needed - 1}"`
         : '';
-    return refused('reopen_unconfirmed', `when ${needed} stewards agree, their nodes vote on number ${next.number} a second time. ${sentences.join(' ')} To agree, add "anyway"${fewer}`); // prettier-ignore
+    const safer = ordering.needsReopening
+      ? 'when'
+      : 'this number can still be decided without a risk: "npm run node council status" shows by whom. Reopen it only if they cannot or will not. When';
+    return refused('reopen_unconfirmed', `${safer} ${needed} stewards agree, their nodes vote on number ${next.number} a second time. ${sentences.join(' ')} To agree, add "anyway"${fewer}`); // prettier-ignore
   }
   const signed = await node.council.reopen(needed);
   if (!signed.ok) return signed;

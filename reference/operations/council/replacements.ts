@@ -1,6 +1,6 @@
 /** Replaced keys as people speak of them: who goes on under which key, and what is left to do. */
 import * as z from 'zod';
-import type { ReplacementView } from '#contracts/certificates.ts';
+import type { Decision, ReplacementView } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
@@ -8,6 +8,7 @@ import { similarTo } from '../accounts.ts';
 import { formatAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
 import { ok, person, who } from '../method.ts';
+import { short } from '../phrases.ts';
 import { notFollowed } from '../units.ts';
 import { announce, warningOf } from './notices.ts';
 
@@ -79,7 +80,7 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
         ? []
         : [`nobody can close the old key: a person who finds it can spend ${amount} once more`]),
       ...(stewards.includes(old)
-        ? ['the old key is still a steward: "npm run node council propose stewards WHO,... quorum N" names the new one'] // prettier-ignore
+        ? [`the old key is still a steward. ${isDone ? 'To' : 'Wait until the replacement is certified. Then, to'} name the new one: npm run node council propose stewards WHO,... quorum N`] // prettier-ignore
         : []),
     ],
   });
@@ -100,6 +101,32 @@ export const replacementView = (
       ? amountsOf(node, (topic) => node.balances(topic).get(replaces) ?? 0n) || null
       : null,
 });
+
+/** For a list of stewards with a key that is replaced, or whose replacement is open: which key that is. */
+export const oldKeyIn = (node: Node, decision: Decision): string | undefined => {
+  if (decision.kind !== 'stewards') return undefined;
+  const { genesis } = node.network;
+  const [open] = node.council.openReplacements(decision);
+  const done = node.council
+    .replacements()
+    .find(({ replaces }) => decision.stewards.includes(replaces));
+  if (done)
+    return `certificate ${done.number} has replaced the old key of ${nameOf(done.account, genesis)}`;
+  return (
+    open && `proposal ${short(open.id)} replaces the old key of ${nameOf(open.replaces, genesis)}`
+  );
+};
+
+/** Stewards may overrule an open replacement by removing its supporters. The key may be lost all the same. */
+export const unconfirmedList = (
+  node: Node,
+  decision: Decision,
+): Refused<'decision_invalid'> | undefined => {
+  const open = node.council.openReplacements(decision);
+  return open.length > 0 && open.every(({ isOverruled }) => isOverruled)
+    ? refused('decision_invalid', `${oldKeyIn(node, decision)}, and the list has that key. Ask its owner. If the key is neither lost nor stolen, add "anyway"`) // prettier-ignore
+    : undefined;
+};
 
 /** Why nothing should be paid to a key; undefined if it was not replaced. */
 export const replacedAlready = (node: Node, did: Did): Refused<'person_replaced'> | undefined => {

@@ -4,6 +4,7 @@ import type {
   CouncilEvidence,
   CouncilView,
   OpenProposal,
+  PassedOver,
   ProposalView,
 } from '#contracts/certificates.ts';
 import type { Genesis } from '#contracts/genesis.ts';
@@ -11,8 +12,8 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { ok } from '../method.ts';
 import { nameOf } from '../people.ts';
-import { gist, named, subjectOf } from './decisions.ts';
-import { replacementView } from './replacements.ts';
+import { gist, named, subjectOf, withNamesIn } from './decisions.ts';
+import { oldKeyIn, replacementView } from './replacements.ts';
 
 /** The most proofs, and the most proposals that were passed over, in one answer. */
 const SHOWN_MAX = 100;
@@ -23,19 +24,31 @@ const proposalView = (node: Node, { record, state, voters }: ProposalView) => ({
   kind: record.body.decision.kind,
   subject: subjectOf(node, record.body.decision),
   by: nameOf(record.author, node.network.genesis),
+  timestamp: record.timestamp,
   gist: gist(node, record.body.decision),
   state,
   votes: named(node, voters),
 });
 
-const openView = (node: Node, { abstention, ...proposal }: OpenProposal) => ({
+const passedOverViews = (node: Node, all: readonly PassedOver[]) =>
+  all.slice(-SHOWN_MAX).map((each) => ({
+    ...proposalView(node, each),
+    reason: withNamesIn(node, each.reason),
+    isRecent: each.isRecent,
+  }));
+
+const undecidedView = (node: Node, proposal: ProposalView) => ({
   ...proposalView(node, proposal),
+  hiddenFrom: named(node, node.council.hiddenFrom(proposal.record.body.decision)),
+  warning: oldKeyIn(node, proposal.record.body.decision) ?? null,
+});
+
+const openView = (node: Node, { abstention, ...proposal }: OpenProposal) => ({
+  ...undecidedView(node, proposal),
   abstention: abstention
     ? {
         ...abstention,
-        reason: abstention.reason.replaceAll(/did:key:\w+/g, (did) =>
-          nameOf(did as Did, node.network.genesis),
-        ),
+        reason: withNamesIn(node, abstention.reason),
         ...(abstention.why === 'waits_for_turn' &&
           node.address === undefined && { reason: 'votes when it runs: npm run node start' }),
       }
@@ -76,6 +89,12 @@ const certificateView = (node: Node, { proposal: { id, body } }: Certificate) =>
 const orderingView = (node: Node, { ordering }: CouncilView) => ({
   ...ordering,
   unannounced: named(node, ordering.unannounced),
+  earlier: named(node, ordering.earlier),
+  withoutWithdrawals: named(node, ordering.withoutWithdrawals),
+  completable: ordering.completable.map((each) => ({
+    ...each,
+    stewards: named(node, each.stewards),
+  })),
   awaited: ordering.awaited
     ? { ...ordering.awaited, stewards: named(node, ordering.awaited.stewards) }
     : null,
@@ -116,10 +135,10 @@ export const status = (node: Node) => {
     voted: view.voted ?? null,
     waitsFor: missingVotes(node, view),
     notChosen: notChosen(node, view),
-    passedOver: view.dropped
-      .slice(-SHOWN_MAX)
-      .map(({ reason, isRecent, ...each }) => ({ ...proposalView(node, each), reason, isRecent })),
-    suspended: view.suspended.map((each) => proposalView(node, each)),
+    passedOver: passedOverViews(node, view.dropped),
+    withdrawn: passedOverViews(node, view.withdrawn),
+    covered: view.covered.length,
+    suspended: view.suspended.map((each) => undecidedView(node, each)),
     ordering: orderingView(node, view),
     replacements: council.replacements().map((each) => replacementView(node, each)),
     /** What notices promised and stewards have not certified. */

@@ -1,13 +1,16 @@
-/** Votes that people give. */
+/** Votes that people give, and what a steward is told after a proposal, a vote or a withdrawal. */
 import type {
   Abstention,
   Certificate,
   CouncilView,
+  Decision,
   OpenProposal,
 } from '#contracts/certificates.ts';
-import type { RecordId } from '#contracts/identifiers.ts';
+import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
+import { nameOf } from '../people.ts';
+import { short } from '../phrases.ts';
 
 /** The reasons for which a node leaves a vote to its steward. */
 export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork', 'votes_by_hand'];
@@ -16,9 +19,15 @@ export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork
 const REMINDED_NUMBERS = 10;
 
 /** The proposals of which this steward is reminded: they lack votes, and its node gives none by itself. */
-export const leftToPerson = ({ office, open, next }: CouncilView): readonly OpenProposal[] =>
+export const leftToPerson = ({
+  office,
+  open,
+  next,
+  broken,
+}: CouncilView): readonly OpenProposal[] =>
   open.filter(
     ({ record, voters, abstention }) =>
+      !broken &&
       voters.length < office.quorum &&
       abstention &&
       BY_HAND.includes(abstention.why) &&
@@ -41,7 +50,7 @@ export const outcomeOf = (node: Node, proposal: RecordId): readonly string[] => 
     if (waiting.voters.length < office.quorum) return [];
     return undecidable
       ? [`it has enough votes, but earlier votes for number ${next.number} are split. "npm run node council status" shows the way out`] // prettier-ignore
-      : ['it has enough votes. "npm run node council status" shows whose node it waits for'];
+      : ['it has enough votes. "npm run node council status" shows what it waits for'];
   }
   const certified = certificateOf(node, proposal);
   return certified && certified.votes.length > 1
@@ -49,13 +58,39 @@ export const outcomeOf = (node: Node, proposal: RecordId): readonly string[] => 
     : [];
 };
 
+const listOf = (node: Node, stewards: readonly Did[]): string =>
+  stewards.map((did) => nameOf(did, node.network.genesis)).join(', ');
+
 /** What happens next to a new proposal; nothing where one steward decides alone. */
 export const callToVote = (node: Node, proposal: RecordId): readonly string[] => {
-  const { quorum } = node.council.view().office;
+  const {
+    office: { quorum },
+    open,
+  } = node.council.view();
   const outcome = outcomeOf(node, proposal);
+  const decision = open.find(({ record }) => record.id === proposal)?.record.body.decision;
+  const unaware = decision ? node.council.hiddenFrom(decision) : [];
+  const hidden = unaware.length > 0 ? [`earlier versions do not show it, and these stewards may run one: ${listOf(node, unaware)}`] : []; // prettier-ignore
   return quorum > 1 && outcome.length === 0 && !certificateOf(node, proposal)
-    ? [`it takes ${quorum} votes: the other stewards type "npm run node council vote ${proposal.slice(0, 16)}"`] // prettier-ignore
+    ? [`it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`, ...hidden] // prettier-ignore
     : outcome;
+};
+
+/** How a withdrawn decision can still be certified. */
+export const afterWithdrawal = (node: Node, decision: Decision): readonly string[] => {
+  const { office, open, ordering } = node.council.view();
+  const { stewards, quorum } = office;
+  const text = JSON.stringify(decision);
+  const equal = open.find(({ record }) => JSON.stringify(record.body.decision) === text)?.record;
+  return [
+    ...(equal ? [`${listOf(node, [equal.author])} has proposed the same, and ${short(equal.id)} stays open`] : []), // prettier-ignore
+    ...(quorum < stewards.length
+      ? [`it can still be certified if the nodes of ${quorum} other stewards begin to order it before they get the withdrawal`] // prettier-ignore
+      : []),
+    ...(ordering.withoutWithdrawals.length > 0
+      ? [`earlier versions ignore a withdrawal. Ask these stewards not to vote for it: ${listOf(node, ordering.withoutWithdrawals)}`] // prettier-ignore
+      : []),
+  ];
 };
 
 /**

@@ -7,6 +7,7 @@ import {
   PROPOSAL_STATES,
   PROPOSE_STATUSES,
   REOPEN_STATUSES,
+  WITHDRAW_STATUSES,
   REPLACEMENT_STEPS,
   VOTE_STATUSES,
 } from '#contracts/certificates.ts';
@@ -63,6 +64,7 @@ const IN_ORDER: { readonly [heading: string]: Lists } = {
     PROPOSE_STATUSES,
     VOTE_STATUSES,
     REOPEN_STATUSES,
+    WITHDRAW_STATUSES,
     CUT_STATUSES,
   },
   'A file of certificates': { VERIFY_STATUSES },

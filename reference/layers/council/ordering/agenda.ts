@@ -4,11 +4,20 @@
  * An approval is for the content of a decision, so the approvals of equal proposals count together. A certificate uses
  * up all equal proposals that were made up to its number, and their approvals with them. So no approval counts twice,
  * and no ruling moves money twice. A change of stewards ends all earlier proposals.
+ *
+ * A proposer can withdraw a proposal, and its approvals end with it. That has no effect on what other nodes have approved
+ * automatically. Otherwise a liar could spoil every round with a checkpoint that it withdraws at the last moment.
  */
 import type { Certified, Council, Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
-import { tagOf, type AgendaItem, type Ordering, type Step } from '#contracts/ordering.ts';
+import {
+  tagOf,
+  type AgendaItem,
+  type Ordering,
+  type Origin,
+  type Step,
+} from '#contracts/ordering.ts';
 import { isProposal, type Proposal, type Vote } from '../chain.ts';
 import { noticeIn } from '../notices.ts';
 
@@ -17,11 +26,23 @@ export interface AgendaOptions {
   readonly chain: Pick<Council, 'office' | 'next' | 'proposal'>;
   /** All certificates that have their votes. The list grows. */
   readonly certified: readonly Certified[];
+  /** How many of the stewards in office may lie. */
+  readonly faultsMax: () => number;
 }
 
-export interface Agenda extends Pick<Ordering, 'agenda' | 'lapsed' | 'find' | 'motionsOf'> {
+export interface Agenda extends Pick<
+  Ordering,
+  'agenda' | 'lapsed' | 'withdrawn' | 'find' | 'motionsOf'
+> {
   add(record: Proposal | Vote): void;
+  isEqual(one: Decision, other: Decision): boolean;
+  /** Whether other nodes have approved a proposal automatically, so that a withdrawal would have no effect. */
+  isAdopted(proposal: Proposal): boolean;
+  /** Whether this proposal or an equal one was ever withdrawn. */
+  wasWithdrawn(proposal: RecordId): boolean;
 }
+
+type Lists = { readonly [List in 'open' | 'withdrawn' | 'lapsed']: readonly AgendaItem[] };
 
 /** A proposal that no certificate has used up. */
 interface Unused {
@@ -38,12 +59,14 @@ const isApprovalOrMotion = (record: Proposal | Vote): boolean =>
 const oldestFirst = ({ record: a }: AgendaItem, { record: b }: AgendaItem): number =>
   a.body.number - b.body.number || a.timestamp - b.timestamp || (a.id < b.id ? -1 : 1);
 
-export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agenda => {
+export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOptions): Agenda => {
   const unused = new Map<RecordId, Unused>();
   const approvals = new Map<RecordId, Vote[]>();
+  /** By author and proposal. */
+  const withdrawals = new Map<string, Vote>();
   const usedBy = new Map<RecordId, Set<RecordId>>();
   const keys = new WeakMap<Decision, string>();
-  let listed: { readonly [List in 'open' | 'lapsed']: readonly AgendaItem[] } | undefined;
+  let listed: Lists | undefined;
 
   /** Equal decisions have one key. Of a notice only the fact counts, because its other fields depend on the proposer. */
   const keyOf = (decision: Decision): string => {
@@ -55,6 +78,8 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
     keys.set(decision, text.value);
     return text.value;
   };
+
+  const isEqual: Agenda['isEqual'] = (one, other) => keyOf(one) === keyOf(other);
 
   const approvalsOf = ({ id }: Proposal): readonly Vote[] => approvals.get(id) ?? [];
 
@@ -75,7 +100,7 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
     for (; entry.comparedUntil <= certified.length; entry.comparedUntil++) {
       const { id, decision } = certified[entry.comparedUntil - 1]!;
       if (id === record.id) return false;
-      if (keyOf(decision) === keyOf(record.body.decision)) {
+      if (isEqual(decision, record.body.decision)) {
         const motions = usedBy.get(id) ?? new Set<RecordId>();
         if (isOriginal(record)) usedBy.set(id, motions.add(record.id));
         return false;
@@ -86,40 +111,77 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
     return true;
   };
 
-  /** The stewards who have approved this very record. A binding vote for the next number is an approval too. */
-  const approversOf = (record: Proposal): readonly Did[] => {
-    const { number } = chain.next;
-    const valid = approvalsOf(record).filter(
-      (approval) => stepOf(approval) === 'by_person' || approval.body.number === number,
-    );
-    const voters = record.body.number === number ? chain.proposal(record.id)!.voters : [];
-    return [...valid.map(({ author }) => author), ...voters];
-  };
+  const isInOffice = (steward: Did): boolean => chain.office.stewards.includes(steward);
 
-  const itemsOf = (records: readonly Proposal[], counts: (steward: Did) => boolean) => {
+  /** The authors of the approvals that are valid for the next number. */
+  const approversOf = (records: readonly Proposal[], origin: Origin): readonly Did[] =>
+    records
+      .flatMap(approvalsOf)
+      .filter((approval) => stepOf(approval) === origin)
+      .filter(({ body }) => origin === 'by_person' || body.number === chain.next.number)
+      .map(({ author }) => author);
+
+  /** The stewards whose binding vote for the next number a proposal has. */
+  const votersOf = ({ id, body }: Proposal): readonly Did[] =>
+    body.number === chain.next.number ? chain.proposal(id)!.voters : [];
+
+  const groupsOf = (records: readonly Proposal[]): readonly (readonly Proposal[])[] => {
     const byKey = new Map<string, Proposal[]>();
     for (const record of records) {
       const key = keyOf(record.body.decision);
       byKey.set(key, [...(byKey.get(key) ?? []), record]);
     }
-    const distinct = (stewards: readonly Did[]): readonly Did[] =>
-      [...new Set(stewards)].filter(counts).sort();
-    const items = [...byKey.values()].flatMap((equal): readonly AgendaItem[] => {
-      const votes = equal.flatMap(approvalsOf);
-      const byPeople = votes.filter((vote) => stepOf(vote) === 'by_person');
-      const approvers = distinct(equal.flatMap(approversOf));
-      const byHand = distinct(byPeople.map(({ author }) => author));
-      const lastNumber = [...equal, ...votes].reduce((last, { body }) => Math.max(last, body.number), 0); // prettier-ignore
-      const shown = equal.some(isOriginal) ? equal.filter(isOriginal) : equal;
-      return shown.map((record) => ({ record, approvers, byHand, lastNumber }));
-    });
-    return items.sort(oldestFirst);
+    return [...byKey.values()];
   };
 
-  const list = (): NonNullable<typeof listed> => {
+  /** The items for equal proposals. A binding vote is an approval too, and `voters` have given one. */
+  const itemsOf = (
+    equal: readonly Proposal[],
+    voters: readonly Did[],
+    counts: (steward: Did) => boolean = isInOffice,
+  ): readonly AgendaItem[] => {
+    const distinct = (stewards: readonly Did[]): readonly Did[] =>
+      [...new Set(stewards)].filter(counts).sort();
+    const votes = equal.flatMap(approvalsOf);
+    const byHand = distinct(approversOf(equal, 'by_person'));
+    const approvers = distinct([...byHand, ...approversOf(equal, 'by_node'), ...voters]);
+    const lastNumber = [...equal, ...votes].reduce((last, { body }) => Math.max(last, body.number), 0); // prettier-ignore
+    const hasCopies = approvers.length >= chain.office.quorum && equal.some(isOriginal);
+    return (hasCopies ? equal.filter(isOriginal) : equal).map((record) => {
+      const hasApproval = approvalsOf(record).length > 0;
+      return { record, approvers, byHand, hasApproval, lastNumber };
+    });
+  };
+
+  const withdrawalOf = ({ author, id }: Proposal): Vote | undefined =>
+    withdrawals.get(`${author} ${id}`);
+
+  /** Whether an honest node of another steward has approved equal proposals by itself. */
+  const isAdopted = (equal: readonly Proposal[], proposer: Did): boolean => {
+    const others = approversOf(equal, 'by_node').filter((each) => each !== proposer);
+    return new Set(others.filter(isInOffice)).size > faultsMax();
+  };
+
+  /** Divides equal proposals. A withdrawal ends all of them that its author has signed before it. */
+  const divide = (equal: readonly Proposal[]): Pick<Lists, 'open' | 'withdrawn'> => {
+    const inForce = equal
+      .flatMap((record) => withdrawalOf(record) ?? [])
+      .filter(({ author }) => !isAdopted(equal, author));
+    const ended = equal.filter(({ author, sequence }) =>
+      inForce.some((each) => each.author === author && each.sequence >= sequence),
+    );
+    const left = equal.filter((record) => !ended.includes(record));
+    // What nodes have signed only to order a withdrawn proposal ends with it.
+    const isWanted =
+      ended.length === 0 ||
+      left.some((record) => isOriginal(record) || votersOf(record).includes(record.author));
+    const voters = equal.flatMap(votersOf);
+    return { open: itemsOf(isWanted ? left : [], voters), withdrawn: itemsOf(ended, voters) };
+  };
+
+  const list = (): Lists => {
     for (const [id, entry] of unused) if (!isLeft(entry)) unused.delete(id);
     const { office, next } = chain;
-    const isInOffice = (steward: Did): boolean => office.stewards.includes(steward);
     // A proposal for a later number waits. If it were approved now, the next certificate would not use it up.
     const made = [...unused.values()].filter(({ record }) => record.body.number <= next.number);
     const open = made
@@ -131,10 +193,19 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
           record.body.number < next.number ||
           (record.body.epoch === office.epoch && record.body.certificate === next.certificate),
       );
-    const lapsed = made.filter(({ isLapsed }) => isLapsed).map(({ record }) => record);
-    return { open: itemsOf(open, isInOffice), lapsed: itemsOf(lapsed, () => true) };
+    const lapsed = made
+      .filter(({ isLapsed, record }) => isLapsed && !withdrawalOf(record))
+      .map(({ record }) => record);
+    const divided = groupsOf(open).map(divide);
+    return {
+      open: divided.flatMap((each) => each.open).sort(oldestFirst),
+      withdrawn: divided.flatMap((each) => each.withdrawn).sort(oldestFirst),
+      lapsed: groupsOf(lapsed)
+        .flatMap((equal) => itemsOf(equal, [], () => true))
+        .sort(oldestFirst),
+    };
   };
-  const lists = (): NonNullable<typeof listed> => (listed ??= list());
+  const lists = (): Lists => (listed ??= list());
 
   const note = (record: Proposal): void => {
     if (unused.has(record.id)) return;
@@ -146,6 +217,9 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
       listed = undefined;
       if (isProposal(record)) {
         if (isApprovalOrMotion(record) || stepOf(record) === undefined) note(record);
+      } else if (stepOf(record) === 'withdrawal') {
+        const key = `${record.author} ${record.body.proposal}`;
+        if (record.sequence > (withdrawals.get(key)?.sequence ?? 0)) withdrawals.set(key, record);
       } else if (isApprovalOrMotion(record)) {
         const { proposal } = record.body;
         approvals.set(proposal, [...(approvals.get(proposal) ?? []), record]);
@@ -156,11 +230,28 @@ export const createAgenda = ({ content, chain, certified }: AgendaOptions): Agen
     },
     agenda: () => lists().open,
     lapsed: () => lists().lapsed,
-    find: (decision) =>
-      lists().open.find(({ record }) => keyOf(record.body.decision) === keyOf(decision)),
+    withdrawn: () => lists().withdrawn,
+    isEqual,
+    find: (decision) => lists().open.find(({ record }) => isEqual(record.body.decision, decision)),
     motionsOf(certificate) {
       lists();
-      return [...(usedBy.get(certificate) ?? [])].sort();
+      const motions = [...(usedBy.get(certificate) ?? [])].sort();
+      const kept = motions.filter((id) => !withdrawalOf(chain.proposal(id)!.record));
+      return kept.length > 0 ? kept : motions;
+    },
+    isAdopted({ author, body: { decision } }) {
+      const records = [...lists().open, ...lists().withdrawn].map(({ record }) => record);
+      return isAdopted(
+        records.filter(({ body }) => isEqual(body.decision, decision)),
+        author,
+      );
+    },
+    wasWithdrawn(id) {
+      const decision = chain.proposal(id)?.record.body.decision;
+      return [...withdrawals.values()].some(({ author, body }) => {
+        const named = chain.proposal(body.proposal)?.record;
+        return !!decision && named?.author === author && isEqual(named.body.decision, decision);
+      });
     },
   };
 };

@@ -2,18 +2,21 @@
  * Compatibility: ordering next to nodes of earlier versions, whose binding votes can split.
  *
  * A node that can order announces that before it signs anything else. So a steward who has voted without an announcement
- * runs an earlier version, and then all stewards vote directly. A steward who has signed nothing may run either version.
- * Until that is known, the others order, but show their proposals in the form that an earlier version can vote for.
- * That can use up the binding proposals of a quorum for decisions that nobody approves. A node then signs a second one.
- * This is safe, because only votes make a certificate.
+ * runs an earlier version, or lies. The stewards vote directly only if the rest is less than a quorum, which the liars
+ * alone cannot bring about. Otherwise they order, but show their proposals in the form that an earlier version can vote
+ * for. That can use up the binding proposals of a quorum for decisions that nobody approves. A node then signs another
+ * one. This is safe, because only votes make a certificate.
  *
  * If direct votes have split, the stewards _reopen_ the number: each agrees to sign a second binding vote, for the
  * proposal that ordering decides. That is safe only if no first vote ever becomes part of a certificate.
  */
 import type { CouncilEvidence } from '#contracts/certificates.ts';
-import type { Did } from '#contracts/identifiers.ts';
+import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { tagOf, type VotingMode } from '#contracts/ordering.ts';
-import { isProposal, type Chain, type Proposal, type Vote } from '../chain.ts';
+import { isProposal, isVote, type Chain, type Proposal, type Vote } from '../chain.ts';
+
+/** The index of this version's announcement. With index 0, a node orders but ignores withdrawals. */
+export const ANNOUNCEMENT_INDEX = 1;
 
 /** A steward's agreement to reopen a number. */
 export interface Reopening {
@@ -27,18 +30,31 @@ export interface Reopening {
 
 export interface Compatibility {
   add(record: Proposal | Vote): void;
-  hasAnnounced(steward: Did): boolean;
+  /** Whether a steward has signed the announcement of this version, or of a later one. */
+  isUpToDate(steward: Did): boolean;
+  /** These three are the lists of `OrderingView`. */
+  unannounced(): readonly Did[];
+  earlier(): readonly Did[];
+  withoutWithdrawals(): readonly Did[];
   mode(): VotingMode;
   /** The agreements of the stewards in office to reopen the next number. */
   reopenings(): readonly Reopening[];
-  /** Whether a quorum has signed binding proposals for a number. The other stewards may lie, or never return. */
+  reopeningOf(steward: Did): Reopening | undefined;
+  /** Whether a quorum has no first binding proposal left for a number. The other stewards may lie, or never return. */
   areProposalsUsedUp(epoch: number, number: number): boolean;
   /** Whether an honest steward may have signed these two records: after a reopening, or when no proposal was left. */
   isExcused(evidence: CouncilEvidence): boolean;
 }
 
-export const createCompatibility = (self: Did, chain: Chain): Compatibility => {
+export const createCompatibility = (
+  self: Did,
+  chain: Chain,
+  wasWithdrawn: (proposal: RecordId) => boolean,
+): Compatibility => {
   const announced = new Set<Did>();
+  const upToDate = new Set<Did>();
+  /** By number. */
+  const prevotes = new Map<number, Vote[]>();
   /** The epochs in which each steward has signed binding records. */
   const epochs = new Map<Did, Set<number>>();
   /** By number, and by steward. */
@@ -50,6 +66,14 @@ export const createCompatibility = (self: Did, chain: Chain): Compatibility => {
       (epoch) => (chain.officeOf(epoch)?.stewards.length ?? 0) > 1,
     );
 
+  const isUpToDate = (steward: Did): boolean => upToDate.has(steward);
+  const others = (): readonly Did[] => {
+    const { stewards } = chain.office;
+    return stewards.length > 1 ? stewards.filter((each) => each !== self) : [];
+  };
+  const unannounced = (): readonly Did[] => others().filter((each) => !announced.has(each));
+  const earlier = (): readonly Did[] => unannounced().filter(isEarlier);
+
   const reopeningsOf = (epoch: number, number: number): readonly Reopening[] => {
     const { stewards = [], quorum = 0 } = chain.officeOf(epoch) ?? {};
     const records = stewards.flatMap((steward) => agreements.get(number)?.get(steward) ?? []);
@@ -60,11 +84,19 @@ export const createCompatibility = (self: Did, chain: Chain): Compatibility => {
   };
   const reopenings = (): readonly Reopening[] =>
     reopeningsOf(chain.office.epoch, chain.next.number);
+  const reopeningOf: Compatibility['reopeningOf'] = (steward) =>
+    reopenings().find((each) => each.steward === steward);
 
   const areProposalsUsedUp: Compatibility['areProposalsUsedUp'] = (epoch, number) => {
     const office = chain.officeOf(epoch);
-    const authors = new Set(chain.proposals(epoch, number).map(({ record }) => record.author));
-    return !!office && office.stewards.filter((each) => authors.has(each)).length >= office.quorum;
+    const spent = new Set([
+      ...chain.proposals(epoch, number).map(({ record }) => record.author),
+      // A node that ignores a withdrawal has a candidate, so it proposes nothing.
+      ...(prevotes.get(number) ?? [])
+        .filter(({ body }) => wasWithdrawn(body.proposal))
+        .map(({ author }) => author),
+    ]);
+    return !!office && office.stewards.filter((each) => spent.has(each)).length >= office.quorum;
   };
 
   return {
@@ -76,24 +108,30 @@ export const createCompatibility = (self: Did, chain: Chain): Compatibility => {
         return;
       }
       announced.add(author);
+      if (tag.step === 'announcement' && tag.index >= ANNOUNCEMENT_INDEX) upToDate.add(author);
+      if (tag.step === 'prevote' && isVote(record)) {
+        prevotes.set(body.number, [...(prevotes.get(body.number) ?? []), record]);
+      }
       if (tag.step !== 'reopening') return;
       const bySteward = agreements.get(body.number) ?? new Map<Did, Vote | Proposal>();
       // A steward may agree again, and demand fewer others.
-      const earlier = bySteward.get(author);
-      if (!earlier || body.epoch < earlier.body.epoch) bySteward.set(author, record);
+      const before = bySteward.get(author);
+      if (!before || body.epoch < before.body.epoch) bySteward.set(author, record);
       agreements.set(body.number, bySteward);
     },
-    hasAnnounced: (steward) => announced.has(steward),
+    isUpToDate,
+    unannounced,
+    earlier,
+    withoutWithdrawals: () => others().filter((each) => !isUpToDate(each)),
     mode() {
-      const { stewards } = chain.office;
+      const { stewards, quorum } = chain.office;
       if (stewards.length <= 1) return 'direct';
-      const unannounced = stewards.filter((each) => each !== self && !announced.has(each));
       // A direct vote after the agreement could complete a certificate that the others do not know.
-      const hasAgreed = reopenings().some(({ steward }) => steward === self);
-      if (unannounced.length === 0 || hasAgreed) return 'ordered';
-      return unannounced.some(isEarlier) ? 'direct' : 'undetermined';
+      if (unannounced().length === 0 || reopeningOf(self)) return 'ordered';
+      return stewards.length - earlier().length < quorum ? 'direct' : 'undetermined';
     },
     reopenings,
+    reopeningOf,
     areProposalsUsedUp,
     isExcused: ({ steward, epoch, number, records }) =>
       (isProposal(records[0]) && announced.has(steward) && areProposalsUsedUp(epoch, number)) ||

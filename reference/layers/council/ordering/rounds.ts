@@ -81,6 +81,10 @@ const byValue = ({ round, value }: Ballot): string => `${round} ${value}`;
 export const decisionIn = ({ precommits, quorum }: Ballots): RecordId | undefined =>
   quorums(precommits, quorum, byValue)[0]?.value;
 
+/** The values that a quorum has prevoted for in one round. */
+export const preparedValues = (ballots: Ballots): readonly RecordId[] =>
+  progressOf(ballots).prepared.map(({ value }) => value);
+
 /** How far the rounds have come. */
 const progressOf = ({ prevotes, quorum }: Ballots) => {
   /** The latest round in which a quorum has prevoted, for whatever values. Liars alone cannot raise it. */

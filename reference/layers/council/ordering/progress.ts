@@ -1,0 +1,85 @@
+/** Progress: whom the next number waits for, and the safest way on if binding votes block it. */
+import type { Decision, ProposalView } from '#contracts/certificates.ts';
+import type { Did, RecordId } from '#contracts/identifiers.ts';
+import type { Awaited, OrderingView } from '#contracts/ordering.ts';
+import { openIn, type Chain } from '../chain.ts';
+import type { Compatibility } from './compatibility.ts';
+import { currentStep, decisionIn, preparedValues } from './rounds.ts';
+import type { Tally } from './tally.ts';
+
+export interface ProgressOptions {
+  readonly chain: Chain;
+  readonly compatibility: Compatibility;
+  readonly tally: Tally;
+  readonly candidates: readonly RecordId[];
+  /** Whether an approved decision waits for its number. */
+  readonly isWaiting: boolean;
+  /** Whether stewards can still approve a decision. */
+  readonly isOpen: (decision: Decision) => boolean;
+}
+
+export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
+  const { chain, compatibility, tally, candidates, isWaiting, isOpen } = options;
+  const { stewards, quorum } = chain.office;
+  const mode = compatibility.mode();
+  const earlier = compatibility.earlier();
+  const reopenings = compatibility.reopenings();
+  const ballots = tally.ballotsFor(candidates);
+  const decided = decisionIn(ballots);
+  const prepared = preparedValues(ballots);
+  const free = stewards.filter((each) => !tally.tieOf(each));
+
+  const awaitedNodes = (): Awaited => {
+    const done = new Set(
+      decided === undefined
+        ? currentStep(ballots).map(({ steward }) => steward)
+        : chain.proposal(decided)?.voters,
+    );
+    const needed = quorum - done.size;
+    const left = free.filter((each) => !done.has(each));
+    const ordering = left.filter((each) => !earlier.includes(each));
+    return { stewards: ordering.length >= needed ? ordering : left, needed };
+  };
+
+  /** A tie is a ballot of round 0 only, so it does not help a steward who has prevoted for anything else. */
+  const canJoin = (steward: Did, { record, voters }: ProposalView): boolean =>
+    mode === 'direct' ||
+    record.id === decided ||
+    (voters.every((voter) => tally.countsTie(steward, voter)) &&
+      ballots.prevotes.every(
+        (each) => each.steward !== steward || (each.round === 0 && each.value === record.id),
+      ));
+
+  /** The proposals whose binding votes can still become a certificate, with the stewards who can add theirs. */
+  const completable = openIn(chain)
+    .filter(({ record }) => prepared.includes(record.id) || isOpen(record.body.decision))
+    .map((proposal) => ({
+      proposal: proposal.record.id,
+      stewards: free.filter((each) => !proposal.voters.includes(each) && canJoin(each, proposal)),
+      needed: quorum - proposal.voters.length,
+    }))
+    .filter((each) => each.needed < quorum && each.stewards.length >= each.needed);
+
+  const ties = new Set(stewards.flatMap((steward) => tally.tieOf(steward) ?? []));
+  const isFinishing = decided !== undefined && tally.canWin(decided);
+  const needsTies = !tally.canWin() && !isFinishing;
+  const needsReopening = needsTies && ties.size > 0 && completable.length === 0;
+  const isMoving = needsTies
+    ? completable.some(({ proposal }) => [...candidates, ...prepared].includes(proposal))
+    : isWaiting || prepared.length > 0;
+  return {
+    mode,
+    unannounced: compatibility.unannounced(),
+    earlier,
+    withoutWithdrawals: compatibility.withoutWithdrawals(),
+    awaited: mode !== 'direct' && isMoving ? awaitedNodes() : undefined,
+    isBlocked:
+      needsReopening ||
+      ties.size > 1 ||
+      (ties.size === 1 && isWaiting && !(decided && ties.has(decided))),
+    completable: needsTies && !isMoving ? completable : [],
+    needsReopening,
+    reopenedBy: reopenings.map(({ steward }) => steward),
+    isReopened: reopenings.some(({ isInForce }) => isInForce),
+  };
+};

@@ -1,0 +1,101 @@
+/**
+ * The tally: the ballots and binding votes that stewards have signed for the next number.
+ *
+ * A steward who has given a binding vote is _tied_ to that proposal, and can support nothing else. So the vote counts as
+ * the steward's prevote and precommit in round 0, and the others can finish a decision together with a node of an
+ * earlier version.
+ */
+import type { Did, RecordId } from '#contracts/identifiers.ts';
+import { tagOf, type Step } from '#contracts/ordering.ts';
+import { isVote, openIn, turnsIn, type Chain, type Proposal, type Vote } from '../chain.ts';
+import type { Compatibility } from './compatibility.ts';
+import type { Ballot, Ballots } from './rounds.ts';
+
+export interface Tally {
+  add(record: Proposal | Vote): void;
+  /** The records of one step, by the stewards in office. */
+  signedIn(step: Step): readonly (Proposal | Vote)[];
+  ballotsIn(step: 'prevote' | 'precommit'): readonly Ballot[];
+  /** The proposal that has a steward's binding vote, unless the steward has reopened the number. */
+  tieOf(steward: Did): RecordId | undefined;
+  /** Whether the ties to other proposals leave a quorum for this one. Without an id: for a new proposal. */
+  canWin(proposal?: RecordId): boolean;
+  /** Whether a steward's node counts the binding vote of `voter` as a ballot. */
+  countsTie(steward: Did, voter: Did): boolean;
+  /** All ballots that count on this node, if these are its candidates. */
+  ballotsFor(candidates: readonly RecordId[]): Ballots;
+}
+
+export const createTally = (
+  self: Did,
+  chain: Chain,
+  { reopeningOf }: Pick<Compatibility, 'reopeningOf'>,
+): Tally => {
+  /** The tagged records, by number. */
+  const tagged = new Map<number, (Proposal | Vote)[]>();
+
+  const signedIn: Tally['signedIn'] = (step) =>
+    (tagged.get(chain.next.number) ?? []).filter(
+      ({ author, body }) =>
+        tagOf(body.epoch)!.step === step && chain.office.stewards.includes(author),
+    );
+
+  const ballotsIn: Tally['ballotsIn'] = (step) =>
+    signedIn(step)
+      .filter(isVote)
+      .map(({ author, body }) => ({
+        steward: author,
+        round: tagOf(body.epoch)!.index,
+        value: body.proposal,
+      }));
+
+  const tieOf: Tally['tieOf'] = (steward) =>
+    reopeningOf(steward)?.isInForce
+      ? undefined
+      : chain.voteOf(steward, chain.office.epoch, chain.next.number);
+
+  /**
+   * The voter may have voted again on the other side of a partition, unless the reopening still needs the agreement of
+   * this steward.
+   */
+  const countsTie: Tally['countsTie'] = (steward, voter) =>
+    !reopeningOf(steward) &&
+    (reopeningOf(voter)?.stewardsNeeded ?? Infinity) >= chain.office.stewards.length;
+
+  return {
+    add(record) {
+      const { epoch, number } = record.body;
+      tagged.delete(chain.next.number - 1);
+      if (!tagOf(epoch) || number < chain.next.number) return;
+      const records = tagged.get(number) ?? [];
+      tagged.set(number, records);
+      records.push(record);
+    },
+    signedIn,
+    ballotsIn,
+    tieOf,
+    countsTie,
+    canWin(proposal) {
+      const { stewards, quorum } = chain.office;
+      const voters = (proposal && chain.proposal(proposal)?.voters) ?? [];
+      return stewards.filter((each) => !tieOf(each) || voters.includes(each)).length >= quorum;
+    },
+    ballotsFor(candidates) {
+      const prevotes = ballotsIn('prevote');
+      // A lock may rest on a tie. So the tie goes on counting if its proposal is withdrawn after the first prevote.
+      const values = new Set([...candidates, ...prevotes.map(({ value }) => value)]);
+      const tied = openIn(chain)
+        .filter(({ record }) => values.has(record.id))
+        .flatMap(({ record, voters }) =>
+          voters.map((steward) => ({ steward, round: 0, value: record.id })),
+        )
+        .filter(({ steward }) => countsTie(self, steward));
+      return {
+        stewards: turnsIn(chain),
+        quorum: chain.office.quorum,
+        prevotes: [...prevotes, ...tied],
+        precommits: [...ballotsIn('precommit'), ...tied],
+      };
+    },
+  };
+};

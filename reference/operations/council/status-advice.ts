@@ -1,0 +1,128 @@
+/** The advice of `council status`: who is awaited, who must upgrade, and the safest way out of split votes. */
+import type { ResultOf } from '../methods.ts';
+import { short } from '../phrases.ts';
+import type { Older } from '../subcommand.ts';
+
+/** A node that was started before an update lacks these fields, and some inside of them. */
+export type Shown = Older<
+  ResultOf<'council.status'>,
+  | 'replacements'
+  | 'promised'
+  | 'unnamed'
+  | 'waitsFor'
+  | 'notChosen'
+  | 'passedOver'
+  | 'withdrawn'
+  | 'covered'
+  | 'suspended'
+  | 'ordering'
+>;
+
+const REOPEN = 'npm run node council reopen';
+
+/** `bob and carol`, `bob or carol`, `2 of bob, carol, dan` */
+const someAmong = (names: readonly string[], needed: number): string => {
+  if (needed >= names.length) return names.join(' and ');
+  return needed <= 1 ? names.join(' or ') : `${needed} of ${names.join(', ')}`;
+};
+
+/** Whose vote, and whose node, the council waits for. */
+export const awaitedLines = (council: Shown): readonly string[] => {
+  const { stewards, quorum, open, next, waitsFor = [], ordering, undecidable } = council;
+  if (!ordering || ordering.mode === 'direct') {
+    const needed = quorum - Math.max(0, ...open.map(({ votes }) => votes.length));
+    return waitsFor.length > 0 && !undecidable && !ordering?.needsReopening
+      ? [`number ${next} waits for the vote of ${someAmong(waitsFor, needed)}`]
+      : [];
+  }
+  const lines = open.flatMap(({ id, by, votes, warning }) => {
+    if (warning) return `${short(id)} would elect an old key. To take it back, ${by} types: npm run node council withdraw ${short(id)}`; // prettier-ignore
+    const others = stewards.filter((name) => !votes.includes(name));
+    const needed = quorum - votes.length;
+    return needed > 0 ? `${short(id)} waits for the vote of ${someAmong(others, needed)}` : [];
+  });
+  const { awaited } = ordering;
+  if (!awaited || undecidable) return lines;
+  const whom = someAmong(awaited.stewards, awaited.needed);
+  return [...lines, `number ${next} has enough votes, and waits for the ${awaited.needed > 1 ? 'nodes' : 'node'} of ${whom} to run and be linked`]; // prettier-ignore
+};
+
+const naming = (names: readonly string[], line: (whom: string) => string): readonly string[] =>
+  names.length > 0 ? [line(names.join(', '))] : [];
+
+/** Which stewards may run an earlier version, and what they cannot see or do. */
+export const versionLines = (council: Shown): readonly string[] => {
+  const { ordering, quorum, open, suspended = [], withdrawn = [] } = council;
+  if (!ordering) return [];
+  const versions: Older<typeof ordering, 'earlier'> = ordering;
+  const { mode, unannounced, earlier = [], withoutWithdrawals, needsReopening } = versions;
+  if (needsReopening) {
+    return naming(
+      unannounced,
+      (whom) => `may run an earlier version, which cannot reopen: ${whom}`,
+    );
+  }
+  const silent = unannounced.filter((name) => !earlier.includes(name));
+  const hidden: readonly Older<(typeof suspended)[number], 'hiddenFrom'>[] = [
+    ...open.filter(({ votes }) => votes.length < quorum),
+    ...suspended,
+  ];
+  return [
+    ...hidden.flatMap(({ id, gist, votes, hiddenFrom = [] }) =>
+      naming(
+        hiddenFrom.filter((name) => !votes.includes(name)),
+        (whom) => {
+          const must = hiddenFrom.some((name) => silent.includes(name)) ? 'may have to' : 'must';
+          const again = mode === 'direct' ? `. To decide it now, propose it again: ${gist}` : '';
+          return `${short(id)} is hidden from earlier versions, so ${whom} ${must} upgrade to see it${again}`;
+        },
+      ),
+    ),
+    ...(withdrawn.some(({ isRecent }) => isRecent)
+      ? naming(withoutWithdrawals, (whom) => `earlier versions show a withdrawn proposal as open, so ${whom} may have to upgrade`) // prettier-ignore
+      : []),
+    ...(mode === 'direct'
+      ? naming(unannounced, (whom) => `may run an earlier version: ${whom}. So each steward has only one vote for a number, and two proposals can split the votes. That ends when ${quorum} stewards have upgraded`) // prettier-ignore
+      : [
+          ...naming(earlier, (whom) => `on an earlier version, with only one vote for a number: ${whom}`), // prettier-ignore
+          ...naming(silent, (whom) => `not heard from: ${whom}`),
+        ]),
+  ];
+};
+
+/** What to type if binding votes block the next number. A vote that decides it comes before a reopening. */
+const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly string[] => {
+  if (!ordering?.completable) {
+    return undecidable || ordering?.isBlocked
+      ? ['the running node is of an earlier version: start it again for a way out']
+      : [];
+  }
+  const { completable, isBlocked, needsReopening, isReopened, reopenedBy } = ordering;
+  if (!needsReopening) {
+    return (isBlocked ? completable : []).map(
+      ({ proposal, stewards: free, needed }) =>
+        `earlier votes hold up number ${next}. ${someAmong(free, needed)} can decide it with: npm run node council vote ${short(proposal)}`,
+    );
+  }
+  // A steward who demanded more agreements than there are is still bound by the first vote.
+  if (isReopened) {
+    return [`earlier votes still block number ${next}. Every steward types: ${REOPEN} quorum ${reopenedBy.length}`]; // prettier-ignore
+  }
+  if (reopenedBy.length > 0) {
+    const others = stewards.filter((name) => !reopenedBy.includes(name));
+    return [`not agreed yet: ${others.join(', ')}. To agree: ${REOPEN}`];
+  }
+  const wayOut = `the way out, for every steward: ${REOPEN}`;
+  return undecidable ? [wayOut] : [`earlier votes block number ${next}`, wayOut];
+};
+
+/** Split votes, and the way out. */
+export const splitLines = (council: Shown): readonly string[] => {
+  const { next, isSteward, undecidable, ordering } = council;
+  const { isReopened, reopenedBy = [] } = ordering ?? {};
+  return [
+    ...(undecidable ? [`number ${next} is undecidable: its votes are split`] : []),
+    ...naming(reopenedBy, (whom) => `agreed to reopen number ${next}: ${whom}${isReopened ? '. That is enough' : ''}`), // prettier-ignore
+    ...(isSteward ? waysOut(council) : []),
+  ];
+};

@@ -1,0 +1,71 @@
+/** Councils in which Ben runs a release, and the others run this version. */
+import { describe, expect, test } from 'vitest';
+import type { RecordId } from '#contracts/identifiers.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
+import { answerOf, run } from '#test/support/clusters.ts';
+import { startMixed } from '#test/support/mixed.ts';
+import { VERSIONS } from '#test/support/released.ts';
+import { ann, ben, cleo, names, over } from '#test/support/stewards.ts';
+
+describe.each(VERSIONS)('with a steward of %s', (version) => {
+  const canOrder = version === '9d15d83';
+
+  /** Ann and Ben have certified one grant. */
+  const council = async (stewards: number, away: readonly number[] = []) => {
+    const isOld = (index: number) => index === ben;
+    const mixed = await startMixed('councils', 4, { stewards, names: names.slice(0, 4), isOld, version }); // prettier-ignore
+    const { cluster } = mixed;
+    const asked = over(cluster);
+    for (const steward of away) cluster.crash(steward);
+    await run(cluster, 2_000);
+    const benVotes = async (id: string) => {
+      await run(cluster, 1_000);
+      return (await answerOf(cluster, asked.at(ben).council.vote(id as RecordId))).ok;
+    };
+    await benVotes(await asked.grant(ann, 150));
+    expect(await asked.accepted()).toEqual([1]);
+    return { ...mixed, ...asked, benVotes };
+  };
+
+  test.each([2, 3])('two of %i settle entries and admit a member', async (stewards) => {
+    const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(stewards, [cleo]); // prettier-ignore
+    cluster.pay(ann, ben, 1n);
+    await run(cluster, 2_000);
+    await propose(ann, { kind: 'checkpoint' });
+    expect(await accepted(60_000)).toEqual([2]);
+    const account = createSigner(new Uint8Array(32).fill(7)).did;
+    await benVotes(await propose(ann, { kind: 'member', account, name: 'Fay' }));
+    await run(cluster, 60_000, 500);
+    // The first release knows no notices, so its steward votes for the credit by hand.
+    for (const { record } of at(ben).council.view().open) await benVotes(record.id);
+    expect([await accepted(), evidence(), await brokenLaws()]).toEqual([[4], [], []]);
+  });
+
+  test('a second proposal is seen, or is named as hidden and can be proposed again', async () => {
+    const { grant, benVotes, lines, accepted, status } = await council(3, [cleo]);
+    const [first, second] = [await grant(ann, 200), await grant(ann, 300)];
+    expect(/so ben.* upgrade to see it/.test(await lines(ann))).toBe(!canOrder);
+    await benVotes(first);
+    expect(await accepted()).toEqual([2]);
+    expect(await benVotes(canOrder ? second : await grant(ann, 300))).toBe(true);
+    expect(await accepted()).toEqual([3]);
+    expect(await status(ann)).toMatchObject({ open: [], evidence: [] });
+  });
+
+  test('his vote certifies no withdrawn proposal, and the council goes on', async () => {
+    // Ann needs Ben's node if it can order. If not, his one vote is used up, and she needs Cleo.
+    const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } = await council(3, canOrder ? [cleo] : []); // prettier-ignore
+    const typo = await grant(ann, 900);
+    expect((await withdraw(ann, typo)).notes.join()).toContain('not to vote for it: ben');
+    expect(await benVotes(typo)).toBe(true);
+    expect(await accepted()).toEqual([1]);
+    for (const number of [2, 3, 4]) {
+      const id = await grant(ann, 100 * number);
+      await run(cluster, 1_000);
+      await (canOrder ? benVotes(id) : vote(cleo, id));
+      expect(await accepted(60_000)).toEqual([number]);
+      expect(await status(ann)).toMatchObject({ last: { id }, open: [], evidence: [] });
+    }
+    expect(await brokenLaws()).toEqual([]);
+  });
+});

@@ -1,0 +1,66 @@
+/** A bare quorum of stewards who are online in turn, next to one member's node: what their decisions cost. */
+import { expect, test } from 'vitest';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
+import { pageOf } from '#test/docs/manual/page.ts';
+import { run } from '#test/support/clusters.ts';
+import { ann, names, start } from '#test/support/stewards.ts';
+
+const laptops = async (seed: string, stewards: number) => {
+  const council = await start(seed, stewards + 1, stewards);
+  const { cluster, at } = council;
+  cluster.pay(stewards, ann, 5n);
+  await run(cluster, 2_000);
+  for (let steward = 0; steward < stewards; steward++) cluster.crash(steward);
+  return { ...council, relay: at(stewards), quorum: cluster.cooperative.genesis.quorum };
+};
+
+const account = createSigner(new Uint8Array(32).fill(7)).did;
+
+test.each([
+  ['a grant', 1, () => ({ kind: 'grant', accounts: ['ann'], baseline: '200', cap: '999' })],
+  ['a new member', 2, () => ({ kind: 'member', account, name: 'Fay' })],
+  ['a replaced key', 4, (replaces: string) => ({ kind: 'replace', replaces, account })],
+])('%s takes as many starts as the manual says', async (what, certificates, wishFor) => {
+  const counts = [];
+  for (const stewards of [3, 4]) {
+    const { relay, quorum, session, propose, vote } = await laptops(what, stewards);
+    const id = await session(ann, () => propose(ann, wishFor(names[stewards]!)));
+    let starts = 1;
+    for (; relay.council.view().accepted < certificates && starts < 50; starts++) {
+      await session(starts % quorum, async () => starts < quorum && vote(starts, id));
+    }
+    counts.push(starts);
+  }
+  const row = pageOf('stewards')
+    .split('\n')
+    .find((line) => line.startsWith(`| ${what}`));
+  expect(row).toContain(`| ${certificates} | ${counts.join(' | ')} |`);
+});
+
+test.each([
+  [2, 1, 60],
+  [2, 2, 60],
+  [4, 3, 30],
+])(
+  'of %i stewards, %i propose a checkpoint on each of %i days, and none queues up',
+  async (stewards, proposers, days) => {
+    const { cluster, relay, quorum, session, ask } = await laptops('daily', stewards);
+    const totals = [];
+    for (let day = 0; day < days; day++) {
+      for (let steward = 0; steward < quorum; steward++) {
+        cluster.pay(stewards, ann, 1n);
+        await session(steward, async () => steward < proposers && ask(steward, 'propose', { kind: 'checkpoint' })); // prettier-ignore
+      }
+      totals.push({ ...relay.council.view(), records: [...relay.exported(COUNCIL_TOPIC)].length });
+    }
+    const weeks = totals.slice(7).map(({ records, accepted }, day) => ({
+      records: records - totals[day]!.records,
+      certificates: accepted - totals[day]!.accepted,
+    }));
+    const most = (some: typeof weeks) => Math.max(...some.map(({ records }) => records));
+    expect(most(weeks.slice(10))).toBeLessThanOrEqual(most(weeks.slice(0, 10)));
+    expect(weeks.filter(({ certificates }) => certificates === 0)).toEqual([]);
+    expect(totals.at(-1)!.open.length).toBeLessThanOrEqual(quorum + 1);
+  },
+);
