@@ -5,7 +5,7 @@
  * The note records what the node has acknowledged, and where the directory was at that time. With it, the node detects
  * a store that has lost records, and a directory that was copied or restored from a backup.
  */
-import type { Json } from './identifiers.ts';
+import type { Did, Json } from './identifiers.ts';
 
 /**
  * Why a node does not sign with its key, in order of precedence.
@@ -19,6 +19,16 @@ export const HOME_STATUSES = ['key_elsewhere', 'records_missing', 'home_copied']
 /** One of `HOME_STATUSES`. */
 export type HomeStatus = (typeof HOME_STATUSES)[number];
 
+/** The answers that a restored steward still needs before it signs in the council's topic. */
+export interface CouncilWait {
+  /** The other stewards who have not answered. */
+  readonly stewards: readonly Did[];
+  /** How many of them must answer. */
+  readonly answersMissing: number;
+  /** The same for people: with names, and with the commands that help. */
+  readonly reason: string;
+}
+
 /** The state of a data directory, for operators. */
 export interface HomeView {
   /** How many acknowledged records are missing, and what the operator can do. Undefined if none is missing. */
@@ -27,6 +37,8 @@ export interface HomeView {
   readonly objection: { readonly status: HomeStatus; readonly reason: string } | undefined;
   /** Set while this steward signs nothing in the council's topic, because no peer has answered since the start. */
   readonly isCouncilUnheard?: true;
+  /** Set while this steward signs nothing in the council's topic, because the directory may lack its votes. */
+  readonly councilWait?: CouncilWait;
 }
 
 /** Reads and writes the note of one data directory. Only the process that has opened the store may use it. */

@@ -127,3 +127,7 @@ export const noteOf = ({
   ]
     .filter((each) => typeof each === 'string')
     .join('; ');
+
+/** Whom a restored steward waits for, and what to type. */
+export const councilWaitLine = ({ reason }: { readonly reason: string }): string =>
+  `this node signs nothing in the council for now: ${reason}`;

@@ -89,3 +89,15 @@ it('a key that is made in place of a deleted one signs at once', async () => {
   await ask('anew', founding);
   expect(await say('anew', GRANT)).toMatchObject({ code: 0, err: '' });
 });
+
+it('a restored steward is told whom she waits for, and can claim while the node is stopped', async () => {
+  const waiting = /in the council.*an answer from bob\..*dial HOST:PORT.*claim data/;
+  await ask('steward', `${founding} stewards alice,bob`);
+  expect((await say('steward', 'status')).out).not.toContain('in the council');
+  await ask('steward', 'backup ./steward.backup');
+  expect((await say('restored', 'restore ./steward.backup')).out).toMatch(waiting);
+  expect((await say('restored', 'status')).out).toMatch(waiting);
+  expect(await say('restored', 'claim')).toEqual(refusal(1, 'claim_risky', /Too few stewards/));
+  await ask('restored', 'claim anyway');
+  expect((await say('restored', 'status')).out).not.toContain('in the council');
+});

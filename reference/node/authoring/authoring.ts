@@ -1,17 +1,18 @@
 /**
  * Authoring: everything that is signed with the key of this node.
  *
- *   statements.ts     what people can sign: payments, disputes, notes, attestations
- *   publisher.ts      signs when all own records are known, and resolves when the record is durable
- *   author.ts         makes and signs the record, if the own ledger accepts it
- *   links.ts          which records the next own record names
- *   timestamps.ts     its date, also if the clock of this computer is ahead
- *   own-chain.ts      waits for what linked peers know of the own records, before the first signature
- *   signing-guard.ts  a copied or damaged home signs nothing before it knows what the key has signed
- *   attestations.ts   whom members trust: what this node signs, and what others sign
- *   contest.ts        a dispute that every node accepts
- *   freezing.ts       the owner of a stolen key stops the account
- *   ../steward/       proposals and votes of a steward
+ *   statements.ts        what people can sign: payments, disputes, notes, attestations
+ *   publisher.ts         signs when all own records are known, and resolves when the record is durable
+ *   author.ts            makes and signs the record, if the own ledger accepts it
+ *   links.ts             which records the next own record names
+ *   timestamps.ts        its date, also if the clock of this computer is ahead
+ *   own-chain.ts         waits for what linked peers know of the own records, before the first signature
+ *   signing-guard.ts     a copied or damaged home signs nothing before it knows what the key has signed
+ *   council-recovery.ts  a steward with such a home also waits for the answers of other stewards
+ *   attestations.ts      whom members trust: what this node signs, and what others sign
+ *   contest.ts           a dispute that every node accepts
+ *   freezing.ts          the owner of a stolen key stops the account
+ *   ../steward/          proposals and votes of a steward
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -32,10 +33,11 @@ import type { Events } from '../operator/events.ts';
 import type { Clocks } from '../peers/clocks.ts';
 import type { Sending } from '../peers/sending.ts';
 import { createSteward, type Steward } from '../steward/steward.ts';
-import type { Gossips } from '../topics/gossips.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import type { Attestations } from './attestations.ts';
 import { createAuthor, type Author } from './author.ts';
 import { createContests } from './contest.ts';
+import { createCouncilRecovery } from './council-recovery.ts';
 import { createFreezing } from './freezing.ts';
 import { createOwnChain, type OwnChain } from './own-chain.ts';
 import { createPublisher, type Publish } from './publisher.ts';
@@ -88,6 +90,13 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
   const { read } = store;
 
   // When this node may sign.
+  const councilRecovery = createCouncilRecovery({
+    council,
+    home,
+    clock: () => gossipOf(gossips, COUNCIL_TOPIC).knowledge.clock(),
+    peers,
+    commandLines,
+  });
   const guard = createSigningGuard({
     self,
     host,
@@ -95,6 +104,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     reconciliation,
     store,
     home,
+    councilRecovery,
     peers,
     send,
     emit,
@@ -161,6 +171,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     contest,
     write: effectRunner.write,
     commandLines,
+    councilWait: councilRecovery.view,
     isWitnessed: () =>
       ownChain.isWitnessed(COUNCIL_TOPIC) && (gossips.get(COUNCIL_TOPIC)?.waiting().own ?? 0) === 0,
   });

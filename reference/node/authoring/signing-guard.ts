@@ -7,10 +7,13 @@
  *
  * A key that was copied into a new home lacks all its records. So that node asks peers too, and waits for the answer.
  *
+ * For the council's topic, a steward also needs the answers of other stewards (`council-recovery.ts`).
+ *
  * Two running copies cannot know which of them is the right one. So a node that meets its own key on another machine
  * stops signing, and the owner chooses the copy that goes on ("claim").
  */
 import type { HomeStatus, HomeView } from '#contracts/acknowledged.ts';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -23,6 +26,7 @@ import type { Acknowledging, Twin } from '../durable/acknowledging.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable } from '../topics/policies.ts';
 import { gossipOf } from '../topics/gossips.ts';
+import type { CouncilRecovery } from './council-recovery.ts';
 import { createRecovery, type RecoveryOptions } from './recovery.ts';
 
 /** Why nothing is signed, and what the operator can do. `claim` is the command that overrules the guard. */
@@ -57,6 +61,7 @@ const lossReason = (records: number, claim: string): string =>
 export interface SigningGuardOptions extends RecoveryOptions {
   readonly host: Pick<Host, 'now' | 'monotonic' | 'randomBytes' | 'log'>;
   readonly home: Acknowledging;
+  readonly councilRecovery: CouncilRecovery;
   readonly store: Pick<RecordStore, 'ownEnd' | 'missing' | 'accept'>;
   readonly emit: (event: NodeEvent) => void;
   readonly commandLines: Pick<CommandLines, 'claimHome'>;
@@ -92,7 +97,7 @@ export interface SigningGuard {
 
 export const createSigningGuard = (options: SigningGuardOptions): SigningGuard => {
   const { self, host, gossips, reconciliation, home, store, peers, send, pullBytesMax } = options;
-  const { emit, commandLines, isSteward, isWitnessed } = options;
+  const { councilRecovery, emit, commandLines, isSteward, isWitnessed } = options;
   const recovery = createRecovery({
     self,
     host,
@@ -125,11 +130,21 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     return isSettled() || known.has(topic);
   };
 
+  const lacksOwnEnd = (topic: Topic): boolean => {
+    const end = store.ownEnd(topic);
+    return end !== undefined && !knowledgeOf(topic).has(end.id);
+  };
+  if (lacksOwnEnd(COUNCIL_TOPIC)) home.awaitAnswers();
+
+  /** While own records may be missing, they may show that a sole steward has elected others. */
+  const countAnswers = (): void => {
+    if (home.answered) councilRecovery.review(isSettled() && !lacksOwnEnd(COUNCIL_TOPIC));
+  };
+
   const statusIn = (topic: Topic): HomeStatus | undefined => {
     if (home.twin === 'met') return 'key_elsewhere';
     if (!isDurable(topic)) return undefined;
-    const end = store.ownEnd(topic);
-    if (end && !knowledgeOf(topic).has(end.id)) return 'records_missing';
+    if (lacksOwnEnd(topic)) return 'records_missing';
     return isKnown(topic) ? undefined : 'home_copied';
   };
 
@@ -150,7 +165,9 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     const status = statusNow();
     if (status === reported) return;
     reported = status;
-    const reason = status === undefined ? 'this node signs again' : reasonFor(status);
+    const wait = councilRecovery.view();
+    const exception = wait ? `, except in the council: ${wait.reason}` : '';
+    const reason = status === undefined ? `this node signs again${exception}` : reasonFor(status);
     host.log(status === undefined ? 'info' : 'warn', status ?? 'signing', { reason });
     emit({ event: 'signing', status, reason });
   };
@@ -192,6 +209,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   const doubt = (): void => {
     known.clear();
     recovery.restart();
+    home.awaitAnswers();
     home.doubt(() => undefined);
     review();
   };
@@ -204,6 +222,8 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       if (home.noted === undefined && home.isInPlace) note('none', true).catch(() => undefined);
     },
     objection(topic) {
+      // An import may have brought the records that were missing.
+      countAnswers();
       const status = statusIn(topic);
       return status && refused(status, reasonFor(status));
     },
@@ -213,9 +233,12 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       return status !== undefined && status !== 'key_elsewhere';
     },
     onDigest(peer, digest) {
-      if (isSettled() || !isDurable(digest.topic)) return;
+      if (digest.topic === COUNCIL_TOPIC) councilRecovery.onDigest(peer, digest);
+      // A steward who answers later may bring own records. The recovery then begins again, and needs the digests.
+      if ((isSettled() && !home.answered) || !isDurable(digest.topic)) return;
       recovery.onDigest(peer, digest);
       proceed();
+      countAnswers();
       review();
     },
     onRecoveryResponse: recovery.onResponse,
@@ -228,6 +251,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     },
     afterRemoteEffects() {
       proceed();
+      countAnswers();
       if (reported !== undefined) review();
     },
     onDuplicateKey() {
@@ -235,10 +259,12 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     },
     view() {
       const status = statusNow();
+      const councilWait = councilRecovery.view();
       return {
         loss: lossNow(),
         objection: status && { status, reason: reasonFor(status) },
         ...(isSteward() && !isWitnessed() && { isCouncilUnheard: true }),
+        ...(councilWait && { councilWait }),
       };
     },
     async claim() {
@@ -251,6 +277,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       );
       store.accept(ends);
       isClaimed = true;
+      if (home.answered) home.noteAnswered(undefined);
       await note(home.twin === 'none' ? 'none' : 'passed over', true);
       review();
     },

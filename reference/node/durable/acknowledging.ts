@@ -20,6 +20,15 @@ export interface Acknowledging {
   /** Whether the key was made elsewhere, and neither a peer nor its owner has confirmed this directory since. */
   readonly isKeyCopied: boolean;
   readonly twin: Twin;
+  /**
+   * The stewards who have answered since this directory was restored, copied or damaged. Undefined if it needs no
+   * answers (`authoring/council-recovery.ts`).
+   */
+  readonly answered: readonly Did[] | undefined;
+  /** Begins to collect answers, unless that has begun. It is written with the next note. */
+  awaitAnswers(): void;
+  /** Notes a new value of `answered`, behind the commits that are on their way. */
+  noteAnswered(stewards: readonly Did[] | undefined): void;
   /** Writes that repair the store, for the next commit. The tallies include them, so they come before the next note. */
   repair(writes: readonly Write[]): void;
   /** As the store's own `commit`, but `done` runs when the commit is noted too. */
@@ -39,15 +48,15 @@ interface Note {
   readonly twin: Twin;
   /** The key that was made or confirmed in this directory; null if there is none. Earlier versions do not note it. */
   readonly key?: Did | null;
+  /** Only while answers of stewards are needed. Earlier versions ignore it, and drop it with their next note. */
+  readonly answered?: readonly Did[];
 }
 
 /** The note that was found, with another `key`. If none was found, the home has acknowledged nothing. */
-export const noteWithKey = (found: Json | undefined, key: Did | null): Json => ({
-  tally: noteOf(NOTHING_YET),
-  twin: 'none' satisfies Twin,
-  ...(found as object | undefined),
-  key,
-});
+export const noteWithKey = (found: Json | undefined, key: Did | null): Json => {
+  const { answered: _forOldKey, ...kept } = (found ?? {}) as Partial<Note>;
+  return { tally: noteOf(NOTHING_YET), twin: 'none' satisfies Twin, ...kept, key };
+};
 
 /** The key that was made or confirmed in a home. A note of an earlier version counts for the key that is there. */
 const keyIn = (notes: HomeNotes | undefined, self: Did): Did | null => {
@@ -78,6 +87,8 @@ export const createAcknowledging = (
   const found = notes?.found as unknown as Note | undefined;
   let twin = found?.twin ?? 'none';
   let key = keyIn(notes, self);
+  // The answers in a copy are older than what the original has signed since.
+  let answered = isInPlace && key === self ? found?.answered : [];
   /**
    * The tallies of the last note, written or on its way. Undefined: the next note must be written, even if it is equal.
    */
@@ -94,7 +105,8 @@ export const createAcknowledging = (
     latest = now;
     underWay.notes += 1;
     const added = now.added === NOTHING_YET ? {} : { added: noteOf(now.added) };
-    notes.write({ tally: noteOf(now.founding), ...added, twin, key }, (error) => {
+    const answers = answered && { answered };
+    notes.write({ tally: noteOf(now.founding), ...added, twin, key, ...answers }, (error) => {
       underWay.notes -= 1;
       done(error);
     });
@@ -131,6 +143,15 @@ export const createAcknowledging = (
     },
     get twin() {
       return twin;
+    },
+    get answered() {
+      return answered;
+    },
+    awaitAnswers: () => void (answered ??= []),
+    noteAnswered(stewards) {
+      answered = stewards;
+      // If this note fails, so does that of the next commit, which ends the node.
+      renew(() => undefined);
     },
     repair: (writes) => void (repairs = writes),
     commit,

@@ -4,7 +4,7 @@
  * The check reads the records that the node holds in that step, and no note next to them. So a steward never gives two
  * votes for one number or round, however many people and timers ask at once.
  */
-import type { HomeStatus } from '#contracts/acknowledged.ts';
+import type { CouncilWait, HomeStatus } from '#contracts/acknowledged.ts';
 import {
   COUNCIL_TOPIC,
   type Decision,
@@ -32,6 +32,8 @@ export interface SigningOptions {
   readonly commandLines: CommandLines;
   /** Whether the node knows all records of this steward: a peer has confirmed that, or no peer has to. */
   readonly isWitnessed: () => boolean;
+  /** The answers of other stewards that this one still needs after a restore. */
+  readonly councilWait: () => CouncilWait | undefined;
 }
 
 /** Why a steward can sign nothing now. */
@@ -55,15 +57,20 @@ export const createSigning = (options: SigningOptions): Signing => {
   const { self, chain, ordering } = council;
   const isDirect = (): boolean => ordering.mode() === 'direct';
 
-  const objection = (): Refused<Objection> | undefined =>
-    council.objection() ??
-    (options.isWitnessed()
-      ? undefined
-      : refused(
-          'council_unheard',
-          'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. ' +
-            `Link it with a peer, then try again. If no peer is left: "${commandLines.claimHome}"`,
-        ));
+  const objection = (): Refused<Objection> | undefined => {
+    const wait = options.councilWait();
+    return (
+      council.objection() ??
+      (wait && refused('council_unheard', wait.reason)) ??
+      (options.isWitnessed()
+        ? undefined
+        : refused(
+            'council_unheard',
+            'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. ' +
+              `Link it with a peer, then try again. If no peer is left: "${commandLines.claimHome}"`,
+          ))
+    );
+  };
 
   const sign: Signing['sign'] = <Status extends string>(
     draft: () => Outcome<CouncilDraft, Status>,

@@ -42,11 +42,19 @@ export type Steward = NodeCouncil & Loop;
 
 export const createSteward = (options: StewardOptions): Steward => {
   const { host, settings, genesis, council, ledger, read, author, publish, contest } = options;
-  const { isWitnessed, commandLines, write } = options;
+  const { isWitnessed, councilWait, commandLines, write } = options;
   const { self, chain, ordering, succession } = council;
   const eligibility = createEligibility(council);
   const checks = createChecks({ council, genesis, eligibility, ledger, read, commandLines });
-  const signing = createSigning({ council, checks, author, publish, commandLines, isWitnessed });
+  const signing = createSigning({
+    council,
+    checks,
+    author,
+    publish,
+    commandLines,
+    isWitnessed,
+    councilWait,
+  });
   const { isValid, faultOf } = checks;
   const covering = createCovering({ council, ledger, read, isValid });
   const { covered } = covering;

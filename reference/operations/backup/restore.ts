@@ -4,16 +4,21 @@
  * The whole file is checked before anything is written. Then a mark says that the directory is no home yet; the
  * key comes last. Where that was interrupted the same command begins again.
  */
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { HomeView } from '#contracts/acknowledged.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
+import { readSettings } from '#reference/config.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { isPlainKey } from '#reference/host/key-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { openOffline } from '../daemon/daemon.ts';
 import { GIT_IGNORE, hideFromGit, makeDirectory, type Home } from '../home/home.ts';
+import { councilWaitLine } from '../phrases.ts';
 import { FILES, readBackup, type FileName, type Header } from './format.ts';
 
 /** Entries of one commit. */
@@ -109,4 +114,22 @@ export const restore = async (home: Home, file: string): Promise<Restored> => {
   if (isPlain) await refuseOpenKey(file, home);
   const header = await unpack(file, home);
   return { ...header, directory: home.directory };
+};
+
+/** Undefined if the key is sealed, because a restore asks for no passphrase. */
+const viewOf = async (home: Home): Promise<HomeView | undefined> => {
+  if (!isPlainKey(await readFile(home.keyPath, 'utf8'))) return undefined;
+  const node = await openOffline(home, referenceLayers, readSettings());
+  const view = node.home();
+  await node.stop();
+  return view;
+};
+
+/** Whom the steward of a restored home waits for. If the node cannot be opened, the next command reports why. */
+export const stewardLines = async (home: Home): Promise<readonly string[]> => {
+  const view = await viewOf(home).catch(() => undefined);
+  if (view) return view.councilWait ? [councilWaitLine(view.councilWait)] : [];
+  return [
+    'A steward votes again after other stewards have answered. To see their names: npm run node status',
+  ];
 };

@@ -6,11 +6,12 @@ import { change, method, none, ok } from '../method.ts';
 
 /** What is wrong with a home; nulls where nothing is. */
 export const homeView = (node: Node) => {
-  const { loss, objection } = node.home();
+  const { loss, objection, councilWait } = node.home();
   return {
     signs: objection === undefined,
     objection: objection ? { ...objection } : null,
     loss: loss ? { ...loss } : null,
+    ...(councilWait && { councilWait: { ...councilWait } }),
     ...(node.isChecking() && { checking: true as const }),
   };
 };
@@ -18,12 +19,16 @@ export const homeView = (node: Node) => {
 const RISK =
   'If another copy of this directory signs too, or has signed records that are missing here, two records can get the same number. Then nothing that this key signs counts until the stewards decide. A steward who votes twice for one number is faulty, and too many faulty stewards end the council';
 
+const COUNCIL_RISK =
+  'Too few stewards have answered, so this steward may have voted for a certificate that is missing here. If its number is certified again, the council decides nothing more, for good. To lower the risk, first import a new export from each other steward';
+
 const claim = async (node: Node, { anyway }: { readonly anyway: boolean }) => {
-  const { loss, objection, isCouncilUnheard } = node.home();
+  const { loss, objection, isCouncilUnheard, councilWait } = node.home();
   // The wait for a peer begins again at each start, so only a running node can end it.
   const isWaiting = isCouncilUnheard && node.address !== undefined;
-  if (!loss && !objection && !isWaiting) return ok({ claimed: false, ...homeView(node) });
-  if (!anyway) return refused('claim_risky', RISK);
+  if (!loss && !objection && !isWaiting && !councilWait)
+    return ok({ claimed: false, ...homeView(node) });
+  if (!anyway) return refused('claim_risky', councilWait ? `${RISK}. ${COUNCIL_RISK}` : RISK);
   await node.claim();
   return ok({ claimed: true, ...homeView(node) });
 };

@@ -3,7 +3,7 @@ import { quoted, allPrintable, pairs, printable, table } from '#reference/termin
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
-import { clockText, conductText } from '../phrases.ts';
+import { clockText, councilWaitLine, conductText } from '../phrases.ts';
 import { choice, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
 import {
   dataWords,
@@ -50,6 +50,7 @@ const printStatus = ({
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
+  ...(home?.councilWait ? [councilWaitLine(home.councilWait)] : []),
   ...(clock ? [clockText(clock)] : []),
   ...(Object.keys(counters).length > 0 ? ['counted since the start:'] : []),
   ...pairs(counters).map((line) => `  ${line}`),

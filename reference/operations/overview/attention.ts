@@ -54,6 +54,17 @@ const signing: Check = (node) => {
   );
 };
 
+const restoredSteward: Check = (node) => {
+  const { councilWait } = node.home();
+  return (
+    councilWait &&
+    notice(
+      `This node may lack some of your votes, so you cannot vote until more stewards have linked with it. It has no answer from ${namesOf(node, councilWait.stewards)}.`,
+      'status',
+    )
+  );
+};
+
 const lostRecords: Check = (node) => {
   const { loss } = node.home();
   return (
@@ -199,6 +210,7 @@ const CHECKS = [
   lostRecords,
   forks,
   stoppedCouncil,
+  restoredSteward,
   splitVotes,
   links,
   clock,
