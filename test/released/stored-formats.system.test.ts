@@ -1,4 +1,7 @@
-/** Version 1 of the backup, the resume point and the acknowledged records, as ca7307d wrote them. */
+/**
+ * Version 1 of the backup, the resume point and the acknowledged records, as ca7307d wrote them, and version 2 of the
+ * ordering records.
+ */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openStore } from '#reference/host/level-store.ts';
@@ -97,4 +100,16 @@ it('an earlier backup of version 1, of a directory of the first release, is rest
   expect(await notesIn(home, 'board:a')).toContain('the key is under the mat');
   expect(await notesIn(home, 'garden:plans')).toContain('beans in May');
   expect(await ask(home, 'verify')).toMatchObject({ problems: [] });
+});
+
+it('version 2 of the ordering records has a withdrawal, and announces that nodes honour it', async () => {
+  vi.setSystemTime(new Date('2026-12-30'));
+  const home = temporary();
+  await ask(home, 'join', join(RELEASED, 'ordering-2-network.json'));
+  await ask(home, 'import', join(RELEASED, 'ordering-2.jsonl'));
+  expect(await ask(home, 'council', 'status')).toMatchObject({
+    withdrawn: [{ by: 'alice', gist: expect.stringContaining('owe 900.00') }],
+    open: [{ gist: expect.stringContaining('owe 90.00') }],
+    ordering: { withoutWithdrawals: ['carol'] },
+  });
 });

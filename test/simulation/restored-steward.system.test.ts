@@ -6,9 +6,10 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { noteWithKey } from '#reference/node/durable/acknowledging.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY } from '#reference/sim/cluster.ts';
-import { answerOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
+import { answerOf, nodeOf, problemsOf, run, runUntil } from '#test/support/clusters.ts';
 import { startMixed, type MixedOptions } from '#test/support/mixed.ts';
 import { VERSIONS } from '#test/support/released.ts';
+import { over } from '#test/support/stewards.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -115,6 +116,32 @@ test.each([
   }
   await meet(0, member);
   expect(await propose()).toBe('signed');
+});
+
+test('if she claims too early and the council breaks, status shows the way on, and each store stays good', async () => {
+  const { cluster, at, meet, decide, backup } = await cooperative(3, { stewards: 3 });
+  const { lines } = over(cluster);
+  /** The entry names the certificate. */
+  const lendAndPay = async (other: number) => {
+    const grants = cluster.cooperative.genesis.grants.filter(({ account }) => account === at(other).did); // prettier-ignore
+    await decide([0, other], { kind: 'grant', grants });
+    await answerOf(cluster, at(other).pay({ currency: CURRENCY, to: at(0).did, amount: 1n }));
+  };
+  const restore = backup();
+  await meet(0, 1);
+  await lendAndPay(1);
+  restore();
+  await meet(0, 2);
+  expect(await lines(0)).toContain('signs nothing in the council');
+  await answerOf(cluster, at(0).claim());
+  await lendAndPay(2);
+  await meet(0, 1, 2);
+  await run(cluster, 60_000);
+  await meet(0, 1, 2);
+  expect(await lines(1)).toMatch(/BROKEN.*can still pay.*anew/s);
+  expect(await lines(1)).not.toMatch(/\blie\b|propose it again|proposes first|waits for/);
+  expect(at(1).council.view().next).not.toEqual(at(2).council.view().next);
+  expect(cluster.places.flatMap(problemsOf)).toEqual([]);
 });
 
 test('a backup carries no answers', async () => {

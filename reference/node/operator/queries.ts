@@ -23,7 +23,7 @@ export interface QueriesOptions {
   readonly policies: Pick<Policies, 'of'>;
   readonly ledger: Ledger;
   readonly reconciliation: Reconciliation;
-  readonly council: Pick<CouncilLayer, 'accepted'>;
+  readonly council: Pick<CouncilLayer, 'accepted' | 'chain'>;
   readonly history: Node['history'];
   /** The latest time that it may be. */
   readonly latestNow: () => number;
@@ -157,6 +157,11 @@ export const createQueries = (options: QueriesOptions): Queries => {
     *verify() {
       const problems: string[] = [];
       const { ledger: fresh, council } = options.createLedgerAndCouncil();
+      // Of two certificates with one number, a council keeps the first. The new one must keep the same as this node.
+      const { chain } = options.council;
+      for (const { proposal, votes } of chain.broken ? chain.certificates() : []) {
+        for (const record of [proposal, ...votes]) council.add(record);
+      }
       const checked = new Set<RecordId>();
       function* checkNew(): Generator<{ readonly checked: number }> {
         // Records of other topics are checked at start. The council comes first, because entries name certificates.

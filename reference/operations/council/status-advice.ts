@@ -50,9 +50,28 @@ export const awaitedLines = (council: Shown): readonly string[] => {
 const naming = (names: readonly string[], line: (whom: string) => string): readonly string[] =>
   names.length > 0 ? [line(names.join(', '))] : [];
 
+/** Who cannot see which proposals. The version of a `silent` steward is unknown. */
+const hiddenLines = (
+  { quorum, open, suspended = [] }: Shown,
+  silent: readonly string[],
+): readonly string[] => {
+  const unaware = ({ hiddenFrom = [] }: { readonly hiddenFrom?: readonly string[] }) => hiddenFrom;
+  const hidden = [...open.filter(({ votes }) => votes.length < quorum), ...suspended].filter(
+    (each) => unaware(each).length > 0,
+  );
+  const stewards = [...new Set(hidden.flatMap(unaware))];
+  const ids = hidden.map(({ id }) => short(id)).join(', ');
+  const [is, it] = hidden.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const must = stewards.some((name) => silent.includes(name)) ? 'may have to' : 'must';
+  return [
+    ...naming(stewards, (whom) => `${ids} ${is} hidden from earlier versions, so ${whom} ${must} upgrade to see ${it}`), // prettier-ignore
+    ...suspended.map(({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`), // prettier-ignore
+  ];
+};
+
 /** Which stewards may run an earlier version, and what they cannot see or do. */
 export const versionLines = (council: Shown): readonly string[] => {
-  const { ordering, quorum, open, suspended = [], withdrawn = [] } = council;
+  const { ordering, quorum, withdrawn = [] } = council;
   if (!ordering) return [];
   const versions: Older<typeof ordering, 'earlier'> = ordering;
   const { mode, unannounced, earlier = [], withoutWithdrawals, needsReopening } = versions;
@@ -63,21 +82,8 @@ export const versionLines = (council: Shown): readonly string[] => {
     );
   }
   const silent = unannounced.filter((name) => !earlier.includes(name));
-  const hidden: readonly Older<(typeof suspended)[number], 'hiddenFrom'>[] = [
-    ...open.filter(({ votes }) => votes.length < quorum),
-    ...suspended,
-  ];
   return [
-    ...hidden.flatMap(({ id, gist, votes, hiddenFrom = [] }) =>
-      naming(
-        hiddenFrom.filter((name) => !votes.includes(name)),
-        (whom) => {
-          const must = hiddenFrom.some((name) => silent.includes(name)) ? 'may have to' : 'must';
-          const again = mode === 'direct' ? `. To decide it now, propose it again: ${gist}` : '';
-          return `${short(id)} is hidden from earlier versions, so ${whom} ${must} upgrade to see it${again}`;
-        },
-      ),
-    ),
+    ...hiddenLines(council, silent),
     ...(withdrawn.some(({ isRecent }) => isRecent)
       ? naming(withoutWithdrawals, (whom) => `earlier versions show a withdrawn proposal as open, so ${whom} may have to upgrade`) // prettier-ignore
       : []),

@@ -2,7 +2,8 @@
 import { time } from '#reference/terminal/printable.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import type { ResultOf } from '../methods.ts';
-import { short } from '../phrases.ts';
+import { councilWaitLine, short } from '../phrases.ts';
+import { brokenLines } from './broken.ts';
 import { awaitedLines, splitLines, versionLines, type Shown } from './status-advice.ts';
 import { BY_HAND } from './votes.ts';
 
@@ -66,12 +67,13 @@ const passedOverLines = ({
 
 /** What the stewards have to decide, and what that waits for. */
 const agendaLines = (council: Shown): readonly string[] => {
-  const { stewards, quorum, open, isSteward } = council;
+  const { stewards, quorum, open, isSteward, councilWait } = council;
   const { replacements = [], promised = [], unnamed = [] } = council;
   const wantsVote = open.some(
     (each) => isByHand(each) && each.votes.length < quorum && !each.warning,
   );
   return [
+    ...(councilWait ? [councilWaitLine(councilWait)] : []),
     ...splitLines(council),
     ...replacements.map(replacedLine),
     ...replacements
@@ -86,7 +88,7 @@ const agendaLines = (council: Shown): readonly string[] => {
     ...(open.length > 0 ? proposalTable(open, quorum) : ['no open proposal']),
     ...awaitedLines(council),
     ...passedOverLines(council),
-    ...(wantsVote ? ['to vote for one: npm run node council vote ID'] : []),
+    ...(wantsVote && !councilWait ? ['to vote for one: npm run node council vote ID'] : []),
     ...versionLines(council),
   ];
 };
@@ -109,7 +111,7 @@ export const printStatus = (council: Shown): readonly string[] => {
     }),
     ...(council.obstacle ? [`nothing can be certified: ${council.obstacle}`] : []),
     ...(council.hindrance ? [hindranceLine(council.hindrance)] : []),
-    ...(broken ? [`BROKEN: certificate ${broken.number} exists twice`] : agendaLines(council)),
+    ...(broken ? brokenLines(broken.number) : agendaLines(council)),
     ...(council.evidence.length > 0
       ? [
           'signed two different records for one number:',

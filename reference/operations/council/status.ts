@@ -117,11 +117,15 @@ export const status = (node: Node) => {
   const view = council.view();
   const last = council.certificates().at(-1);
   const { genesis } = node.network;
+  const { councilWait } = node.home();
   return ok({
     stewards: named(node, view.office.stewards),
     epoch: view.office.epoch,
     quorum: view.office.quorum,
     isSteward: view.isSteward,
+    councilWait: councilWait
+      ? { ...councilWait, stewards: named(node, councilWait.stewards) }
+      : null,
     obstacle: view.obstacle ?? null,
     certified: view.certified,
     accepted: view.accepted,
