@@ -146,6 +146,8 @@ export interface Validity {
   isValid(decision: Decision): boolean;
   /** Why a decision cannot be the next certificate, whatever records arrive. Otherwise undefined. */
   faultOf(decision: Decision): string | undefined;
+  /** The same, or why stewards cannot approve a decision until another one is made. */
+  objectionTo?(decision: Decision): string | undefined;
   /** The checkpoints of the agenda for which a newer one stands, open or certified. */
   covered?(): ReadonlySet<RecordId>;
 }

@@ -80,7 +80,7 @@ export interface AgendaItem {
   readonly byHand: readonly Did[];
   /** Whether an approval names this very record. */
   readonly hasApproval: boolean;
-  /** The highest certificate number at which somebody proposed or approved it. */
+  /** The highest certificate number at which somebody proposed, approved or withdrew it. */
   readonly lastNumber: number;
 }
 
@@ -112,6 +112,10 @@ export interface OrderingView {
   readonly earlier: readonly Did[];
   /** The stewards who have not announced that their nodes honour withdrawals. */
   readonly withoutWithdrawals: readonly Did[];
+  /** Whether earlier versions would see the next proposal of this steward. */
+  readonly proposesDirectly: boolean;
+  /** The stewards who have used their binding vote for this number. */
+  readonly tied: readonly { readonly steward: Did; readonly proposal: RecordId }[];
   /** While an approved decision waits: the stewards whose nodes have not taken the next step, and how many must. */
   readonly awaited: Awaited | undefined;
   /** Whether binding votes that were signed without ordering may keep this number from being decided. */
@@ -159,9 +163,9 @@ export interface Ordering {
   /** What this steward's node signs by itself. */
   nextMove(input: OrderingInput): OrderingMove;
 
-  /** `faultOf` says why a decision can never be the next certificate. */
+  /** `objectionTo` says why stewards cannot approve a decision. */
   view(
     isValid: OrderingInput['isValid'],
-    faultOf?: (decision: Decision) => string | undefined,
+    objectionTo?: (decision: Decision) => string | undefined,
   ): OrderingView;
 }

@@ -4,31 +4,31 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { answerOf, run } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
-import { VERSIONS } from '#test/support/released.ts';
+import { VERSIONS, type Version } from '#test/support/released.ts';
 import { ann, ben, cleo, names, over } from '#test/support/stewards.ts';
+
+/** Ann and Ben have certified one grant. */
+const council = async (version: Version, stewards: number, away: readonly number[] = []) => {
+  const isOld = (index: number) => index === ben;
+  const mixed = await startMixed('councils', 4, { stewards, names: names.slice(0, 4), isOld, version }); // prettier-ignore
+  const { cluster } = mixed;
+  const asked = over(cluster);
+  for (const steward of away) cluster.crash(steward);
+  await run(cluster, 2_000);
+  const benVotes = async (id: string) => {
+    await run(cluster, 1_000);
+    return (await answerOf(cluster, asked.at(ben).council.vote(id as RecordId))).ok;
+  };
+  await benVotes(await asked.grant(ann, 150));
+  expect(await asked.accepted()).toEqual([1]);
+  return { ...mixed, ...asked, benVotes };
+};
 
 describe.each(VERSIONS)('with a steward of %s', (version) => {
   const canOrder = version === '9d15d83';
 
-  /** Ann and Ben have certified one grant. */
-  const council = async (stewards: number, away: readonly number[] = []) => {
-    const isOld = (index: number) => index === ben;
-    const mixed = await startMixed('councils', 4, { stewards, names: names.slice(0, 4), isOld, version }); // prettier-ignore
-    const { cluster } = mixed;
-    const asked = over(cluster);
-    for (const steward of away) cluster.crash(steward);
-    await run(cluster, 2_000);
-    const benVotes = async (id: string) => {
-      await run(cluster, 1_000);
-      return (await answerOf(cluster, asked.at(ben).council.vote(id as RecordId))).ok;
-    };
-    await benVotes(await asked.grant(ann, 150));
-    expect(await asked.accepted()).toEqual([1]);
-    return { ...mixed, ...asked, benVotes };
-  };
-
   test.each([2, 3])('two of %i settle entries and admit a member', async (stewards) => {
-    const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(stewards, [cleo]); // prettier-ignore
+    const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(version, stewards, [cleo]); // prettier-ignore
     cluster.pay(ann, ben, 1n);
     await run(cluster, 2_000);
     await propose(ann, { kind: 'checkpoint' });
@@ -42,11 +42,12 @@ describe.each(VERSIONS)('with a steward of %s', (version) => {
   });
 
   test('a second proposal is seen, or is named as hidden and can be proposed again', async () => {
-    const { grant, benVotes, lines, accepted, status } = await council(3, [cleo]);
+    const { grant, benVotes, lines, accepted, status } = await council(version, 3, [cleo]);
     const [first, second] = [await grant(ann, 200), await grant(ann, 300)];
     expect(/so ben.* upgrade to see it/.test(await lines(ann))).toBe(!canOrder);
     await benVotes(first);
     expect(await accepted()).toEqual([2]);
+    expect((await lines(ann)).includes('propose it again')).toBe(!canOrder);
     expect(await benVotes(canOrder ? second : await grant(ann, 300))).toBe(true);
     expect(await accepted()).toEqual([3]);
     expect(await status(ann)).toMatchObject({ open: [], evidence: [] });
@@ -54,7 +55,7 @@ describe.each(VERSIONS)('with a steward of %s', (version) => {
 
   test('his vote certifies no withdrawn proposal, and the council goes on', async () => {
     // Ann needs Ben's node if it can order. If not, his one vote is used up, and she needs Cleo.
-    const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } = await council(3, canOrder ? [cleo] : []); // prettier-ignore
+    const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } = await council(version, 3, canOrder ? [cleo] : []); // prettier-ignore
     const typo = await grant(ann, 900);
     expect((await withdraw(ann, typo)).notes.join()).toContain('not to vote for it: ben');
     expect(await benVotes(typo)).toBe(true);
@@ -68,4 +69,20 @@ describe.each(VERSIONS)('with a steward of %s', (version) => {
     }
     expect(await brokenLaws()).toEqual([]);
   });
+});
+
+test('if a direct vote for a withdrawn checkpoint leaves no quorum, the advice of status works', async () => {
+  const { cluster, propose, grant, withdraw, ask, lines, accepted } = await council('ca7307d', 3, [cleo]); // prettier-ignore
+  cluster.pay(ann, ben, 1n);
+  await run(cluster, 2_000);
+  const id = (await propose(ann, { kind: 'checkpoint' })).slice(0, 16);
+  await withdraw(ann, id);
+  await grant(ann, 300);
+  expect(await accepted(60_000)).toEqual([1]);
+  expect(await lines(ann)).toMatch(
+    new RegExp(`vote ${id} anyway.*waits for the vote of cleo\n`, 's'),
+  );
+  expect(await ask(ann, 'vote', { id })).toMatchObject({ status: 'proposal_not_open' });
+  await ask(ann, 'vote', { id, anyway: true });
+  expect(await accepted()).toEqual([2]);
 });

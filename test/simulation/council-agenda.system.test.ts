@@ -1,8 +1,8 @@
 /** What leaves the agenda without a certificate: withdrawn proposals, lists with an old key, covered checkpoints. */
 import { describe, expect, test } from 'vitest';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import { run } from '#test/support/clusters.ts';
-import { ann, ben, cleo, dan, start } from '#test/support/stewards.ts';
+import { run, startCluster } from '#test/support/clusters.ts';
+import { ann, ben, cleo, dan, names, over, start } from '#test/support/stewards.ts';
 
 const saying = (status: string, text: string) => ({
   status,
@@ -72,6 +72,18 @@ describe('a withdrawal', () => {
     expect(await session(ann, () => ask(ann, 'withdraw', { id }))).toMatchObject(saying('proposal_not_open', 'too late')); // prettier-ignore
   });
 
+  test('that is repeated takes no proposal of another steward with it', async () => {
+    const { cluster, grant, withdraw, accepted } = await start('again', 4, 4);
+    await withdraw(dan, await grant(dan, 900));
+    for (const steward of [ann, ben]) {
+      const id = await grant(dan, 900);
+      await run(cluster, 1_000);
+      expect(await grant(steward, 900)).not.toBe(id);
+      if (steward === ann) await withdraw(dan, id);
+    }
+    expect(await accepted()).toEqual([1]);
+  });
+
   test("leaves another steward's equal proposal open", async () => {
     const { grant, withdraw, cut, status, accepted } = await start('equal', 4, 4);
     const heal = cut([ann, cleo], [ben, dan]);
@@ -113,35 +125,47 @@ describe('a list of stewards with an old key', () => {
   });
 
   test.each([
-    ['certified', 0],
-    ['withdrawn', 1],
-  ])('that was approved across a cut waits until the replacement is %s', async (end, epoch) => {
-    const { cluster, propose, vote, withdraw, cut, status, accepted } = await start('race', 3, 3);
-    cluster.crash(cleo);
-    const early = await propose(ann, list);
-    await run(cluster, 1_000);
-    const heal = cut([ann], [ben]);
-    const id = await propose(ann, replacement);
-    await vote(ben, early);
-    heal();
-    expect(await accepted(60_000)).toEqual([0]);
-    await (end === 'certified' ? vote(ben, id) : withdraw(ann, id));
-    await run(cluster, 30_000);
-    expect(await status(ben)).toMatchObject({ epoch, open: [] });
-  });
+    [3, 'certified', 0],
+    [3, 'withdrawn', 1],
+    [4, 'certified', 0],
+  ])(
+    'that %i approve across a cut waits until the replacement is %s',
+    async (stewards, end, epoch) => {
+      // Cleo has announced nothing, so the list uses up Ann's binding proposal.
+      const cluster = await startCluster('race', 4, { stewards, names: names.slice(0, 4) });
+      const { propose, vote, withdraw, cut, status, accepted } = over(cluster);
+      const others = [ben, dan].slice(0, stewards - 2);
+      cluster.crash(cleo);
+      await run(cluster, 2_000);
+      const early = await propose(ann, list);
+      await run(cluster, 1_000);
+      const heal = cut([ann], [ben, dan]);
+      const id = await propose(ann, replacement);
+      for (const steward of others) await vote(steward, early);
+      heal();
+      expect(await accepted(60_000)).toEqual([0]);
+      if (end === 'withdrawn') await withdraw(ann, id);
+      else for (const steward of others) await vote(steward, id);
+      await run(cluster, 30_000);
+      expect(await status(ben)).toMatchObject({ epoch, open: [] });
+    },
+  );
 
-  test('is no veto of one steward against his removal', async () => {
-    const { cluster, propose, ask, status } = await start('veto', 4, 4);
-    await propose(dan, replacement);
+  test.each([3, 4])('is no veto of one of %i stewards against her removal', async (stewards) => {
+    const { cluster, propose, ask, status, lines } = await start('veto', stewards, stewards);
+    const others = { ...list, stewards: names.slice(1, stewards) };
+    const unconfirmed = saying('decision_invalid', '"anyway"');
+    await propose(ann, replacement);
     await run(cluster, 1_000);
-    cluster.crash(dan);
-    expect(await ask(ann, 'propose', list)).toMatchObject(saying('decision_invalid', '"anyway"'));
-    const id = await propose(ann, { ...list, anyway: true });
+    expect(await ask(ben, 'propose', others)).toMatchObject(unconfirmed);
+    const id = await propose(ben, { ...others, anyway: true });
     await run(cluster, 1_000);
-    expect(await ask(ben, 'vote', { id })).toMatchObject(saying('decision_invalid', '"anyway"'));
-    for (const steward of [ben, cleo]) await ask(steward, 'vote', { id, anyway: true });
+    expect(await lines(cleo)).toContain(`${id.slice(0, 16)} waits for the vote`);
+    expect(await ask(cleo, 'vote', { id })).toMatchObject(unconfirmed);
+    for (let steward = cleo; steward < stewards; steward++)
+      await ask(steward, 'vote', { id, anyway: true });
     await run(cluster, 5_000);
-    expect(await status(ann)).toMatchObject({ stewards: list.stewards });
+    expect(await status(ben)).toMatchObject({ stewards: others.stewards });
   });
 });
 

@@ -1,4 +1,4 @@
-/** One liar of four tries to keep the steps after a notice from being certified, with records that are well formed. */
+/** One liar of four tries to keep decisions from being certified, with records that are well formed. */
 import { expect, test, vi } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
@@ -39,6 +39,7 @@ const withLiar = async (seed: string) => {
   return {
     ...stewards,
     next,
+    say,
     forgeProposal: (epoch: number, decision: Decision) =>
       say({ kind: 'icn/proposal/1', body: { epoch, ...next(), decision } }),
     forgeVote: (step: Step, index: number, proposal: RecordId) =>
@@ -119,3 +120,33 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
     .dropped.map(({ record }) => record.author);
   expect(later.filter(({ author }) => losers.includes(author))).not.toEqual([]);
 });
+
+test.each([
+  ['alone', []],
+  ['with all the others', [ann, ben, cleo]],
+])(
+  'by withdrawing a value that is locked on its direct vote, and reopening %s',
+  async (_, agreeing) => {
+    const { cluster, at, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } = await withLiar('lock'); // prettier-ignore
+    const grants = cluster.cooperative.genesis.grants.slice(0, 1);
+    const proposal = forgeProposal(0, { kind: 'grant', grants });
+    say({ kind: 'icn/vote/1', body: { epoch: 0, number: 1, proposal } });
+    await run(cluster, 2_000);
+    for (const steward of [ann, ben, cleo]) cluster.crash(steward);
+    for (const steward of [ann, ben]) await session(steward, () => vote(steward, proposal));
+    await session(ann, async () => {
+      forgeVote('reopening', 3, NO_DISPUTE);
+      forgeVote('withdrawal', 0, proposal);
+      await run(cluster, 1_000);
+      if (agreeing.length > 0) await ask(ann, 'reopen', { anyway: true });
+    });
+    expect(at(eve).council.view()).toMatchObject({ accepted: 0, withdrawn: [{}] });
+    for (const steward of [cleo, ben, ann]) await cluster.start(steward);
+    await run(cluster, 10_000);
+    for (const steward of agreeing) await ask(steward, 'reopen', { anyway: true });
+    const id = await grant(cleo, 300);
+    await run(cluster, 1_000);
+    for (const steward of [ann, ben]) await vote(steward, id);
+    expect(await accepted(60_000)).toEqual([2]);
+  },
+);

@@ -115,7 +115,7 @@ export const viewOf = (options: ViewOptions): CouncilView => {
     isSteward && (isDirect ? voted === undefined : !voters.includes(self));
   const progress = ordering.view(
     (decision) => validity?.isValid(decision) ?? true,
-    (decision) => validity?.faultOf(decision),
+    (decision) => validity?.objectionTo?.(decision),
   );
   return {
     office,

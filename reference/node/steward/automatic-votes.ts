@@ -152,11 +152,28 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
           tagOf(body.epoch)?.step === 'by_node',
       );
 
+  /** For earlier versions, each proposer adds a dispute of its own to a ruling. One such proposal is enough. */
+  const isOpenWithDispute = (due: Decision): boolean =>
+    due.kind === 'ruling' &&
+    ordering.agenda().some(({ record, approvers }) => {
+      const { decision } = record.body;
+      const isSame =
+        decision.kind === 'ruling' &&
+        decision.topic === due.topic &&
+        decision.reason === due.reason;
+      return (
+        isSame &&
+        approvers.includes(self) &&
+        checks.isValid(decision) &&
+        !options.wouldReveal(decision)
+      );
+    });
+
   /** Proposes in this steward's turn what this node proposes by itself. Stewards before it may be offline. */
   const proposeInTurn: Look = () => {
     if (settings.councilVotes === 0 || (isDirect() && council.open().length > 0)) return undefined;
     const decision = options.due();
-    if (!decision) return undefined;
+    if (!decision || isOpenWithDispute(decision)) return undefined;
     if (!isDirect() && isProposed(decision) && !options.wouldReveal(decision)) return undefined;
     const { number } = chain.next;
     if (idle.number !== number) idle = { number, at: host.monotonic() };

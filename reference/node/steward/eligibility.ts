@@ -2,7 +2,8 @@
  * Eligibility: a key that is replaced, or whose replacement is proposed, does not become a steward.
  *
  * Any steward can propose to replace any key, so an open replacement must not be a veto. It does not stop a list that
- * removes its few supporters. And a list that already has its approvals waits only if an honest steward is among them.
+ * removes its few supporters. And a list that already has its approvals waits only if this node knows that an honest
+ * steward is among them.
  */
 import type { Decision, OpenReplacement } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -52,6 +53,9 @@ export const createEligibility = ({
       return found && `the list has the old key of ${found.replaces}, which proposal ${found.id.slice(0, 16)} replaces. Propose the list when that is certified or withdrawn`; // prettier-ignore
     },
     isOnHold: (decision) =>
-      openFor(decision).some(({ supporters }) => supporters.length > faultsMax()),
+      openFor(decision).some(
+        ({ supporters, isOverruled }) =>
+          !isOverruled && (supporters.includes(self) || supporters.length > faultsMax()),
+      ),
   };
 };

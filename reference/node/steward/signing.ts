@@ -188,7 +188,7 @@ export const createSigning = (options: SigningOptions): Signing => {
     reopen: (stewardsNeeded) =>
       sign<ReopenStatus>(() => {
         const { number } = chain.next;
-        const { isBlocked, reopenedBy } = ordering.view(checks.isValid, checks.faultOf);
+        const { isBlocked, reopenedBy } = ordering.view(checks.isValid, checks.objectionTo);
         if (!isBlocked && reopenedBy.length === 0) {
           return refused('council_not_blocked', `no vote keeps number ${number} from being decided: see "${commandLines.showCouncil}"`); // prettier-ignore
         }

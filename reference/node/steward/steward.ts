@@ -14,6 +14,7 @@
 import type { Decision, NodeCouncil } from '#contracts/certificates.ts';
 import type { Host } from '#contracts/host.ts';
 import { NO_OBJECTION } from '#contracts/objections.ts';
+import type { AgendaItem } from '#contracts/ordering.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { DisputeBody } from '#contracts/records.ts';
 import type { CouncilSettings } from '#contracts/settings.ts';
@@ -55,7 +56,7 @@ export const createSteward = (options: StewardOptions): Steward => {
     isWitnessed,
     councilWait,
   });
-  const { isValid, faultOf } = checks;
+  const { isValid } = checks;
   const covering = createCovering({ council, ledger, read, isValid });
   const { covered } = covering;
   const outcomes = createOutcomes(host, council);
@@ -68,6 +69,11 @@ export const createSteward = (options: StewardOptions): Steward => {
   const equalTo = (decision: Decision) => {
     const equal = ordering.mode() === 'direct' ? undefined : ordering.find(decision);
     if (!equal || wouldReveal(decision)) return undefined;
+    // A proposer who withdraws again and again must not take the proposals of others with it.
+    const isEqual = ({ record }: AgendaItem): boolean =>
+      ordering.find(record.body.decision) === equal;
+    const hasOwn = ordering.agenda().some((each) => each.record.author === self && isEqual(each));
+    if (!hasOwn && ordering.withdrawn().some(isEqual)) return undefined;
     const open = equal.record.body.decision;
     if (checks.misfit(open) ?? checks.veto(open)) return undefined;
     return equal.byHand.includes(self)
@@ -140,7 +146,7 @@ export const createSteward = (options: StewardOptions): Steward => {
     createAutomaticOrdering({ council, host, isValid, covered, sign, write }),
   ];
   return {
-    view: () => council.view(automaticVotes.abstention, { isValid, faultOf, covered }),
+    view: () => council.view(automaticVotes.abstention, { ...checks, covered }),
     certificates: () => chain.certificates(),
     checkpoint: council.checkpoint,
     propose,

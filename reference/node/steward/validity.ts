@@ -126,6 +126,16 @@ export const createChecks = (options: ChecksOptions): Checks => {
       : undefined;
   };
 
+  const faultOf: Checks['faultOf'] = (decision) => {
+    // A node that lacks the effects of a certificate cannot judge what follows it.
+    if (council.hindrance) return undefined;
+    const misfit = misfitOf(decision);
+    if (misfit) return misfit.isUncertain ? undefined : misfit.reason;
+    return findingOf(decision)?.finding === 'wrong'
+      ? 'this checkpoint does not fit the certificates before it'
+      : undefined;
+  };
+
   return {
     misfit(decision) {
       const reason = misfitOf(decision)?.reason ?? eligibility.objectionTo(decision);
@@ -134,14 +144,7 @@ export const createChecks = (options: ChecksOptions): Checks => {
     veto,
     isValid: (decision) =>
       !misfitOf(decision) && !veto(decision) && !eligibility.isOnHold(decision),
-    faultOf(decision) {
-      // A node that lacks the effects of a certificate cannot judge what follows it.
-      if (council.hindrance) return undefined;
-      const misfit = misfitOf(decision);
-      if (misfit) return misfit.isUncertain ? undefined : misfit.reason;
-      return findingOf(decision)?.finding === 'wrong'
-        ? 'this checkpoint does not fit the certificates before it'
-        : undefined;
-    },
+    faultOf,
+    objectionTo: (decision) => faultOf(decision) ?? eligibility.objectionTo(decision),
   };
 };

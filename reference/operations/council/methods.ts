@@ -84,11 +84,23 @@ const proposalAmong = (node: Node, proposals: readonly ProposalView[], prefix: s
 const voteWish = z.strictObject({ id: idPrefix, anyway: z.boolean().optional() });
 
 const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
-  const { open, covered } = node.council.view();
-  const found = needsOthers(node) ?? proposalAmong(node, [...open, ...covered], asked.id);
+  const { open, covered, withdrawn, ordering } = node.council.view();
+  // A direct vote for a withdrawn proposal can leave the others no quorum for anything else.
+  const revivable = withdrawn.filter(
+    ({ record }) =>
+      asked.anyway &&
+      ordering.mode !== 'direct' &&
+      ordering.tied.some(({ proposal }) => proposal === record.id),
+  );
+  const found =
+    needsOthers(node) ?? proposalAmong(node, [...open, ...covered, ...revivable], asked.id);
   if (!found.ok) return found;
-  const { id } = found.value;
   const { decision } = found.value.body;
+  const target = revivable.some(({ record }) => record === found.value)
+    ? await node.council.propose(decision)
+    : ok(found.value.id);
+  if (!target.ok) return target;
+  const id = target.value;
   const objection =
     splitBy(node, id) ?? (asked.anyway ? undefined : unconfirmedList(node, decision));
   if (objection) return objection;

@@ -28,18 +28,23 @@ const someAmong = (names: readonly string[], needed: number): string => {
 
 /** Whose vote, and whose node, the council waits for. */
 export const awaitedLines = (council: Shown): readonly string[] => {
-  const { stewards, quorum, open, next, waitsFor = [], ordering, undecidable } = council;
+  const { quorum, open, next, waitsFor = [], ordering, undecidable } = council;
   if (!ordering || ordering.mode === 'direct') {
     const needed = quorum - Math.max(0, ...open.map(({ votes }) => votes.length));
     return waitsFor.length > 0 && !undecidable && !ordering?.needsReopening
       ? [`number ${next} waits for the vote of ${someAmong(waitsFor, needed)}`]
       : [];
   }
-  const lines = open.flatMap(({ id, by, votes, warning }) => {
-    if (warning) return `${short(id)} would elect an old key. To take it back, ${by} types: npm run node council withdraw ${short(id)}`; // prettier-ignore
-    const others = stewards.filter((name) => !votes.includes(name));
+  const lines = open.flatMap(({ id, votes, isRefused }) => {
     const needed = quorum - votes.length;
-    return needed > 0 ? `${short(id)} waits for the vote of ${someAmong(others, needed)}` : [];
+    if (isRefused && (needed > 0 || !ordering.awaited)) {
+      return `${short(id)} would elect an old key, so it waits until the replacement is certified or withdrawn`;
+    }
+    if (needed <= 0) return [];
+    const others = waitsFor.filter((name) => !votes.includes(name));
+    return others.length >= needed
+      ? `${short(id)} waits for the vote of ${someAmong(others, needed)}`
+      : `${short(id)} waits until number ${next} is decided`;
   });
   const { awaited } = ordering;
   if (!awaited || undecidable) return lines;
@@ -52,7 +57,7 @@ const naming = (names: readonly string[], line: (whom: string) => string): reado
 
 /** Who cannot see which proposals. The version of a `silent` steward is unknown. */
 const hiddenLines = (
-  { quorum, open, suspended = [] }: Shown,
+  { quorum, open, suspended = [], ordering }: Shown,
   silent: readonly string[],
 ): readonly string[] => {
   const unaware = ({ hiddenFrom = [] }: { readonly hiddenFrom?: readonly string[] }) => hiddenFrom;
@@ -63,9 +68,10 @@ const hiddenLines = (
   const ids = hidden.map(({ id }) => short(id)).join(', ');
   const [is, it] = hidden.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const must = stewards.some((name) => silent.includes(name)) ? 'may have to' : 'must';
+  const repeatable = ordering?.proposesDirectly && ordering.earlier.length > 0 ? hidden : suspended;
   return [
     ...naming(stewards, (whom) => `${ids} ${is} hidden from earlier versions, so ${whom} ${must} upgrade to see ${it}`), // prettier-ignore
-    ...suspended.map(({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`), // prettier-ignore
+    ...repeatable.map(({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`), // prettier-ignore
   ];
 };
 
@@ -122,6 +128,14 @@ const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly str
   return undecidable ? [wayOut] : [`earlier votes block number ${next}`, wayOut];
 };
 
+/** A direct vote for a withdrawn proposal takes its steward out of this number. */
+const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string[] =>
+  withdrawn.flatMap(({ id }) => {
+    const tied = ordering?.awaited ? [] : (ordering?.tied ?? []);
+    const voters = tied.filter(({ proposal }) => proposal === id).map(({ steward }) => steward);
+    return naming(voters, (whom) => `${whom} voted for the withdrawn ${short(id)}, and can vote for nothing else in number ${next}. If the others are too few, they can accept it after all: npm run node council vote ${short(id)} anyway`); // prettier-ignore
+  });
+
 /** Split votes, and the way out. */
 export const splitLines = (council: Shown): readonly string[] => {
   const { next, isSteward, undecidable, ordering } = council;
@@ -129,6 +143,6 @@ export const splitLines = (council: Shown): readonly string[] => {
   return [
     ...(undecidable ? [`number ${next} is undecidable: its votes are split`] : []),
     ...naming(reopenedBy, (whom) => `agreed to reopen number ${next}: ${whom}${isReopened ? '. That is enough' : ''}`), // prettier-ignore
-    ...(isSteward ? waysOut(council) : []),
+    ...(isSteward ? [...wastedVotes(council), ...waysOut(council)] : []),
   ];
 };

@@ -70,7 +70,7 @@ const agendaLines = (council: Shown): readonly string[] => {
   const { stewards, quorum, open, isSteward, councilWait } = council;
   const { replacements = [], promised = [], unnamed = [] } = council;
   const wantsVote = open.some(
-    (each) => isByHand(each) && each.votes.length < quorum && !each.warning,
+    (each) => isByHand(each) && each.votes.length < quorum && !each.isRefused,
   );
   return [
     ...(councilWait ? [councilWaitLine(councilWait)] : []),

@@ -41,6 +41,9 @@ const undecidedView = (node: Node, proposal: ProposalView) => ({
   ...proposalView(node, proposal),
   hiddenFrom: named(node, node.council.hiddenFrom(proposal.record.body.decision)),
   warning: oldKeyIn(node, proposal.record.body.decision) ?? null,
+  isRefused: node.council
+    .openReplacements(proposal.record.body.decision)
+    .some(({ isOverruled }) => !isOverruled),
 });
 
 const openView = (node: Node, { abstention, ...proposal }: OpenProposal) => ({
@@ -70,11 +73,16 @@ const unnamedIn = ({ grants, names }: Genesis): readonly Did[] => {
 
 /** Stewards whose vote an open proposal lacks. A direct vote for any proposal is the steward's only one. */
 const missingVotes = (node: Node, { office, open, ordering }: CouncilView): readonly string[] => {
+  const isSpent = (steward: Did): boolean =>
+    ordering.earlier.includes(steward) && ordering.tied.some((each) => each.steward === steward);
   const isMissing = (steward: Did): boolean =>
     ordering.mode === 'direct'
       ? open.length > 0 && open.every(({ voters }) => !voters.includes(steward))
       : open.some(({ voters }) => voters.length < office.quorum && !voters.includes(steward));
-  return named(node, office.stewards.filter(isMissing));
+  return named(
+    node,
+    office.stewards.filter((each) => isMissing(each) && !isSpent(each)),
+  );
 };
 
 /** `id` is the one that people have voted for. With ordering, the record of the certificate has another id. */
@@ -89,6 +97,10 @@ const certificateView = (node: Node, { proposal: { id, body } }: Certificate) =>
 const orderingView = (node: Node, { ordering }: CouncilView) => ({
   ...ordering,
   unannounced: named(node, ordering.unannounced),
+  tied: ordering.tied.map((each) => ({
+    ...each,
+    steward: nameOf(each.steward, node.network.genesis),
+  })),
   earlier: named(node, ordering.earlier),
   withoutWithdrawals: named(node, ordering.withoutWithdrawals),
   completable: ordering.completable.map((each) => ({

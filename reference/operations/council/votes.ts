@@ -87,6 +87,9 @@ export const afterWithdrawal = (node: Node, decision: Decision): readonly string
     ...(quorum < stewards.length
       ? [`it can still be certified if the nodes of ${quorum} other stewards begin to order it before they get the withdrawal`] // prettier-ignore
       : []),
+    ...((node.decisions.carriedBy(decision) ?? decision).kind === 'checkpoint'
+      ? ['a checkpoint also goes on if other nodes have approved it automatically by then']
+      : []),
     ...(ordering.withoutWithdrawals.length > 0
       ? [`earlier versions ignore a withdrawal. Ask these stewards not to vote for it: ${listOf(node, ordering.withoutWithdrawals)}`] // prettier-ignore
       : []),

@@ -142,7 +142,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   ): readonly AgendaItem[] => {
     const distinct = (stewards: readonly Did[]): readonly Did[] =>
       [...new Set(stewards)].filter(counts).sort();
-    const votes = equal.flatMap(approvalsOf);
+    const votes = equal.flatMap((record) => approvalsOf(record).concat(withdrawalOf(record) ?? []));
     const byHand = distinct(approversOf(equal, 'by_person'));
     const approvers = distinct([...byHand, ...approversOf(equal, 'by_node'), ...voters]);
     const lastNumber = [...equal, ...votes].reduce((last, { body }) => Math.max(last, body.number), 0); // prettier-ignore

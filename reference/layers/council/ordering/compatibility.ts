@@ -87,13 +87,17 @@ export const createCompatibility = (
   const reopeningOf: Compatibility['reopeningOf'] = (steward) =>
     reopenings().find((each) => each.steward === steward);
 
+  /** Whether honest nodes can differ for ever about a candidate: some ignore withdrawals, or hold back a list. */
+  const isContentious = (proposal: RecordId): boolean =>
+    wasWithdrawn(proposal) || chain.proposal(proposal)?.record.body.decision.kind === 'stewards';
+
   const areProposalsUsedUp: Compatibility['areProposalsUsedUp'] = (epoch, number) => {
     const office = chain.officeOf(epoch);
     const spent = new Set([
       ...chain.proposals(epoch, number).map(({ record }) => record.author),
-      // A node that ignores a withdrawal has a candidate, so it proposes nothing.
+      // A node that has a candidate proposes nothing.
       ...(prevotes.get(number) ?? [])
-        .filter(({ body }) => wasWithdrawn(body.proposal))
+        .filter(({ body }) => isContentious(body.proposal))
         .map(({ author }) => author),
     ]);
     return !!office && office.stewards.filter((each) => spent.has(each)).length >= office.quorum;

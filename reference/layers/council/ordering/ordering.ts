@@ -45,7 +45,7 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
   const { chain } = options;
   const agenda = createAgenda(options);
   const compatibility = createCompatibility(self, chain, agenda.wasWithdrawn);
-  const tally = createTally(self, chain, compatibility);
+  const tally = createTally(self, chain, compatibility, options.faultsMax);
   const { mode, reopeningOf } = compatibility;
 
   // --- What can be decided ----------------------------------------------------------------------
@@ -61,13 +61,13 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
       .map(({ record }) => record.body.decision)
       .filter(isValid);
 
-  /** The binding proposals of such decisions. */
-  const candidates = (isValid: OrderingInput['isValid']): readonly RecordId[] =>
-    openIn(chain)
+  /** The binding proposals of such decisions. A value that may have a lock comes first, even if it was withdrawn. */
+  const candidates = (isValid: OrderingInput['isValid']): readonly RecordId[] => {
+    const wanted = openIn(chain)
       .map(({ record }) => record)
-      .filter(({ body }) => isApproved(agenda.find(body.decision)) && isValid(body.decision))
-      .map(({ id }) => id)
-      .filter(tally.canWin);
+      .filter(({ body }) => isApproved(agenda.find(body.decision)) && isValid(body.decision));
+    return [...tally.lockable(), ...wanted.map(({ id }) => id)].filter(tally.canWin);
+  };
 
   const bindingFor = (decision: Decision): readonly ProposalView[] =>
     openIn(chain).filter(({ record }) => agenda.isEqual(record.body.decision, decision));
@@ -207,15 +207,16 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     },
     nextMove: next,
 
-    view: (isValid, faultOf) =>
+    view: (isValid, objectionTo) =>
       viewOfOrdering({
         chain,
         compatibility,
         tally,
         candidates: candidates(isValid),
+        proposesDirectly: proposesDirectly(),
         isWaiting: approved(isValid).length > 0,
         isOpen: (decision) =>
-          !faultOf?.(decision) && (mode() === 'direct' || !isWithdrawn(decision)),
+          !objectionTo?.(decision) && (mode() === 'direct' || !isWithdrawn(decision)),
       }),
   };
 };

@@ -7,7 +7,7 @@ import type { Compatibility } from './compatibility.ts';
 import { currentStep, decisionIn, preparedValues } from './rounds.ts';
 import type { Tally } from './tally.ts';
 
-export interface ProgressOptions {
+export interface ProgressOptions extends Pick<OrderingView, 'proposesDirectly'> {
   readonly chain: Chain;
   readonly compatibility: Compatibility;
   readonly tally: Tally;
@@ -26,7 +26,7 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
   const reopenings = compatibility.reopenings();
   const ballots = tally.ballotsFor(candidates);
   const decided = decisionIn(ballots);
-  const prepared = preparedValues(ballots);
+  const inRounds = [...candidates, ...preparedValues(ballots)];
   const free = stewards.filter((each) => !tally.tieOf(each));
 
   const awaitedNodes = (): Awaited => {
@@ -52,7 +52,7 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
 
   /** The proposals whose binding votes can still become a certificate, with the stewards who can add theirs. */
   const completable = openIn(chain)
-    .filter(({ record }) => prepared.includes(record.id) || isOpen(record.body.decision))
+    .filter(({ record }) => inRounds.includes(record.id) || isOpen(record.body.decision))
     .map((proposal) => ({
       proposal: proposal.record.id,
       stewards: free.filter((each) => !proposal.voters.includes(each) && canJoin(each, proposal)),
@@ -60,17 +60,23 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
     }))
     .filter((each) => each.needed < quorum && each.stewards.length >= each.needed);
 
-  const ties = new Set(stewards.flatMap((steward) => tally.tieOf(steward) ?? []));
+  const tied = stewards.flatMap((steward) => {
+    const proposal = tally.tieOf(steward);
+    return proposal ? { steward, proposal } : [];
+  });
+  const ties = new Set(tied.map(({ proposal }) => proposal));
   const isFinishing = decided !== undefined && tally.canWin(decided);
   const needsTies = !tally.canWin() && !isFinishing;
   const needsReopening = needsTies && ties.size > 0 && completable.length === 0;
   const isMoving = needsTies
-    ? completable.some(({ proposal }) => [...candidates, ...prepared].includes(proposal))
-    : isWaiting || prepared.length > 0;
+    ? completable.some(({ proposal }) => inRounds.includes(proposal))
+    : isWaiting || inRounds.length > 0;
   return {
     mode,
     unannounced: compatibility.unannounced(),
     earlier,
+    proposesDirectly: options.proposesDirectly,
+    tied,
     withoutWithdrawals: compatibility.withoutWithdrawals(),
     awaited: mode !== 'direct' && isMoving ? awaitedNodes() : undefined,
     isBlocked:

@@ -22,6 +22,8 @@ export interface Tally {
   canWin(proposal?: RecordId): boolean;
   /** Whether a steward's node counts the binding vote of `voter` as a ballot. */
   countsTie(steward: Did, voter: Did): boolean;
+  /** The proposals on which a steward may have locked in round 0, also with ties that a reopening has ended since. */
+  lockable(): readonly RecordId[];
   /** All ballots that count on this node, if these are its candidates. */
   ballotsFor(candidates: readonly RecordId[]): Ballots;
 }
@@ -29,7 +31,8 @@ export interface Tally {
 export const createTally = (
   self: Did,
   chain: Chain,
-  { reopeningOf }: Pick<Compatibility, 'reopeningOf'>,
+  { reopenings, reopeningOf }: Pick<Compatibility, 'reopenings' | 'reopeningOf'>,
+  faultsMax: () => number,
 ): Tally => {
   /** The tagged records, by number. */
   const tagged = new Map<number, (Proposal | Vote)[]>();
@@ -56,11 +59,13 @@ export const createTally = (
 
   /**
    * The voter may have voted again on the other side of a partition, unless the reopening still needs the agreement of
-   * this steward.
+   * this steward. The agreements of liars alone change nothing, because they could take back ballots that way.
    */
-  const countsTie: Tally['countsTie'] = (steward, voter) =>
-    !reopeningOf(steward) &&
-    (reopeningOf(voter)?.stewardsNeeded ?? Infinity) >= chain.office.stewards.length;
+  const countsTie: Tally['countsTie'] = (steward, voter) => {
+    const needed = reopeningOf(voter)?.stewardsNeeded ?? Infinity;
+    const mayBeFree = needed < chain.office.stewards.length && reopenings().length > faultsMax();
+    return !reopeningOf(steward) && !mayBeFree;
+  };
 
   return {
     add(record) {
@@ -79,6 +84,13 @@ export const createTally = (
       const { stewards, quorum } = chain.office;
       const voters = (proposal && chain.proposal(proposal)?.voters) ?? [];
       return stewards.filter((each) => !tieOf(each) || voters.includes(each)).length >= quorum;
+    },
+    lockable() {
+      const first = ballotsIn('prevote').filter(({ round }) => round === 0);
+      return openIn(chain).flatMap(({ record: { id }, voters }) => {
+        const prevoters = first.filter(({ value }) => value === id).map(({ steward }) => steward);
+        return new Set([...voters, ...prevoters]).size >= chain.office.quorum ? id : [];
+      });
     },
     ballotsFor(candidates) {
       const prevotes = ballotsIn('prevote');
