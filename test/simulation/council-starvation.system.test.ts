@@ -121,29 +121,30 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
   expect(later.filter(({ author }) => losers.includes(author))).not.toEqual([]);
 });
 
-test.each([
-  ['alone', []],
-  ['with all the others', [ann, ben, cleo]],
-])(
+test.each(['alone', 'with all'])(
   'by withdrawing a value that is locked on its direct vote, and reopening %s',
-  async (_, agreeing) => {
+  async (how) => {
     const { cluster, at, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } = await withLiar('lock'); // prettier-ignore
+    const agree = async (steward: number) =>
+      how === 'with all' && ask(steward, 'reopen', { anyway: true });
     const grants = cluster.cooperative.genesis.grants.slice(0, 1);
     const proposal = forgeProposal(0, { kind: 'grant', grants });
     say({ kind: 'icn/vote/1', body: { epoch: 0, number: 1, proposal } });
+    forgeVote('reopening', 4, NO_DISPUTE);
     await run(cluster, 2_000);
+    for (const steward of [ben, cleo]) await agree(steward);
+    await run(cluster, 1_000);
     for (const steward of [ann, ben, cleo]) cluster.crash(steward);
     for (const steward of [ann, ben]) await session(steward, () => vote(steward, proposal));
+    // Ann's node counts the direct vote, and precommits.
     await session(ann, async () => {
       forgeVote('reopening', 3, NO_DISPUTE);
       forgeVote('withdrawal', 0, proposal);
-      await run(cluster, 1_000);
-      if (agreeing.length > 0) await ask(ann, 'reopen', { anyway: true });
+      await agree(ann);
     });
     expect(at(eve).council.view()).toMatchObject({ accepted: 0, withdrawn: [{}] });
     for (const steward of [cleo, ben, ann]) await cluster.start(steward);
     await run(cluster, 10_000);
-    for (const steward of agreeing) await ask(steward, 'reopen', { anyway: true });
     const id = await grant(cleo, 300);
     await run(cluster, 1_000);
     for (const steward of [ann, ben]) await vote(steward, id);
