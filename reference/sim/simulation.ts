@@ -14,6 +14,7 @@ import { createLiar, type Liar } from './adversary/liar.ts';
 import { agreed, boundsFor, checkAlways, checkFinally, type Violation } from './checkers.ts';
 import { createCluster, type Cluster, type ClusterOptions } from './cluster.ts';
 import { createCouncilRun, type CouncilReport } from './council/council.ts';
+import { asEarlierVersion } from './council/direct.ts';
 import type { Conditions } from './network/conditions.ts';
 import { guarded } from './guard.ts';
 import { createMembers, type MembersOptions, type Turnover } from './members.ts';
@@ -140,15 +141,19 @@ const createWorld = (options: SimulationOptions) => {
     () => cluster.scheduler.now(),
     () => new Set(cluster.liars.map(({ did }) => did)),
   );
+  const earlier = new Set(plan.council?.earlier);
   const cluster: Cluster = createCluster({
     seed: plan.seed,
     nodes: plan.nodes,
     liars: plan.liars,
     unlisted: newcomers,
     ...(plan.council && { stewards: plan.council.honest, lyingStewards: plan.council.liars }),
+    newcomers: plan.council?.hasNewKey ? 1 : 0,
     dials,
     settings,
     ...given,
+    layersOf: (index) =>
+      earlier.has(index) ? asEarlierVersion(given.layersOf(index)) : given.layersOf(index),
     conditions: CALM,
     started(place) {
       witness.started(place);
@@ -188,6 +193,8 @@ const createWorld = (options: SimulationOptions) => {
       cluster,
       members,
       liars,
+      earlier,
+      restored: (place) => witness.restored(place),
       content: given.layersOf(-1).content(),
       later: tasks.later,
       broken: (violation) => isOver() || violations.push(violation),
@@ -340,7 +347,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   tasks.begin('linking', SETTLE_MS);
   for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();
-  council?.begin();
+  council?.begin(SETTLE_MS);
   await tasks.run(SETTLE_MS);
 
   const faultyMs = await runSafety(world, plan);

@@ -11,6 +11,7 @@
  *
  * Each is reported once for a node, so that one mistake does not bury the others.
  */
+import type { HomeStatus } from '#contracts/acknowledged.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
@@ -28,6 +29,8 @@ export interface Latencies {
 export interface Witness {
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
+  /** The place has gone back to a backup. It may lack what it had, and may report that its home is a copy. */
+  restored(place: NodePlace): void;
   /** Looks at every member whose node is up. */
   look(members: readonly NodePlace[], acknowledged: ReadonlySet<RecordId>): void;
   /** The records that at least one of these places has stored, and no other place. */
@@ -55,6 +58,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
   const verdicts = new Map<RecordId, { readonly status: string; readonly by: string }>();
   const numbers = new Map<string, RecordId>();
   const lives = new Map<RecordId, Life>();
+  const restored = new Set<NodePlace>();
   let deliveries = 0;
   let stable = 0;
 
@@ -92,6 +96,10 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     report('alike', place, `${id} is ${status} here and ${known.status} on ${known.by}`);
   };
 
+  /** Whether a restore explains why a node does not sign, or that it signs again. */
+  const isExplained = (place: NodePlace, status: HomeStatus | undefined): boolean =>
+    restored.has(place) && (status === undefined || status === 'home_copied');
+
   return {
     violations,
     get deliveries() {
@@ -103,7 +111,8 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     started(place) {
       // A node of an earlier version does not say.
       const { loss, objection } = (place.node as Partial<Node> | undefined)?.home?.() ?? {};
-      const alarm = loss?.reason ?? objection?.reason;
+      const alarm =
+        loss?.reason ?? (isExplained(place, objection?.status) ? undefined : objection?.reason);
       if (alarm !== undefined) report('calm', place, alarm);
       const known = heldBy(place);
       known.clear();
@@ -114,8 +123,14 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
         }
       }
     },
+    restored(place) {
+      restored.add(place);
+      for (const { holders } of lives.values()) holders.delete(place.index);
+    },
     happened(place, event) {
-      if (event.event === 'signing') report('calm', place, event.reason);
+      if (event.event === 'signing' && !isExplained(place, event.status)) {
+        report('calm', place, event.reason);
+      }
       const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
       if (event.event !== 'delivered' && !isOfCouncil) return;
       const { record } = event;

@@ -4,6 +4,7 @@
  */
 import chalk from 'chalk';
 import { canaries } from '#reference/sim/canary/canary.ts';
+import { scenarioInTurn } from '#reference/sim/council/scenarios.ts';
 import type { ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { giveReason, isEnvelopeOpen, printJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -12,7 +13,7 @@ import { caughtText, giveReasonOf, jsonOf, NOTHING_TRIED, printRun, seconds } fr
 import { createPool, type TrialOutcome, type Pool } from './pool.ts';
 import { replayCommand, shrinkTrial, succeeded, type Trial } from './trial.ts';
 
-export interface ManyOptions extends ChurnOptions, Pick<Trial, 'stewards'> {
+export interface ManyOptions extends ChurnOptions, Pick<Trial, 'stewards' | 'scenario'> {
   readonly runs: number;
   readonly seed: string;
   readonly nemeses: readonly string[];
@@ -94,11 +95,16 @@ const runMixtures = async (options: ManyOptions, pool: Pool, tally: Tally): Prom
   let done = 0;
   const work = async (): Promise<void> => {
     while (next <= runs && !tally.interrupted) {
+      const scenario =
+        stewards === undefined
+          ? undefined
+          : (options.scenario ?? scenarioInTurn(next - 1, stewards));
       const outcome = await pool.run({
         ...mixture(`${seed}-${next++}`, nemeses),
         churn,
         peers,
         stewards,
+        scenario,
       });
       if (tally.interrupted) return;
       done += 1;

@@ -43,9 +43,9 @@ const describeTurnover = (turnover: Turnover): string[] => {
   ];
 };
 
-/** What the council did, in two or three lines. */
+/** What the council did, in one or two lines. */
 const describeCouncil = (council: CouncilReport): string[] => {
-  const { certificates, passedOver, contested, liars, lies, isLivenessOwed } = council;
+  const { certificates, passedOver, contested, liars, lies } = council;
   return [
     `council: ${counted(certificates, 'certificate', 'certificates')}, ${passedOver} passed over, ${contested} contested`,
     ...(liars === 0
@@ -53,9 +53,6 @@ const describeCouncil = (council: CouncilReport): string[] => {
       : [
           `${counted(liars, 'lying steward', 'lying stewards')}: ${counted(lies, 'record', 'records')} reached the nodes`,
         ]),
-    ...(isLivenessOwed
-      ? []
-      : ['liveness was not checked: a liar voted like a node of an earlier version']),
   ];
 };
 

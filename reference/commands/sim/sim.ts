@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { STEWARDS_MAX } from '#reference/sim/council/draw.ts';
+import { SCENARIOS } from '#reference/sim/council/scenarios.ts';
 import { PEERS_DEFAULT, type ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { readNumbers } from '#reference/sim/nemesis/plan.ts';
@@ -75,6 +76,9 @@ const help = (): string =>
     'Nemeses (faults around the nodes):',
     ...summaryLines(NEMESES),
     '',
+    'Scenarios (events in a council):',
+    ...summaryLines(SCENARIOS),
+    '',
     'Canaries (planted bugs):',
     ...summaryLines(canaries),
     '',
@@ -110,14 +114,27 @@ const effective = (typed: ParsedArgs): ParsedArgs => {
   if (wantsJson(args)) args = withoutIdle(args, ['show', 'shrink'], 'with JSON');
   if (isOfCouncil(args)) {
     args = withoutIdle(args, ['churn', 'peers'], 'with a council: the seed chooses it');
-  }
+  } else args = withoutIdle(args, ['scenario'], 'without "stewards"');
   return isMixture(args) ? withoutIdle(args, CHOSEN, 'in a mixture: the seed chooses it') : args;
 };
 
-const readStewards = (args: ParsedArgs): Pick<Trial, 'stewards'> =>
-  args.values.has('stewards')
-    ? { stewards: wholeNumber(args, 'stewards', 1, [1, STEWARDS_MAX]) }
-    : {};
+const readCouncil = (args: ParsedArgs): Pick<Trial, 'stewards' | 'scenario'> => {
+  const canary = canaryOf(args.values.get('canary'));
+  const typed = args.values.get('scenario');
+  const scenario = typed === undefined ? canary?.scenario : known('scenario', typed, SCENARIOS);
+  const stewards = wholeNumber(args, 'stewards', canary?.stewards ?? 1, [1, STEWARDS_MAX]);
+  const stewardsMin = scenario === undefined ? 1 : SCENARIOS[scenario]!.stewardsMin;
+  if (stewards < stewardsMin) {
+    throw new Fault(
+      'usage',
+      `stewards: the scenario ${scenario} needs at least ${stewardsMin}, got ${stewards}`,
+    );
+  }
+  return {
+    ...(args.values.has('stewards') && { stewards }),
+    ...(typed !== undefined && { scenario }),
+  };
+};
 
 const readKnobs = (args: ParsedArgs): Trial['knobs'] => {
   if (isMixture(args)) return undefined;
@@ -149,7 +166,7 @@ const readTrial = (args: ParsedArgs): Trial => {
     seed: args.values.get('seed') ?? freshSeed(),
     knobs: readKnobs(args),
     ...readChurn(args),
-    ...readStewards(args),
+    ...readCouncil(args),
     nemeses: nemeses.map((name) => known('nemeses', name, NEMESES)),
     canary: canary === undefined ? undefined : known('canary', canary, canaries),
     kept: undefined,
@@ -271,6 +288,7 @@ export const sim = async (typed: readonly string[]): Promise<number> => {
     churn: trial.churn,
     peers: trial.peers,
     stewards: trial.stewards,
+    scenario: trial.scenario,
     workers: wholeNumber(args, 'workers', Math.max(1, worth), [1, 64]),
     json: wantsJson(args),
   });

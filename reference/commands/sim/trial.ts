@@ -2,6 +2,7 @@
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries, type Canary } from '#reference/sim/canary/canary.ts';
 import { drawCouncil } from '#reference/sim/council/draw.ts';
+import { drawScenario } from '#reference/sim/council/scenarios.ts';
 import { withChurn, type ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { drawMixture, planWith, type Knobs } from '#reference/sim/nemesis/draw.ts';
 import { keep, numbersText, type Plan } from '#reference/sim/nemesis/plan.ts';
@@ -21,6 +22,8 @@ export interface Trial extends ChurnOptions {
   readonly knobs: Omit<Knobs, 'seed' | 'nemeses'> | undefined;
   /** If defined, the mixture is a run of the council with so many stewards. */
   readonly stewards?: number | undefined;
+  /** The name of what else happens to that council. */
+  readonly scenario?: string | undefined;
   /** Nemeses that take part whatever is drawn. */
   readonly nemeses: readonly string[];
   readonly canary: string | undefined;
@@ -33,7 +36,12 @@ export const fullPlanOf = (trial: Trial): Plan => {
   const { seed, knobs, nemeses, canary, churn, peers } = trial;
   const forced = [...new Set([...nemeses, ...(canaryOf(canary)?.nemeses ?? [])])];
   const stewards = trial.stewards ?? canaryOf(canary)?.stewards;
-  if (stewards !== undefined) return drawCouncil(seed, stewards, forced);
+  const scenario = trial.scenario ?? canaryOf(canary)?.scenario;
+  if (stewards !== undefined) {
+    return scenario === undefined
+      ? drawCouncil(seed, stewards, forced)
+      : drawScenario(scenario, seed, stewards, forced);
+  }
   const plan = knobs ? planWith({ ...knobs, seed, nemeses: forced }) : drawMixture(seed, forced);
   return withChurn(plan, { churn: churn ?? canaryOf(canary)?.churn, peers });
 };
@@ -52,6 +60,7 @@ export const replayCommand = ({
   churn,
   peers,
   stewards,
+  scenario,
   nemeses,
   canary,
   kept,
@@ -68,6 +77,7 @@ export const replayCommand = ({
     ...(churn === undefined ? [] : [`churn ${churn}`]),
     ...(peers === undefined ? [] : [`peers ${peers}`]),
     ...(stewards === undefined ? [] : [`stewards ${stewards}`]),
+    ...(scenario === undefined ? [] : [`scenario ${scenario}`]),
     ...(nemeses.length === 0 ? [] : [`nemeses ${nemeses.join(',')}`]),
     ...(canary === undefined ? [] : [`canary ${canary}`]),
     ...(kept === undefined ? [] : [`keep ${numbersText(kept)}`]),
@@ -94,6 +104,7 @@ export const runTrial = (
       const layers = planted ?? referenceLayers;
       return recorder?.layers(index, layers) ?? layers;
     },
+    programOf: (index) => (isHit(index) ? canary?.program : undefined),
     hostOf(index, host) {
       recorder?.started(index, host);
       return isHit(index) ? (canary?.plantHost?.(host) ?? host) : host;

@@ -26,6 +26,11 @@ export const optionSpec: OptionSpec = {
     summary: 'the seed chooses nodes, payments and nemeses',
   },
   stewards: { value: 'N', summary: 'a mixture in which a council of 1 to 7 stewards decides' },
+  scenario: {
+    value: 'NAME',
+    summary: 'with "stewards": adds this scenario, such as restore',
+    byDefault: 'none, or each in turn with "many"',
+  },
   nemeses: { value: 'NAMES', summary: 'adds these nemeses, such as pause,swizzle' },
   many: {
     value: 'RUNS',

@@ -9,6 +9,7 @@ import type { DurableStore, Host } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { accepted } from '#contracts/outcome.ts';
 import type { CreateRecords, RecordStatus, SignedRecord } from '#contracts/records.ts';
+import type { createNode } from '#reference/node/node.ts';
 import type { Violation } from '../checkers.ts';
 import { halfQuorum, noOrdering } from './council.ts';
 import { absentAuthor, chatter, clockDedupe, disorder, hoard, holes } from './gossip.ts';
@@ -26,6 +27,10 @@ export interface Canary {
   readonly churn?: number;
   /** The bug is in the council. A run has so many stewards, unless the word `stewards` gives another number. */
   readonly stewards?: number;
+  /** The bug shows only in this scenario of the council. */
+  readonly scenario?: string;
+  /** The bug is in the node around the layers, so this program runs in its place. */
+  readonly program?: typeof createNode;
   readonly plant?: (layers: NodeLayers) => NodeLayers;
   readonly plantHost?: (host: Host) => Host;
 }

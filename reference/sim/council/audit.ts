@@ -7,8 +7,11 @@
  * - No number has two such certificates, and nodes accept no others.
  * - Ordering decides one value for each number, also with every precommit that the liars could add.
  * - Each certificate has the approvals of a quorum, of which only the liars' may be missing. No approval counts twice.
- * - No honest steward signs two proposals or two votes for one epoch and number, or is blamed for that. The one
- *   exception is a second binding proposal after a quorum has signed its first.
+ * - No honest steward signs two proposals or two votes for one epoch and number, or is blamed for that. There are two
+ *   exceptions: further binding proposals after a quorum has used up its first, and one more binding proposal and vote
+ *   after all stewards have agreed to reopen.
+ * - No certificate makes a replaced key a steward. No honest steward who has approved the replacement of a key goes on
+ *   to approve a list of stewards with that key and her own.
  */
 import type {
   Certified,
@@ -16,6 +19,7 @@ import type {
   Decision,
   Named,
   Office,
+  Replaced,
 } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -25,6 +29,7 @@ import { isProposal, isVote, type Proposal, type Vote } from '#reference/layers/
 import { noticeIn } from '#reference/layers/council/notices.ts';
 import type { Cluster, NodePlace } from '../cluster.ts';
 import { grantFor } from '../founding.ts';
+import { electsOldKey, isStepOf, replacedIn } from './replaced.ts';
 
 export interface AuditOptions {
   readonly cluster: Pick<Cluster, 'cooperative' | 'places' | 'liars'>;
@@ -47,6 +52,8 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
+  /** The numbers that all stewards have agreed to reopen. */
+  readonly reopened: ReadonlySet<number>;
   /** The certificates that exist or that the liars could complete. */
   readonly chain: readonly Certified[];
   /** By epoch. */
@@ -74,11 +81,21 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const signed = new Map<string, Set<RecordId>>();
   /** Honest stewards, by the epoch and the key of the decision to which they have said yes. */
   const approvers = new Map<string, Set<Did>>();
+  /** By number, the honest stewards who have agreed to reopen it. */
+  const reopeners = new Map<number, Set<Did>>();
+  /** By honest steward and epoch, the replacements that she has approved. */
+  const replacing = new Map<string, Set<Replaced>>();
+  const reopened = new Set<number>();
   const proposedTwice = new Set<number>();
   const rounds = new Map<number, number>();
 
   const isLiar = (did: Did): boolean => cluster.liars.some((each) => each.did === did);
   const placeOf = (did: Did): NodePlace => cluster.places.find((each) => each.did === did)!;
+
+  const officeAt = (number: number): Office =>
+    offices[
+      chain.slice(0, number - 1).filter(({ decision }) => decision.kind === 'stewards').length
+    ]!;
 
   /** A notice is its text, because each proposer may add a dispute of its own. */
   const keyOf: Audit['keyOf'] = (decision) => {
@@ -97,6 +114,19 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       )
       .some(({ account }) => key === keyOf({ kind: 'grant', grants: [grantFor(account)] }));
 
+  /** Each certified replacement allows one ruling and one grant that no person has approved. */
+  const usedSteps = new Set<string>();
+  const useStep = (decision: Decision): boolean => {
+    const notice = chain.find((each) => {
+      const replaced = replacedIn(content, each.decision);
+      return (
+        replaced && isStepOf(decision, replaced) && !usedSteps.has(`${each.id} ${decision.kind}`)
+      );
+    });
+    if (notice) usedSteps.add(`${notice.id} ${decision.kind}`);
+    return notice !== undefined;
+  };
+
   /** People approve nothing that their node shows as certified. Nodes approve checkpoints, and check them again. */
   const checkApprovals = (
     { author, body: { number, decision } }: Proposal,
@@ -112,7 +142,8 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       );
     } else if (
       !isPromised(key) &&
-      !isQuorumWithLiars(approvers.get(`${office.epoch} ${key}`), office)
+      !isQuorumWithLiars(approvers.get(`${office.epoch} ${key}`), office) &&
+      !useStep(decision)
     ) {
       report(
         placeOf(author),
@@ -135,6 +166,9 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     }
     if (number !== chain.length + 1) return;
     checkApprovals(proposal, office);
+    if (chain.some((each) => electsOldKey(decision, replacedIn(content, each.decision)))) {
+      report(placeOf(author), `certificate ${number} makes a replaced key a steward`);
+    }
     chain.push({ id, number, decision });
     if (decision.kind !== 'stewards') return;
     offices.push({ epoch: epoch + 1, stewards: decision.stewards, quorum: decision.quorum });
@@ -142,12 +176,27 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
 
   const countPrecommit = ({ author, body: { epoch, number, proposal } }: Vote): void => {
     const signers = setIn(precommitters, `${number} ${epoch} ${proposal}`).add(author);
-    const changes = chain
-      .slice(0, number - 1)
-      .filter(({ decision }) => decision.kind === 'stewards');
-    if (!isQuorumWithLiars(signers, offices[changes.length]!)) return;
+    if (!isQuorumWithLiars(signers, officeAt(number))) return;
     if (setIn(decided, number).add(proposal).size === 1) return;
     report(placeOf(author), `ordering can decide two proposals for number ${number}`);
+  };
+
+  const countReopening = ({ author, body: { number } }: Vote): void => {
+    const agreed = setIn(reopeners, number).add(author);
+    if (officeAt(number).stewards.every((each) => agreed.has(each))) reopened.add(number);
+  };
+
+  const checkElection = ({ author, body: { number } }: Vote, decision: Decision): void => {
+    const approved = setIn(replacing, `${author} ${officeAt(number).epoch}`);
+    const replaced = replacedIn(content, decision);
+    if (replaced) approved.add(replaced);
+    const isStaying = decision.kind === 'stewards' && decision.stewards.includes(author);
+    if (isStaying && [...approved].some((each) => electsOldKey(decision, each))) {
+      report(
+        placeOf(author),
+        'it has approved the replacement of a key, and then that key as a steward',
+      );
+    }
   };
 
   const checkEquivocation = (record: Proposal | Vote): void => {
@@ -158,14 +207,14 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     } = record;
     const supported = setIn(signed, `${kind} ${author} ${epoch} ${number}`);
     supported.add(isVote(record) ? record.body.proposal : record.id);
-    if (supported.size === 1) return;
     const office = offices[epoch];
+    if (supported.size <= (office && reopened.has(number) ? 2 : 1)) return;
     const proposers = office?.stewards.filter((each) =>
       signed.has(`${kind} ${each} ${epoch} ${number}`),
     );
     const isLastResort =
       isProposal(record) && office && isQuorumWithLiars(new Set(proposers), office);
-    if (isLastResort && supported.size === 2) return void proposedTwice.add(number);
+    if (isLastResort) return void proposedTwice.add(number);
     const what = isVote(record) ? 'votes' : 'proposals';
     report(placeOf(author), `it has signed two ${what} for number ${number} in epoch ${epoch}`);
   };
@@ -198,8 +247,11 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       const tag = tagOf(epoch);
       if (tag?.step === 'prevote') rounds.set(number, Math.max(tag.index, rounds.get(number) ?? 0));
       if (tag?.step === 'precommit') countPrecommit(record);
+      if (tag?.step === 'reopening') countReopening(record);
       const proposal = records.get(id);
-      if (tag || !proposal || !isProposal(proposal)) return true;
+      if (!proposal || !isProposal(proposal)) return true;
+      if (tag?.step === 'by_person') checkElection(record, proposal.body.decision);
+      if (tag) return true;
       setIn(voters, id).add(record.author);
       count(proposal);
       return true;
@@ -207,6 +259,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     approved: (steward, decision, epoch) =>
       void setIn(approvers, `${epoch} ${keyOf(decision)}`).add(steward),
     proposedTwice,
+    reopened,
     checkNode(place) {
       const { council } = place.node!;
       for (const { proposal } of council.certificates()) {

@@ -1,10 +1,14 @@
 /**
  * The council in a simulation: honest people and lying stewards act, and two laws are checked.
  *
- *   draw.ts    the plan
- *   people.ts  honest people, who propose and approve
- *   liars.ts   the tactics of lying stewards
- *   audit.ts   the law `safe`
+ *   draw.ts       the plan
+ *   scenarios.ts  changes of the plan: a restore, a reopening, a replaced key and others
+ *   people.ts     honest people, who propose and approve
+ *   restore.ts    a steward goes back to a backup
+ *   direct.ts     a steward votes like an earlier version
+ *   liars.ts      the tactics of lying stewards
+ *   audit.ts      the law `safe`
+ *   replaced.ts   what both laws know about replaced keys
  *
  * The law `live` is checked here. After the faults, each decision that a quorum of honest stewards has approved must be
  * certified, or reported as passed over for a good reason. A fresh decision must be certified too. Meanwhile the liars
@@ -22,10 +26,13 @@ import type { Liar } from '../adversary/liar.ts';
 import type { Violation } from '../checkers.ts';
 import { TOPIC, type Cluster, type NodePlace } from '../cluster.ts';
 import type { Members } from '../members.ts';
-import type { CouncilAction, CouncilPlan, Plan } from '../nemesis/plan.ts';
+import type { CouncilAction, Matter } from '../nemesis/plan.ts';
 import { createAudit } from './audit.ts';
+import type { PlanOfCouncil } from './draw.ts';
 import { createLyingSteward, type Reaction } from './liars.ts';
 import { createPeople, type Approved, type Business } from './people.ts';
+import { electsOldKey, replacedIn } from './replaced.ts';
+import { backUpAndRestore, type RestoreOptions } from './restore.ts';
 
 /** The time between two looks of a person. */
 const LOOK_MS = 250;
@@ -33,8 +40,6 @@ const LOOK_MS = 250;
 const DEADLINE_MS = 600_000;
 /** With sessions it has this many more for each steward. */
 const DEADLINE_SESSIONS = 100;
-/** If liveness is not owed, the council goes on for this time after the faults. */
-const UNOWED_MS = 10_000;
 /** More than the longest chain of promises between two signatures of a steward. */
 const MICROTASKS = 16;
 
@@ -52,15 +57,24 @@ export interface CouncilReport {
   readonly proposedTwice: number;
   /** The records of liars that the member who relays holds in the end. */
   readonly lies: number;
-  /** False if a liar voted like a node of an earlier version. Then only safety was checked. */
-  readonly isLivenessOwed: boolean;
+  /** Backups that were restored. */
+  readonly restored: number;
+  /** Numbers that all stewards agreed to reopen. */
+  readonly reopened: number;
+  /** Certified replacements of a key. */
+  readonly replaced: number;
+  /** Every run checks liveness. */
+  readonly isLivenessOwed: true;
 }
 
 export interface CouncilRunOptions {
-  readonly plan: Plan & { readonly council: CouncilPlan };
+  readonly plan: PlanOfCouncil;
   readonly cluster: Cluster;
   readonly members: Members;
   readonly liars: readonly Liar[];
+  /** The nodes that start as an earlier version. An upgrade takes a node out. */
+  readonly earlier: Set<number>;
+  readonly restored: (place: NodePlace) => void;
   readonly content: Content;
   /** Calls `run` later, between two steps of the simulation. */
   readonly later: (delayMs: number, run: () => void | Promise<void>) => void;
@@ -68,8 +82,8 @@ export interface CouncilRunOptions {
 }
 
 export interface CouncilRun {
-  /** Call it when the founders have started. */
-  begin(): void;
+  /** Call it when the founders have started, with the time until the faults begin. */
+  begin(calmMs: number): void;
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
   /** Returns what ends the action, if it lasts. */
@@ -90,27 +104,35 @@ const runPromises = async (): Promise<void> => {
 };
 
 /** Whether a certificate can make a decision invalid. */
-const invalidates = (certified: Decision, decision: Decision): boolean => {
+const invalidates = (content: Content, certified: Decision, decision: Decision): boolean => {
+  if (electsOldKey(decision, replacedIn(content, certified))) return true;
   if (decision.kind === 'checkpoint') return certified.kind !== 'grant';
   if (decision.kind !== 'ruling' || certified.kind !== 'ruling') return false;
   return decision.dispute === certified.dispute && decision.dispute !== NO_DISPUTE;
 };
 
 export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
-  const { plan, cluster, members, content, later, broken } = options;
-  const { honest, liars, sessionMs } = plan.council;
+  const { plan, cluster, members, earlier, content, later, broken } = options;
+  const { honest, liars, sessionMs, apart = [] } = plan.council;
   const { scheduler } = cluster;
   const relay = cluster.honest.at(-1)!;
-  const isLivenessOwed = !plan.actions.some(
-    ({ deed }) => deed.do === 'betray' && deed.tactic === 'feign',
-  );
+  let haveFaultsEnded = false;
   let isOver = false;
   let passedOver = 0;
+  let restores = 0;
 
   const unsafe = ({ name }: NodePlace, detail: string): void =>
     broken({ law: 'safe', node: name, detail });
   const audit = createAudit({ cluster, content, report: unsafe });
-  const people = createPeople({ cluster, content, audit });
+  const people = createPeople({ cluster, content, audit, earlier });
+
+  const cutOff = (nodes: readonly number[]): Cancel => {
+    const side = nodes.map((node) => cluster.honest[node]!.address);
+    const others = cluster.honest
+      .map(({ address }) => address)
+      .filter((each) => !side.includes(each));
+    return cluster.network.partition(side, others);
+  };
 
   // --- Liars and ambushes -----------------------------------------------------------------------
 
@@ -143,9 +165,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     const ambush = ambushes.find(({ step }) => step === tagOf(body.epoch)?.step);
     if (!ambush) return;
     ambushes = ambushes.filter((each) => each !== ambush);
-    const { address } = cluster.honest.find(({ did }) => did === author)!;
-    const others = cluster.honest.map((each) => each.address).filter((each) => each !== address);
-    later(ambush.forMs, cluster.network.partition([address], others));
+    later(ambush.forMs, cutOff([cluster.honest.findIndex(({ did }) => did === author)]));
   };
 
   /** Liars and ambushes react when a record of an honest steward is new. */
@@ -164,13 +184,37 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     later(LOOK_MS, look);
   };
 
+  /** Actions with equal matters mean the same decision. */
+  const businesses = new Map<string, Business>();
+  const businessOf = (matter: Matter): Business => {
+    const key = JSON.stringify(matter);
+    return businesses.get(key) ?? businesses.set(key, { matter }).get(key)!;
+  };
+
+  const upgrade = async (node: number): Promise<void> => {
+    if (!earlier.delete(node) || !cluster.honest[node]!.node) return;
+    cluster.crash(node);
+    await cluster.start(node);
+  };
+
+  const restoring: RestoreOptions = {
+    cluster,
+    offices: audit.offices,
+    cutOff,
+    later: (delayMs, run) => later(delayMs, () => (haveFaultsEnded ? undefined : run())),
+    restored(place) {
+      restores += 1;
+      options.restored(place);
+    },
+  };
+
   const propose = ({
     matter,
     by,
     approvers,
     afterMs,
   }: Extract<CouncilAction, { do: 'propose' }>): void => {
-    const business: Business = { matter };
+    const business = businessOf(matter);
     for (const node of by) people.wish(node, business, 'proposer');
     later(afterMs, () => approvers.forEach((node) => people.wish(node, business, 'approver')));
   };
@@ -208,7 +252,8 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     view.dropped.some(
       ({ record }) => audit.keyOf(record.body.decision) === audit.keyOf(decision),
     ) &&
-    (epoch < view.office.epoch || audit.chain.some((each) => invalidates(each.decision, decision)));
+    (epoch < view.office.epoch ||
+      audit.chain.some((each) => invalidates(content, each.decision, decision)));
 
   /** What the member who relays still waits for. */
   const awaited = (fresh: Business): string | undefined => {
@@ -222,6 +267,8 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     if (open) return `an approved ${open.decision.kind} is neither certified nor passed over`;
     const isFreshCertified = fresh.decision !== undefined && isCertified(view, fresh.decision);
     if (!isFreshCertified) return 'a fresh grant is not certified';
+    const isReplacing = relay.node.council.replacements().some(({ step }) => step !== 'done');
+    if (isReplacing) return 'the replacement of a key is not complete';
     return relay.node.council.promised().length > 0 ? 'a new member has no credit' : undefined;
   };
 
@@ -240,7 +287,8 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
   };
 
   return {
-    begin() {
+    begin(calmMs) {
+      if (apart.length > 0) later(calmMs, cutOff(apart));
       later(0, look);
       if (sessionMs !== undefined) later(0, () => changeSession(0, sessionMs));
     },
@@ -265,15 +313,23 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
       }
       if (action.do === 'ambush') ambushes = [...ambushes, action];
       else if (action.do === 'dispute') people.dispute(action.node);
+      else if (action.do === 'upgrade') later(0, () => upgrade(action.node));
+      else if (action.do === 'reopen') action.nodes.forEach((node) => people.reopen(node));
+      else if (action.do === 'restore') backUpAndRestore(restoring, action);
       else propose(action);
       return undefined;
     },
     async settle(wait) {
+      haveFaultsEnded = true;
       ambushes = [];
+      for (const node of plan.council.earlier ?? []) {
+        await upgrade(node);
+        people.reopen(node);
+      }
       // Each steward gets a session in which to propose what the plan has asked for.
       if (sessionMs !== undefined) await wait((honest + 1) * sessionMs);
       people.stopProposing();
-      await (isLivenessOwed ? decideAll(wait) : wait(UNOWED_MS));
+      await decideAll(wait);
       isOver = true;
       for (const { index } of foundingStewards()) {
         if (!members.isPresent(index)) members.comeBack(index);
@@ -294,7 +350,10 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
         proposedTwice: audit.proposedTwice.size,
         // Each record of a liar is its announcement, or follows it directly.
         lies: cluster.liars.flatMap(({ did }) => knowledge?.run(did, 1, 2) ?? []).length,
-        isLivenessOwed,
+        restored: restores,
+        reopened: audit.reopened.size,
+        replaced: audit.chain.filter(({ decision }) => replacedIn(content, decision)).length,
+        isLivenessOwed: true,
       };
     },
   };

@@ -7,7 +7,7 @@
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { LIES } from '../adversary/lies.ts';
 import { AMOUNT_MAX, between, drawFaults, drawNemeses, payments, planOf } from '../nemesis/draw.ts';
-import type { Action, CouncilAction, CouncilPlan, Matter, Plan } from '../nemesis/plan.ts';
+import type { Action, CouncilPlan, FaultAction, Matter, Plan } from '../nemesis/plan.ts';
 import { createRandom, type Random } from '../random.ts';
 import { TACTICS } from './liars.ts';
 
@@ -26,18 +26,36 @@ interface Roles extends CouncilPlan {
   readonly leaving: readonly number[];
 }
 
-const placesFrom = (first: number, count: number): readonly number[] =>
+export type PlanOfCouncil = Plan & { readonly council: CouncilPlan };
+
+/** What a scenario assumes about the stewards. The seed chooses what is not given. */
+export interface Casting {
+  readonly hasLiars?: boolean;
+  /** No honest steward is absent, leaves for good, or takes turns with the others. */
+  readonly isEverybodyOnline?: true;
+}
+
+export const placesFrom = (first: number, count: number): readonly number[] =>
   Array.from({ length: count }, (_, index) => first + index);
 
-const action = (atMs: number, deed: CouncilAction): Action => ({ atMs, nemesis: 'council', deed });
+export const action = (atMs: number, deed: FaultAction): Action => ({
+  atMs,
+  nemesis: 'council',
+  deed,
+});
 
-const drawRoles = (random: Random, stewards: number): Roles => {
+const drawRoles = (
+  random: Random,
+  stewards: number,
+  { hasLiars, isEverybodyOnline }: Casting,
+): Roles => {
   const { faultsMax, votesMin } = quorumOf(stewards);
-  const liars = random.next() < 0.7 ? Math.min(faultsMax, 1 + random.integer(3)) : 0;
+  const liars = (hasLiars ?? random.next() < 0.7) ? Math.min(faultsMax, 1 + random.integer(3)) : 0;
   const honest = stewards - liars;
-  const spare = random.next() < 0.4 ? placesFrom(votesMin, honest - votesMin) : [];
+  const spare =
+    !isEverybodyOnline && random.next() < 0.4 ? placesFrom(votesMin, honest - votesMin) : [];
   const absent = spare.filter(() => random.next() < 0.7);
-  const hasSessions = stewards > 1 && random.next() < 0.15;
+  const hasSessions = !isEverybodyOnline && stewards > 1 && random.next() < 0.15;
   return {
     honest,
     liars,
@@ -105,7 +123,7 @@ const drawProposals = (random: Random, roles: Roles): readonly Action[] => {
 const drawTactics = (random: Random, { liars }: Roles): readonly Action[] =>
   placesFrom(0, liars).flatMap((liar) =>
     Object.entries(TACTICS)
-      .filter(([, { share }]) => random.next() < share)
+      .filter(([, { share }]) => share > 0 && random.next() < share)
       .map(([tactic]) => {
         const atMs = random.pick([0, 0, between(random, 0, SPAN_MS)]);
         const forMs = random.next() < 0.7 ? undefined : between(random, 3_000, SPAN_MS);
@@ -129,9 +147,14 @@ const drawPeers = (random: Random, roles: Roles): readonly (readonly number[])[]
   });
 
 /** A mixture with so many stewards. The nemeses that lie about payments take part only if they are `forced`. */
-export const drawCouncil = (seed: string, stewards: number, forced: readonly string[]): Plan => {
+export const drawCouncil = (
+  seed: string,
+  stewards: number,
+  forced: readonly string[],
+  casting: Casting = {},
+): PlanOfCouncil => {
   const random = createRandom(seed).fork('council');
-  const roles = drawRoles(random.fork('roles'), stewards);
+  const roles = drawRoles(random.fork('roles'), stewards, casting);
   const { nodes, leaving, ...council } = roles;
   const scene = { nodes, spanMs: SPAN_MS };
   const nemeses = drawNemeses(random, forced).filter(

@@ -2,8 +2,8 @@
  * Lying stewards: they sign in the council's topic whatever they like, and show it to whom they like.
  *
  * A liar learns each record of an honest steward in the moment in which it is signed, and no partition holds for it.
- * It signs only records of a valid form, because nodes stop listening to a peer that sends others. All its records
- * follow its announcement, so its chain forks at each of them, and each can be shown without the others.
+ * It signs only records of a valid form, because nodes stop listening to a peer that sends others. Each of its records
+ * follows its announcement or nothing, so its chain forks at each of them, and each can be shown without the others.
  */
 import { COUNCIL_TOPIC, type Decision, type ProposalBody } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -41,7 +41,7 @@ export type Reaction = (record: Proposal | Vote) => void;
 
 export interface Tactic {
   readonly summary: string;
-  /** The share of the liars who use it. */
+  /** The share of the liars who use it. 0: only a scenario gives it to them. */
   readonly share: number;
   readonly begin: (means: Means) => Reaction;
 }
@@ -168,6 +168,20 @@ const feign: Tactic['begin'] = ({ next, halves, show }) => {
   };
 };
 
+const downgrade: Tactic['begin'] = ({ random, next, halves, show }) => {
+  const how = { isUnannounced: true };
+  const voteFor = (id: RecordId, to: readonly Did[]): void =>
+    void show(vote(next().epoch, next().number, id), to, how);
+  voteFor(NO_DISPUTE, halves().flat());
+  return (record) => {
+    voteFor(NO_DISPUTE, halves().flat());
+    if (!isProposal(record) || random.next() < 0.7) return;
+    const [to = []] = halves();
+    const id = show(proposal({ ...next(), decision: record.body.decision }), to, how);
+    if (id !== undefined) voteFor(id, to);
+  };
+};
+
 const announcement = vote(tagged('announcement'), 1, NO_DISPUTE);
 
 const announce: Tactic['begin'] = ({ show }) => {
@@ -195,6 +209,11 @@ export const TACTICS: { readonly [name: string]: Tactic } = {
   },
   filibuster: { summary: 'proposes a checkpoint for every number', share: 0.15, begin: filibuster },
   feign: { summary: 'votes like a node of an earlier version', share: 0.07, begin: feign },
+  downgrade: {
+    summary: 'proposes and votes directly, and supports no other proposal',
+    share: 0,
+    begin: downgrade,
+  },
 };
 
 export interface LyingStewardOptions extends Pick<Means, 'next' | 'checkpoint'> {

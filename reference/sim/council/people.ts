@@ -21,6 +21,8 @@ export interface PeopleOptions {
   readonly cluster: Cluster;
   readonly content: Content;
   readonly audit: Audit;
+  /** The nodes that vote like an earlier version now. */
+  readonly earlier: ReadonlySet<number>;
 }
 
 /** A matter of the plan. Its decision is known when the first proposer has worked it out. */
@@ -41,6 +43,8 @@ export interface People {
   wish(node: number, business: Business, role: 'proposer' | 'approver'): void;
   /** A person wants to dispute a payment. */
   dispute(node: number): void;
+  /** From now on, a person agrees to reopen whenever the node allows it, and demands that all stewards agree. */
+  reopen(node: number): void;
   /** From now on, proposers only approve what they have proposed so far. */
   stopProposing(): void;
   /** Each person gives at most one command. */
@@ -61,6 +65,7 @@ interface Person {
   readonly place: NodePlace;
   wishes: readonly Wish[];
   wantsDispute: boolean;
+  wantsReopening: boolean;
   /** Wishes take turns, so that one that is refused does not hold up the others. */
   turn: number;
 }
@@ -112,6 +117,12 @@ const decisionOn = (
       const credit = { currency: CURRENCY, baseline: BASELINE_DEFAULT, cap: CAP_DEFAULT };
       return noticeOf(content, TOPIC, account, { names, credit });
     }
+    case 'replace': {
+      const replaces = cluster.places[matter.old]!.did;
+      const key =
+        matter.by === undefined ? keyOf('new key', matter.old) : cluster.places[matter.by]!;
+      return noticeOf(content, TOPIC, replaces, { replaces, account: key.did });
+    }
     case 'stewards': {
       const stewards = matter.places.map((index) => cluster.places[index]!.did);
       return { kind: 'stewards', stewards, quorum: quorumOf(stewards.length).votesMin };
@@ -120,11 +131,12 @@ const decisionOn = (
 };
 
 export const createPeople = (options: PeopleOptions): People => {
-  const { cluster, audit } = options;
+  const { cluster, audit, earlier } = options;
   const people = cluster.honest.map((place): Person => ({
     place,
     wishes: [],
     wantsDispute: false,
+    wantsReopening: false,
     turn: 0,
   }));
   const approved = new Map<string, Approved>();
@@ -149,7 +161,7 @@ export const createPeople = (options: PeopleOptions): People => {
     wish.approvedIn = epoch;
   };
 
-  const pursue = (wish: Wish, node: Node, view: CouncilView): Command => {
+  const pursue = (wish: Wish, node: Node, view: CouncilView, isDirect: boolean): Command => {
     const { business } = wish;
     const { epoch } = view.office;
     const key = business.decision && audit.keyOf(business.decision);
@@ -168,6 +180,8 @@ export const createPeople = (options: PeopleOptions): People => {
       return node.council.vote(id).then((voted) => {
         const wasGiven =
           !voted.ok && voted.status === 'already_voted' && open.voters.includes(node.did);
+        // A direct vote ends with its number, so the person says yes again later.
+        if (isDirect && view.office.stewards.length > 1) return;
         if (voted.ok || wasGiven) confirm(wish, node.did, decision, epoch);
       });
     }
@@ -186,6 +200,14 @@ export const createPeople = (options: PeopleOptions): People => {
     return node.dispute(TOPIC, row.record.id, DISPUTE_REASON);
   };
 
+  const reopen = ({ place, wantsReopening }: Person, node: Node): Command => {
+    if (!wantsReopening || earlier.has(place.index)) return undefined;
+    const { isSteward, office, ordering } = node.council.view();
+    const isAllowed = isSteward && (ordering.isBlocked || ordering.reopenedBy.length > 0);
+    if (!isAllowed || ordering.reopenedBy.includes(node.did)) return undefined;
+    return node.council.reopen(office.stewards.length);
+  };
+
   const pursueNext = (person: Person, node: Node): void => {
     const { epoch } = audit.offices.at(-1)!;
     const wishes = person.wishes.filter(
@@ -194,19 +216,20 @@ export const createPeople = (options: PeopleOptions): People => {
     if (wishes.length === 0) return;
     const view = node.council.view();
     if (!view.isSteward) return;
+    const isDirect = view.ordering.mode === 'direct' || earlier.has(person.place.index);
     for (let tried = 0; tried < wishes.length; tried++) {
       const wish = wishes[person.turn++ % wishes.length]!;
       if (wish.approvedIn === view.office.epoch) continue;
       // An approval may wait seconds for its certificate. Meanwhile the person goes on with other wishes.
-      const about = view.ordering.mode === 'direct' ? person : wish;
-      if (ask(about, node, pursue(wish, node, view))) return;
+      const about = isDirect ? person : wish;
+      if (ask(about, node, pursue(wish, node, view, isDirect))) return;
     }
   };
 
   const act = (person: Person): void => {
     const { node, failed } = person.place;
     if (!node || failed || node === unanswered.get(person)) return;
-    if (!ask(person, node, dispute(person, node))) pursueNext(person, node);
+    if (!ask(person, node, dispute(person, node) ?? reopen(person, node))) pursueNext(person, node);
   };
 
   return {
@@ -215,6 +238,7 @@ export const createPeople = (options: PeopleOptions): People => {
       person.wishes = [...person.wishes, { business, mayPropose: role === 'proposer' }];
     },
     dispute: (node) => void (people[node]!.wantsDispute = true),
+    reopen: (node) => void (people[node]!.wantsReopening = true),
     stopProposing() {
       for (const wish of people.flatMap(({ wishes }) => wishes)) wish.mayPropose = false;
     },

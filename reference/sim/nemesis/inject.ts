@@ -182,6 +182,9 @@ export const createInjector = (options: InjectorOptions): Injector => {
       case 'dispute':
       case 'ambush':
       case 'propose':
+      case 'upgrade':
+      case 'reopen':
+      case 'restore':
       case 'betray': {
         const stop = options.council?.inject(fault);
         if (stop && fault.do === 'betray' && fault.forMs !== undefined) lastFor(fault.forMs, stop);

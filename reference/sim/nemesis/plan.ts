@@ -17,6 +17,8 @@ export interface Cut {
 /** What stewards decide on. The serial number makes the decisions of one run differ. */
 export type Matter =
   | { readonly kind: 'grant' | 'ruling' | 'checkpoint' | 'member'; readonly serial: number }
+  /** The key of one place is replaced by that of another, or by a key that has no node. */
+  | { readonly kind: 'replace'; readonly old: number; readonly by: number | undefined }
   | { readonly kind: 'stewards'; readonly places: readonly number[] };
 
 /** What people and lying stewards do in a run of the council. People wait until their node lets them. */
@@ -29,6 +31,21 @@ export type CouncilAction =
       readonly by: readonly number[];
       readonly approvers: readonly number[];
       readonly afterMs: number;
+    }
+  /** A node of `CouncilPlan.earlier` starts again with this version. */
+  | { readonly do: 'upgrade'; readonly node: number }
+  /** From now on, these stewards agree to reopen as soon as their nodes allow it. */
+  | { readonly do: 'reopen'; readonly nodes: readonly number[] }
+  /**
+   * A steward makes a backup, and the nodes in `behind` are cut off. After `afterMs` or later, she restores the backup.
+   * Then she reaches only those nodes for `forMs`.
+   */
+  | {
+      readonly do: 'restore';
+      readonly node: number;
+      readonly behind: readonly number[];
+      readonly afterMs: number;
+      readonly forMs: number;
     }
   /** The next steward who signs a ballot of this step is cut off from all nodes, before it can send that ballot. */
   | { readonly do: 'ambush'; readonly step: 'prevote' | 'precommit'; readonly forMs: number }
@@ -50,6 +67,12 @@ export interface CouncilPlan {
   readonly absent: readonly number[];
   /** If defined, the honest stewards are online one after the other, each for this time. */
   readonly sessionMs: number | undefined;
+  /** The stewards who vote like an earlier version until they upgrade, at the latest when the faults end. */
+  readonly earlier?: readonly number[];
+  /** The nodes that are cut off from the others from their first start until the faults begin. */
+  readonly apart?: readonly number[];
+  /** The last node has no founding grant, so its key can replace that of a member. */
+  readonly hasNewKey?: boolean;
 }
 
 /** What may be done. Nodes are named by their place, from 0; times are virtual milliseconds. */
@@ -160,10 +183,11 @@ const conditionsText = (conditions: Partial<Conditions>): string =>
     )
     .join(', ');
 
-const matterText = (matter: Matter): string =>
-  matter.kind === 'stewards'
-    ? `the stewards ${names(matter.places)}`
-    : `${matter.kind} ${matter.serial}`;
+const matterText = (matter: Matter): string => {
+  if (matter.kind === 'stewards') return `the stewards ${names(matter.places)}`;
+  if (matter.kind !== 'replace') return `${matter.kind} ${matter.serial}`;
+  return `to replace key ${matter.old + 1} by ${matter.by === undefined ? 'a new key' : `key ${matter.by + 1}`}`;
+};
 
 const spanText = (forMs: number | undefined): string =>
   forMs === undefined ? 'to the end' : `for ${seconds(forMs)}`;
@@ -205,7 +229,15 @@ export const describeFault = (fault: FaultAction): string => {
       return `liar ${fault.liar + 1} tells "${fault.lie}" ${spanText(fault.forMs)}`;
     case 'dispute':
       return `node ${fault.node + 1} disputes its first payment`;
+    case 'upgrade':
+      return `node ${fault.node + 1} upgrades`;
+    case 'reopen':
+      return `node ${names(fault.nodes)} agrees to reopen`;
+    case 'restore':
+      return `node ${fault.node + 1} makes a backup, and ${names(fault.behind)} is cut off; after ${seconds(fault.afterMs)}, it restores the backup and reaches only that side for ${seconds(fault.forMs)}`;
     case 'propose':
+      if (fault.by.length === 0)
+        return `node ${names(fault.approvers)} approves ${matterText(fault.matter)}`;
       return `node ${names(fault.by)} proposes ${matterText(fault.matter)}; after ${seconds(fault.afterMs)}, ${names(fault.approvers)} approves`;
     case 'ambush':
       return `the next steward who signs a ${fault.step} is cut off for ${seconds(fault.forMs)}`;
@@ -231,15 +263,17 @@ export const describePlan = ({ actions }: Plan): string[] => {
 export const describePeers = ({ peers = [] }: Plan): string[] =>
   peers.map((dialled, node) => `node ${node + 1} dials ${names(dialled)}`);
 
-/** The stewards of a plan, in up to three lines. No lines if it is no run of the council. */
+/** The stewards of a plan, in a few lines. No lines if it is no run of the council. */
 export const describeStewards = ({ council, nodes }: Plan): string[] => {
   if (!council) return [];
-  const { honest, liars, absent, sessionMs } = council;
+  const { honest, liars, absent, sessionMs, earlier = [], apart = [] } = council;
   const from = (first: number, count: number): string =>
     names(Array.from({ length: count }, (_, index) => first + index));
   return [
     `honest stewards: ${from(0, honest)}; lying stewards: ${from(nodes, liars)}`,
     ...(absent.length === 0 ? [] : [`never online: ${names(absent)}`]),
+    ...(earlier.length === 0 ? [] : [`of an earlier version at first: ${names(earlier)}`]),
+    ...(apart.length === 0 ? [] : [`cut off before the faults begin: ${names(apart)}`]),
     ...(sessionMs
       ? [`the honest stewards are online in turn, each for ${seconds(sessionMs)}`]
       : []),
