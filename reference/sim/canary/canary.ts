@@ -11,7 +11,14 @@ import { accepted } from '#contracts/outcome.ts';
 import type { CreateRecords, RecordStatus, SignedRecord } from '#contracts/records.ts';
 import type { createNode } from '#reference/node/node.ts';
 import type { Violation } from '../checkers.ts';
-import { halfQuorum, noOrdering } from './council.ts';
+import {
+  halfQuorum,
+  noOrdering,
+  oldBallots,
+  oldKey,
+  oneDirectVote,
+  oneWitness,
+} from './council.ts';
 import { absentAuthor, chatter, clockDedupe, disorder, hoard, holes } from './gossip.ts';
 import { firstCome, floats, mint, stale } from './ledger.ts';
 
@@ -202,5 +209,41 @@ export const canaries: { readonly [name: string]: Canary } = {
     nemeses: ['halves'],
     stewards: 2,
     plant: deciding(noOrdering),
+  },
+  'old-ballots': {
+    laws: ['safe'],
+    summary: 'stewards count old votes after they have agreed to reopen',
+    on: Infinity,
+    nemeses: [],
+    stewards: 3,
+    scenario: 'reopen',
+    plant: deciding(oldBallots),
+  },
+  'one-direct-vote': {
+    laws: ['live'],
+    summary: 'one direct vote makes all stewards vote directly',
+    on: Infinity,
+    nemeses: [],
+    stewards: 4,
+    scenario: 'unannounced',
+    plant: deciding(oneDirectVote),
+  },
+  'one-witness': {
+    laws: ['single', 'safe'],
+    summary: 'a restored steward signs as soon as one peer has answered',
+    on: Infinity,
+    nemeses: [],
+    stewards: 3,
+    scenario: 'restore',
+    program: oneWitness,
+  },
+  'old-key': {
+    laws: ['safe'],
+    summary: 'stewards elect a key that is being replaced',
+    on: Infinity,
+    nemeses: [],
+    stewards: 3,
+    scenario: 'replace',
+    plant: deciding(oldKey),
   },
 };

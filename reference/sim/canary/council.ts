@@ -1,6 +1,10 @@
-/** Bugs in the council layer. */
+/** Bugs in the council. */
 import type { CreateCouncilLayer } from '#contracts/council.ts';
-import { votingDirectly } from '../council/direct.ts';
+import { tagOf } from '#contracts/ordering.ts';
+import { isProposal, isVote, type Chain } from '#reference/layers/council/chain.ts';
+import { createOrdering } from '#reference/layers/council/ordering/ordering.ts';
+import { createNode } from '#reference/node/node.ts';
+import { overriding, votingDirectly } from '../council/direct.ts';
 
 type Mutant = (create: CreateCouncilLayer) => CreateCouncilLayer;
 
@@ -17,3 +21,56 @@ export const halfQuorum: Mutant = (create) => (options) => {
 
 /** A person's yes is the binding vote. That is safe, but votes can split for ever. */
 export const noOrdering: Mutant = (create) => (options) => votingDirectly(create(options));
+
+/** Until a steward sees that all have agreed to reopen, she orders as if nobody had. So old votes count as ballots. */
+export const oldBallots: Mutant = (create) => (options) => {
+  const council = create(options);
+  const { ordering, accepted: certified, faultsMax } = council;
+  const unaware = createOrdering({
+    ...options,
+    chain: council.chain as Chain,
+    certified,
+    faultsMax,
+  });
+  return overriding(council, {
+    add(record) {
+      const step = council.add(record);
+      const isSeen = isProposal(record) || isVote(record);
+      if (isSeen && tagOf(record.body.epoch)?.step !== 'reopening') unaware.add(record);
+      return step;
+    },
+    ordering: {
+      ...ordering,
+      nextMove(input) {
+        const { reopenedBy, isReopened } = ordering.view(input.isValid);
+        return (reopenedBy.length > 0 && !isReopened ? unaware : ordering).nextMove(input);
+      },
+    },
+  });
+};
+
+/** One steward who votes without an announcement makes all vote directly. */
+export const oneDirectVote: Mutant = (create) => (options) => {
+  const council = create(options);
+  return votingDirectly(council, () => council.ordering.view(() => true).earlier.length > 0);
+};
+
+/** The checks of a list of stewards see no replacement, neither an open nor a certified one. */
+export const oldKey: Mutant = (create) => (options) => {
+  const council = create(options);
+  const { succession } = council;
+  return overriding(council, {
+    succession: {
+      ...succession,
+      views: () => [],
+      noticeIn(decision) {
+        const notice = succession.noticeIn(decision);
+        return notice?.fact && 'replaces' in notice.fact ? { ...notice, fact: undefined } : notice;
+      },
+    },
+  });
+};
+
+/** A restored node takes its start for an ordinary one, after which the answer of any one peer is enough. */
+export const oneWitness: typeof createNode = ({ notes, ...options }) =>
+  createNode({ ...options, ...(notes && { notes: { ...notes, isInPlace: true } }) });

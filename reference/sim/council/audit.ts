@@ -6,7 +6,8 @@
  *
  * - No number has two such certificates, and nodes accept no others.
  * - Ordering decides one value for each number, also with every precommit that the liars could add.
- * - Each certificate has the approvals of a quorum, of which only the liars' may be missing. No approval counts twice.
+ * - Each certificate has the approvals of a quorum, of which only the liars' may be missing. No approval counts twice,
+ *   and none counts that a person gave while her node held the withdrawal of the proposal.
  * - No honest steward signs two proposals or two votes for one epoch and number, or is blamed for that. There are two
  *   exceptions: further binding proposals after a quorum has used up its first, and one more binding proposal and vote
  *   after all stewards have agreed to reopen.
@@ -52,6 +53,10 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
+  /** By proposal, the records with which its author has withdrawn it. */
+  readonly withdrawals: ReadonlyMap<RecordId, ReadonlySet<RecordId>>;
+  /** By the key of its decision, each proposal that an honest steward has withdrawn. */
+  readonly withdrawn: ReadonlyMap<string, RecordId>;
   /** The numbers that all stewards have agreed to reopen. */
   readonly reopened: ReadonlySet<number>;
   /** The certificates that exist or that the liars could complete. */
@@ -85,6 +90,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const reopeners = new Map<number, Set<Did>>();
   /** By honest steward and epoch, the replacements that she has approved. */
   const replacing = new Map<string, Set<Replaced>>();
+  /** By number and honest steward, the proposals that have her prevote. */
+  const prevoted = new Map<string, Set<RecordId>>();
+  const withdrawals = new Map<RecordId, Set<RecordId>>();
+  const withdrawn = new Map<string, RecordId>();
   const reopened = new Set<number>();
   const proposedTwice = new Set<number>();
   const rounds = new Map<number, number>();
@@ -186,6 +195,23 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     if (officeAt(number).stewards.every((each) => agreed.has(each))) reopened.add(number);
   };
 
+  const keyOfProposal = (id: RecordId): string | undefined => {
+    const record = records.get(id);
+    return record && isProposal(record) ? keyOf(record.body.decision) : undefined;
+  };
+
+  const noteWithdrawal = ({ id, author, body: { proposal } }: Vote): void => {
+    const key = keyOfProposal(proposal);
+    if (key === undefined || records.get(proposal)!.author !== author) return;
+    setIn(withdrawals, proposal).add(id);
+    if (!isLiar(author)) withdrawn.set(key, proposal);
+  };
+
+  const hasPrevotedWithdrawn = (steward: Did, number: number): boolean => {
+    const keys = new Set([...withdrawals.keys()].map(keyOfProposal));
+    return [...setIn(prevoted, `${number} ${steward}`)].some((id) => keys.has(keyOfProposal(id)));
+  };
+
   const checkElection = ({ author, body: { number } }: Vote, decision: Decision): void => {
     const approved = setIn(replacing, `${author} ${officeAt(number).epoch}`);
     const replaced = replacedIn(content, decision);
@@ -209,8 +235,9 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     supported.add(isVote(record) ? record.body.proposal : record.id);
     const office = offices[epoch];
     if (supported.size <= (office && reopened.has(number) ? 2 : 1)) return;
-    const proposers = office?.stewards.filter((each) =>
-      signed.has(`${kind} ${each} ${epoch} ${number}`),
+    const proposers = office?.stewards.filter(
+      (each) =>
+        signed.has(`${kind} ${each} ${epoch} ${number}`) || hasPrevotedWithdrawn(each, number),
     );
     const isLastResort =
       isProposal(record) && office && isQuorumWithLiars(new Set(proposers), office);
@@ -240,12 +267,16 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     add(record) {
       if (records.has(record.id) || !(isProposal(record) || isVote(record))) return false;
       records.set(record.id, record);
+      if (isVote(record) && tagOf(record.body.epoch)?.step === 'withdrawal') noteWithdrawal(record);
       if (isLiar(record.author)) return true;
       checkEquivocation(record);
       if (!isVote(record)) return true;
       const { epoch, number, proposal: id } = record.body;
       const tag = tagOf(epoch);
-      if (tag?.step === 'prevote') rounds.set(number, Math.max(tag.index, rounds.get(number) ?? 0));
+      if (tag?.step === 'prevote') {
+        rounds.set(number, Math.max(tag.index, rounds.get(number) ?? 0));
+        setIn(prevoted, `${number} ${record.author}`).add(id);
+      }
       if (tag?.step === 'precommit') countPrecommit(record);
       if (tag?.step === 'reopening') countReopening(record);
       const proposal = records.get(id);
@@ -260,6 +291,8 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       void setIn(approvers, `${epoch} ${keyOf(decision)}`).add(steward),
     proposedTwice,
     reopened,
+    withdrawals,
+    withdrawn,
     checkNode(place) {
       const { council } = place.node!;
       for (const { proposal } of council.certificates()) {

@@ -63,6 +63,8 @@ export interface CouncilReport {
   readonly reopened: number;
   /** Certified replacements of a key. */
   readonly replaced: number;
+  /** Proposals that honest stewards withdrew. */
+  readonly withdrawn: number;
   /** Every run checks liveness. */
   readonly isLivenessOwed: true;
 }
@@ -242,6 +244,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
 
   /** All nodes approve a checkpoint by themselves, unless it decides a fork. */
   const isOwed = ({ decision, epoch, stewards }: Approved): boolean => {
+    if (audit.withdrawn.has(audit.keyOf(decision))) return false;
     const count = members.current().filter(({ did }) => stewards.has(did)).length;
     return decision.kind === 'checkpoint'
       ? count > 0 && relay.node!.conflicts(TOPIC).length === 0
@@ -313,6 +316,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
       }
       if (action.do === 'ambush') ambushes = [...ambushes, action];
       else if (action.do === 'dispute') people.dispute(action.node);
+      else if (action.do === 'withdraw') people.withdraw(action.node, businessOf(action.matter));
       else if (action.do === 'upgrade') later(0, () => upgrade(action.node));
       else if (action.do === 'reopen') action.nodes.forEach((node) => people.reopen(node));
       else if (action.do === 'restore') backUpAndRestore(restoring, action);
@@ -348,11 +352,11 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
         contested: rounds.filter((round) => round > 0).length,
         roundMax: Math.max(0, ...rounds),
         proposedTwice: audit.proposedTwice.size,
-        // Each record of a liar is its announcement, or follows it directly.
-        lies: cluster.liars.flatMap(({ did }) => knowledge?.run(did, 1, 2) ?? []).length,
+        lies: cluster.liars.flatMap(({ did }) => knowledge?.run(did, 1, Infinity) ?? []).length,
         restored: restores,
         reopened: audit.reopened.size,
         replaced: audit.chain.filter(({ decision }) => replacedIn(content, decision)).length,
+        withdrawn: audit.withdrawn.size,
         isLivenessOwed: true,
       };
     },

@@ -2,8 +2,8 @@
  * Lying stewards: they sign in the council's topic whatever they like, and show it to whom they like.
  *
  * A liar learns each record of an honest steward in the moment in which it is signed, and no partition holds for it.
- * It signs only records of a valid form, because nodes stop listening to a peer that sends others. Each of its records
- * follows its announcement or nothing, so its chain forks at each of them, and each can be shown without the others.
+ * It signs only records of a valid form, because nodes stop listening to a peer that sends others. Most of its records
+ * follow its announcement or nothing, so its chain forks at each of them, and each can be shown without the others.
  */
 import { COUNCIL_TOPIC, type Decision, type ProposalBody } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -34,6 +34,8 @@ interface Showing {
   readonly timestamp?: number;
   /** The record does not follow the announcement. */
   readonly isUnannounced?: boolean;
+  /** The record follows this one of the liar, and is shown with all records before it. */
+  readonly previous?: RecordId | undefined;
 }
 
 /** The answer of a liar to each record of an honest steward. */
@@ -47,6 +49,8 @@ export interface Tactic {
 }
 
 const WITHHELD_MS_MAX = 15_000;
+/** For each number. All these records must fit in one message. */
+const RETRACTIONS_MAX = 8;
 
 const vote = (epoch: number, number: number, proposal: RecordId): CouncilDraft => ({
   kind: 'icn/vote/1',
@@ -182,6 +186,35 @@ const downgrade: Tactic['begin'] = ({ random, next, halves, show }) => {
   };
 };
 
+/** Proposes a checkpoint or a copy of an honest proposal, and withdraws it when stewards begin to support it. */
+const retract: Tactic['begin'] = ({ random, next, checkpoint, halves, show }) => {
+  let state: {
+    number: number;
+    count: number;
+    last?: RecordId | undefined;
+    open?: RecordId | undefined;
+  } = { number: 0, count: 0 };
+  let copied: Decision | undefined;
+  const append = (draft: CouncilDraft, to: readonly Did[]): RecordId | undefined =>
+    (state.last = show(draft, to, { previous: state.last }));
+  return (record) => {
+    const { epoch, number } = next();
+    if (state.number < number) state = { number, count: 0 };
+    if (isProposal(record)) copied = record.body.decision;
+    if (state.open) {
+      if (isProposal(record) || random.next() < 0.5) return;
+      append(vote(tagged('withdrawal', state.count++), number, state.open), halves()[0]!);
+      state.open = undefined;
+      return;
+    }
+    const decision = random.next() < 0.3 ? checkpoint() : copied;
+    if (!decision || state.count >= RETRACTIONS_MAX) return;
+    const motion = tagged('by_person', state.count);
+    state.open = append(proposal({ ...next(), epoch: random.pick([epoch, motion]), decision }), []);
+    if (state.open) append(vote(motion, number, state.open), halves().flat());
+  };
+};
+
 const announcement = vote(tagged('announcement'), 1, NO_DISPUTE);
 
 const announce: Tactic['begin'] = ({ show }) => {
@@ -214,6 +247,7 @@ export const TACTICS: { readonly [name: string]: Tactic } = {
     share: 0,
     begin: downgrade,
   },
+  retract: { summary: 'proposes and withdraws, again and again', share: 0, begin: retract },
 };
 
 export interface LyingStewardOptions extends Pick<Means, 'next' | 'checkpoint'> {
@@ -232,6 +266,8 @@ export const createLyingSteward = (
   const first = liar.signDraft(announcement, undefined, 0)!;
   /** By their text, the records that it has signed and the nodes that it has shown them to. */
   const made = new Map<string, { readonly record: SignedRecord; readonly shownTo: Set<Did> }>();
+  /** By id, a record and all records before it. */
+  const chains = new Map<RecordId, readonly SignedRecord[]>();
 
   const halves: Means['halves'] = () => {
     const peers = random.shuffle(liar.peers());
@@ -239,13 +275,15 @@ export const createLyingSteward = (
     return [peers.slice(0, half), peers.slice(half)];
   };
 
-  const show: Means['show'] = (draft, to, { delayMs = 0, timestamp = 0, isUnannounced } = {}) => {
-    const text = JSON.stringify([draft, timestamp, isUnannounced]);
-    const before = isUnannounced ? [] : [first];
-    const record = made.get(text)?.record ?? liar.signDraft(draft, before[0], timestamp);
+  const show: Means['show'] = (draft, to, how = {}) => {
+    const { delayMs = 0, timestamp = 0, isUnannounced, previous } = how;
+    const text = JSON.stringify([draft, timestamp, isUnannounced, previous]);
+    const before = (previous && chains.get(previous)) ?? (isUnannounced ? [] : [first]);
+    const record = made.get(text)?.record ?? liar.signDraft(draft, before.at(-1), timestamp);
     if (!record) return undefined;
     const shownTo = made.get(text)?.shownTo ?? new Set<Did>();
     made.set(text, { record, shownTo });
+    chains.set(record.id, [...before, record]);
     signed(record);
     const records = [...before, record].map(asJson);
     for (const peer of to.filter((each) => !shownTo.has(each))) {

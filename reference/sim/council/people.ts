@@ -1,13 +1,14 @@
 /**
- * The honest people of a simulated council: they file disputes, propose and approve, and see only their own node.
+ * The honest people of a simulated council: they file disputes, propose, approve, withdraw and reopen.
  *
  * A node may be down, or refuse a command for a while. So a person has _wishes_, and looks again and again whether one
- * of them needs a command now. A person says yes to a decision once, and again only after the stewards have changed.
+ * of them needs a command now. A person says yes to a decision once, and again only after the stewards have changed,
+ * or after a liar has withdrawn the copy of the proposal that had her yes.
  */
-import type { CouncilView, Decision } from '#contracts/certificates.ts';
+import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import { BASELINE_DEFAULT, CAP_DEFAULT } from '#contracts/genesis.ts';
-import type { Did } from '#contracts/identifiers.ts';
+import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { givenName } from '#reference/layers/council/names.ts';
 import { noticeOf } from '#reference/layers/council/notices.ts';
@@ -41,6 +42,8 @@ export interface Approved {
 export interface People {
   /** A person wants to propose and approve a decision, or only to approve it. */
   wish(node: number, business: Business, role: 'proposer' | 'approver'): void;
+  /** A person wants to withdraw what she has proposed. */
+  withdraw(node: number, business: Business): void;
   /** A person wants to dispute a payment. */
   dispute(node: number): void;
   /** From now on, a person agrees to reopen whenever the node allows it, and demands that all stewards agree. */
@@ -58,12 +61,16 @@ interface Wish {
   readonly business: Business;
   mayPropose: boolean;
   /** The epoch in which the node has confirmed the yes. */
-  approvedIn?: number;
+  approvedIn?: number | undefined;
+  /** The proposals that the person has said yes to, until she finds them withdrawn. */
+  readonly proposals: Set<RecordId>;
 }
 
 interface Person {
   readonly place: NodePlace;
   wishes: readonly Wish[];
+  /** What she wants to withdraw. */
+  readonly regrets: Set<Business>;
   wantsDispute: boolean;
   wantsReopening: boolean;
   /** Wishes take turns, so that one that is refused does not hold up the others. */
@@ -135,6 +142,7 @@ export const createPeople = (options: PeopleOptions): People => {
   const people = cluster.honest.map((place): Person => ({
     place,
     wishes: [],
+    regrets: new Set(),
     wantsDispute: false,
     wantsReopening: false,
     turn: 0,
@@ -161,6 +169,22 @@ export const createPeople = (options: PeopleOptions): People => {
     wish.approvedIn = epoch;
   };
 
+  const holdsWithdrawal = (node: Node, proposal: RecordId): boolean =>
+    [...(audit.withdrawals.get(proposal) ?? [])].some((id) =>
+      node.knowledge(COUNCIL_TOPIC).has(id),
+    );
+
+  /** An approval ends with the proposal that it names. */
+  const reconsider = (wish: Wish, node: Node): void => {
+    const ended = [...wish.proposals].find((id) => holdsWithdrawal(node, id));
+    if (ended === undefined) return;
+    wish.proposals.delete(ended);
+    approved
+      .get(`${wish.approvedIn} ${audit.keyOf(wish.business.decision!)}`)
+      ?.stewards.delete(node.did);
+    wish.approvedIn = undefined;
+  };
+
   const pursue = (wish: Wish, node: Node, view: CouncilView, isDirect: boolean): Command => {
     const { business } = wish;
     const { epoch } = view.office;
@@ -170,12 +194,19 @@ export const createPeople = (options: PeopleOptions): People => {
       wish.approvedIn = Infinity;
       return undefined;
     }
+    const withdrawn = key === undefined ? undefined : audit.withdrawn.get(key);
+    if (withdrawn && holdsWithdrawal(node, withdrawn)) {
+      // The person has not noticed. Her node must refuse this yes, so the audit does not count it.
+      wish.approvedIn = Infinity;
+      return node.council.vote(withdrawn);
+    }
     const open = view.open.find(({ record }) => isEqual(record.body.decision));
     if (open) {
       const {
         id,
         body: { decision },
       } = open.record;
+      wish.proposals.add(id);
       audit.approved(node.did, decision, epoch);
       return node.council.vote(id).then((voted) => {
         const wasGiven =
@@ -198,6 +229,21 @@ export const createPeople = (options: PeopleOptions): People => {
     if (!row) return undefined;
     person.wantsDispute = false;
     return node.dispute(TOPIC, row.record.id, DISPUTE_REASON);
+  };
+
+  const withdraw = ({ regrets }: Person, node: Node): Command => {
+    for (const business of regrets) {
+      const key = business.decision && audit.keyOf(business.decision);
+      const own = node.council
+        .view()
+        .open.find(
+          ({ record }) => record.author === node.did && audit.keyOf(record.body.decision) === key,
+        );
+      if (!own) continue;
+      regrets.delete(business);
+      return node.council.withdraw(own.record.id);
+    }
+    return undefined;
   };
 
   const reopen = ({ place, wantsReopening }: Person, node: Node): Command => {
@@ -229,15 +275,21 @@ export const createPeople = (options: PeopleOptions): People => {
   const act = (person: Person): void => {
     const { node, failed } = person.place;
     if (!node || failed || node === unanswered.get(person)) return;
-    if (!ask(person, node, dispute(person, node) ?? reopen(person, node))) pursueNext(person, node);
+    for (const wish of person.wishes) if (unanswered.get(wish) !== node) reconsider(wish, node);
+    const command = dispute(person, node) ?? withdraw(person, node) ?? reopen(person, node);
+    if (!ask(person, node, command)) pursueNext(person, node);
   };
 
   return {
     wish(node, business, role) {
       const person = people[node]!;
-      person.wishes = [...person.wishes, { business, mayPropose: role === 'proposer' }];
+      person.wishes = [
+        ...person.wishes,
+        { business, mayPropose: role === 'proposer', proposals: new Set() },
+      ];
     },
     dispute: (node) => void (people[node]!.wantsDispute = true),
+    withdraw: (node, business) => void people[node]!.regrets.add(business),
     reopen: (node) => void (people[node]!.wantsReopening = true),
     stopProposing() {
       for (const wish of people.flatMap(({ wishes }) => wishes)) wish.mayPropose = false;

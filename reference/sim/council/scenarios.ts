@@ -173,6 +173,23 @@ const unannounced: Scenario['change'] = (drawn, random) => {
   return { ...plan, council: { ...plan.council, apart: random.pick([side, []]) }, actions };
 };
 
+/** Each proposer withdraws at about the time at which the others approve. Most are cut off from the others by then. */
+const withdraw: Scenario['change'] = (plan, random) => {
+  const withdrawals = placesFrom(0, 1 + random.integer(3)).flatMap((index) => {
+    const [node = 0, ...others] = random.shuffle(lastingIn(plan));
+    const matter = grant(index);
+    const atMs = between(random, 0, 10_000);
+    const side = [node, ...others.slice(0, random.integer(others.length))];
+    const cut = cutOff(plan, side, between(random, 1_000, 8_000));
+    return [
+      action(atMs, propose(matter, [node], others, between(random, 1_000, 3_000))),
+      ...(random.next() < 0.7 ? [action(atMs + 1_000, cut)] : []),
+      action(atMs + between(random, 1_000, 2_500), { do: 'withdraw', node, matter }),
+    ];
+  });
+  return { ...plan, actions: [...plan.actions, ...withdrawals, ...betrayals(plan, 'retract')] };
+};
+
 /** Every scenario, by its name on the command line. */
 export const SCENARIOS: { readonly [name: string]: Scenario } = {
   restore: {
@@ -198,6 +215,12 @@ export const SCENARIOS: { readonly [name: string]: Scenario } = {
     stewardsMin: 4,
     casting: { hasLiars: true },
     change: unannounced,
+  },
+  withdraw: {
+    summary: 'stewards withdraw proposals across a partition, and liars do so again and again',
+    stewardsMin: 2,
+    casting: {},
+    change: withdraw,
   },
 };
 

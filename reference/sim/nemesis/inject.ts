@@ -182,6 +182,7 @@ export const createInjector = (options: InjectorOptions): Injector => {
       case 'dispute':
       case 'ambush':
       case 'propose':
+      case 'withdraw':
       case 'upgrade':
       case 'reopen':
       case 'restore':

@@ -32,6 +32,8 @@ export type CouncilAction =
       readonly approvers: readonly number[];
       readonly afterMs: number;
     }
+  /** A steward withdraws her proposal, unless her node answers that it is too late. */
+  | { readonly do: 'withdraw'; readonly node: number; readonly matter: Matter }
   /** A node of `CouncilPlan.earlier` starts again with this version. */
   | { readonly do: 'upgrade'; readonly node: number }
   /** From now on, these stewards agree to reopen as soon as their nodes allow it. */
@@ -229,6 +231,8 @@ export const describeFault = (fault: FaultAction): string => {
       return `liar ${fault.liar + 1} tells "${fault.lie}" ${spanText(fault.forMs)}`;
     case 'dispute':
       return `node ${fault.node + 1} disputes its first payment`;
+    case 'withdraw':
+      return `node ${fault.node + 1} withdraws ${matterText(fault.matter)}`;
     case 'upgrade':
       return `node ${fault.node + 1} upgrades`;
     case 'reopen':
