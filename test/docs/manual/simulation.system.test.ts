@@ -17,6 +17,7 @@ import { exitOfVerdict, VERDICTS } from '#reference/commands/swarm/verdict.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { LAWS } from '#reference/sim/checkers.ts';
 import { TACTICS } from '#reference/sim/council/liars.ts';
+import { SCENARIOS } from '#reference/sim/council/scenarios.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { VERDICTS as SIM_VERDICTS } from '#reference/sim/simulation.ts';
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
@@ -62,6 +63,15 @@ hasTables('simulation', {
     table(
       ['tactic', 'what the liar does'],
       Object.entries(TACTICS).map(([name, { summary }]) => [code(name), summary]),
+    ),
+  scenarios: () =>
+    table(
+      ['scenario', 'what happens', 'stewards, at least'],
+      Object.entries(SCENARIOS).map(([name, { summary, stewardsMin }]) => [
+        code(name),
+        summary,
+        String(stewardsMin),
+      ]),
     ),
   'sim exit codes': exitCodes(SIM_EXITS),
 });
