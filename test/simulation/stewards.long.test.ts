@@ -1,9 +1,10 @@
-/** A thousand runs of the council, over all sizes. */
+/** A thousand runs of the council, over all sizes and scenarios. */
 import { availableParallelism } from 'node:os';
 import { expect, it } from 'vitest';
 import { createPool } from '#reference/commands/sim/pool.ts';
 import { replayCommand, type Trial } from '#reference/commands/sim/trial.ts';
 import { STEWARDS_MAX } from '#reference/sim/council/draw.ts';
+import { scenarioInTurn } from '#reference/sim/council/scenarios.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';
 import { seedFrom } from '#test/support/seed.ts';
 
@@ -14,6 +15,7 @@ const seed = seedFrom('SIM_SEED');
 const trialOf = (index: number): Trial => ({
   seed: `${seed}-${index}`,
   stewards: 1 + (index % STEWARDS_MAX),
+  scenario: scenarioInTurn(Math.floor(index / STEWARDS_MAX), 1 + (index % STEWARDS_MAX)),
   knobs: undefined,
   nemeses: [],
   canary: undefined,
@@ -35,7 +37,7 @@ it(`${RUNS} councils are safe and live (SIM_SEED=${seed})`, { timeout: TIMEOUT_M
   const count = (isMeant: (report: SimulationReport) => boolean): number =>
     outcomes.filter((each) => 'report' in each && isMeant(each.report)).length;
   const runs = {
-    live: count(({ verdict, council }) => verdict === 'held' && council!.isLivenessOwed),
+    live: count(({ verdict }) => verdict === 'held'),
     contested: count(({ council }) => council!.contested > 0),
     withLies: count(({ council }) => council!.lies > 0),
     passedOver: count(({ council }) => council!.passedOver > 0),
@@ -47,4 +49,7 @@ it(`${RUNS} councils are safe and live (SIM_SEED=${seed})`, { timeout: TIMEOUT_M
   expect(runs.withLies).toBeGreaterThan(200);
   expect(runs.passedOver).toBeGreaterThan(50);
   expect(runs.proposedTwice).toBeGreaterThan(5);
+  for (const event of ['restored', 'reopened', 'replaced', 'withdrawn'] as const) {
+    expect(count(({ council }) => council![event] > 0)).toBeGreaterThan(50);
+  }
 });

@@ -1,6 +1,7 @@
 /** The council in the simulator: runs that were planned by hand, a few mixtures, and the words of the command. */
 import { describe, expect, it } from 'vitest';
 import { sim } from '#reference/commands/sim/sim.ts';
+import { runTrial, succeeded, type Trial } from '#reference/commands/sim/trial.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import type { CouncilPlan, FaultAction } from '#reference/sim/nemesis/plan.ts';
@@ -117,6 +118,60 @@ describe('the council decides', () => {
       });
     },
   );
+});
+
+describe('a scenario', () => {
+  const SEEDS_MAX = 20;
+  const mixture = { knobs: undefined, nemeses: [], kept: undefined };
+
+  const trialCatching = async (canary: string): Promise<Trial> => {
+    for (let seed = 1; seed <= SEEDS_MAX; seed++) {
+      const trial = { ...mixture, seed: String(seed), canary };
+      if (succeeded(await runTrial(trial), trial)) return trial;
+    }
+    throw new Error(`${SEEDS_MAX} seeds did not catch ${canary}`);
+  };
+
+  it.each([
+    ['old-ballots', { reopened: 1 }],
+    ['one-direct-vote', { liars: 1 }],
+    ['one-witness', { restored: 1 }],
+    ['old-key', { replaced: 1 }],
+  ])('catches the canary %s, and the same run holds without it', async (name, council) => {
+    const { stewards, scenario } = canaries[name]!;
+    const trial = { ...(await trialCatching(name)), stewards, scenario, canary: undefined };
+    expect(await runTrial(trial)).toMatchObject({ verdict: 'held', council });
+  });
+
+  it('is part of the replay command', async () => {
+    const { out } = await typed('stewards 4 scenario withdraw seed 1 json');
+    const { verdict, replay, council } = JSON.parse(out);
+    expect([verdict, replay]).toEqual([
+      'held',
+      'npm run sim mixture seed 1 stewards 4 scenario withdraw',
+    ]);
+    expect(council.withdrawn).toBeGreaterThan(0);
+  });
+
+  it.each(['stewards 3 scenario unannounced', 'stewards 3 scenario restart'])(
+    'is refused in "%s"',
+    async (words) => expect((await typed(words)).code).toBe(64),
+  );
+});
+
+describe('a withdrawn proposal', () => {
+  it('is not certified by later approvals, unless nodes ignore the withdrawal', async () => {
+    const matter = { kind: 'grant', serial: 1 } as const;
+    const deeds: readonly FaultAction[] = [
+      { do: 'propose', matter, by: [0], approvers: [1, 2, 3], afterMs: 3_000 },
+      { do: 'withdraw', node: 0, matter },
+    ];
+    expect(await play({}, deeds)).toMatchObject({
+      verdict: 'held',
+      council: { withdrawn: 1, certificates: 1 },
+    });
+    expect(lawsIn(await play({}, deeds, 'no-withdrawal'))).toEqual(['safe']);
+  });
 });
 
 describe('the word "stewards"', () => {

@@ -14,6 +14,7 @@ import type { Violation } from '../checkers.ts';
 import {
   halfQuorum,
   noOrdering,
+  noWithdrawal,
   oldBallots,
   oldKey,
   oneDirectVote,
@@ -245,5 +246,14 @@ export const canaries: { readonly [name: string]: Canary } = {
     stewards: 3,
     scenario: 'replace',
     plant: deciding(oldKey),
+  },
+  'no-withdrawal': {
+    laws: ['safe'],
+    summary: 'stewards ignore the withdrawals of others',
+    on: Infinity,
+    nemeses: [],
+    stewards: 3,
+    scenario: 'withdraw',
+    plant: deciding(noWithdrawal),
   },
 };

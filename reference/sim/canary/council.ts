@@ -71,6 +71,18 @@ export const oldKey: Mutant = (create) => (options) => {
   });
 };
 
+/** A node stores the withdrawals of other stewards, and its council never reads them. */
+export const noWithdrawal: Mutant = (create) => (options) => {
+  const council = create(options);
+  return overriding(council, {
+    add(record) {
+      const isWithdrawal = isVote(record) && tagOf(record.body.epoch)?.step === 'withdrawal';
+      if (!isWithdrawal || record.author === council.self) return council.add(record);
+      return { accepted: council.accepted.length, certified: [], changes: [], events: [] };
+    },
+  });
+};
+
 /** A restored node takes its start for an ordinary one, after which the answer of any one peer is enough. */
 export const oneWitness: typeof createNode = ({ notes, ...options }) =>
   createNode({ ...options, ...(notes && { notes: { ...notes, isInPlace: true } }) });

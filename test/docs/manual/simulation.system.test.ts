@@ -170,7 +170,11 @@ describe('JSON', () => {
   it('has the fields and verdicts of sim', async () => {
     const small = 'seed 1 nodes 2 entries 3 partitions 0 crashes 0';
     expect(namesUnder('simulation', 'Fields of sim').sort()).toEqual(
-      await fieldsOf(sim, [small, `${small} churn 0.5 canary mint keep 1`, 'seed 1 stewards 1']),
+      await fieldsOf(sim, [
+        small,
+        `${small} churn 0.5 canary mint keep 1`,
+        'seed 1 stewards 1 scenario replace',
+      ]),
     );
     const [, verdicts = ''] = rowsUnder('simulation', 'Fields of sim').find(
       ([name]) => name === '`verdict`',
