@@ -53,8 +53,8 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
-  /** By proposal, the records with which its author has withdrawn it. */
-  readonly withdrawals: ReadonlyMap<RecordId, ReadonlySet<RecordId>>;
+  /** The withdrawals that end a proposal: its author has signed them since, for it or for an equal one. */
+  withdrawalsOf(proposal: RecordId): readonly RecordId[];
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
   /** The numbers that all stewards have agreed to reopen. */
@@ -92,7 +92,8 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const replacing = new Map<string, Set<Replaced>>();
   /** By number and honest steward, the proposals that have her prevote. */
   const prevoted = new Map<string, Set<RecordId>>();
-  const withdrawals = new Map<RecordId, Set<RecordId>>();
+  /** By the key of the decision. */
+  const withdrawals = new Map<string | undefined, Set<Vote>>();
   const withdrawn = new Map<string, RecordId>();
   const reopened = new Set<number>();
   const proposedTwice = new Set<number>();
@@ -200,17 +201,27 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     return record && isProposal(record) ? keyOf(record.body.decision) : undefined;
   };
 
-  const noteWithdrawal = ({ id, author, body: { proposal } }: Vote): void => {
+  const noteWithdrawal = (vote: Vote): void => {
+    const {
+      author,
+      body: { proposal },
+    } = vote;
     const key = keyOfProposal(proposal);
     if (key === undefined || records.get(proposal)!.author !== author) return;
-    setIn(withdrawals, proposal).add(id);
+    setIn(withdrawals, key).add(vote);
     if (!isLiar(author)) withdrawn.set(key, proposal);
   };
 
-  const hasPrevotedWithdrawn = (steward: Did, number: number): boolean => {
-    const keys = new Set([...withdrawals.keys()].map(keyOfProposal));
-    return [...setIn(prevoted, `${number} ${steward}`)].some((id) => keys.has(keyOfProposal(id)));
+  const withdrawalsOf: Audit['withdrawalsOf'] = (id) => {
+    const proposal = records.get(id);
+    if (!proposal || withdrawals.size === 0) return [];
+    return [...(withdrawals.get(keyOfProposal(id)) ?? [])]
+      .filter(({ author, sequence }) => author === proposal.author && sequence >= proposal.sequence)
+      .map((each) => each.id);
   };
+
+  const hasPrevotedWithdrawn = (steward: Did, number: number): boolean =>
+    [...setIn(prevoted, `${number} ${steward}`)].some((id) => withdrawals.has(keyOfProposal(id)));
 
   const checkElection = ({ author, body: { number } }: Vote, decision: Decision): void => {
     const approved = setIn(replacing, `${author} ${officeAt(number).epoch}`);
@@ -291,7 +302,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       void setIn(approvers, `${epoch} ${keyOf(decision)}`).add(steward),
     proposedTwice,
     reopened,
-    withdrawals,
+    withdrawalsOf,
     withdrawn,
     checkNode(place) {
       const { council } = place.node!;

@@ -170,9 +170,7 @@ export const createPeople = (options: PeopleOptions): People => {
   };
 
   const holdsWithdrawal = (node: Node, proposal: RecordId): boolean =>
-    [...(audit.withdrawals.get(proposal) ?? [])].some((id) =>
-      node.knowledge(COUNCIL_TOPIC).has(id),
-    );
+    audit.withdrawalsOf(proposal).some((id) => node.knowledge(COUNCIL_TOPIC).has(id));
 
   /** An approval ends with the proposal that it names. */
   const reconsider = (wish: Wish, node: Node): void => {
