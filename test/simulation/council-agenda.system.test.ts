@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { run, startCluster } from '#test/support/clusters.ts';
-import { ann, ben, cleo, dan, names, over, start } from '#test/support/stewards.ts';
+import { ann, ben, cleo, dan, eve, names, over, start } from '#test/support/stewards.ts';
 
 const saying = (status: string, text: string) => ({
   status,
@@ -84,14 +84,17 @@ describe('a withdrawal', () => {
     expect(await accepted()).toEqual([1]);
   });
 
-  test("leaves another steward's equal proposal open", async () => {
-    const { grant, withdraw, cut, status, accepted } = await start('equal', 4, 4);
-    const heal = cut([ann, cleo], [ben, dan]);
+  test("leaves another steward's equal proposal open, with the approvals of the others", async () => {
+    const { grant, vote, withdraw, cut, status, accepted } = await start('equal', 5, 5);
+    const heal = cut([ann, cleo], [ben, dan, eve]);
     const [own, other] = [await grant(ann, 900), await grant(ben, 900)];
     heal();
     expect(await accepted()).toEqual([0]);
+    await vote(cleo, own);
+    expect(await accepted()).toEqual([0]);
     expect((await withdraw(ann, own)).notes[0]).toContain('ben has proposed the same');
-    expect((await status(ann)).open).toMatchObject([{ id: other, votes: ['ben'] }]);
+    const { open } = await status(ann);
+    expect(open.map(({ id, votes }) => [id, votes.toSorted()])).toEqual([[other, ['ben', 'cleo']]]);
   });
 });
 

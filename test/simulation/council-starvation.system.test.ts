@@ -140,6 +140,7 @@ test.each(['alone', 'with all'])(
     await session(ann, async () => {
       forgeVote('reopening', 3, NO_DISPUTE);
       forgeVote('withdrawal', 0, proposal);
+      await run(cluster, 1_000);
       await agree(ann);
     });
     expect(at(eve).council.view()).toMatchObject({ accepted: 0, withdrawn: [{}] });

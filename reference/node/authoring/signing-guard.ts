@@ -198,7 +198,9 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       .filter(({ author, topic }) => author === self && isDurable(topic));
 
   /** Whether another machine signed a record: this node did not, and cannot have forgotten it. */
-  const isForeign = ({ timestamp }: SignedRecord): boolean =>
+  const isForeign = ({ topic, timestamp }: SignedRecord): boolean =>
+    // A restored steward expects its votes, and they may have the date of a clock that is ahead.
+    !(topic === COUNCIL_TOPIC && home.answered) &&
     timestamp > Math.max(startedAt, store.missing().until);
 
   /** Whether an own record comes after the last one that this home ever had. */

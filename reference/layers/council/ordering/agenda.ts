@@ -5,8 +5,9 @@
  * up all equal proposals that were made up to its number, and their approvals with them. So no approval counts twice,
  * and no ruling moves money twice. A change of stewards ends all earlier proposals.
  *
- * A proposer can withdraw a proposal, and its approvals end with it. That has no effect on what other nodes have approved
- * automatically. Otherwise a liar could spoil every round with a checkpoint that it withdraws at the last moment.
+ * A proposer can withdraw a proposal. The approvals of others then count only for another steward's equal proposal. A
+ * withdrawal has no effect on what other nodes have approved automatically. Otherwise a liar could spoil every round with
+ * a checkpoint that it withdraws at the last moment.
  */
 import type { Certified, Council, Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -114,9 +115,8 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   const isInOffice = (steward: Did): boolean => chain.office.stewards.includes(steward);
 
   /** The authors of the approvals that are valid for the next number. */
-  const approversOf = (records: readonly Proposal[], origin: Origin): readonly Did[] =>
-    records
-      .flatMap(approvalsOf)
+  const approversOf = (votes: readonly Vote[], origin: Origin): readonly Did[] =>
+    votes
       .filter((approval) => stepOf(approval) === origin)
       .filter(({ body }) => origin === 'by_person' || body.number === chain.next.number)
       .map(({ author }) => author);
@@ -138,13 +138,16 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   const itemsOf = (
     equal: readonly Proposal[],
     voters: readonly Did[],
+    inherited: readonly Vote[] = [],
     counts: (steward: Did) => boolean = isInOffice,
   ): readonly AgendaItem[] => {
     const distinct = (stewards: readonly Did[]): readonly Did[] =>
       [...new Set(stewards)].filter(counts).sort();
-    const votes = equal.flatMap((record) => approvalsOf(record).concat(withdrawalOf(record) ?? []));
-    const byHand = distinct(approversOf(equal, 'by_person'));
-    const approvers = distinct([...byHand, ...approversOf(equal, 'by_node'), ...voters]);
+    const votes = equal
+      .flatMap((record) => approvalsOf(record).concat(withdrawalOf(record) ?? []))
+      .concat(inherited);
+    const byHand = distinct(approversOf(votes, 'by_person'));
+    const approvers = distinct([...byHand, ...approversOf(votes, 'by_node'), ...voters]);
     const lastNumber = [...equal, ...votes].reduce((last, { body }) => Math.max(last, body.number), 0); // prettier-ignore
     const hasCopies = approvers.length >= chain.office.quorum && equal.some(isOriginal);
     return (hasCopies ? equal.filter(isOriginal) : equal).map((record) => {
@@ -158,7 +161,9 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
 
   /** Whether an honest node of another steward has approved equal proposals by itself. */
   const isAdopted = (equal: readonly Proposal[], proposer: Did): boolean => {
-    const others = approversOf(equal, 'by_node').filter((each) => each !== proposer);
+    const others = approversOf(equal.flatMap(approvalsOf), 'by_node').filter(
+      (each) => each !== proposer,
+    );
     return new Set(others.filter(isInOffice)).size > faultsMax();
   };
 
@@ -176,7 +181,14 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       ended.length === 0 ||
       left.some((record) => isOriginal(record) || votersOf(record).includes(record.author));
     const voters = equal.flatMap(votersOf);
-    return { open: itemsOf(isWanted ? left : [], voters), withdrawn: itemsOf(ended, voters) };
+    // Otherwise a liar could copy a proposal, collect its approvals, and withdraw them.
+    const inherited = ended
+      .filter(({ author }) => left.some((each) => each.author !== author && isOriginal(each)))
+      .flatMap((record) => approvalsOf(record).filter(({ author }) => author !== record.author));
+    return {
+      open: itemsOf(isWanted ? left : [], voters, inherited),
+      withdrawn: itemsOf(ended, voters),
+    };
   };
 
   const list = (): Lists => {
@@ -201,7 +213,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       open: divided.flatMap((each) => each.open).sort(oldestFirst),
       withdrawn: divided.flatMap((each) => each.withdrawn).sort(oldestFirst),
       lapsed: groupsOf(lapsed)
-        .flatMap((equal) => itemsOf(equal, [], () => true))
+        .flatMap((equal) => itemsOf(equal, [], [], () => true))
         .sort(oldestFirst),
     };
   };
