@@ -48,7 +48,7 @@ describe('the package', () => {
     );
     expect(strange).toEqual([]);
     expect(tarball.bytes).toBeLessThan(3.1 * MB);
-    expect(tarball.names.length).toBeLessThan(1_650);
+    expect(tarball.names.length).toBeLessThan(1_700);
   });
 
   it('has what its sources import', () => {

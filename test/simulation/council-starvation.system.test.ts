@@ -124,7 +124,7 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
 test.each(['alone', 'with all'])(
   'by withdrawing a value that is locked on its direct vote, and reopening %s',
   async (how) => {
-    const { cluster, at, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } = await withLiar('lock'); // prettier-ignore
+    const { cluster, at, cut, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } = await withLiar('lock'); // prettier-ignore
     const agree = async (steward: number) =>
       how === 'with all' && ask(steward, 'reopen', { anyway: true });
     const grants = cluster.cooperative.genesis.grants.slice(0, 1);
@@ -134,18 +134,21 @@ test.each(['alone', 'with all'])(
     await run(cluster, 2_000);
     for (const steward of [ben, cleo]) await agree(steward);
     await run(cluster, 1_000);
-    for (const steward of [ann, ben, cleo]) cluster.crash(steward);
+    const heal = cut([cleo], [ann, ben, eve]);
+    for (const steward of [ann, ben]) cluster.crash(steward);
     for (const steward of [ann, ben]) await session(steward, () => vote(steward, proposal));
     // Ann's node counts the direct vote, and precommits.
     await session(ann, async () => {
       forgeVote('reopening', 3, NO_DISPUTE);
+      await run(cluster, 1_000);
       forgeVote('withdrawal', 0, proposal);
       await run(cluster, 1_000);
       await agree(ann);
     });
     expect(at(eve).council.view()).toMatchObject({ accepted: 0, withdrawn: [{}] });
-    for (const steward of [cleo, ben, ann]) await cluster.start(steward);
-    await run(cluster, 10_000);
+    heal();
+    for (const steward of [ben, ann]) await cluster.start(steward);
+    await run(cluster, 60_000, 500);
     const id = await grant(cleo, 300);
     await run(cluster, 1_000);
     for (const steward of [ann, ben]) await vote(steward, id);

@@ -143,6 +143,11 @@ describe('a scenario', () => {
     expect(await runTrial(trial)).toMatchObject({ verdict: 'held', council });
   });
 
+  it('holds if the lost votes of a restored steward have the date of a clock that is ahead', async () => {
+    const { out } = await typed('seed 10 stewards 4 scenario restore keep 3-4,6 json');
+    expect(JSON.parse(out)).toMatchObject({ verdict: 'held', council: { restored: 1 } });
+  });
+
   it('is part of the replay command', async () => {
     const { out } = await typed('stewards 4 scenario withdraw seed 1 json');
     const { verdict, replay, council } = JSON.parse(out);

@@ -57,6 +57,8 @@ export interface Audit {
   withdrawalsOf(proposal: RecordId): readonly RecordId[];
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
+  /** Whether an honest steward has withdrawn a decision, or a liar has and no honest steward has proposed it. */
+  isWithdrawn(decision: Decision): boolean;
   /** The numbers that all stewards have agreed to reopen. */
   readonly reopened: ReadonlySet<number>;
   /** The certificates that exist or that the liars could complete. */
@@ -94,6 +96,8 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const prevoted = new Map<string, Set<RecordId>>();
   /** By the key of the decision. */
   const withdrawals = new Map<string | undefined, Set<Vote>>();
+  /** The keys of the decisions that honest stewards have proposed. A binding proposal counts once a person approves it. */
+  const proposed = new Set<string>();
   const withdrawn = new Map<string, RecordId>();
   const reopened = new Set<number>();
   const proposedTwice = new Set<number>();
@@ -220,8 +224,14 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       .map((each) => each.id);
   };
 
-  const hasPrevotedWithdrawn = (steward: Did, number: number): boolean =>
-    [...setIn(prevoted, `${number} ${steward}`)].some((id) => withdrawals.has(keyOfProposal(id)));
+  const isList = (record: Proposal | Vote | undefined): boolean =>
+    !!record && isProposal(record) && record.body.decision.kind === 'stewards';
+
+  /** Whether a steward has prevoted for what other nodes may refuse: a withdrawn decision, or a list of stewards. */
+  const hasContentiousPrevote = (steward: Did, number: number): boolean =>
+    [...setIn(prevoted, `${number} ${steward}`)].some(
+      (id) => withdrawals.has(keyOfProposal(id)) || isList(records.get(id)),
+    );
 
   const checkElection = ({ author, body: { number } }: Vote, decision: Decision): void => {
     const approved = setIn(replacing, `${author} ${officeAt(number).epoch}`);
@@ -248,7 +258,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     if (supported.size <= (office && reopened.has(number) ? 2 : 1)) return;
     const proposers = office?.stewards.filter(
       (each) =>
-        signed.has(`${kind} ${each} ${epoch} ${number}`) || hasPrevotedWithdrawn(each, number),
+        signed.has(`${kind} ${each} ${epoch} ${number}`) || hasContentiousPrevote(each, number),
     );
     const isLastResort =
       isProposal(record) && office && isQuorumWithLiars(new Set(proposers), office);
@@ -281,7 +291,11 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       if (isVote(record) && tagOf(record.body.epoch)?.step === 'withdrawal') noteWithdrawal(record);
       if (isLiar(record.author)) return true;
       checkEquivocation(record);
-      if (!isVote(record)) return true;
+      if (!isVote(record)) {
+        if (tagOf(record.body.epoch)?.step === 'by_person')
+          proposed.add(keyOf(record.body.decision));
+        return true;
+      }
       const { epoch, number, proposal: id } = record.body;
       const tag = tagOf(epoch);
       if (tag?.step === 'prevote') {
@@ -292,7 +306,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       if (tag?.step === 'reopening') countReopening(record);
       const proposal = records.get(id);
       if (!proposal || !isProposal(proposal)) return true;
-      if (tag?.step === 'by_person') checkElection(record, proposal.body.decision);
+      if (tag?.step === 'by_person') {
+        checkElection(record, proposal.body.decision);
+        if (!isLiar(proposal.author)) proposed.add(keyOf(proposal.body.decision));
+      }
       if (tag) return true;
       setIn(voters, id).add(record.author);
       count(proposal);
@@ -304,6 +321,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     reopened,
     withdrawalsOf,
     withdrawn,
+    isWithdrawn(decision) {
+      const key = keyOf(decision);
+      return withdrawn.has(key) || (withdrawals.has(key) && !proposed.has(key));
+    },
     checkNode(place) {
       const { council } = place.node!;
       for (const { proposal } of council.certificates()) {

@@ -2,8 +2,7 @@
  * The honest people of a simulated council: they file disputes, propose, approve, withdraw and reopen.
  *
  * A node may be down, or refuse a command for a while. So a person has _wishes_, and looks again and again whether one
- * of them needs a command now. A person says yes to a decision once, and again only after the stewards have changed,
- * or after a liar has withdrawn the copy of the proposal that had her yes.
+ * of them needs a command now. A person says yes to a decision once, and again only after the stewards have changed.
  */
 import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -62,8 +61,6 @@ interface Wish {
   mayPropose: boolean;
   /** The epoch in which the node has confirmed the yes. */
   approvedIn?: number | undefined;
-  /** The proposals that the person has said yes to, until she finds them withdrawn. */
-  readonly proposals: Set<RecordId>;
 }
 
 interface Person {
@@ -172,17 +169,6 @@ export const createPeople = (options: PeopleOptions): People => {
   const holdsWithdrawal = (node: Node, proposal: RecordId): boolean =>
     audit.withdrawalsOf(proposal).some((id) => node.knowledge(COUNCIL_TOPIC).has(id));
 
-  /** An approval ends with the proposal that it names. */
-  const reconsider = (wish: Wish, node: Node): void => {
-    const ended = [...wish.proposals].find((id) => holdsWithdrawal(node, id));
-    if (ended === undefined) return;
-    wish.proposals.delete(ended);
-    approved
-      .get(`${wish.approvedIn} ${audit.keyOf(wish.business.decision!)}`)
-      ?.stewards.delete(node.did);
-    wish.approvedIn = undefined;
-  };
-
   const pursue = (wish: Wish, node: Node, view: CouncilView, isDirect: boolean): Command => {
     const { business } = wish;
     const { epoch } = view.office;
@@ -204,7 +190,6 @@ export const createPeople = (options: PeopleOptions): People => {
         id,
         body: { decision },
       } = open.record;
-      wish.proposals.add(id);
       audit.approved(node.did, decision, epoch);
       return node.council.vote(id).then((voted) => {
         const wasGiven =
@@ -273,7 +258,6 @@ export const createPeople = (options: PeopleOptions): People => {
   const act = (person: Person): void => {
     const { node, failed } = person.place;
     if (!node || failed || node === unanswered.get(person)) return;
-    for (const wish of person.wishes) if (unanswered.get(wish) !== node) reconsider(wish, node);
     const command = dispute(person, node) ?? withdraw(person, node) ?? reopen(person, node);
     if (!ask(person, node, command)) pursueNext(person, node);
   };
@@ -281,10 +265,7 @@ export const createPeople = (options: PeopleOptions): People => {
   return {
     wish(node, business, role) {
       const person = people[node]!;
-      person.wishes = [
-        ...person.wishes,
-        { business, mayPropose: role === 'proposer', proposals: new Set() },
-      ];
+      person.wishes = [...person.wishes, { business, mayPropose: role === 'proposer' }];
     },
     dispute: (node) => void (people[node]!.wantsDispute = true),
     withdraw: (node, business) => void people[node]!.regrets.add(business),
