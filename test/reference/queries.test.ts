@@ -64,7 +64,7 @@ const verifying = (
     policies: { of: () => undefined },
     ledger: tampered(ledger),
     reconciliation: createReconciliation({ content }),
-    council: { accepted: [] },
+    council: councilOver({ self: ann.did, genesis, ledger: freshLedger() }),
     history: () => [],
     latestNow: () => 0,
     createLedgerAndCouncil() {

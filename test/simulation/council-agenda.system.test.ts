@@ -84,6 +84,18 @@ describe('a withdrawal', () => {
     expect(await accepted()).toEqual([1]);
   });
 
+  test("turns an approval of another steward's decision off three times at most", async () => {
+    const { cluster, grant, vote, withdraw, status } = await start('on and off', 4, 4);
+    for (let count = 0; count < 4; count++) await withdraw(dan, await grant(dan, 900));
+    await run(cluster, 1_000);
+    const id = await grant(ann, 900);
+    await run(cluster, 1_000);
+    await grant(dan, 900);
+    expect((await status(dan)).open).toMatchObject([{ id, votes: ['ann'] }]);
+    await vote(dan, id);
+    expect((await status(dan)).open[0]!.votes).toContain('dan');
+  });
+
   test("leaves another steward's equal proposal open, with the approvals of the others", async () => {
     const { grant, vote, withdraw, cut, status, accepted } = await start('equal', 5, 5);
     const heal = cut([ann, cleo], [ben, dan, eve]);

@@ -43,6 +43,12 @@ export interface Agenda extends Pick<
   wasWithdrawn(proposal: RecordId): boolean;
 }
 
+/**
+ * After so many withdrawals of a decision that others have proposed too, a steward can only vote for their proposals.
+ * Otherwise a liar could give and take its last approval in every round.
+ */
+const WITHDRAWALS_MAX = 3;
+
 type Lists = { readonly [List in 'open' | 'withdrawn' | 'lapsed']: readonly AgendaItem[] };
 
 /** A proposal that no certificate has used up. */
@@ -172,9 +178,12 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
     const inForce = equal
       .flatMap((record) => withdrawalOf(record) ?? [])
       .filter(({ author }) => !isAdopted(equal, author));
-    const ended = equal.filter(({ author, sequence }) =>
-      inForce.some((each) => each.author === author && each.sequence >= sequence),
-    );
+    const proposers = new Set(equal.filter(isOriginal).map(({ author }) => author));
+    const ended = equal.filter(({ author, sequence }) => {
+      const own = inForce.filter((each) => each.author === author);
+      const isBarred = own.length >= WITHDRAWALS_MAX && proposers.size > 1;
+      return isBarred || own.some((each) => each.sequence >= sequence);
+    });
     const left = equal.filter((record) => !ended.includes(record));
     // What nodes have signed only to order a withdrawn proposal ends with it.
     const isWanted =
