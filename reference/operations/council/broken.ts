@@ -9,5 +9,5 @@ export const brokenLines = (number: number): readonly string[] => [
   '  1. Each member saves the payments: npm run node history file old.csv',
   '  2. Add them up, and agree on the balances.',
   '  3. Use "init network" and "join" in new directories. Move the balances with "council propose grant" and "pay".',
-  '  All steps: "Found the cooperative anew" in modules/manual/cooperative.md',
+  '  All steps: "Found the cooperative anew" in the manual, which "npm run lab read" opens',
 ];
