@@ -110,6 +110,24 @@ export interface Goal {
   readonly text: string;
 }
 
+/** What the learner's decision costs or gains, beside the reference. Neither number depends on the seed. */
+export interface Figure {
+  readonly value: number;
+  readonly reference: number;
+  /** The words after the number: `messages`. */
+  readonly unit: string;
+  readonly better: 'less' | 'more';
+}
+
+/** One of several rules of a large check. The verdict of a failure says which of them hold. */
+export interface Rule<Input = unknown, Observation = unknown> {
+  /** What must be true, in a few words: `memory is bounded`. */
+  readonly name: string;
+  isTriedBy(input: Input): boolean;
+  /** In place of the check's, where one input tries several rules. */
+  judge?(input: Input, observation: Observation): Finding | undefined;
+}
+
 /**
  * Inputs that cost no points: the real node cannot bring them to this layer, or their rule is only good practice. They
  * are observed as those of their check are, once that has passed. The first one that fails gives a remark.
@@ -162,6 +180,8 @@ export interface Check<Input = unknown, Observation = unknown> {
   readonly waits?: boolean;
   /** undefined: the law held. Called in the grading process; total: any JSON may have come back. */
   judge(input: Input, observation: Observation): Finding | undefined;
+  /** The parts of its law. They have no points of their own. */
+  readonly rules?: readonly Rule<Input, Observation>[];
   /** What is tried after a pass, without points. */
   readonly probes?: readonly Probe<Input, Observation>[];
   /** Inputs smaller than this one, for the search of the smallest that still fails; most promising first. */
@@ -185,6 +205,8 @@ export interface Check<Input = unknown, Observation = unknown> {
   proves(count: number, observations: readonly Observation[], inputs: readonly Input[]): string;
   /** A harder goal for the learner's decision, judged after a pass. Called in the grading process. */
   goal?(observations: readonly Observation[], inputs: readonly Input[]): Goal;
+  /** The number to beat, after a pass. One check of a lab has it. Called in the grading process. */
+  figure?(observations: readonly Observation[], inputs: readonly Input[]): Figure;
 }
 
 /** What code shows at one point, in words. */
@@ -233,6 +255,8 @@ export interface OwnInputs {
 /** All checks of a lab or a gate. */
 export interface Checkpoint {
   readonly checks: readonly Check[];
+  /** A failure with one of these diagnoses gets these hints, in place of those of its check. */
+  readonly hintsByDiagnosis?: HintsByDiagnosis;
   /** It is graded where the learner's folder has such a file. */
   readonly own?: OwnInputs;
   /** What no check of this lab looks at, and which lab does. */
@@ -269,6 +293,12 @@ export const check = <Input, Observation>(
 
 /** The hints of a lab, by the id of their check. */
 export type Hints = { readonly [id: string]: Check['hints'] };
+
+/**
+ * One to three hints for a known mistake; the last one says what to change. The key is the diagnosis. Where that has
+ * several causes, `DIAGNOSIS in FUNCTION` comes first, and then `DIAGNOSIS in CHECK`.
+ */
+export type HintsByDiagnosis = { readonly [diagnosis: string]: readonly string[] };
 
 /** Gives each check the hints under its id, unless it has its own. Throws if a check has neither. */
 export const withHints = (hints: Hints, checks: readonly Check[]): readonly Check[] =>

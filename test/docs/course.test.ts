@@ -12,6 +12,7 @@
  * The mistakes of a chapter quote messages as they stand in the lab's file in `test/labs/feedback`.
  * The table of `modules/README.md` links to the chapters and labs that are there, and to no others.
  */
+import { readdirSync } from 'node:fs';
 import { readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path/posix';
 import { describe, expect, it } from 'vitest';
@@ -31,7 +32,11 @@ const chapters = (await readdir(new URL('modules/', ROOT)))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `modules/${name}`)
   .sort();
-const labPages = LABS.map(({ name }) => `labs/${name}/README.md`);
+const pagesOf = (lab: string) =>
+  readdirSync(new URL(`labs/${lab}`, ROOT))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `labs/${lab}/${name}`);
+const labPages = LABS.flatMap(({ name }) => pagesOf(name));
 const pages = [
   'README.md',
   'manual.md',
@@ -266,7 +271,7 @@ describe.each(pages)('%s', async (page) => {
 describe.each(LABS)('the pages of $name', async (lab) => {
   const { checks } = await lab.checkpoint();
   const chapter = textOf(lab.chapter);
-  const page = textOf(`labs/${lab.name}/README.md`);
+  const page = pagesOf(lab.name).map(textOf).join('\n');
 
   it('the lab page lists every check with its verb, law and points', () => {
     const rows = (page.match(/^\| \d\d\.\d+ .*$/gm) ?? []).map(cells);

@@ -140,7 +140,7 @@ export const gradeLab = async (
   open: OpenGrader,
 ): Promise<number> => {
   const { subject } = grading;
-  const grader = await open(grading);
+  const grader = await open({ ...grading, withProgress: !json });
   try {
     const result = await gradeOnce(grader, grading, context);
     if (json) {

@@ -15,6 +15,8 @@ export interface Terms extends Seeds {
   readonly onCheck?: (result: CheckResult) => void;
   /** A check to grade before all others. The result of the lab is the same with and without it. */
   readonly first?: First;
+  /** Also measures the lab's figure, and which rules of a failed check hold. JSON and reports have neither. */
+  readonly withProgress?: boolean;
   /** After it, no further check is begun, and the grading throws its reason. */
   readonly signal?: AbortSignal;
 }
@@ -106,7 +108,7 @@ const lastDrawn = new WeakMap<
 >();
 
 /** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
-const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
+export const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
   const draw = drawFor(check, seeds, folder);
   const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
   const last = lastDrawn.get(check);
@@ -163,6 +165,7 @@ export const gradeCheck = async (
     tried,
     proved: check.proves(tried, observations, inputs),
     ...(check.goal && { goal: check.goal(observations, inputs) }),
+    ...(terms.withProgress && check.figure && { figure: check.figure(observations, inputs) }),
     ...printed,
   };
 };

@@ -14,6 +14,7 @@ import { type Own, ownIn } from './own.ts';
 import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
 import { remarksOn } from './remarks.ts';
 import type { CheckResult, LoadProblem, Remark, Result } from './result.ts';
+import { rulesOf } from './rules.ts';
 import { EditMismatch, hashOf, type Subject } from './subject.ts';
 import type { Runner } from './runner.ts';
 import { isProblem, load, type Loaded, openRunner, subjectOf, type Target } from './target.ts';
@@ -138,10 +139,15 @@ const gradeAll = async (
   };
   await Promise.all(children.map(work));
   terms.signal?.throwIfAborted();
-  return {
-    results: results.map((result, place) => waiting(result, checks[place]!, results)),
-    remarks: remarks.flat(),
-  };
+  const settled = results.map((result, place) => waiting(result, checks[place]!, results));
+  // Only the first failure is shown in full.
+  const shown = settled.findIndex(({ verdict }) => verdict === 'fail');
+  if (terms.withProgress && checks[shown]?.rules) {
+    // A computer that cannot try the rules still gives the verdict.
+    const rules = await rulesOf(children[0]!, checks[shown], terms, replyMs).catch(() => undefined);
+    if (rules) settled[shown] = { ...settled[shown]!, rules };
+  }
+  return { results: settled, remarks: remarks.flat() };
 };
 
 /** A grader that stays: what is bundled once is cheap to bundle again. */

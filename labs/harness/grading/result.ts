@@ -2,7 +2,7 @@
  * The result of grading one lab: the one thing that graders write. Everything that is printed or
  * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
  */
-import type { Finding, Goal, TraceLine, Verb } from '#checkpoint';
+import type { Figure, Finding, Goal, TraceLine, Verb } from '#checkpoint';
 import type { CheckVerdict } from '../context/verdict.ts';
 
 export type { CheckVerdict };
@@ -14,6 +14,11 @@ export interface Where {
   /** From 1. */
   readonly line: number;
   readonly symbol?: string;
+}
+
+export interface RuleResult {
+  readonly name: string;
+  readonly holds: boolean;
 }
 
 export interface CheckResult {
@@ -55,6 +60,10 @@ export interface CheckResult {
   readonly proved?: string;
   /** Of a passed check that sets a harder goal. */
   readonly goal?: Goal;
+  /** Of the passed check that has the lab's figure, if the grading was `withProgress`. */
+  readonly figure?: Figure;
+  /** Of a failed check that has rules, if the grading was `withProgress`. At least one does not hold. */
+  readonly rules?: readonly RuleResult[];
 }
 
 /** A failure that costs no points: what a probe of a passed check has found. */

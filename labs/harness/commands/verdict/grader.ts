@@ -6,7 +6,7 @@ import type { Result } from '../../grading/result.ts';
 import type { Subject } from '#labs/harness/context/places.ts';
 
 /** What is graded, and with which chance. */
-export interface Grading {
+export interface Grading extends Pick<Terms, 'withProgress'> {
   readonly lab: Lab;
   readonly subject: Subject;
   /** Of this run. */

@@ -22,7 +22,8 @@ export const openGrader: OpenGrader = async (grading) => {
     others,
     ...sourceOf(subject),
   });
-  const terms = { seed, ownSeed, ...(check !== undefined && { checks: [check] }) };
+  const { withProgress = false } = grading;
+  const terms = { seed, ownSeed, withProgress, ...(check !== undefined && { checks: [check] }) };
   return {
     grade: (watching) => grader.grade({ ...terms, ...watching }),
     prepare: grader.prepare,
