@@ -207,6 +207,8 @@ export interface Check<Input = unknown, Observation = unknown> {
   goal?(observations: readonly Observation[], inputs: readonly Input[]): Goal;
   /** The number to beat, after a pass. One check of a lab has it. Called in the grading process. */
   figure?(observations: readonly Observation[], inputs: readonly Input[]): Figure;
+  /** Fixed inputs for `figure`, where those of the check are drawn. A failure there costs the figure, and no points. */
+  figureInputs?(): readonly Input[];
 }
 
 /** What code shows at one point, in words. */

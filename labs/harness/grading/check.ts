@@ -165,7 +165,9 @@ export const gradeCheck = async (
     tried,
     proved: check.proves(tried, observations, inputs),
     ...(check.goal && { goal: check.goal(observations, inputs) }),
-    ...(terms.withProgress && check.figure && { figure: check.figure(observations, inputs) }),
+    ...(terms.withProgress &&
+      check.figure &&
+      !check.figureInputs && { figure: check.figure(observations, inputs) }),
     ...printed,
   };
 };

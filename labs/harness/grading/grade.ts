@@ -9,6 +9,7 @@ import type { Check } from '#checkpoint';
 import { type Bundler, createBundler } from './bundle.ts';
 import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type Terms } from './check.ts';
+import { figureOf } from './figure.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
 import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
@@ -130,6 +131,8 @@ const gradeAll = async (
       if (terms.signal?.aborted) return;
       try {
         remarks[place] = await remarksOn(child, check, replyMs);
+        const figure = terms.withProgress && (await figureOf(child, check, replyMs));
+        if (figure) results[place] = { ...results[place]!, figure };
       } catch (error) {
         // A computer that cannot run a probe loses the remark, and the points stay.
         const result = unable(check, error);

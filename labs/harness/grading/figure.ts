@@ -1,0 +1,24 @@
+/** The figure of a passed check, measured on inputs that are the same for every learner. */
+import type { Check, Figure } from '#checkpoint';
+import { judgeReply } from './judge.ts';
+import type { Loaded } from './target.ts';
+import { createTimeLimits } from './time-limit.ts';
+import { LIMITS } from './wire.ts';
+
+/** Returns undefined if the check has no `figureInputs`, or if the code fails on one of them. */
+export const figureOf = async (
+  { code, runner }: Loaded,
+  check: Check,
+  replyMs = LIMITS.replyMs,
+): Promise<Figure | undefined> => {
+  const inputs = check.figureInputs?.();
+  if (!inputs) return undefined;
+  const observations: unknown[] = [];
+  runner.wait(createTimeLimits(replyMs)());
+  for await (const reply of runner.observe(check.id, inputs)) {
+    const { verdict } = judgeReply(code, check, inputs[observations.length], reply);
+    if (verdict !== 'pass' || reply.kind !== 'observed') return undefined;
+    observations.push(reply.observation);
+  }
+  return observations.length === inputs.length ? check.figure?.(observations, inputs) : undefined;
+};
