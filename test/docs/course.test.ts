@@ -40,6 +40,7 @@ const labPages = LABS.flatMap(({ name }) => pagesOf(name));
 const pages = [
   'README.md',
   'manual.md',
+  'labs/marks.md',
   'reference/README.md',
   ...MANUAL_PAGES,
   ...chapters,

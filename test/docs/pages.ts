@@ -13,10 +13,10 @@ export const MANUAL_PAGES = pagesIn('modules/manual');
 export const PAGES = [
   'README.md',
   'manual.md',
-  'labs/README.md',
+  ...pagesIn('labs'),
   'reference/README.md',
   'reference/library/README.md',
   ...pagesIn('modules'),
   ...MANUAL_PAGES,
-  ...LABS.map(({ name }) => `labs/${name}/README.md`),
+  ...LABS.flatMap(({ name }) => pagesIn(`labs/${name}`)),
 ];

@@ -2,7 +2,7 @@
  * The pages of the book, in the order in which they are read. The plan of the course and the first page of the manual
  * give that order by their tables.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LABS } from '#labs/catalog.ts';
 
@@ -38,10 +38,10 @@ export const linksOf = ({ path, text }: Pick<Page, 'path' | 'text'>): string[] =
 export const hrefFrom = (from: string, to: string): string =>
   '../'.repeat(from.split('/').length - 1) + to;
 
-/** `modules/manual/storage.md` is `storage`, and `labs/README.md` is `labs`. */
+/** `modules/manual/storage.md` is `storage`, `labs/README.md` is `labs`, and `labs/LAB/more.md` is `LAB-more`. */
 const nameOf = (path: string): string =>
   posix
-    .basename(path.replace(/(?:\/README)?\.md$/, ''))
+    .basename(path.replace(/(?:\/README)?\.md$/, '').replace(/^(labs\/[^/]+)\//, '$1-'))
     .toLowerCase()
     .replace(/^modules$/, 'plan');
 
@@ -54,21 +54,28 @@ export const readContents = (root: string): readonly Part[] => {
     const rows = readText(root, path).match(/^\| \[.*$/gm) ?? [];
     return [path, ...linksOf({ path, text: rows.join('\n') })];
   };
+  /** The other pages in a lab's folder follow its first page. */
+  const withItsSiblings = (path: string): string[] => {
+    if (!/^labs\/[^/]+\/README\.md$/.test(path)) return [path];
+    const folder = posix.dirname(path);
+    const names = readdirSync(join(root, folder)).filter((name) => name.endsWith('.md'));
+    return [path, ...names.sort().map((name) => `${folder}/${name}`)];
+  };
+  const isThere = (path: string): boolean => existsSync(join(root, path));
   const partOf = (title: string, paths: readonly string[]): Part => ({
     title,
-    pages: [...new Set(paths)]
-      .filter((path) => existsSync(join(root, path)))
-      .map((path) => {
-        const text = readText(root, path);
-        const url = `${title.toLowerCase()}/${nameOf(path)}.html`;
-        return { path, text, title: titleOf(path, text), url };
-      }),
+    pages: [...new Set(paths.filter(isThere).flatMap(withItsSiblings))].map((path) => {
+      const text = readText(root, path);
+      const url = `${title.toLowerCase()}/${nameOf(path)}.html`;
+      return { path, text, title: titleOf(path, text), url };
+    }),
   });
   return [
     partOf('Course', [
       ...withItsTable('modules/README.md'),
       // A teacher's own lab need not be in the plan.
       ...LABS.flatMap(({ chapter, name }) => [chapter, `labs/${name}/README.md`]),
+      'labs/marks.md',
       'reference/README.md',
       'modules/gossip-without-consensus.md',
       GLOSSARY,

@@ -87,7 +87,7 @@ export const createTermMarker = (terms: readonly Term[]): TermMarker => {
   const pattern = new RegExp(`(?<![\\w-])(?:${choice})(?![\\w-])`, 'g');
 
   return ({ path, html }, mark) => {
-    const chapter = LABS.find(({ name }) => path === `labs/${name}/README.md`)?.chapter;
+    const chapter = LABS.find(({ name }) => path.startsWith(`labs/${name}/`))?.chapter;
     const isMeant = (term: Term, before: string): boolean =>
       !isAmbiguous(term) || ([path, chapter].includes(term.path) && ARTICLE.test(before));
     let marked: Term[] = [];
