@@ -5,7 +5,7 @@
  */
 import type { Check } from '#checkpoint';
 import { witnessing, type Played, type Task } from '../checks/answering.ts';
-import type { WorldRun } from './run.ts';
+import type { Event, WorldRun } from './run.ts';
 import { keptSchedules, readSchedule } from './schedules.ts';
 import type { Name, Step } from './step.ts';
 import { concerns, traceOf } from './trace.ts';
@@ -41,10 +41,12 @@ const traceAbout = (run: WorldRun, node: string, lacking: readonly string[]) => 
   // The steps themselves stand above the trace.
   const begun = run.events.slice(run.events.findIndex(({ on }) => on === 'step'));
   const events = begun.filter(({ on }) => on !== 'step');
-  const matters = concerns(node, Object.keys(run.written), run);
+  const isNear = concerns(node, Object.keys(run.written), run);
+  const shown = new Set(events.filter(isNear));
+  const matters = (event: Event): boolean => shown.has(event);
   if (lacking.length > 0) {
     const closing = { text: `${node} lacks ${listText(lacking)}`, bad: true, mark: 'at the end' };
-    return traceOf({ ...run, events }, undefined, matters, closing);
+    return traceOf(run, undefined, matters, closing);
   }
   const missed = events.flatMap((event) =>
     event.on === 'say' && event.to === node && event.fate !== 'arrives' ? event.said.entries : [],
@@ -52,7 +54,7 @@ const traceAbout = (run: WorldRun, node: string, lacking: readonly string[]) => 
   const taken = events.filter((event) => event.on === 'deliver' && event.node === node);
   const late = taken.find((event) => event.on === 'deliver' && missed.includes(event.entry));
   const mark = late ? `${node} gets it after all` : `${node} has everything`;
-  const lines = traceOf({ ...run, events }, late ?? taken.at(-1), matters);
+  const lines = traceOf(run, late ?? taken.at(-1), matters);
   return lines.map((line) => (line.bad ? { ...line, mark } : line));
 };
 

@@ -210,7 +210,8 @@ export const judgeEvent = (
         placeKey: `${event.type ?? 'message'}-malformed`,
         headline: `No frame can carry the ${event.type ?? 'message'} that ${event.node} sent`,
         saw: event.reason,
-        expected: 'every field that its type has under "Fields" on the lab page, and no other',
+        expected:
+          'every field that its type has under "Fields" in lookup.md of lab 07, and no other',
         because: 'a node drops a message that does not fit its type',
       };
     case 'unusable':
@@ -220,7 +221,7 @@ export const judgeEvent = (
         headline: `The function \`${event.call}\` of ${event.node} returned what no node can perform`,
         saw: `${event.call} returned ${event.reason}`,
         expected:
-          'a list of effects, as the table "Fields" of the lab page has them; `[]` does nothing',
+          'a list of effects, as "Fields" in lookup.md of lab 07 has them; `[]` does nothing',
         because: 'a node performs what each function of its gossip returns',
       };
     case 'store':

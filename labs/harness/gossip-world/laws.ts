@@ -10,6 +10,7 @@ import type { About } from '#reference/picture/recording.ts';
 import { whyMissing } from './absence.ts';
 import { hasCome } from './arrival.ts';
 import type { Diagnosed, Unplaced } from './diagnosis.ts';
+import { linesWithDrops } from './drops.ts';
 import { judgeWaiting } from './holdings.ts';
 import { reachable } from './links.ts';
 import { findLivelock } from './livelock.ts';
@@ -133,8 +134,8 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
   );
   const since = run.events.slice(run.events.indexOf(chain[0]!));
   // Everything that is sent from there on: a message left out would look as if nobody had sent it.
-  const traffic = since.filter(({ on }) => on === 'write' || on === 'say');
-  const lines = chain.length < TRACE_MAX ? timeouts : linesOf(traffic.slice(0, TRACE_MAX));
+  const traffic = since.filter(({ on }) => on === 'write' || on === 'say' || on === 'hear');
+  const lines = chain.length < TRACE_MAX ? timeouts : linesWithDrops(run, traffic);
   const more = { atMs, text: 'and so on', bad: true, mark: 'no end' };
   return [...lines.slice(0, TRACE_MAX - 1), more];
 };

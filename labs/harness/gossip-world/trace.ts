@@ -1,6 +1,7 @@
 /** Traces: the few events of a run that show what went wrong, and when. */
 import type { TraceLine } from '#checkpoint';
-import { namedIn, type Entry, type Event, type WorldRun } from './run.ts';
+import { linesWithDrops } from './drops.ts';
+import { namedIn, sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 import { linesOf } from './describe-event.ts';
 
 /** Lines of one trace. */
@@ -85,12 +86,14 @@ export const traceOf = (
   // A node takes the entry that it writes: one line shows both.
   const isOwn = (event: Event): boolean =>
     event.on === 'deliver' && run.written[event.entry]?.author === event.node;
+  const isShown = (event: Event): boolean =>
+    matters(event.on === 'hear' ? sendOf(run.events, event) : event);
   const chosen = run.events
     .slice(0, until)
-    .filter((event) => event === bad || (matters(event) && !isOwn(event)));
+    .filter((event) => event === bad || (isShown(event) && !isOwn(event)));
   const showsNonces = noncesIn(chosen);
   const lines = chosen.flatMap((event) =>
-    linesOf([event], () => event === bad).map((line) =>
+    (event === bad ? linesOf([event], () => true) : linesWithDrops(run, [event])).map((line) =>
       showsNonces && event.on === 'say' && event.said.nonce !== undefined
         ? { ...line, text: `${line.text} (nonce ${nonceText(event.said.nonce)})` }
         : line,
