@@ -14,7 +14,7 @@ import { liarChecks } from './checks/liars.ts';
 import { logChecks } from './checks/log.ts';
 import { chargingOnce } from './checks/once.ts';
 import { traceCheck } from './checks/trace.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
@@ -25,6 +25,7 @@ export const checkpoint: Checkpoint = {
     explainCheck,
     debugCheck,
   ]),
+  hintsByDiagnosis,
   own,
   notCovered:
     'whom you ask and how often, whether a peer that is behind gets a digest at once, which entries are dropped when too many wait, which branch of a fork counts (lab 09), budgets and filters for large differences (lab 08), crashes and torn writes (lab 10)',

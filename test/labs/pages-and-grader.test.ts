@@ -11,7 +11,7 @@ import { wheatsOf } from '#labs/harness/matrix/subjects.ts';
 const read = (file: string) => readFileSync(file, 'utf8');
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
 
-const mistakesIn = (page: string) => /^## Common mistakes$(.*?)^## /ims.exec(read(page))![1]!;
+const mistakesIn = (page: string) => /^## Common mistakes$(.*?)^## /ims.exec(read(page))?.[1] ?? '';
 
 /** The items of the list on a lab page. */
 const itemsOf = (page: string) =>
@@ -37,7 +37,9 @@ describe.each(labs)('$name', async (lab) => {
     `../../solutions/${lab.name}/mutants/mutants.ts`
   );
   const rows = rowsOf(lab.chapter);
-  const mistakes = [...itemsOf(`labs/${lab.name}/README.md`), ...rows.map(({ idea }) => idea)];
+  const pages = readdirSync(`labs/${lab.name}`).filter((name) => name.endsWith('.md'));
+  const items = pages.flatMap((name) => itemsOf(`labs/${lab.name}/${name}`));
+  const mistakes = [...items, ...rows.map(({ idea }) => idea)];
   const mutantsFor = (mistake: string) =>
     mutants.filter(({ listedAs = [] }) => listedAs.some((start) => mistake.startsWith(start)));
 

@@ -16,6 +16,7 @@ export const KIT_NAMES: readonly string[] = [
   'checks',
   'given.ts',
   'hints.ts',
+  'lookup.md',
   'places.ts',
   'stub',
 ];

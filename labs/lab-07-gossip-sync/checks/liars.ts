@@ -8,141 +8,152 @@ import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { placedBy } from '#labs/harness/gossip-world/playing.ts';
 import type { WorldRun } from '#labs/harness/gossip-world/run.ts';
 import type { Name } from '#labs/harness/gossip-world/step.ts';
-import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
+import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
 import { places } from '../places.ts';
 import { isNotFor } from './once.ts';
+import { RULES, type RuleKey } from './rules.ts';
 import { byzantineScenes } from './scenes/byzantine.ts';
 import { withScenes } from './scenes/scene.ts';
 
 const MORE = 'a digest, then in each answer that there is more, and no entry';
 const ALTERED = 'an entry, and an altered copy of its parent whenever ben asks for that';
 
+const against = (rule: RuleKey, tell: (world: World) => void) => ({ rule, tell });
+
 /** mallory visits ben, who knows ann; each lie is told to ben. What she notes, she sends to whoever asks for it. */
 const LIES = {
-  'an entry of ann with altered content under its old id': (world) => {
+  'an entry of ann with altered content under its old id': against('valid', (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'ten' }, true);
     announce(world, { ...genuine, body: { accounts: [], memo: 'ten more' } });
-  },
-  'an altered entry of ann, before ann writes the genuine one': (world) => {
+  }),
+  'an altered entry of ann, before ann writes the genuine one': against('harmless', (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null });
     announce(world, { ...genuine, body: { accounts: [], memo: 'more' } });
-  },
-  'an entry of ann signed by somebody else': (world) => {
+  }),
+  'an entry of ann signed by somebody else': against('valid', (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'forged' }, true);
     const other = world.note('mallory', { sequence: 1, previous: null }, true);
     announce(world, { ...genuine, signature: other.signature });
-  },
-  'an entry of another topic': (world) => {
+  }),
+  'an entry of another topic': against('valid', (world) => {
     announce(
       world,
       world.note('mallory', { sequence: 1, previous: null, topic: 'ledger:euros' }, true),
     );
-  },
-  'an entry by an author who may not publish here': (world) => {
+  }),
+  'an entry by an author who may not publish here': against('valid', (world) => {
     announce(world, world.note('outlaw', { sequence: 1, previous: null }, true));
-  },
-  'an entry that skips a number': (world) => {
+  }),
+  'an entry that skips a number': against('valid', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
     announce(world, first);
     announce(world, world.note('mallory', { sequence: 3, previous: first.id }, true));
-  },
-  'an entry after one that skips a number, and that one whenever ben asks for it': (world) => {
-    const first = world.note('mallory', { sequence: 1, previous: null });
-    announce(world, first);
-    const unfit = world.note('mallory', { sequence: 3, previous: first.id }, true);
-    announce(world, world.note('mallory', { sequence: 4, previous: unfit.id }, true));
-  },
-  'an entry that follows an entry of ann': (world) => {
+  }),
+  'an entry after one that skips a number, and that one whenever ben asks for it': against(
+    'ending',
+    (world) => {
+      const first = world.note('mallory', { sequence: 1, previous: null });
+      announce(world, first);
+      const unfit = world.note('mallory', { sequence: 3, previous: first.id }, true);
+      announce(world, world.note('mallory', { sequence: 4, previous: unfit.id }, true));
+    },
+  ),
+  'an entry that follows an entry of ann': against('valid', (world) => {
     const { id } = world.note('ann', { sequence: 1, previous: null });
     world.play('write ann');
     announce(world, world.note('mallory', { sequence: 2, previous: id }, true));
-  },
-  'twenty entries whose parents do not exist': (world) => {
+  }),
+  'twenty entries whose parents do not exist': against('bounded', (world) => {
     for (let index = 1; index <= 20; index++) {
       const draft = { sequence: 2, previous: inventedId(`mallory ${index}`), memo: `${index}` };
       announce(world, world.note('mallory', draft, true));
     }
-  },
-  'a digest that shows more entries than there are': (world) => {
+  }),
+  'a digest that shows more entries than there are': against('ending', (world) => {
     digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 });
-  },
-  [MORE]: (world) => digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 }),
-  [ALTERED]: (world) => {
+  }),
+  [MORE]: against('ending', (world) => {
+    digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 });
+  }),
+  [ALTERED]: against('ending', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
-  },
-  'a digest of entries that she then does not send': (world) => {
+  }),
+  'a digest of entries that she then does not send': against('ending', (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     digest(world, { [signerOf('ann').did]: 1 });
-  },
-  'a genuine entry beside the record null': (world) => {
+  }),
+  'a genuine entry beside the record null': against('harmless', (world) => {
     const genuine = world.note('mallory', { sequence: 1, previous: null });
     const records = [null, asJson(genuine)];
     world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
-  },
-  'two entries with one number': (world) => {
+  }),
+  'two entries with one number': against('harmless', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
     announce(world, first);
     for (const memo of ['one', 'other']) {
       announce(world, world.note('mallory', { sequence: 2, previous: first.id, memo }));
     }
-  },
-  'an answer that nobody asked for, with a forged entry': (world) => {
+  }),
+  'an answer that nobody asked for, with a forged entry': against('valid', (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'forged' }, true);
     const records = [asJson({ ...genuine, timestamp: 7 })];
     const common = { topic: TOPIC, records } as const;
     world.inject('mallory', 'ben', { type: 'response', ...common, missing: [] });
     const pulled = { type: 'pull-response', done: true, truncated: false } as const;
     world.inject('mallory', 'ben', { ...pulled, ...common, nonce: 'A'.repeat(22) });
-  },
-  'a truncated pull-response that nobody asked for': (world) => {
+  }),
+  'a truncated pull-response that nobody asked for': against('harmless', (world) => {
     const answer = { type: 'pull-response', topic: TOPIC, records: [], done: true } as const;
     world.inject('mallory', 'ben', { ...answer, truncated: true, nonce: 'A'.repeat(22) });
-  },
-  'records that are no entries: null, 7, "ann#1", [], {}': (world) => {
+  }),
+  'records that are no entries: null, 7, "ann#1", [], {}': against('valid', (world) => {
     const records = [null, 7, 'ann#1', [], {}, { id: 'ann#1' }];
     world.inject('mallory', 'ben', { type: 'announce', topic: TOPIC, records, ids: [] });
-  },
-  'a response that reports three invented ids as missing': (world) => {
+  }),
+  'a response that reports three invented ids as missing': against('harmless', (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     world.play('write ann');
     const missing = [1, 2, 3].map((index) => inventedId(`${index}`));
     world.inject('mallory', 'ben', { type: 'response', topic: TOPIC, records: [], missing });
-  },
-} satisfies { readonly [lie: string]: (world: World) => void };
+  }),
+};
 
 /**
  * What waits for an entry that can never enter. mallory is the only peer of ben here, and stays: she sends that entry
  * as often as ben asks for it.
  */
 const HOPELESS = {
-  'an entry whose parent is by an author who may not publish here': (world) => {
+  'an entry whose parent is by an author who may not publish here': against('ending', (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
     const draft = { sequence: 1, previous: null, parents: [refused.id] };
     announce(world, world.note('mallory', draft, true));
-  },
-  'an entry whose parent belongs to another topic': (world) => {
+  }),
+  'an entry whose parent belongs to another topic': against('ending', (world) => {
     const topic = 'ledger:euros';
     const refused = world.note('mallory', { sequence: 1, previous: null, topic }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: refused.id }, true));
-  },
-  'an entry after one that skips a number': (world) => {
+  }),
+  'an entry after one that skips a number': against('ending', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
     announce(world, first);
     const unfit = world.note('mallory', { sequence: 3, previous: first.id }, true);
     announce(world, world.note('mallory', { sequence: 4, previous: unfit.id }, true));
-  },
-  'two entries in a chain that depend on an author who may not publish here': (world) => {
-    const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
-    const draft = { sequence: 1, previous: null, parents: [refused.id] };
-    const first = world.note('mallory', draft, true);
-    announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
-  },
-} satisfies { readonly [story: string]: (world: World) => void };
+  }),
+  'two entries in a chain that depend on an author who may not publish here': against(
+    'ending',
+    (world) => {
+      const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
+      const draft = { sequence: 1, previous: null, parents: [refused.id] };
+      const first = world.note('mallory', draft, true);
+      announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
+    },
+  ),
+};
 
 const STORIES = { ...LIES, ...HOPELESS };
 type Lie = keyof typeof STORIES;
@@ -210,7 +221,7 @@ export const liarChecks: readonly Check[] = [
   withScenes(
     check({
       id: '07.11',
-      after: ['07.5', '07.6', '07.7', '07.8'],
+      after: ['07.5', '07.6', '07.7', '07.8', '07.9'],
       law: 'A lie is at most a reason to ask: nothing forged enters, refusals are noted',
       points: 8,
       place: { file: 'gossip.ts', symbol: 'settle' },
@@ -227,7 +238,7 @@ export const liarChecks: readonly Check[] = [
         });
         const noted = new Map<RecordId, SignedRecord>();
         world.visit('mallory', 'ben', answering(noted, lie));
-        STORIES[lie]({
+        STORIES[lie].tell({
           ...world,
           note(...draft) {
             const record = world.note(...draft);
@@ -249,8 +260,12 @@ export const liarChecks: readonly Check[] = [
         return world.run();
       },
       judge,
+      rules: Object.entries(RULES).map(([key, name]) => ({
+        name,
+        isTriedBy: ({ lie }: Told) => STORIES[lie].rule === key,
+      })),
       inputText,
-      describe: (_, run) => linesOf(run.events),
+      describe: (_, run) => linesWithDrops(run),
       proves: (tried) =>
         `${tried} lies: forged, altered, out of turn, invented, silent, without end`,
     }),

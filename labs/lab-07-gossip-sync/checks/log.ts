@@ -173,6 +173,13 @@ const fieldsText = ({ plans, offers }: History): string => {
 const callText = ({ plans, offers }: History, place: number): string =>
   `offer ${place + 1}, ${plans[offers[place]!]!.label}`;
 
+const offerText = ({ plans, offers }: History, place: number, answer: Answer): string => {
+  const plan = plans[offers[place]!]!;
+  const parents = linksOf(plan).map((each) => plans[each]!.label);
+  const names = parents.length > 0 ? `, which references ${listText(parents)}` : '';
+  return `offered ${plan.label}${names}: ${answer.added ? 'added' : 'refused'}, vector ${clockText(answer.clock)}`;
+};
+
 const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding | undefined => {
   const { plans, offers } = history;
   const trace: TraceLine[] = [];
@@ -196,16 +203,7 @@ const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding |
       };
     }
     const found = judgeOffer(history, index, held, after, answer);
-    const plan = plans[index]!;
-    const links = linksOf(plan);
-    const names =
-      links.length > 0
-        ? `, which references ${listText(links.map((each) => plans[each]!.label))}`
-        : '';
-    trace.push({
-      text: `offered ${plan.label}${names}: ${answer.added ? 'added' : 'refused'}, vector ${clockText(answer.clock)}`,
-      ...(found && { bad: true }),
-    });
+    trace.push({ text: offerText(history, place, answer), ...(found && { bad: true }) });
     held = after;
     if (found) {
       return {
@@ -308,6 +306,10 @@ export const logChecks: readonly Check[] = [
       observeLog(load ? quietly(load) : parts, history),
     judge,
     inputText: fieldsText,
+    describe: (history, answers) =>
+      answers.flatMap((answer, place) =>
+        'slip' in answer ? [] : [{ text: offerText(history, place, answer) }],
+      ),
     smaller: (history) =>
       history.offers.map((_, place) => ({
         ...history,

@@ -14,7 +14,7 @@ import type { Debug, Explain, Trace } from '#given/lab-07-gossip-sync';
 export const trace: Trace = () => todo('07.12');
 
 /**
- * 07.13 For each fault a schedule of at most five steps that shows it. The lab page lists all kinds of steps
+ * 07.13 For each fault a schedule of at most five steps that shows it. lookup.md lists all kinds of steps
  * under "Schedules". An answer looks like this:
  * `{ 'counts-over-holes': ['write ann', 'wait 1'], 'drops-what-waits': ['cut ann ben', 'write ben'] }`.
  */

@@ -1,5 +1,5 @@
 /**
- * Version vectors, `clock` in the code. A vector has one counter per author: how many of her entries are stored.
+ * Step 1, order: version vectors. A vector has one counter per author: how many of her entries are stored.
  *
  * A vector is a `ReadonlyMap` from author to counter. An absent counter means 0, and no vector contains a 0.
  * No function here changes an argument, or a result that it has returned before.
@@ -26,7 +26,6 @@ export const compare: VectorClocks['compare'] = (left, right) => todo('07.2');
 
 /**
  * 07.3 The vector of one entry, which covers its causal history and the entry itself. `links` are the vectors of its
- * parents; the first entry of a topic has none. After a fork, a parent can count `sequence` entries of `author`
- * already. In the checks, none counts more.
+ * parents; the first entry of a topic has none. The counter of `author` is `sequence`, the entry's number.
  */
 export const ofRecord: VectorClocks['ofRecord'] = (author, sequence, links) => todo('07.3');

@@ -1,11 +1,4 @@
-/**
- * The log of one topic: the entries that this node stores.
- *
- * Entries arrive in any order, and not all of them fit. After every call, the log has only entries that fit
- * (see `add`), each of them once and unchanged.
- *
- * The lab page lists the fields of an entry. The code calls an entry a record.
- */
+/** Step 1, order: the log, which has the entries that this node stores. No function changes an entry. */
 import { todo } from '#checkpoint';
 import type { VectorClock } from '#contracts/clock.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -19,8 +12,16 @@ export const create: CreateTopicLog = (topic) => {
   const held = new Map<RecordId, SignedRecord>();
   const all = () => [...held.values()];
 
-  /** 07.4 The ids of the entry's parents that the log lacks, `previous` included. No id comes twice. */
+  /** 07.4 The ids of the entry's parents that the log lacks, each once. `linksOf(record)` lists all its parents. */
   const missing = (record: SignedRecord): readonly RecordId[] => todo('07.4');
+
+  /** Given: whether an entry continues its author's chain. The log must have its parents. */
+  const fits = ({ author, sequence, previous, parents }: SignedRecord): boolean => {
+    const before = previous === null ? undefined : held.get(previous);
+    if (before && before.author !== author) return false;
+    const others = parents.every((id) => held.get(id)?.author !== author);
+    return others && sequence === (before?.sequence ?? 0) + 1;
+  };
 
   return {
     ...createView(topic, all),
@@ -31,24 +32,12 @@ export const create: CreateTopicLog = (topic) => {
     missing,
 
     /**
-     * 07.4 Offers an entry to the log. True: this call has added it. False: nothing has changed.
-     *
-     * An entry fits if all of this is true:
-     *
-     *   - The log has all its parents, `previous` included.
-     *   - Number 1 has no `previous`: it is null. The `previous` of every other entry is by the same author and
-     *     has the number before.
-     *   - All its `parents` are by other authors.
-     *
-     * The signature was checked before. It proves who wrote the entry, and not that the entry fits. An author
-     * can also sign two different entries with one number (a fork). If both fit, the log keeps both.
+     * 07.4 Offers an entry. It enters once, only after its parents, and only if it `fits`.
+     * True: this call has added it. False: nothing has changed.
      */
     add: (record) => todo('07.4'),
 
-    /**
-     * 07.4 The version vector. A counter n says: this log has the entries 1 to n of this author, and no later one. Two
-     * entries with one number count once.
-     */
+    /** 07.4 The version vector of the log. Two entries with one author and one number count once. */
     clock: () => todo('07.4'),
 
     /** Given: the vector of one entry, by your `ofRecord`. */

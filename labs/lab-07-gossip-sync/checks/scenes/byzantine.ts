@@ -24,6 +24,7 @@ const stopsSending =
 
 export const byzantineScenes: readonly Scene[] = [
   {
+    rule: 'counted',
     input:
       'mallory announces null, an altered entry, one with a wrong signature, one of another topic, one by an author who may not publish, and cleo#1',
     play({ world, peer, entry }) {
@@ -57,6 +58,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
+    rule: 'counted',
     input:
       'mallory announces cleo#1 three times. Then she announces cleo#3, which has to wait, twice',
     play({ peer, chain }) {
@@ -68,6 +70,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
+    rule: 'harmless',
     input: 'mallory announces cleo#1, cleo#1, cleo#2 and cleo#3 in one message',
     play({ peer, entry, chain }) {
       peer('mallory')
@@ -79,6 +82,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
+    rule: 'harmless',
     input: 'mallory announces cleo#3, cleo#2, cleo#2 again, and cleo#1',
     play({ peer, chain }) {
       const mallory = peer('mallory').join();
@@ -89,6 +93,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
+    rule: 'harmless',
     input:
       'mallory announces an entry that does not fit its chain, and then cleo#1 and cleo#2, in one message',
     play({ world, peer, entry, chain }) {
@@ -105,6 +110,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'settle',
   },
   {
+    rule: 'harmless',
     input:
       'cleo#2 waits at ben. mallory announces three altered copies of cleo#1, and cleo then the genuine one',
     play({ peer, chain }) {
@@ -124,6 +130,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
+    rule: 'valid',
     input:
       'ben imports an altered cleo#1 from a file. Then he pulls from mallory, who answers with an altered mallory#1',
     play({ world, peer, entry }) {
@@ -136,6 +143,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
+    rule: 'ending',
     input:
       'mallory announces mallory#3 and an invented id. Whenever ben asks, she sends mallory#2 and reports all else as missing',
     isLater: true,
@@ -160,6 +168,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'giveUp',
   },
   {
+    rule: 'ending',
     input:
       'mallory sends ben the digest {mallory 9}. Each of her answers is truncated, and has mallory#1, an altered mallory#2, and mallory#3',
     play({ world, peer, chain }) {
@@ -180,6 +189,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'pulled',
   },
   {
+    rule: 'harmless',
     input: 'mallory announces a copy of cleo#1 with another network. Then cleo announces cleo#1',
     play({ peer, entry }) {
       const record = entry('cleo');
@@ -194,6 +204,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'take',
   },
   {
+    rule: 'harmless',
     input:
       'mallory announces cleo#2 and reports cleo#1 as missing. Two minutes later she announces cleo#1, an altered cleo#2, and cleo#2',
     play({ world, peer, chain }) {
@@ -209,6 +220,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
+    rule: 'bounded',
     input:
       'waitingMax is 1. Entries without their parents come in pairs: from a file, in a push, in a response, in a pull-response',
     world: { settings: { ...NO_DIGEST, waitingMax: 1 } },

@@ -5,7 +5,8 @@
  */
 import type { Check, Finding, Goal, Parts } from '#checkpoint';
 import { hasCome } from '#labs/harness/gossip-world/arrival.ts';
-import { clockText, linesOf, listText } from '#labs/harness/gossip-world/describe-event.ts';
+import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
+import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { placedBy } from '#labs/harness/gossip-world/playing.ts';
 import { withPrints } from '#labs/harness/gossip-world/prints.ts';
@@ -23,6 +24,7 @@ import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts'
 import { adapter } from '../../adapter.ts';
 import { places } from '../../places.ts';
 import { isNotFor } from '../once.ts';
+import { RULES, type RuleKey } from '../rules.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { createPeers, type Peers } from './peers.ts';
 
@@ -43,6 +45,8 @@ export interface Scene {
   readonly because: string;
   /** The function of `gossip.ts` that has this job. */
   readonly symbol: string;
+  /** The rule that the scene tries, if its check has rules. */
+  readonly rule?: RuleKey;
   /** The scene is about good practice and costs no points: the name of its probe, and the line of its remark. */
   readonly remark?: readonly [probe: string, text: string];
 }
@@ -152,7 +156,7 @@ const judgeScene = (id: string, scene: Scene, run: WorldRun): Finding | undefine
   const shortfall = scene.expects(run);
   if (!shortfall) return undefined;
   const { symbol = scene.symbol, ...words } = shortfall;
-  const lines = linesOf(run.events.filter(isTelling));
+  const lines = linesWithDrops(run, run.events.filter(isTelling));
   const shown =
     lines.length < TRACE_MAX
       ? lines
@@ -191,6 +195,13 @@ export const withScenes = (
       inputs: () => inputsOf(({ remark }) => remark?.[0] === name),
       text: (input: SceneInput) => sceneOf(input).remark![1],
     })),
+    ...(check.rules && {
+      rules: check.rules.map((rule) => ({
+        name: rule.name,
+        isTriedBy: (input) =>
+          isScene(input) ? RULES[sceneOf(input).rule!] === rule.name : rule.isTriedBy(input),
+      })),
+    }),
     observe(parts, input, others, load) {
       if (!isScene(input)) return check.observe(parts, input, others, load);
       const scene = sceneOf(input);

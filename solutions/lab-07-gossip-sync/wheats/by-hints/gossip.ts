@@ -28,19 +28,20 @@ export const create: CreateGossip = (options) => {
   const isHere = (id: RecordId) => log.has(id) || waiting.some((record) => record.id === id);
   const missing = () => [...new Set(waiting.flatMap(log.missing))].filter((id) => !isHere(id));
 
-  // take: open each claim; a refusal becomes a note. Add the records to waiting, then settle. Return store and
-  // deliver for each record that entered the log, then announce these records.
-  // open: look at the claimed id first, then at records.open, the topic and the author.
+  // take: open each claim, and skip those that it refuses. Add the records to waiting, then settle. Return store
+  // and deliver for each record that entered the log, then announce these records.
   // settle: move the records without a missing parent into the log. Repeat this until no record moves.
   // announce: if there is such a record, one broadcast to a few listeners, without the peer that sent the
-  // records. If pace.sooner() gives a time, set the timer digest to it.
+  // records.
   //
-  // open: look whether a claim is an object before you read its fields; claimedId does this.
-  // take: if more than waitingMax entries still wait after settle, the oldest ones leave.
+  // open: look at claimedId first, then at records.open, the topic and the author.
+  // take: each refusal becomes a note. If more than waitingMax entries still wait after settle, the oldest ones leave.
   // settle: an entry that has no missing parent and that log.add refuses leaves waiting too. Otherwise it stays
   // there for ever.
   // take, settle: if a genuine entry is refused for good, call giveUp with its id. A forged record is no reason
   // for that.
+  // take, pulled: ask only for ids that were not missing before, and pull again only if the answer brought an
+  // entry into the log.
   const take = (claims: readonly Json[], from: Did): Taken => {
     const before = missing();
     const effects: Effect[] = [];
@@ -94,16 +95,11 @@ export const create: CreateGossip = (options) => {
       random,
     );
     const message = { type: 'announce', topic, records: fresh.map(asJson), ids: [] } as const;
-    const delayMs = pace.sooner();
-    return [
-      { effect: 'broadcast', peers, message },
-      ...(delayMs === undefined ? [] : [later(delayMs, 'digest')]),
-    ];
+    return [{ effect: 'broadcast', peers, message }];
   };
 
   // take: after settling, ask the sender for the ids that are missing now and were not missing when take began.
-  // Leave the others to the timer: a peer that sends the same wrong entry again and again must not be asked each
-  // time.
+  // Leave the others to the timer.
   // ask: send a request, and set the timer ask to requestRetryMs. If the peer is this node itself, only set the
   // timer.
   // answer: a response with the records that the log has, and the other ids in missing.
