@@ -10,6 +10,11 @@ export const optionSpec: OptionSpec = {
   },
   watch: { summary: 'grades again at every save, the red check first' },
   hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
+  all: {
+    summary:
+      'shows the long verdict, with a row for each check; `hint all`: the general hints of a check',
+    mayBeValue: true,
+  },
   case: {
     summary:
       'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
@@ -93,17 +98,20 @@ export interface ActionSpec {
 
 const SPECS = {
   map: { takes: [], words: ['json'] },
-  grade: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'] },
+  grade: {
+    takes: ['lab', 'check?'],
+    words: ['all', 'of', 'as', 'with', 'seed', 'json', ...FORMS, 'to'],
+  },
   read: { takes: ['lab?'], words: [] },
-  watch: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed'] },
-  hint: { takes: ['lab', 'check?'], words: [] },
+  watch: { takes: ['lab', 'check?'], words: ['all', 'of', 'as', 'with', 'seed'] },
+  hint: { takes: ['lab', 'check?'], words: ['all'] },
   case: { takes: ['lab', 'check?', 'node?'], words: ['of', 'as', 'html', 'to'], operandsMax: 3 },
   test: { takes: ['lab?'], words: ['of', 'watch'] },
   diff: { takes: ['lab'], words: ['of'] },
   reset: { takes: ['lab'], words: [] },
   undo: { takes: ['lab'], words: [] },
   'give-up': { takes: ['lab'], words: [] },
-  debug: { takes: ['lab', 'check?'], words: ['of', 'as', 'with', 'seed', 'json'] },
+  debug: { takes: ['lab', 'check?'], words: ['all', 'of', 'as', 'with', 'seed', 'json'] },
   versus: { takes: ['lab'], words: ['of', 'seed'] },
   graft: { takes: ['lab'], words: ['of', 'with'] },
   gate: { takes: [], words: ['of', 'as', 'json'], whyNoLab: 'a gate is about all labs so far' },

@@ -201,7 +201,7 @@ const performOn = async (
     case 'diff':
       return (await import('./diff.ts')).diff(lab, withFolder(subject(), action), context);
     case 'hint':
-      return (await import('./hints.ts')).hint(lab, check, context);
+      return (await import('./hints.ts')).hint(lab, check, context, request.all);
     case 'play':
       return (await import('./play.ts')).play(
         await openGrading(lab, request, context),

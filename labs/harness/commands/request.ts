@@ -37,6 +37,8 @@ export interface LabRequest {
   /** The phase whose gate is wanted. */
   readonly phase: Phase | undefined;
   readonly json: boolean;
+  /** The long verdict, or the general hints of a check. */
+  readonly all: boolean;
   readonly withMine: boolean;
   /** The layers that the capstone is about, if they were named. */
   readonly only: readonly Lab[] | undefined;
@@ -103,9 +105,9 @@ const splitGraft = (typed: readonly string[]): readonly [readonly string[], read
 const joinNames = (typed: readonly string[]): readonly string[] => {
   const at = typed.findIndex((word) => word === 'as' || word === 'name') + 1;
   if (at === 0) return typed;
-  // `read` and `test` go with neither word, so they are a part of the name.
+  // These words are newer than `as` and `name`, so a script may have them as a part of a name.
   const isOther = (word: string): boolean =>
-    (!['read', 'test'].includes(word) && Object.hasOwn(optionSpec, word)) ||
+    (!['read', 'test', 'all'].includes(word) && Object.hasOwn(optionSpec, word)) ||
     /^\d{1,2}(?:\.\d+)?$/.test(word);
   const end = typed.findIndex((word, place) => place > at && isOther(word));
   const name = typed.slice(at, end === -1 ? undefined : end);
@@ -256,6 +258,7 @@ export const readRequest = (typed: readonly string[]): LabRequest => {
     isWatched: values.has('watch'),
     phase: gate === undefined ? undefined : phaseNamed(gate),
     json: wantsJson(args),
+    all: values.has('all'),
     withMine: values.get('with') === 'mine',
     only: only === undefined ? undefined : labsNamed('with', only),
     without: without === undefined ? [] : labsNamed('without', without),

@@ -5,13 +5,14 @@ import { readRequest } from '#labs/harness/commands/request.ts';
 const read = (text: string) => readRequest(text === '' ? [] : text.split(' '));
 const brief = (text: string): unknown => {
   const request = read(text);
-  const { action, lab, check, of, seed, token, phase, json, withMine, words } = request;
+  const { action, lab, check, of, seed, token, phase, json, all, withMine, words } = request;
   const more = { check, of, seed, token, phase: phase?.number };
   return {
     action,
     lab: lab?.number,
     ...Object.fromEntries(Object.entries(more).filter(([, value]) => value !== undefined)),
     ...(json ? { json } : {}),
+    ...(all ? { all } : {}),
     ...(withMine ? { withMine } : {}),
     ...(words.length > 0 ? { words } : {}),
   };
@@ -34,6 +35,11 @@ describe('words that are understood', () => {
     ['07 hint 07.4', { action: 'hint', lab: '07', check: '07.4' }],
     ['07 07.4 hint', { action: 'hint', lab: '07', check: '07.4' }],
     ['hint 07.4', { action: 'hint', lab: '07', check: '07.4' }],
+    ['07 hint all', { action: 'hint', lab: '07', all: true }],
+    ['hint 07.8 all', { action: 'hint', lab: '07', check: '07.8', all: true }],
+    ['07 all as ann', { action: 'grade', lab: '07', all: true }],
+    ['07 watch all', { action: 'watch', lab: '07', all: true }],
+    ['07 of all seed all as ann all', { action: 'grade', lab: '07', of: 'all', seed: 'all' }],
     ['07 test', { action: 'test', lab: '07' }],
     ['07 watch test of ../x', { action: 'test', lab: '07', of: '../x' }],
     ['test', { action: 'test' }],
@@ -96,6 +102,7 @@ describe('words that are refused', () => {
     ['capstone with gossip without frames', 'use "with" or "without", not both'],
     ['07 watch hint', '"watch" and "hint" are two commands'],
     ['test watch', '"test" with "of" or "watch" needs a lab'],
+    ['07 reset all', '"all" does not go with "reset"'],
     ['07 watch json', '"json" does not go with "watch"'],
     ['07 watch envelope', '"envelope" does not go with "watch"'],
     ['07 html envelope', 'use "html" or "envelope", not both'],
