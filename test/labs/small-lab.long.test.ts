@@ -175,7 +175,7 @@ describe('with mine', () => {
 
   it('is blocked by one that is at fault, and names its line', async () => {
     edit(`labs/mine/${LAB}/lacking.ts`, '[...claimed]', '[...claimed].slice(1)');
-    const { code, out } = await lab('07 with mine');
+    const { code, out } = await lab('07 all with mine');
     expect(out).toMatch(/\n07\.4 +pass .*\n[^]*\n07\.7 +blocked /);
     expect(out).toContain(`where     labs/mine/${LAB}/lacking.ts:7  lacking\n`);
     expect(out).toMatch(/\n {5}next {6}npm run lab 90\n$/);

@@ -7,7 +7,7 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Check, Question } from '#checkpoint';
 import { drawFor } from '../grading/target.ts';
 import type { CommandContext } from '../context/context.ts';
-import { eventLines } from './verdict/feedback.ts';
+import { eventLines } from './verdict/trace.ts';
 import type { Grading } from './verdict/grader.ts';
 import { hanging, nextLine } from '../context/layout.ts';
 import type { LabRequest } from './request.ts';

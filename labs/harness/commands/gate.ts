@@ -16,7 +16,10 @@ import { gateName } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { editionOfGate, noteUpgrade, passKeptLines } from './upgrade.ts';
 import { whereText } from '../naming.ts';
-import { eventLines, findingLines, firstOpen, headlineOf } from './verdict/feedback.ts';
+import { firstOpen } from './verdict/feedback.ts';
+import { findingLines } from './verdict/finding.ts';
+import { headlineOf } from './verdict/headline.ts';
+import { eventLines } from './verdict/trace.ts';
 
 /** One lab of the learner's, graded. */
 export interface GradedLab {

@@ -7,6 +7,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { editionOf } from '../context/edition.ts';
+import { bestOf, keepBest } from './best.ts';
 import { feedback } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
 import { field } from '../context/layout.ts';
@@ -18,7 +19,8 @@ import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts'
 import { afterPass } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
-import { startTypes, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
+import { rowsOf, screenRows } from './verdict/room.ts';
+import { startTypes, TYPE_ROWS, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
 
 /** Every check passed. */
 const isPass = ({ checks, problem }: Result): boolean =>
@@ -73,33 +75,47 @@ const readingLines = (lab: Lab, places: Places): string[] => {
     : [];
 };
 
-/** The verdict in words; the last line is the next command. */
+const notesOf = (grading: Grading, result: Result, context: CommandContext): string[] => {
+  const { lab, subject, check } = grading;
+  if (check === undefined && isPass(result)) return readingLines(lab, context.places);
+  if (subject.name === 'mine') return upgradeLines(lab, result, context);
+  return mayAnswerOthers(grading, result) ? field('answers', OTHERS) : [];
+};
+
+/** Only a whole pass of the learner's own code among the reference's layers competes for the best figure. */
+const competes = ({ subject, check, others = [] }: Grading, result: Result): boolean =>
+  subject.name === 'mine' && check === undefined && others.length === 0 && isPass(result);
+
+/** The verdict in words; the last line is the next command. It leaves room for the notes so far, and for a type error. */
 export const linesOf = (
   grading: Grading,
   result: Result,
   context: CommandContext,
   watching: boolean,
 ): string[] => {
-  const { places, state, paint } = context;
-  const { lab, subject, check } = grading;
+  const { places, state, paint, noted = [] } = context;
+  const { lab, subject, check, all = false, runWords = '' } = grading;
   const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : 'npm run lab';
-  const lines = feedback(result, {
+  return feedback(result, {
     lab,
     ofWords: subject.words,
     pathOf: subject.pathOf,
     afterPass: check === undefined ? next : `npm run lab ${lab.number}${subject.words}`,
     watching,
     isCopy: subject.isCopy === true,
+    all,
+    allCommand: `npm run lab ${check ?? lab.number} all${runWords}${subject.words}`,
+    takenRows: rowsOf(noted) + (wantsTypes(result) ? TYPE_ROWS : 0),
+    page: shown(places, join(places.root, 'labs', lab.name, 'README.md')),
+    notes: notesOf(grading, result, context),
+    best: competes(grading, result) ? bestOf(lab, state) : undefined,
     paint,
   });
-  if (check === undefined && isPass(result)) {
-    return lines.toSpliced(-1, 0, ...readingLines(lab, places));
-  }
-  if (subject.name === 'mine') return lines.toSpliced(-1, 0, ...upgradeLines(lab, result, context));
-  return mayAnswerOthers(grading, result)
-    ? lines.toSpliced(-1, 0, ...field('answers', OTHERS))
-    : lines;
 };
+
+/** The rows that are free below these lines. */
+export const rowsBelow = ({ all }: Grading, lines: readonly string[]): number =>
+  all ? Infinity : screenRows() - rowsOf(lines);
 
 /** Grades once; what is missing in the learner's folder is restored first, and the result remembered. */
 export const gradeOnce = async (
@@ -119,6 +135,7 @@ export const gradeOnce = async (
   const result = await grader.grade(watching);
   await signalsHandled();
   if (mine && grading.check === undefined) remember(grading.lab, result, context);
+  if (competes(grading, result)) keepBest(grading.lab, result, context.state);
   return result;
 };
 
@@ -155,7 +172,8 @@ export const gradeLab = async (
     const types = hasPassed ? undefined : typesBeside(grading, result, false);
     context.say(...lines.slice(0, -1));
     const problem = await types?.problem;
-    if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint));
+    const rowsMax = rowsBelow(grading, [...(context.noted ?? []), ...lines]);
+    if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
     // The next command is the last line, whatever else is said.
     context.say(...lines.slice(-1));
     return exitCodeOf(result);

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
+import { quoted } from '#reference/terminal/text.ts';
 import { describeWords } from '#reference/terminal/words.ts';
 import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
@@ -57,13 +58,16 @@ const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Pr
   const { openGrader } = await import('./verdict/open-grader.ts');
   const others = await othersFor(lab, request, context);
   const written = others.map(({ lab, subject: { folder } }) => ({ lab, folder }));
-  const { check } = request;
+  const { check, all, seed, withMine } = request;
   if (check !== undefined) {
     const { checkNamed } = await import('./hints.ts');
     checkNamed(await lab.checkpoint(), check);
   }
   const one = check !== undefined && { check };
-  const grading = { ...(await openGrading(lab, request, context)), others: written, ...one };
+  const runWords =
+    (seed === undefined ? '' : ` seed ${quoted(seed)}`) + (withMine ? ' with mine' : '');
+  const opened = await openGrading(lab, request, context);
+  const grading = { ...opened, others: written, all, runWords, ...one };
   const { form, to } = request;
   if (form !== undefined) {
     const { drawGraded } = await import('./picture.ts');

@@ -193,7 +193,7 @@ export const drawGraded = async (
 ): Promise<number> => {
   const { form } = wish;
   await refuseWithoutNodes(grading);
-  const grader = await openGrader(grading);
+  const grader = await openGrader({ ...grading, withProgress: form === 'html' });
   try {
     const result = await gradeOnce(grader, grading, context);
     const lines = form === 'html' ? linesOf(grading, result, context, false) : [];

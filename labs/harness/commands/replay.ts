@@ -5,14 +5,9 @@ import type { TraceLine } from '#checkpoint';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { whereText } from '../naming.ts';
-import {
-  eventLines,
-  findingLines,
-  headlineOf,
-  inputLines,
-  paintVerdict,
-  WORDS,
-} from './verdict/feedback.ts';
+import { findingLines, inputLines } from './verdict/finding.ts';
+import { headlineOf, paintVerdict, WORDS } from './verdict/headline.ts';
+import { eventLines } from './verdict/trace.ts';
 import { field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { reasonOf } from './reason.ts';
 

@@ -8,9 +8,10 @@ import type { CommandContext } from '../context/context.ts';
 import { shown } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
 import { restoreMissing } from './files.ts';
-import { gradeOnce, linesOf, typesBeside, UNTRIED } from './grade-lab.ts';
-import { firstLines, firstOpen } from './verdict/feedback.ts';
+import { gradeOnce, linesOf, rowsBelow, typesBeside, UNTRIED } from './grade-lab.ts';
+import { firstOpen } from './verdict/feedback.ts';
 import type { Grading, OpenGrader } from './verdict/grader.ts';
+import { firstLines } from './verdict/headline.ts';
 import { typeLines, type TypeCheck } from './verdict/types.ts';
 
 /** Some editors remove a file and write it anew: the time in which it may be absent. */
@@ -24,17 +25,22 @@ const untilThere = async (folder: string, files: readonly string[]): Promise<voi
   }
 };
 
+interface Report extends Pick<CommandContext, 'say'> {
+  /** The lines that stand above the next part. */
+  above(): readonly string[];
+}
+
 /** Prints the parts of one report. The first part replaces the last report, and has `head` above it. */
-const openReport = (
-  context: CommandContext,
-  head: () => string,
-  isFirst: boolean,
-): CommandContext['say'] => {
-  let isBegun = false;
-  return (...lines) => {
-    if (!isBegun && !isFirst) context.clear();
-    context.say(...(isBegun ? [] : [context.paint.faint(head())]), ...lines);
-    isBegun = true;
+const openReport = (context: CommandContext, head: () => string, isFirst: boolean): Report => {
+  const said: string[] = [];
+  return {
+    above: () => [...((isFirst && context.noted) || []), head(), ...said],
+    say(...lines) {
+      const isBegun = said.length > 0;
+      if (!isBegun && !isFirst) context.clear();
+      context.say(...(isBegun ? [] : [context.paint.faint(head())]), ...lines);
+      said.push(...lines);
+    },
   };
 };
 
@@ -49,7 +55,7 @@ export const watch = async (
 ): Promise<never> => {
   const { lab, subject } = grading;
   const { folder } = subject;
-  const grader = await open(grading);
+  const grader = await open({ ...grading, withProgress: true });
   let saved = new AbortController();
   const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
   const notes = restored === undefined ? [] : [restored];
@@ -60,19 +66,21 @@ export const watch = async (
   /** The check that the last report showed in full. */
   let red: string | undefined;
 
-  const gradeAndSay = async (say: CommandContext['say'], signal: AbortSignal): Promise<void> => {
+  const gradeAndSay = async (report: Report, signal: AbortSignal): Promise<void> => {
     const onResult = (check: CheckResult): void => {
       if (signal.aborted || UNTRIED.includes(check.verdict)) return;
-      say(...firstLines(check, context.paint));
+      report.say(...firstLines(check, context.paint));
     };
     const first = red !== undefined && { first: { check: red, onResult } };
     const result = await gradeOnce(grader, grading, noting, { signal, ...first });
-    say(...notes.splice(0), ...linesOf(grading, result, context, true));
+    const noted = [...report.above(), ...notes];
+    report.say(...notes.splice(0), ...linesOf(grading, result, { ...context, noted }, true));
     if (!result.problem) red = firstOpen(result.checks)?.id;
     grader.prepare();
     types = typesBeside(grading, result, true);
     void types?.problem.then((problem) => {
-      if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint));
+      const rowsMax = rowsBelow(grading, report.above());
+      if (problem) report.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
     });
   };
 

@@ -11,6 +11,8 @@ export interface CommandContext {
   say(...lines: readonly string[]): void;
   /** Prints a remark next to the answer: on standard error if the answer is data, such as JSON. */
   note(line: string): void;
+  /** The notes so far. They share the screen with the answer. */
+  readonly noted?: readonly string[];
   /** Empties the screen, where there is one. */
   clear(): void;
 }

@@ -9,7 +9,9 @@ import { placesFor } from './places.ts';
 export const openContext = (isData: boolean): CommandContext => {
   const places = placesFor(process.env);
   fitTerminal(process.stdout, process.env);
+  const noted: string[] = [];
   const note = (line: string): void => {
+    noted.push(line);
     if (isData || isEnvelopeOpen()) console.error(line);
     else console.log(line);
   };
@@ -19,6 +21,7 @@ export const openContext = (isData: boolean): CommandContext => {
     paint: paintFor(process.stdout, process.env),
     say: (...lines) => console.log(lines.join('\n')),
     note,
+    noted,
     clear() {
       // The screen, what scrolled off it, and the cursor to the top.
       if (process.stdout.isTTY) process.stdout.write('\u001B[2J\u001B[3J\u001B[H');

@@ -15,6 +15,17 @@ import type { CheckVerdict } from './verdict.ts';
 /** A grading by checks that an upgrade has replaced since. */
 export type Earlier = Pick<LabProgress, 'code' | 'verdicts' | 'points'>;
 
+/** The best figure that a whole pass has reached. */
+export interface Best {
+  readonly value: number;
+  /** The best that it replaced. */
+  readonly before?: number | undefined;
+  /** Hash of the code that reached it. */
+  readonly code: string;
+  /** Of the checks that measured it. */
+  readonly edition: string;
+}
+
 /** Of one lab. */
 export interface LabProgress {
   /** Of the last grading. */
@@ -33,6 +44,7 @@ export interface LabProgress {
   readonly turn?: number;
   /** Every check passed, once at least. */
   readonly passed?: boolean;
+  readonly best?: Best;
   /** The layer ran in the real node, once at least. */
   readonly grafted?: boolean;
   readonly gaveUp?: boolean;
@@ -88,6 +100,7 @@ const TYPES: {
   problem: 'string',
   turn: 'number',
   passed: 'boolean',
+  best: 'object',
   grafted: 'boolean',
   gaveUp: 'boolean',
   gotExample: 'boolean',

@@ -94,7 +94,7 @@ describe('a learner who begins', () => {
     const before = state();
     const { code, out } = await run('07 07.12');
     expect(out).toMatch(
-      /, 0 of 5 points\n07\.12 +not written yet [^\n]+\n[^]*next {6}npm run lab 07 case/,
+      /, 0 of 5 points\n[^]*\n07\.12 +not written yet [^\n]+\n[^]*next {6}npm run lab 07 case/,
     );
     expect(code).toBe(3);
     expect(state()).toEqual(before);
@@ -122,6 +122,12 @@ describe('a lab that is done', () => {
     expect((JSON.parse(first.out) as Result).schema).toBe('murmuration/result/1');
   });
 
+  it('shows a row for each check only with the word all', async () => {
+    const long = /\n07\.2 +pass [^]*\n {5}proved /;
+    expect((await run('07 all')).out).toMatch(long);
+    expect((await run('07')).out).not.toMatch(long);
+  });
+
   it('takes other chance if it is told to', async () => {
     const { out } = await run('07 seed envelope json');
     expect((JSON.parse(out) as Result).seed).toBe('envelope');
@@ -142,10 +148,10 @@ describe('a lab that fails', () => {
     expect(code).toBe(1);
     const { token } = JSON.parse((await run('07 07.1 json')).out).checks[0];
     expect(out).toMatch(
-      /\n07\.1 FAIL {2}[^]*saw [^]*expected [^]*because [^]*where [^]*printed {3}merging/,
+      /\n07\.1 FAIL {2}[^]*saw [^]*expected [^]*because [^]*printed {3}merging[^]*where /,
     );
     expect(out).toMatch(
-      /\n {5}type error {2}\S+clock\.ts:\d+ +Type 'string' is not\s+assignable to type 'Did'\.\n {5}next [^\n]+\n$/,
+      /\n {5}type error {2}\S*clock\.ts:\d+ +Type 'string' is not\s+assignable to type 'Did'\.\n {5}next [^\n]+\n$/,
     );
     const same = await run(`replay ${token}`);
     expect(same.code).toBe(1);

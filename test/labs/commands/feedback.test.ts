@@ -1,6 +1,7 @@
 /** Feedback: what is said about each kind of result, word for word; and what no feedback may do. */
 import { describe, expect, it } from 'vitest';
-import { eventLines, feedback, firstOpen } from '#labs/harness/commands/verdict/feedback.ts';
+import { feedback, firstOpen } from '#labs/harness/commands/verdict/feedback.ts';
+import { eventLines } from '#labs/harness/commands/verdict/trace.ts';
 import { fitTerminal, paintFor, plain, wrap } from '#labs/harness/context/layout.ts';
 import { replayLines } from '#labs/harness/commands/replay.ts';
 import { typeLines } from '#labs/harness/commands/verdict/types.ts';
@@ -29,6 +30,8 @@ const texts: { readonly [name: string]: readonly string[] } = {
   ...Object.fromEntries(
     Object.entries(results).map(([name, result]) => [name, feedback(result, context)]),
   ),
+  'fails-all': feedback(results['fails']!, { ...context, all: true }),
+  'pass-all': feedback(results['pass']!, { ...context, all: true }),
   'stub-watched': feedback(results['stub']!, { ...context, watching: true }),
   'fails-elsewhere': feedback(
     { ...results['fails']!, subject: '../ann' },
@@ -171,7 +174,7 @@ describe('feedback', () => {
 
   it.each([40, 80])('says at %i columns all that it says on a wide terminal', (columns) => {
     const names = ['stub', 'fails', 'pass', 'environment'];
-    const words = (lines: readonly string[]): string => lines.join(' ').replaceAll(/\s+/g, ' ');
+    const words = (lines: readonly string[]): string => lines.join(' ').replaceAll(/[;\s]+/g, ' ');
     fitTerminal({ columns }, {});
     const narrow = names.map((name) => feedback(results[name]!, context));
     fitTerminal({}, {});
@@ -197,7 +200,7 @@ describe('feedback', () => {
     const printedOf = (call: string) => {
       const finding = { ...failing.finding!, call };
       const check = { ...failing, finding, printed: '1\n2\n3\n', printedByNodes };
-      return feedback({ ...results['fails']!, checks: [check] }, context).slice(-3, -1);
+      return feedback({ ...results['fails']!, checks: [check] }, context).slice(-4, -2);
     };
     expect(printedOf('add(b)')).toEqual([
       '     printed   add(a): 1',
@@ -211,15 +214,7 @@ describe('feedback', () => {
     [false, '     goal      07.1 open, without points: at most 9 messages'],
   ])('shows a harder goal with the pass: met %s', (isMet, line) => {
     const check = { ...results['pass']!.checks[0]!, goal: { isMet, text: 'at most 9 messages' } };
-    expect(feedback({ ...results['pass']!, checks: [check] }, context)).toContain(line);
-  });
-
-  it('says which other checks fail', () => {
-    const [pass, fails] = results['fails']!.checks;
-    const checks = [pass!, fails!, { ...fails!, id: '07.9' }];
-    expect(feedback({ ...results['fails']!, checks }, context)).toContain(
-      '     later     07.9 fails as well',
-    );
+    expect(feedback({ ...results['pass']!, checks: [check, check] }, context)).toContain(line);
   });
 
   it.each([100, 80, 40])('shows what a check printed below its law, in %i columns', (columns) => {

@@ -1,7 +1,7 @@
 /** Results as the grader gives them, one of each kind, to be put into words. */
 import { LABS } from '#labs/catalog.ts';
 import type { Finding } from '#labs/checkpoint.ts';
-import type { FeedbackContext } from '#labs/harness/commands/verdict/feedback.ts';
+import type { FeedbackContext } from '#labs/harness/commands/verdict/feedback-context.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import type { CheckResult, Result } from '#labs/harness/grading/result.ts';
 

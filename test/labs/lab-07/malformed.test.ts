@@ -4,7 +4,7 @@ import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import { plain } from '#labs/harness/context/layout.ts';
-import { eventLines } from '#labs/harness/commands/verdict/feedback.ts';
+import { eventLines } from '#labs/harness/commands/verdict/trace.ts';
 import { createPrinter, textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
 import { signerOf, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';

@@ -9,6 +9,10 @@ import type { Subject } from '#labs/harness/context/places.ts';
 export interface Grading extends Pick<Terms, 'withProgress'> {
   readonly lab: Lab;
   readonly subject: Subject;
+  /** The long verdict is wanted. */
+  readonly all?: boolean;
+  /** The typed words that change the inputs or the layers: ` seed x with mine`. */
+  readonly runWords?: string;
   /** Of this run. */
   readonly seed: string;
   /** Of this learner. */

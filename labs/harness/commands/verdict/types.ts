@@ -10,6 +10,7 @@ import { wordsToRun } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import type { Result } from '../../grading/result.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
+import { wideLines } from './room.ts';
 import { missingTools } from './tools.ts';
 
 /** A type error. */
@@ -98,21 +99,27 @@ export const startTypes = (
 
 const LINES_MAX = 2;
 
-/** Where a type error is, and the reason; or why nobody knows. */
+/** The verdict is printed before the compiler answers, and leaves so many rows free for it. */
+export const TYPE_ROWS = 2;
+
+/** Where a type error is, and the reason; or why nobody knows. If rows are short, the folder is left out. */
 export const typeLines = (
   problem: TypeProblem | NoCompiler,
   pathOf: (file: string) => string,
   paint: Paint,
+  rowsMax = Infinity,
 ): string[] => {
   if ('command' in problem) {
     return [
-      ...field('types', 'not checked, because this project has no TypeScript. To install it:'),
+      ...field('types', 'not checked, because this project has no TypeScript. To add it:'),
       `${' '.repeat(15)}${problem.command}`,
     ];
   }
   const { file, line, text } = problem;
   const lead = '     type error  ';
-  const lines = hanging(lead, `${pathOf(file)}:${line}  ${text}`, LINES_MAX);
+  const full = hanging(lead, `${pathOf(file)}:${line}  ${text}`, LINES_MAX);
+  const lines =
+    full.length <= rowsMax ? full : hanging(lead, `${file}:${line}  ${text}`, wideLines(TYPE_ROWS));
   return lines.map((each, index) =>
     index === 0 ? paint.open(lead) + each.slice(lead.length) : each,
   );

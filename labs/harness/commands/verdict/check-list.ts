@@ -1,0 +1,98 @@
+/** The verdicts of all checks: a row for each, or folded. */
+import { asWritten } from '#reference/terminal/commands-here.ts';
+import {
+  asWide,
+  columnAfter,
+  COLUMNS_MAX,
+  field,
+  hanging,
+  wrap,
+  type Paint,
+} from '#labs/harness/context/layout.ts';
+import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
+import { paintLead, paintVerdict, WORDS } from './headline.ts';
+import { rowsOf, wideLines } from './room.ts';
+
+const printedText = ({ printedByNodes, printed = '' }: CheckResult): string =>
+  asWritten(printedByNodes ?? printed)
+    .trimEnd()
+    .replaceAll(/\s+/g, ' ');
+
+const PRINTED = 'printed  ';
+
+/** What a check printed, in the same column as the law above it. */
+const printedBelow = (lead: string, text: string): string[] => {
+  const column = columnAfter(lead);
+  const start = column + PRINTED.length;
+  return wrap(text, COLUMNS_MAX - start, asWide(1)).map(
+    (line, index) => (index === 0 ? ' '.repeat(column) + PRINTED : ' '.repeat(start)) + line,
+  );
+};
+
+/** A line a check: id, verdict, law. Below it what it printed, if it is not the one shown in full. */
+export const checkLines = (
+  checks: readonly CheckResult[],
+  shown: CheckResult | undefined,
+  paint: Paint,
+): string[] => {
+  const ids = Math.max(0, ...checks.map(({ id }) => id.length));
+  const wordsOf = ({ verdict, waitsFor }: CheckResult): string =>
+    waitsFor === undefined ? WORDS[verdict] : `waits for ${waitsFor}`;
+  const words = Math.max(0, ...checks.map((check) => wordsOf(check).length));
+  return checks.flatMap((check) => {
+    const { id, verdict, law, printed = '' } = check;
+    const lead = `${id.padEnd(ids)}  ${wordsOf(check).padEnd(words)}  `;
+    const lines = paintLead(hanging(lead, law), lead.length, (text) =>
+      paintVerdict(verdict, text, paint),
+    );
+    if (printed === '' || check === shown) return lines;
+    return [...lines, ...printedBelow(lead, printedText(check))];
+  });
+};
+
+/** The checks with that verdict, neighbours as a range: `07.1 to 07.4`, `07.6`. */
+const rangesOf = (checks: readonly CheckResult[], verdict: CheckVerdict): string[] => {
+  const runs: string[][] = [];
+  for (const [index, check] of checks.entries()) {
+    if (check.verdict !== verdict) continue;
+    if (checks[index - 1]?.verdict !== verdict) runs.push([]);
+    runs.at(-1)!.push(check.id);
+  }
+  return runs.flatMap((ids) => (ids.length > 2 ? `${ids[0]} to ${ids.at(-1)}` : ids));
+};
+
+const ORDER: readonly CheckVerdict[] = [
+  'pass',
+  'fail',
+  'defect',
+  'environment',
+  'blocked',
+  'unfinished',
+];
+
+/** `07.1 to 07.7 pass; 07.8 FAIL; 07.9 FAIL; 07.10 to 07.14 not written yet`. A search finds each failure. */
+export const foldedLines = (checks: readonly CheckResult[], paint: Paint): string[] => {
+  const parts = ORDER.flatMap((verdict) => {
+    const groups =
+      verdict === 'fail'
+        ? checks.filter((check) => check.verdict === verdict).map(({ id }) => id)
+        : [rangesOf(checks, verdict).join(', ')].filter((ids) => ids !== '');
+    return groups
+      .flatMap((ids) => wrap(`${ids} ${WORDS[verdict]}`, COLUMNS_MAX))
+      .map((text) => paintVerdict(verdict, text, paint));
+  });
+  const lines = parts.slice(0, 1);
+  for (const part of parts.slice(1)) {
+    const joined = `${lines.at(-1)}; ${part}`;
+    if (rowsOf([joined]) === 1) lines[lines.length - 1] = joined;
+    else lines.push(part);
+  }
+  return lines;
+};
+
+/** A row for each of the first `checksMax` checks in which the code printed something. */
+export const printedRows = (checks: readonly CheckResult[], checksMax: number): string[] =>
+  checks
+    .filter(({ printed = '' }) => printed !== '')
+    .slice(0, checksMax)
+    .flatMap((check) => field('printed', `in ${check.id}: ${printedText(check)}`, wideLines(1)));

@@ -1,0 +1,46 @@
+/** The line that names a check with its verdict. */
+import { hanging, type Paint } from '#labs/harness/context/layout.ts';
+import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
+import { wideLines } from './room.ts';
+
+export const WORDS: { readonly [Name in CheckVerdict]: string } = {
+  pass: 'pass',
+  fail: 'FAIL',
+  unfinished: 'not written yet',
+  blocked: 'blocked',
+  environment: 'environment',
+  defect: 'kit defect',
+};
+
+export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint): string => {
+  if (verdict === 'pass') return paint.good(text);
+  return verdict === 'fail' || verdict === 'defect' ? paint.bad(text) : paint.open(text);
+};
+
+/** A painted lead in front of lines that were measured unpainted. */
+export const paintLead = (
+  lines: readonly string[],
+  length: number,
+  dye: (text: string) => string,
+): string[] =>
+  lines.map((line, index) =>
+    index === 0 ? dye(line.slice(0, length)) + line.slice(length) : line,
+  );
+
+/** What is wrong. Code that gave the check nothing to judge has not broken its law: the reason stands for it. */
+export const headlineOf = ({
+  verdict,
+  finding,
+  reason,
+  law,
+}: Pick<CheckResult, 'verdict' | 'finding' | 'reason' | 'law'>): string =>
+  verdict === 'fail' ? (finding?.headline ?? reason ?? law) : law;
+
+/** The verdict of the check that was red before a save. It stands above the report. */
+export const firstLines = (check: CheckResult, paint: Paint): string[] => {
+  const { id, verdict } = check;
+  const lead = `${id} ${verdict === 'pass' ? 'passes now' : 'is still red'}  `;
+  return paintLead(hanging(lead, headlineOf(check), wideLines(1)), lead.length, (text) =>
+    paintVerdict(verdict, text, paint),
+  );
+};

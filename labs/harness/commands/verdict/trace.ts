@@ -1,0 +1,69 @@
+/** The events of a trace as lines, and which of them a verdict has room for. */
+import { asWritten } from '#reference/terminal/commands-here.ts';
+import type { TraceLine } from '#checkpoint';
+import { COLUMNS_MAX, hanging, type Paint } from '#labs/harness/context/layout.ts';
+import type { Room } from './room.ts';
+
+const BAD_MARK = '  >  ';
+
+/** As exact as the times are: `0.2`, or `0.20` beside `1.25`. */
+const digitsOf = (times: readonly number[]): number =>
+  [100, 10].findIndex((unit) => times.every((atMs) => atMs % unit === 0)) + 1 || 3;
+
+/** The mark behind the last of some lines; below it, if there is no room. */
+export const withMark = (
+  lines: readonly string[],
+  mark: string,
+  indent: number,
+): readonly string[] => {
+  const last = lines.at(-1)!;
+  return last.length + mark.length <= COLUMNS_MAX
+    ? [...lines.slice(0, -1), last + mark]
+    : [...lines, ' '.repeat(indent) + mark.trim()];
+};
+
+/**
+ * Events, each in at most so many lines. Their times stand below each other; the first bad one is marked
+ * in front and behind, and is never cut.
+ */
+export const eventLines = (
+  events: readonly TraceLine[],
+  paint: Paint,
+  linesMax?: number,
+): string[] => {
+  const digits = digitsOf(events.flatMap(({ atMs = [] }) => atMs));
+  const shown = events.map(({ atMs, inMs = false }) => {
+    if (atMs === undefined) return '';
+    return inMs ? `t=${atMs} ms  ` : `t=${(atMs / 1_000).toFixed(digits)} s  `;
+  });
+  const width = Math.max(0, ...shown.map(({ length }) => length));
+  return events.flatMap(({ text, bad = false, printed, mark = 'first bad event' }, index) => {
+    const lead = (bad ? BAD_MARK : '     ') + shown[index]!.padStart(width);
+    // An object that has no room for its own lines says more on one.
+    const own = printed ? asWritten(text) : text;
+    const words = printed && linesMax !== undefined ? own.replaceAll(/\s+/g, ' ') : own;
+    const lines = hanging(lead, words, bad ? undefined : linesMax);
+    return bad ? withMark(lines, ` <- ${mark}`, lead.length).map((line) => paint.bad(line)) : lines;
+  });
+};
+
+const GAP = '...';
+
+/**
+ * The events nearest to the first bad one, or to the end if none is bad, and the last printed lines. Three dots stand
+ * for events that are left out, unless there is room for only one event.
+ */
+export const traceIn = (trace: readonly TraceLine[], room: Room): readonly TraceLine[] => {
+  const events = trace.filter(({ printed }) => !printed);
+  const end = events.findIndex(({ bad }) => bad) + 1 || events.length;
+  const start = Math.max(0, end - room.events);
+  const prints = trace.filter(({ printed }) => printed);
+  const kept = new Set([
+    ...events.slice(start, start + room.events),
+    ...prints.slice(Math.max(0, prints.length - room.prints)),
+  ]);
+  return trace
+    .filter((line) => kept.has(line) || (!line.printed && room.events > 1))
+    .map((line) => (kept.has(line) ? line : { text: GAP }))
+    .filter(({ text }, index, lines) => text !== GAP || lines[index - 1]?.text !== GAP);
+};
