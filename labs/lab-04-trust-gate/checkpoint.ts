@@ -6,7 +6,7 @@ import { questionChecks } from './checks/questions.ts';
 import { rateChecks } from './checks/rates.ts';
 import { ruleChecks } from './checks/rules.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as trust from './reference.ts';
 
 export const checkpoint: Checkpoint = {
@@ -17,6 +17,7 @@ export const checkpoint: Checkpoint = {
     crowdCheck,
     ...questionChecks,
   ]),
+  hintsByDiagnosis,
   notCovered: 'how trust is signed and spread, and what a peer does to lose it',
   reference: { trust },
   versus,

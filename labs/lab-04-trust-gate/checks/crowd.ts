@@ -1,11 +1,11 @@
 /** 04.7: one person with many keys. The learner decides whom the limiter evicts. */
-import { check, type Check, type Finding, type Probe } from '#checkpoint';
+import { check, type Check, type Finding, type Probe, type Rule } from '#checkpoint';
 import { TRUST_CLASSES, type CreateLimiter } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createLimiter as referenceCreate } from '../reference.ts';
-import { FLOOD_MS, floodText, judgeFlood, NEWCOMERS, playFlood } from './flood.ts';
-import type { Flood, Heard } from './flood.ts';
+import { admittedFrom, FLOOD_LIMITS, FLOOD_MS, floodText, judgeFlood, NEWCOMERS } from './flood.ts';
+import { playFlood, runOf, type Flood, type Heard } from './flood.ts';
 import { judgeMemory, memoryText, playMemory, smallerMemory, type Memory } from './memory.ts';
 import { crowdedStories } from './dense.ts';
 import * as stories from './evictions.ts';
@@ -49,7 +49,7 @@ const drawCrowds = (random: Random): readonly Crowd[] => [
     [stories.TWO_ATTACKS, ...stories.WAVES, ...crowdedStories(false)],
     'strangersShareALimit',
   ),
-  // Floods come last, because they show only totals.
+  // Floods come last, because they are too long to follow by hand.
   { kind: 'flood', peersMax: 64, keys: 1_000, atOnce: 1 },
   { kind: 'flood', peersMax: 64, keys: 100, atOnce: 1 },
   // Each key sends its burst, and never comes back. It is evicted after 128 ms, or after 192 ms.
@@ -110,11 +110,62 @@ const observe = (create: CreateLimiter, crowd: Crowd): Seen => {
   }
 };
 
-const heardByReference = remembering((flood: Flood) => playFlood(referenceCreate, flood));
+const limitsOf = (crowd: Crowd): readonly LimitName[] => {
+  if (crowd.kind === 'memory') return [];
+  return crowd.kind === 'flood' ? FLOOD_LIMITS : crowd.limits;
+};
 
+const judge = (
+  crowd: Crowd,
+  { seen, slack }: Played<Seen>,
+  limits = limitsOf(crowd),
+): Finding | undefined => {
+  switch (crowd.kind) {
+    case 'memory':
+      return judgeMemory(crowd, seen as number);
+    case 'flood':
+      return judgeFlood(crowd, seen as Heard, slack, limits);
+    case 'story':
+      return judgeLimits({ ...crowd, slack }, seen as Answers, limits);
+  }
+};
+
+/** A rule judges a whole run by its own limits, so an earlier breach of another rule hides nothing. */
+const ruleOf = (name: string, ...limits: readonly LimitName[]): Rule<Crowd, Played<Seen>> => {
+  const triedBy = (crowd: Crowd) => limitsOf(crowd).filter((limit) => limits.includes(limit));
+  return {
+    name,
+    isTriedBy: (crowd) => triedBy(crowd).length > 0,
+    judge: (crowd, played) => judge(crowd, played, triedBy(crowd)),
+  };
+};
+
+const rules: readonly Rule<Crowd, Played<Seen>>[] = [
+  { name: 'memory is bounded', isTriedBy: ({ kind }) => kind === 'memory' },
+  ruleOf('strangers share a limit', 'strangersShareALimit'),
+  ruleOf('idle peers make room', 'peersComeInAtOnce', 'peersComeInAgain'),
+  ruleOf('friends get no extra tokens', 'friendsGetNoNewTokens'),
+  ruleOf('friends get through', 'friendsGetThrough'),
+];
+
+const totalsOf = (flood: Flood, heard: Heard) => {
+  const run = runOf(flood, heard);
+  return { zoe: admittedFrom(run, 'zoe'), newcomers: admittedFrom(run, 'new') };
+};
+
+const heardByReference = remembering((flood: Flood) =>
+  totalsOf(flood, playFlood(referenceCreate, flood)),
+);
+
+/** The first flood is the same under every seed. */
 const firstFlood = (observations: readonly Played<Seen>[], crowds: readonly Crowd[]) => {
   const at = crowds.findIndex(({ kind }) => kind === 'flood');
-  return { flood: crowds[at] as Flood, yours: observations[at]!.seen as Heard };
+  const flood = crowds[at] as Flood;
+  return {
+    flood,
+    yours: totalsOf(flood, observations[at]!.seen as Heard),
+    theirs: heardByReference(flood),
+  };
 };
 
 export const crowdCheck: Check = check<Crowd, Played<Seen>>({
@@ -129,16 +180,8 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
     seen: observe((peersMax) => createOf(load())(peersMax), crowd),
     slack: slackOf(load()),
   }),
-  judge(crowd, { seen, slack }): Finding | undefined {
-    switch (crowd.kind) {
-      case 'memory':
-        return judgeMemory(crowd, seen as number);
-      case 'flood':
-        return judgeFlood(crowd, seen as Heard, slack);
-      case 'story':
-        return judgeLimits({ ...crowd, slack }, seen as Answers, crowd.limits);
-    }
-  },
+  judge,
+  rules,
   smaller(crowd): readonly Crowd[] {
     if (crowd.kind === 'memory') return smallerMemory(crowd);
     return crowd.kind === 'story' ? told(smaller(crowd), ...crowd.limits) : [];
@@ -154,13 +197,21 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
     }
   },
   proves(count, observations, crowds) {
-    const { flood, yours } = firstFlood(observations, crowds);
-    const theirs = heardByReference(flood);
+    const { flood, yours, theirs } = firstFlood(observations, crowds);
     return [
       `${count} runs. From Zoe, who has ${flood.keys} keys, you admit ${yours.zoe} of ${FLOOD_MS} messages`,
       `(the reference ${theirs.zoe}), and from honest newcomers ${yours.newcomers} of ${NEWCOMERS}`,
       `(the reference ${theirs.newcomers})`,
     ].join(' ');
+  },
+  figure(observations, crowds) {
+    const { yours, theirs } = firstFlood(observations, crowds);
+    return {
+      value: yours.newcomers,
+      reference: theirs.newcomers,
+      unit: 'honest newcomers admitted',
+      better: 'more',
+    };
   },
   goal(observations, crowds) {
     const { newcomers } = firstFlood(observations, crowds).yours;

@@ -1,8 +1,10 @@
 /** Half a minute in which one person with many keys sends without a pause, while friends and newcomers send as well. */
-import type { Finding, TraceLine } from '#checkpoint';
+import type { Finding } from '#checkpoint';
 import { RATES, type CreateLimiter, type TrustClass } from '#given/lab-04-trust-gate';
-import { WHY_OPEN, WHY_SHARED } from './limits.ts';
-import { STARTED_MS } from './story.ts';
+import { remembering } from '#labs/harness/checks/remembering.ts';
+import { traceTo } from './feedback.ts';
+import { judgeLimits, QUIET_MS, WHY_OPEN, type LimitName } from './limits.ts';
+import { STARTED_MS, type Message, type Story } from './story.ts';
 
 export interface Flood {
   readonly kind: 'flood';
@@ -17,8 +19,6 @@ export const FLOOD_MS = 30_000;
 /** Not in step with anybody else. */
 const NEWCOMER_EVERY_MS = 97;
 export const NEWCOMERS = Math.ceil(FLOOD_MS / NEWCOMER_EVERY_MS);
-/** When all is over, and nobody has sent anything for a while. */
-const LATER_MS = 2_000;
 
 interface Friend {
   readonly name: string;
@@ -34,37 +34,50 @@ const FRIENDS: readonly Friend[] = [
   { name: 'cleo', trust: 'Federated', everyMs: 50, fromMs: 10_000 },
 ];
 
-export interface Heard {
-  readonly zoe: number;
-  readonly newcomers: number;
-  /** In the order of FRIENDS. */
-  readonly friends: readonly number[];
-  /** Messages of a stranger that comes later, of as many as are allowed at one moment. */
-  readonly later: number;
+const messagesOf = remembering(({ keys, atOnce }: Flood): readonly Message[] => {
+  const messages: Message[] = [];
+  const strangerSends = (atMs: number, peer: string, count: number): void => {
+    for (let sent = 0; sent < count; sent++) messages.push({ atMs, peer, trust: 'Isolated' });
+  };
+  for (let atMs = 0; atMs < FLOOD_MS; atMs++) {
+    for (const { name, trust, everyMs, fromMs } of FRIENDS) {
+      if (atMs >= fromMs && atMs % everyMs === 0) messages.push({ atMs, peer: name, trust });
+    }
+    if (atMs % atOnce === 0) strangerSends(atMs, `zoe-${(atMs / atOnce) % keys}`, atOnce);
+    if (atMs % NEWCOMER_EVERY_MS === 0) strangerSends(atMs, `new-${atMs}`, 1);
+  }
+  strangerSends(FLOOD_MS + QUIET_MS, 'dora', RATES.Isolated.burst);
+  return messages;
+});
+
+/** One character for each message of a flood: `1` if it was admitted, and `0` if it was dropped. */
+export type Heard = string;
+
+export const playFlood = (create: CreateLimiter, flood: Flood): Heard => {
+  const isHeard = create(flood.peersMax);
+  return messagesOf(flood)
+    .map(({ atMs, peer, trust }) => (isHeard(STARTED_MS + atMs, peer, trust) ? '1' : '0'))
+    .join('');
+};
+
+/** A flood that was played. */
+interface Run extends Story {
+  readonly answers: readonly boolean[];
 }
 
-export const playFlood = (create: CreateLimiter, { peersMax, keys, atOnce }: Flood): Heard => {
-  const isHeard = create(peersMax);
-  let zoe = 0;
-  let newcomers = 0;
-  const friends = FRIENDS.map(() => 0);
-  for (let atMs = 0; atMs < FLOOD_MS; atMs++) {
-    for (const [index, { name, trust, everyMs, fromMs }] of FRIENDS.entries()) {
-      const isTime = atMs >= fromMs && atMs % everyMs === 0;
-      if (isTime && isHeard(STARTED_MS + atMs, name, trust)) friends[index]! += 1;
-    }
-    const messages = atMs % atOnce === 0 ? atOnce : 0;
-    for (let sent = 0; sent < messages; sent++) {
-      if (isHeard(STARTED_MS + atMs, `zoe-${(atMs / atOnce) % keys}`, 'Isolated')) zoe += 1;
-    }
-    const isNew = atMs % NEWCOMER_EVERY_MS === 0;
-    if (isNew && isHeard(STARTED_MS + atMs, `new-${atMs}`, 'Isolated')) newcomers += 1;
-  }
-  let later = 0;
-  for (let sent = 0; sent < RATES.Isolated.burst; sent++) {
-    if (isHeard(STARTED_MS + FLOOD_MS + LATER_MS, 'dora', 'Isolated')) later += 1;
-  }
-  return { zoe, newcomers, friends, later };
+export const runOf = (flood: Flood, heard: Heard): Run => ({
+  peersMax: flood.peersMax,
+  messages: messagesOf(flood),
+  answers: heard.split('').map((answer) => answer === '1'),
+});
+
+/** Counts the admitted messages of all keys that begin with this name: `zoe`, `new`, `dora` or that of a friend. */
+export const admittedFrom = ({ messages, answers }: Run, name: string): number =>
+  messages.filter(({ peer }, index) => answers[index] && peer.startsWith(name)).length;
+
+const traceToFirstDrop = (run: Run, name: string) => {
+  const index = run.messages.findIndex(({ peer }, at) => peer === name && !run.answers[at]);
+  return traceTo(run, run.answers, index, 'keeps to the rate');
 };
 
 const sentBy = ({ everyMs, fromMs }: Friend): number => (FLOOD_MS - fromMs) / everyMs;
@@ -77,55 +90,74 @@ export const floodText = ({ peersMax, keys, atOnce }: Flood): string =>
     atOnce === 1 ? 'one' : atOnce
   } with each of her ${keys} keys in turn`;
 
-export const judgeFlood = (flood: Flood, heard: Heard, slack: number): Finding | undefined => {
-  const { peersMax } = flood;
+const strangersShareALimit = (run: Run): Finding | undefined => {
+  const { peersMax, answers, slack = 0 } = run;
   const { perSecond, burst } = RATES.Isolated;
   const allowed = peersMax * (burst + slack + (FLOOD_MS / 1_000) * perSecond);
-  const strangers = heard.zoe + heard.newcomers;
-  const lines = [
-    `admitted from Zoe: ${heard.zoe} of ${FLOOD_MS}`,
-    `admitted from newcomers: ${heard.newcomers} of ${NEWCOMERS}`,
-    ...FRIENDS.map(
-      (friend, index) =>
-        `admitted from ${friend.name}, ${friend.trust}: ${heard.friends[index]} of ${sentBy(friend)}`,
-    ),
-  ];
-  const input = floodText(flood);
-  const marked = (bad: number, mark: string): TraceLine[] =>
-    lines.map((text, index) => (index === bad ? { text, bad: true, mark } : { text }));
-  if (strangers > allowed) {
-    return {
-      diagnosis: 'crowd-without-limit',
-      headline: `Strangers are admitted ${strangers} times in 30 s, where ${allowed} are allowed`,
-      input,
-      saw: `${strangers} messages of strangers are admitted`,
-      expected: `at most ${allowed}: ${peersMax} times as much as one stranger`,
-      because: WHY_SHARED,
-      trace: marked(0, 'too many'),
-    };
-  }
-  const locked = FRIENDS.findIndex(
-    (friend, index) => heard.friends[index]! < FRIENDS_HEARD_MIN * sentBy(friend),
+  const admitted = admittedFrom(run, 'zoe') + admittedFrom(run, 'new');
+  if (admitted <= allowed) return undefined;
+  // If the total is too high, one message was the first too many.
+  const { headline, trace = [] } = judgeLimits(run, answers, ['strangersShareALimit'])!;
+  return {
+    diagnosis: 'crowd-without-limit',
+    headline,
+    saw: `it goes on: ${admitted} messages of strangers are admitted in 30 s`,
+    expected: `at most ${allowed}: ${peersMax} times as much as one stranger`,
+    because: 'keys are free, so removing a busy peer must not give the next stranger a full bucket',
+    trace,
+  };
+};
+
+const friendsGetThrough = (run: Run): Finding | undefined => {
+  const friend = FRIENDS.find(
+    (each) => admittedFrom(run, each.name) < FRIENDS_HEARD_MIN * sentBy(each),
   );
-  if (locked !== -1) {
-    const friend = FRIENDS[locked]!;
-    return {
-      diagnosis: 'friends-are-refused',
-      headline: `${friend.name} is ${friend.trust}, keeps to the rate, and is dropped during the attack`,
-      input,
-      saw: `${heard.friends[locked]} of ${sentBy(friend)} messages of ${friend.name} are admitted`,
-      expected: 'at least nine of ten',
-      because: `a friend gets in, also if strangers have filled the memory; ${friend.name} sends every ${friend.everyMs} ms, from ${friend.fromMs / 1_000} s on`,
-      trace: marked(2 + locked, 'a friend'),
-    };
-  }
-  if (heard.later >= burst - slack) return undefined;
+  if (!friend) return undefined;
+  const { name, trust, everyMs, fromMs } = friend;
+  return {
+    diagnosis: 'friends-are-refused',
+    headline: `${name} is ${trust}, keeps to the rate, and is dropped during the attack`,
+    saw: `${admittedFrom(run, name)} of ${sentBy(friend)} messages of ${name} are admitted`,
+    expected: 'at least nine of ten',
+    because: `a friend gets in, also if strangers have filled the memory; ${name} sends every ${everyMs} ms, from ${fromMs / 1_000} s on`,
+    trace: traceToFirstDrop(run, name),
+  };
+};
+
+const peersComeInAtOnce = (run: Run): Finding | undefined => {
+  const { burst } = RATES.Isolated;
+  const admitted = admittedFrom(run, 'dora');
+  if (admitted >= burst - (run.slack ?? 0)) return undefined;
   return {
     diagnosis: 'closed-for-good',
     headline: 'The attack is over, and a new stranger does not get its burst',
-    input,
-    saw: `${LATER_MS / 1_000} s after the last message, dora sends ${burst} messages, and ${heard.later} are admitted`,
+    saw: `${QUIET_MS / 1_000} s after the last message, dora sends ${burst} messages, and ${admitted} are admitted`,
     expected: `${burst} are admitted, as before the attack`,
     because: WHY_OPEN,
+    trace: traceToFirstDrop(run, 'dora'),
   };
+};
+
+const LIMITS: { readonly [name in LimitName]?: (run: Run) => Finding | undefined } = {
+  strangersShareALimit,
+  friendsGetThrough,
+  peersComeInAtOnce,
+};
+
+/** The limits that a flood tries. */
+export const FLOOD_LIMITS = Object.keys(LIMITS) as readonly LimitName[];
+
+/** The first of these limits that is broken. Totals decide, and the trace shows where the failure began. */
+export const judgeFlood = (
+  flood: Flood,
+  heard: Heard,
+  slack: number,
+  names: readonly LimitName[],
+): Finding | undefined => {
+  const run = { ...runOf(flood, heard), slack };
+  for (const name of names) {
+    const finding = LIMITS[name]?.(run);
+    if (finding) return { ...finding, input: floodText(flood) };
+  }
+  return undefined;
 };

@@ -20,13 +20,9 @@ const BUSY_MS = 250;
 /** After so long without any message, a limiter has room again. */
 export const QUIET_MS = 2_000;
 
-/** Why strangers together have a limit, and how an eviction breaks it. */
-export const WHY_SHARED =
-  'keys are free, so no eviction may add tokens for strangers, not even by way of a friend';
-
 /** Why a new peer must be admitted if nobody else has sent anything for a while. */
 export const WHY_OPEN =
-  'a peer that has been idle for so long must make room, even a friend; go by its idle time, because the bucket of a busy friend is often full too';
+  'a peer that has been idle for 2 s must make room, and the new peer gets a full bucket in its place';
 
 /** A message with its answer, and with what the earlier messages say about it. */
 interface Step extends Message {
@@ -35,6 +31,8 @@ interface Step extends Message {
   readonly isChanging: boolean;
   /** It is the first message of all, or the first after a quiet time. */
   readonly isFirst: boolean;
+  /** A friend has sent one of the earlier messages. */
+  readonly isAfterFriend: boolean;
 }
 
 type Breach = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
@@ -69,7 +67,7 @@ const strangersShareALimit: Limit = ({ peersMax, slack = 0 }) => {
   const { burst, perSecond } = RATES.Isolated;
   const rate = { burst: peersMax * (burst + slack), perSecond: peersMax * perSecond };
   let interval: Interval | undefined;
-  return ({ atMs, trust, isHeard, isChanging }) => {
+  return ({ atMs, trust, isHeard, isChanging, isAfterFriend }) => {
     // A peer may take its tokens along into its new class.
     if (isChanging) interval = undefined;
     if (isChanging || trust !== 'Isolated' || !isHeard) return undefined;
@@ -77,9 +75,11 @@ const strangersShareALimit: Limit = ({ peersMax, slack = 0 }) => {
     const excess = excessOf(interval, atMs, rate);
     if (excess === undefined) return undefined;
     return {
-      diagnosis: 'keys-in-turn',
+      diagnosis: isAfterFriend ? 'keys-among-friends' : 'keys-in-turn',
       headline: `Strangers are admitted ${excess}`,
-      because: WHY_SHARED,
+      because: isAfterFriend
+        ? 'a busy friend keeps its place, even if its bucket is full; a new stranger that finds no place is dropped'
+        : 'a new key may be the evicted stranger again, so an eviction must neither add tokens nor lose the refill',
     };
   };
 };
@@ -106,7 +106,7 @@ const friendsGetThrough: Limit = ({ peersMax, slack }) => {
       headline: `${nameOf(peer)} is a friend, keeps to the rate, and is dropped`,
       because:
         sentAtMs.size === 1
-          ? 'a friend gets its burst and its rate during an attack too, and does not pay for what strangers have sent'
+          ? 'a new friend gets a full bucket during an attack too, and no stranger takes its place while it is busy'
           : 'a new friend can have a full bucket in place of a stranger, or of a friend that is idle',
     };
   };
@@ -144,11 +144,11 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = 0 }) => {
     buckets.set(peer, { interval, isSure: kept?.isSure ?? (hasRoom || isFirst) });
     const excess = excessOf(interval, atMs, { ...RATES[trust], burst: RATES[trust].burst + slack });
     if (excess === undefined) return undefined;
-    const fillMs = (1_000 * RATES[trust].burst) / RATES[trust].perSecond;
     return {
       diagnosis: 'friend-with-keys',
       headline: `${nameOf(peer)} is admitted ${excess}`,
-      because: `a friend that strangers evict comes back with new tokens; an empty ${trust} bucket takes ${fillMs} ms to fill`,
+      because:
+        'a friend that strangers evict comes back with new tokens; after a second without a message, that does no harm',
     };
   };
 };
@@ -174,9 +174,11 @@ const comingIn =
               'times from before the jump now lie in the future, and must not keep an idle peer in memory',
           }
         : {
-            diagnosis: 'closed-for-good',
+            diagnosis: step.isAfterFriend ? 'idle-friends-stay' : 'closed-for-good',
             headline: `Nobody has sent anything for ${QUIET_MS / 1_000} s, and a new ${who} is locked out`,
-            because: WHY_OPEN,
+            because: step.isAfterFriend
+              ? 'a friend that has been idle for 2 s must make room too; go by the time of its last message, not by its tokens'
+              : WHY_OPEN,
           };
     };
   };
@@ -200,13 +202,16 @@ export const judgeLimits = (
   const limits = names.map((name) => LIMITS[name](story));
   const classes = new Map<Peer, { readonly trust: TrustClass; readonly sinceMs: number }>();
   let lastMs = -Infinity;
+  let isAfterFriend = false;
   for (const [index, { atMs, peer, trust }] of story.messages.entries()) {
     const known = classes.get(peer);
     if (known?.trust !== trust) classes.set(peer, { trust, sinceMs: known ? atMs : -Infinity });
     const isChanging = atMs - classes.get(peer)!.sinceMs < SETTLED_MS;
     const isHeard = answers[index] === true;
-    const step = { atMs, peer, trust, isHeard, isChanging, isFirst: atMs - lastMs >= QUIET_MS };
+    const isFirst = atMs - lastMs >= QUIET_MS;
+    const step: Step = { atMs, peer, trust, isHeard, isChanging, isFirst, isAfterFriend };
     lastMs = atMs;
+    isAfterFriend ||= trust !== 'Isolated';
     for (const limit of limits) {
       const breach = limit(step);
       if (!breach) continue;

@@ -83,16 +83,21 @@ export const memoryText = ({ peersMax, keys, classes, hasEmptyKey }: Memory): st
   ].join('; ');
 
 export const judgeMemory = (memory: Memory, kept: number): Finding | undefined => {
-  const { peersMax, classes } = memory;
+  const { peersMax, classes, keys } = memory;
   if (kept <= peersMax) return undefined;
+  const hasFriends = classes.some((trust) => trust !== 'Isolated');
   return {
-    diagnosis: 'remembers-everybody',
+    diagnosis: hasFriends
+      ? 'friends-beyond-memory'
+      : kept < keys
+        ? 'evicts-too-late'
+        : 'remembers-everybody',
     headline: `The limiter remembers ${kept} peers, and has memory for ${peersMax}`,
     input: memoryText(memory),
     saw: `${kept} of these keys are still in memory`,
     expected: `at most ${peersMax}, in all your Maps, Sets and lists together`,
-    because: classes.every((trust) => trust === 'Isolated')
-      ? 'keys are free, so the limit must hold whichever keys come, and however many'
-      : 'the limit holds for strangers and friends together, also if their classes change',
+    because: hasFriends
+      ? 'the limit holds for strangers and friends together, also if their classes change'
+      : 'keys are free, so the limit must hold whichever keys come, and however many',
   };
 };

@@ -54,15 +54,14 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
  * has the better class: a peer that is sometimes Isolated and sometimes Known gets at most 10 messages through at one
  * moment, however often its class changes. A peer that keeps to the lower class is always admitted.
  *
- * 04.7 You remember at most `peersMax` peers (2 or more), strangers (Isolated) and friends (all others) together.
+ * 04.7 A stranger is an Isolated peer, and a friend is any other. You decide whom you evict when memory is full, and
+ * how many tokens a new stranger gets then. Five rules must hold:
  *
- *   - In every interval, all strangers together get at most `peersMax` times as much as one stranger.
- *   - A friend gets its burst and its rate however many strangers send, also if it is new and they have filled the memory.
- *   - Strangers get a friend no new tokens: while friends take at most half of the memory, a new stranger does not
- *     evict a friend whose bucket is far from full.
- *   - When nobody has sent anything for 2 s, a new peer gets its burst, whoever has filled the memory.
- *
- * Within these limits you decide whom you evict, and how many tokens a new stranger gets when memory is full.
+ *   - Memory is bounded: you remember at most `peersMax` peers (2 or more), strangers and friends together.
+ *   - Strangers share a limit: in every interval, they together get at most `peersMax` times as much as one stranger.
+ *   - Idle peers make room: when nobody has sent anything for 2 s, a new peer gets its burst, even among friends.
+ *   - Friends get no extra tokens: strangers cannot evict a busy friend, which would return with a full bucket.
+ *   - Friends get through: a friend gets its burst and its rate, also if it is new and strangers fill the memory.
  */
 export const createLimiter: CreateLimiter = (peersMax) => {
   return (now, peer, trust) => todo('04.3');

@@ -56,7 +56,14 @@ export const evictionMutants: readonly Mutant[] = [
       "if (left.trust === 'Isolated') buckets.delete(leaving);",
     ),
     killedBy: '04.7',
-    diagnosis: 'remembers-everybody',
+    diagnosis: 'friends-beyond-memory',
+  },
+  {
+    name: 'idle-friends-stay',
+    misconception: 'A stranger never evicts a friend.',
+    edits: inTrust(' && isBusy', ''),
+    killedBy: '04.7',
+    diagnosis: 'idle-friends-stay',
   },
   {
     name: 'no-limit-among-friends',
@@ -66,7 +73,7 @@ export const evictionMutants: readonly Mutant[] = [
       "return (now, peer, trust) => {\n    const isQuiet = ![...buckets.values()].some((each) => each.trust === 'Isolated');\n    if (isQuiet && !buckets.has(peer) && buckets.size >= peersMax) return true;",
     ),
     killedBy: '04.7',
-    diagnosis: 'keys-in-turn',
+    diagnosis: 'keys-among-friends',
   },
   {
     name: 'forgets-too-early',
@@ -106,7 +113,7 @@ export const evictionMutants: readonly Mutant[] = [
     misconception: 'A stranger takes over what is left, whoever has left it.',
     edits: inTrust(STAY, ''),
     killedBy: '04.7',
-    diagnosis: 'keys-in-turn',
+    diagnosis: 'keys-among-friends',
   },
   {
     name: 'friend-pays-for-strangers',
@@ -168,7 +175,7 @@ export const evictionMutants: readonly Mutant[] = [
     misconception: 'Memory is full when there are more peers than peersMax.',
     edits: inTrust('buckets.size < peersMax', 'buckets.size <= peersMax'),
     killedBy: '04.7',
-    diagnosis: 'remembers-everybody',
+    diagnosis: 'evicts-too-late',
     isSlip: true,
   },
   {
@@ -179,7 +186,7 @@ export const evictionMutants: readonly Mutant[] = [
       "const alike = [...buckets.values()].filter((each) => (each.trust === 'Isolated') === (trust === 'Isolated'));\n    if (alike.length < peersMax) return full;",
     ),
     killedBy: '04.7',
-    diagnosis: 'remembers-everybody',
+    diagnosis: 'friends-beyond-memory',
     listedAs: ['`peersMax` strangers'],
   },
   {
@@ -198,7 +205,7 @@ export const evictionMutants: readonly Mutant[] = [
       `${ROOM}\n    for (const [peer, each] of buckets) {\n      const { burst, perSecond } = RATES[each.trust];\n      if (each.tokens + ((now - each.at) * perSecond) / 1000 >= burst && buckets.delete(peer)) return full;\n    }`,
     ),
     killedBy: '04.7',
-    diagnosis: 'keys-in-turn',
+    diagnosis: 'keys-among-friends',
     listedAs: ['Giving a stranger'],
   },
   {
