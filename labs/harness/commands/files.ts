@@ -143,6 +143,7 @@ const swapped = ({
   problem: '',
   edition: undefined,
   earlier: undefined,
+  lastGrading: undefined,
   ...aside,
   aside: { verdicts, points, passed, edition, earlier, ...(code !== undefined && { code }) },
 });

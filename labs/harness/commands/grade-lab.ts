@@ -16,6 +16,7 @@ import { changeNote } from '../context/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
 import { signalsHandled } from '../context/signals.ts';
 import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
+import { lastGradingOf } from './last-grading.ts';
 import { afterPass } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
@@ -29,10 +30,24 @@ const isPass = ({ checks, problem }: Result): boolean =>
 /** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
 export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defect'];
 
-/** Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were. */
-export const remember = (lab: Lab, result: Result, { state }: CommandContext): void => {
+/**
+ * Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were, and so
+ * does a check that was graded `alone`.
+ */
+export const remember = (
+  lab: Lab,
+  result: Result,
+  context: CommandContext,
+  alone?: string,
+): void => {
+  const { state } = context;
   const { checks, points, pointsMax, code, problem } = result;
   if (checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
+  const lastGrading = lastGradingOf(lab, result, context, alone);
+  if (alone !== undefined) {
+    state.update(lab.name, { lastGrading });
+    return;
+  }
   const { labs } = state.read();
   const before = labs[lab.name] ?? {};
   const turns = Object.values(labs).map(({ turn = 0 }) => turn);
@@ -40,7 +55,7 @@ export const remember = (lab: Lab, result: Result, { state }: CommandContext): v
   const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
   const earlier = earlierOf(lab, before, result);
   if (problem) {
-    state.update(lab.name, { problem: problem.reason, code, earlier, ...worked });
+    state.update(lab.name, { problem: problem.reason, code, earlier, lastGrading, ...worked });
     return;
   }
   state.update(lab.name, {
@@ -50,6 +65,7 @@ export const remember = (lab: Lab, result: Result, { state }: CommandContext): v
     code,
     edition: editionOf(lab.name),
     earlier,
+    lastGrading,
     problem: '',
     ...worked,
     ...(isPass(result) ? { passed: true } : {}),
@@ -134,7 +150,7 @@ export const gradeOnce = async (
   }
   const result = await grader.grade(watching);
   await signalsHandled();
-  if (mine && grading.check === undefined) remember(grading.lab, result, context);
+  if (mine) remember(grading.lab, result, context, grading.check);
   if (competes(grading, result)) keepBest(grading.lab, result, context.state);
   return result;
 };

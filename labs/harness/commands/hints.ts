@@ -1,4 +1,4 @@
-/** The ladder of three hints, a rung at a time, and what is left when there are no more. */
+/** The hints for a failure or for a check, a rung at a time, and what is left when there are no more. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -9,18 +9,20 @@ import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, hanging, nextLine } from '../context/layout.ts';
 import { firstOpen } from './verdict/feedback.ts';
 import { shown } from '../context/places.ts';
-import type { LabProgress } from '../context/state.ts';
+import type { LabProgress, Outcome } from '../context/state.ts';
+import { hintsForFailure } from './failure-hints.ts';
+import { hashOfFiles } from './last-grading.ts';
 
-/** The first check that did not pass in the last grading; without a grading the first of all. */
-const openCheck = ({ checks, own }: Checkpoint, { verdicts }: LabProgress): Check | undefined => {
-  if (verdicts === undefined) return checks[0];
+/** The check that the last grading showed in full, or else the first that is not known to pass. */
+const openCheck = (
+  { checks, own }: Checkpoint,
+  { verdicts = {}, lastGrading: { alone, outcomes } = {} }: LabProgress,
+): Check | undefined => {
+  const verdictOf = ({ id }: Check) => outcomes?.[id]?.verdict ?? verdicts[id];
   // The learner's own inputs are tried only where there are any.
-  const tried = own && own.check.id in verdicts ? [...checks, own.check] : checks;
-  const graded = tried.map((check) => ({
-    check,
-    verdict: verdicts[check.id] ?? ('unfinished' as const),
-  }));
-  return firstOpen(graded)?.check;
+  const tried = own && verdictOf(own.check) ? [...checks, own.check] : checks;
+  const graded = tried.map((check) => ({ check, verdict: verdictOf(check) ?? 'unfinished' }));
+  return (firstOpen(graded.filter(({ check }) => check.id === alone)) ?? firstOpen(graded))?.check;
 };
 
 /** The check of that id. Throws Fault `usage` if there is none. */
@@ -32,18 +34,69 @@ export const checkNamed = (checkpoint: Checkpoint, id: string): Check => {
   throw new Fault('usage', `there is no check ${id}; the checks are ${known}`);
 };
 
-/** Shows the next hint for that check, or for the first that does not pass. */
+/** Shows the next of these hints, and counts it under `name`. Returns whether it was the last. */
+const showRung = (
+  lab: Lab,
+  name: string,
+  hints: readonly string[],
+  { state, say }: CommandContext,
+): boolean => {
+  const counts = state.progress(lab.name).hints;
+  const shownBefore = Math.min(counts?.[name] ?? 0, hints.length);
+  const rung = Math.min(shownBefore + 1, hints.length);
+  state.update(lab.name, { hints: { ...counts, [name]: rung } });
+  // After the last one all are shown again: a person who asks once more has lost one of them.
+  const first = shownBefore === hints.length ? 1 : rung;
+  for (let number = first; number <= rung; number += 1) {
+    const lines = hints[number - 1]!.split('\n');
+    const label = `hint ${number}/${hints.length}`;
+    say(...lines.flatMap((line, index) => field(index === 0 ? label : '', line)));
+  }
+  return rung === hints.length;
+};
+
+/** The function at fault, or the todo that was reached. Warns if that was found in other files than today's. */
+const whereLines = (
+  lab: Lab,
+  { place }: Check,
+  outcome: Outcome | undefined,
+  { places }: CommandContext,
+): string[] => {
+  const folder = places.learners(lab);
+  const { file, symbol = '' } = outcome?.where ?? place;
+  const lineAt = (line: string): string =>
+    fieldLine('where', `${shown(places, folder)}/${file}${line}  ${symbol}`.trimEnd());
+  if (!outcome?.where) return [lineAt('')];
+  if (outcome.files === hashOfFiles(folder)) return [lineAt(`:${outcome.where.line}`)];
+  const warning =
+    'your files have changed since this check was graded: grade again for a hint about the new code';
+  return [lineAt(''), ...field('note', warning)];
+};
+
+/** What a learner can do after the last general hint. */
+const leftLines = (lab: Lab, { places }: CommandContext): string[] => {
+  const advice = `that was the last hint. Read ${shown(places, join(places.root, lab.chapter))} once more, or ask somebody`;
+  const giveUp = `. "npm run lab ${lab.number} give-up" opens the solution, and the map remembers it`;
+  return field('left', existsSync(places.solution(lab)) ? advice + giveUp : advice);
+};
+
+/**
+ * Shows the next hint for that check, or for the one that the last grading showed. It is about the failure if that has
+ * hints of its own, unless the learner `wantsGeneral` ones.
+ */
 export const hint = async (
   lab: Lab,
   wanted: string | undefined,
   context: CommandContext,
+  wantsGeneral = false,
 ): Promise<number> => {
-  const { places, state, say, paint } = context;
+  const { state, say, paint } = context;
   const checkpoint = await lab.checkpoint();
   const progress = state.progress(lab.name);
   const again = `npm run lab ${lab.number}`;
-  if (wanted === undefined && progress.problem) {
-    const words = `your files did not load at the last grading, so no check has a verdict: ${progress.problem}`;
+  const { problem } = progress.lastGrading ?? progress;
+  if (wanted === undefined && problem) {
+    const words = `your files did not load at the last grading, so no check has a verdict: ${problem}`;
     say(...hanging('', words), nextLine(again));
     return 0;
   }
@@ -56,28 +109,16 @@ export const hint = async (
     say(nextLine('npm run lab'));
     return 0;
   }
-  const { id, law, hints, place } = check;
-  const shownBefore = Math.min(progress.hints?.[id] ?? 0, hints.length);
-  const rung = Math.min(shownBefore + 1, hints.length);
-  state.update(lab.name, { hints: { ...progress.hints, [id]: rung } });
-  say(paint.strong(hanging(`${id}  `, law).join('\n')));
-  // After the last one all are shown again: a person who asks once more has lost one of them.
-  const first = shownBefore === hints.length ? 1 : rung;
-  for (let number = first; number <= rung; number += 1) {
-    const lines = hints[number - 1]!.split('\n');
-    say(...lines.flatMap((line, index) => field(index === 0 ? `hint ${number}/3` : '', line)));
-  }
-  say(fieldLine('where', `${shown(places, places.learners(lab))}/${place.file}  ${place.symbol}`));
-  if (rung < hints.length) {
-    say(nextLine(again));
-    return 0;
-  }
-  const advice = `that was the last hint. Read ${shown(places, join(places.root, lab.chapter))} once more, or ask somebody`;
-  const giveUp = `. "${again} give-up" opens the solution, and the map remembers it`;
-  say(
-    ...field('left', existsSync(places.solution(lab)) ? advice + giveUp : advice),
-    nextLine(again),
-  );
+  const { id, law } = check;
+  const outcome = progress.lastGrading?.outcomes?.[id];
+  const known = outcome && !wantsGeneral ? hintsForFailure(checkpoint, id, outcome) : undefined;
+  const title = (known && (outcome?.headline ?? outcome?.reason)) ?? law;
+  say(paint.strong(hanging(`${id}  `, title, 4).join('\n')));
+  const isLast = showRung(lab, known ? `${id} ${known.key}` : id, (known ?? check).hints, context);
+  say(...whereLines(lab, check, outcome, context));
+  if (isLast && known) say(...field('more', `general hints: ${again} hint ${id} all`));
+  if (isLast && !known) say(...leftLines(lab, context));
+  say(nextLine(again));
   return 0;
 };
 

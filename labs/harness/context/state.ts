@@ -26,6 +26,28 @@ export interface Best {
   readonly edition: string;
 }
 
+/** What the last grading of one check found. */
+export interface Outcome {
+  readonly verdict: CheckVerdict;
+  /** Hash of the learner's files at that time. */
+  readonly files: string;
+  readonly diagnosis?: string;
+  readonly headline?: string;
+  /** What the code did wrong where no law was needed to see it, such as an exception. */
+  readonly reason?: string;
+  readonly where?: { readonly file: string; readonly line: number; readonly symbol?: string };
+}
+
+/** What the learner saw last, also of one check alone. Only hints depend on it. */
+export interface LastGrading {
+  /** Why the files did not load. */
+  readonly problem?: string;
+  /** The id of the check, if only one was graded. */
+  readonly alone?: string;
+  /** Of the checks that did not pass, and of those that were graded alone since. */
+  readonly outcomes?: { readonly [check: string]: Outcome };
+}
+
 /** Of one lab. */
 export interface LabProgress {
   /** Of the last grading. */
@@ -50,8 +72,9 @@ export interface LabProgress {
   readonly gaveUp?: boolean;
   /** The example test was in the learner's folder, once at least. */
   readonly gotExample?: boolean;
-  /** Rungs of the ladder shown, by check. */
-  readonly hints?: { readonly [check: string]: number };
+  /** Rungs of the ladder shown, by check, or by check and diagnosis: `02.1 little-endian`. */
+  readonly hints?: { readonly [ladder: string]: number };
+  readonly lastGrading?: LastGrading | undefined;
   /** Number of the copy that `undo` brings back. */
   readonly attic?: number;
   /** What was known of the files in it. */
@@ -105,6 +128,7 @@ const TYPES: {
   gaveUp: 'boolean',
   gotExample: 'boolean',
   hints: 'object',
+  lastGrading: 'object',
   attic: 'number',
   aside: 'object',
 };

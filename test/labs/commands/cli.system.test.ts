@@ -97,7 +97,7 @@ describe('a learner who begins', () => {
       /, 0 of 5 points\n[^]*\n07\.12 +not written yet [^\n]+\n[^]*next {6}npm run lab 07 case/,
     );
     expect(code).toBe(3);
-    expect(state()).toEqual(before);
+    expect(state()).toEqual({ ...before, lastGrading: expect.anything() as unknown });
     expect((await run('07 07.99')).err).toContain('there is no check 07.99; the checks are 07.1, ');
   });
 

@@ -1,0 +1,63 @@
+/** Chooses the hints for one failure: by its diagnosis, or by the way in which the code gave no result. */
+import type { Checkpoint } from '#checkpoint';
+import type { Outcome } from '../context/state.ts';
+
+export interface FailureHints {
+  /** Shown hints are counted under this name. */
+  readonly key: string;
+  readonly hints: readonly string[];
+}
+
+/** The same in every lab. The first pattern that matches the grader's reason counts. */
+const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
+  {
+    key: 'keeps-state',
+    pattern: /fails only after other inputs/,
+    hints: [
+      'Look for a variable, array or Map at the top of a file that your code changes. Create it inside the function, so that each call or instance has its own.',
+    ],
+  },
+  {
+    key: 'stack-overflow',
+    pattern: /Maximum call stack size/,
+    hints: [
+      'The call stack is full. Either a recursion never ends, or the input is too long for recursion or for a call like push(...list). For a long input, use a loop.',
+    ],
+  },
+  {
+    key: 'throws',
+    pattern: /\bthrows \w+:|was thrown/,
+    hints: [
+      'What does the line that throws assume about its values? Print them with console.log on the line before it, and grade again: the verdict shows what you print. Then handle that case, or correct the place where the value comes from.',
+    ],
+  },
+  {
+    key: 'does-not-end',
+    pattern: /was still running after|used more than \d+ MB/,
+    hints: [
+      'For each loop, ask what brings it closer to its end in every round, also in a round that skips or refuses something. If all loops end, look for work that repeats: an item that is visited again, or a list that is copied or searched in every round.',
+    ],
+  },
+  {
+    key: 'wrong-type',
+    pattern: /returns a value that the check cannot use|gave a promise/,
+    hints: [
+      'Compare what the function returns with its type in the stub. Look for a path without a return, and for an async that the stub does not have.',
+    ],
+  },
+];
+
+/** The hints for this failure of the check `id`; undefined if there are only the general ones. */
+export const hintsForFailure = (
+  { hintsByDiagnosis = {} }: Checkpoint,
+  id: string,
+  { diagnosis, reason, where }: Pick<Outcome, 'diagnosis' | 'reason' | 'where'>,
+): FailureHints | undefined => {
+  // A reason beside a diagnosis overrules it: the check saw only one of the inputs that it takes.
+  if (reason !== undefined) return BY_REASON.find(({ pattern }) => pattern.test(reason));
+  if (diagnosis === undefined) return undefined;
+  const key = [`${diagnosis} in ${where?.symbol}`, `${diagnosis} in ${id}`, diagnosis].find(
+    (each) => Object.hasOwn(hintsByDiagnosis, each) && hintsByDiagnosis[each]!.length > 0,
+  );
+  return key === undefined ? undefined : { key, hints: hintsByDiagnosis[key]! };
+};
