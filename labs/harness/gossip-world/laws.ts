@@ -135,7 +135,10 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
   const since = run.events.slice(run.events.indexOf(chain[0]!));
   // Everything that is sent from there on: a message left out would look as if nobody had sent it.
   const traffic = since.filter(({ on }) => on === 'write' || on === 'say' || on === 'hear');
-  const lines = chain.length < TRACE_MAX ? timeouts : linesWithDrops(run, traffic);
+  const worded = traffic.filter((event) => linesWithDrops(run, [event]).length > 0);
+  // The lines reach as far as the first drop, and the message after it.
+  const skipped = Math.max(0, worded.findIndex(({ on }) => on === 'hear') + 3 - TRACE_MAX);
+  const lines = chain.length < TRACE_MAX ? timeouts : linesWithDrops(run, worded.slice(skipped));
   const more = { atMs, text: 'and so on', bad: true, mark: 'no end' };
   return [...lines.slice(0, TRACE_MAX - 1), more];
 };
