@@ -1,4 +1,4 @@
-/** Given in lab 01: a type, and two tests on values that take more JavaScript than this lab teaches. */
+/** Given in lab 01: types, and tests on values that take more JavaScript than this lab teaches. */
 
 /** Any value at all. The compiler lets you do everything with it. */
 // oxlint-disable-next-line typescript/no-explicit-any -- types are no subject of the first lab
@@ -13,6 +13,27 @@ export const isPlainObject = (value: unknown): value is { readonly [key: string]
 
 /** Whether a string is free of lone surrogates. A string that was cut inside an emoji ends with one. */
 export const isWholeText = (text: string): boolean => !/\p{Surrogate}/u.test(text);
+
+/** Far deeper than any record. It ends the walk through a value that contains itself. */
+const LEVELS_MAX = 100;
+
+const survivesParsing = (value: unknown, level: number): boolean => {
+  if (typeof value === 'string') return isWholeText(value);
+  // Larger integers may have been rounded. NaN is not smaller than anything.
+  if (typeof value === 'number') return Math.abs(value) < 2 ** 53;
+  if (value === null || typeof value === 'boolean') return true;
+  if (level > LEVELS_MAX) return false;
+  const survives = (part: unknown): boolean => survivesParsing(part, level + 1);
+  // The copy has undefined in each hole, which `every` would skip.
+  if (Array.isArray(value)) return Array.from(value).every(survives);
+  return isPlainObject(value) && Object.entries(value).flat().every(survives);
+};
+
+/**
+ * Whether JSON can hold this value and all its parts without loss. It is false for `undefined`, `NaN`, a number beyond
+ * ±(2 ** 53 - 1), a lone surrogate, a Date, a Map and the like, and for more than 100 levels of nesting.
+ */
+export const hasCanonicalForm = (value: unknown): boolean => survivesParsing(value, 1);
 
 /** Two records as somebody wrote them. */
 export interface Pair {

@@ -23,9 +23,9 @@ export const hints: Hints = {
     'JSON.stringify of a single string or number gives exactly its canonical form.',
   ],
   '01.5': [
-    'What does JSON.parse(JSON.stringify(value)) give for the value that is shown? There are many such values. Is it shorter to list what has no canonical form, or what has one?',
-    'JSON has six kinds of values, and nothing else has a canonical form. If a part has none, the whole has none. Integers from 2 ** 53 on may have been rounded before they came to you.',
-    'Accept null, booleans, strings that pass isWholeText, and numbers whose Math.abs is below 2 ** 53. Accept an array, or an object that passes isPlainObject, if you accept all its parts, including the keys. Refuse everything else.',
+    'What does JSON.parse(JSON.stringify(value)) give for the value that is shown? Which other value would get the same hash?',
+    'A value that JSON would change must be refused, and so must every value that contains it. You need not list these values: a helper on the lab page knows them.',
+    'Import hasCanonicalForm from #given/lab-01-content-address, if your file does not. Call it first, and return undefined if it says false.',
   ],
   '01.6': [
     'The record carries its own hash in id. Could that hash be part of the string that is hashed?',

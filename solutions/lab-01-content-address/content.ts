@@ -1,18 +1,6 @@
-/** The plain solution: one function asks whether parsing would restore the value, another serializes it. */
+/** The plain solution: a given function asks whether parsing would restore the value, and `write` serializes it. */
 import type { Json } from '#contracts/identifiers.ts';
-import { isPlainObject, isWholeText, type Anything } from '#given/lab-01-content-address';
-
-/** 01.5 Whether parsing would give this value back. */
-const survives = (value: Anything): boolean => {
-  if (typeof value === 'string') return isWholeText(value);
-  // Larger integers may have been rounded. NaN is not smaller than anything.
-  if (typeof value === 'number') return Math.abs(value) < 2 ** 53;
-  if (Array.isArray(value)) return value.every((item) => survives(item));
-  if (isPlainObject(value)) {
-    return Object.keys(value).every((key) => isWholeText(key) && survives(value[key]));
-  }
-  return value === null || typeof value === 'boolean';
-};
+import { hasCanonicalForm, isPlainObject, type Anything } from '#given/lab-01-content-address';
 
 /** 01.1 to 01.4 The form of a value is made of the forms of its parts, so every depth is treated alike. */
 const write = (value: Anything): string => {
@@ -22,9 +10,9 @@ const write = (value: Anything): string => {
   return `{${keys.map((key) => `${JSON.stringify(key)}:${write(value[key])}`).join(',')}}`;
 };
 
-/** The canonical form of a value. */
+/** 01.5 The canonical form of a value, if it has one. */
 export const canonical = (value: Anything): string | undefined =>
-  survives(value) ? write(value) : undefined;
+  hasCanonicalForm(value) ? write(value) : undefined;
 
 /** 01.6 The hash of everything except the id and the signature, which are both made from the hash. */
 export const nameOf = (record: Anything, sha256: (text: string) => string): string | undefined => {

@@ -60,7 +60,7 @@ const judgeRefusals = (
     headline: 'canonical does not refuse a value that has no canonical form',
     input: refusalsText({ odds: odds.slice(0, index + 1), nesting }),
     saw: shownGiven(results[index]!),
-    expected: 'undefined',
+    expected: 'undefined, as for every value that the given hasCanonicalForm refuses',
     because: reasonOf(odd),
     call: odd,
     ...(others.length > 0 && { trace: [{ text: `not refused either: ${others.join(', ')}` }] }),

@@ -5,13 +5,13 @@
  */
 import { todo } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
-import type { Anything } from '#given/lab-01-content-address';
+import { hasCanonicalForm, isPlainObject, type Anything } from '#given/lab-01-content-address';
 
 /**
  * 01.1 to 01.5 The canonical form of a value: the one JSON string that every node writes for it (see the lab page).
  *
- * Equal values have equal forms, different values never share one, and parsing the form gives the value back. If that
- * cannot be promised for a value or any part of it, the result is `undefined`. Integers end at ±(2 ** 53 - 1).
+ * Equal values have equal forms, different values never share one, and parsing the form gives the value back. JSON
+ * cannot promise that for some values, such as `NaN`: if `hasCanonicalForm(value)` is false, the result is `undefined`.
  */
 export const canonical = (value: Anything): string | undefined => {
   return todo('01.1');

@@ -6,7 +6,25 @@ const inContent = inFile('content.ts');
 
 /** Puts another expression in place of the body of `canonical`. */
 const writing = (expression: string): readonly Edit[] =>
-  inContent('survives(value) ? write(value) : undefined', expression);
+  inContent('hasCanonicalForm(value) ? write(value) : undefined', expression);
+
+/** A correct test of values, by a learner who does without `hasCanonicalForm`. */
+const OWN_TEST = String.raw`function survives(value: Anything): boolean {
+  const isWholeText = (text: string): boolean => !/\p{Surrogate}/u.test(text);
+  if (typeof value === 'string') return isWholeText(value);
+  if (typeof value === 'number') return Math.abs(value) < 2 ** 53;
+  if (Array.isArray(value)) return value.every((item) => survives(item));
+  if (isPlainObject(value)) {
+    return Object.keys(value).every((key) => isWholeText(key) && survives(value[key]));
+  }
+  return value === null || typeof value === 'boolean';
+}`;
+
+/** Lets `canonical` use that test, with these mistakes in it. */
+const ownTest = (...mistakes: readonly [find: string, replace: string][]): readonly Edit[] => {
+  const test = mistakes.reduce((text, [find, wrong]) => text.replace(find, () => wrong), OWN_TEST);
+  return inContent('hasCanonicalForm(value)', `(${test})(value)`);
+};
 
 export const canonicalMutants: readonly Mutant[] = [
   {
@@ -177,13 +195,13 @@ export const canonicalMutants: readonly Mutant[] = [
     name: 'index-is-depth',
     listedAs: ['`value.map(canonical)`'],
     misconception: 'map calls my function with the item, and with nothing else.',
-    edits: [
-      ...inContent(
-        'const survives = (value: Anything): boolean => {',
-        'const survives = (value: Anything, depth = 0): boolean => { if (depth > 32) return false;',
-      ),
-      ...inContent('value.every((item) => survives(item))', 'value.every(survives)'),
-    ],
+    edits: ownTest(
+      [
+        'survives(value: Anything): boolean {',
+        'survives(value: Anything, depth = 0): boolean { if (depth > 32) return false;',
+      ],
+      ['value.every((item) => survives(item))', 'value.every(survives)'],
+    ),
     killedBy: '01.4',
     diagnosis: 'refuses-a-plain-value',
     isSlip: true,
@@ -191,29 +209,33 @@ export const canonicalMutants: readonly Mutant[] = [
   {
     name: 'one-place-is-enough',
     misconception: 'An object that I have seen before is a cycle.',
-    edits: [
-      ...inContent(
-        'const survives = (value: Anything): boolean => {',
-        'const survives = (value: Anything, seen = new Set()): boolean => { if (seen.has(value)) return false; if (Array.isArray(value)) seen.add(value);',
-      ),
-      ...inContent(
-        'value.every((item) => survives(item))',
-        'value.every((item) => survives(item, seen))',
-      ),
-      ...inContent('survives(value[key])', 'survives(value[key], seen)'),
-    ],
+    edits: ownTest(
+      [
+        'survives(value: Anything): boolean {',
+        'survives(value: Anything, seen = new Set()): boolean { if (seen.has(value)) return false; if (Array.isArray(value)) seen.add(value);',
+      ],
+      ['value.every((item) => survives(item))', 'value.every((item) => survives(item, seen))'],
+      ['survives(value[key])', 'survives(value[key], seen)'],
+    ),
     killedBy: '01.4',
     diagnosis: 'refuses-a-plain-value',
+  },
+  {
+    name: 'refuses-nothing',
+    misconception: 'Every value can be written as JSON.',
+    edits: writing('write(value)'),
+    killedBy: '01.5',
+    diagnosis: 'text-for-what-is-lost',
   },
   {
     name: 'leaves-out-undefined',
     listedAs: ['A key without'],
     misconception: 'A key without a value can be left out.',
     edits: [
-      ...inContent(
+      ...ownTest([
         "return value === null || typeof value === 'boolean';",
         "return value === null || typeof value === 'boolean' || value === undefined;",
-      ),
+      ]),
       ...inContent(
         'Object.keys(value).sort();',
         'Object.keys(value).filter((key) => value[key] !== undefined).sort();',
@@ -226,10 +248,10 @@ export const canonicalMutants: readonly Mutant[] = [
     name: 'any-object',
     misconception: 'An object is an object: its keys say what is in it.',
     edits: [
-      ...inContent(
+      ...ownTest([
         '  if (isPlainObject(value)) {',
         "  if (typeof value === 'object' && value !== null) {",
-      ),
+      ]),
       ...inContent(
         'if (!isPlainObject(value)) return',
         "if (typeof value !== 'object' || value === null) return",
@@ -243,10 +265,10 @@ export const canonicalMutants: readonly Mutant[] = [
     name: 'lists-what-is-odd',
     misconception: 'Only Map, Set, Date and bytes are special, so I refuse these.',
     edits: [
-      ...inContent(
+      ...ownTest([
         '  if (isPlainObject(value)) {',
         "  if ([Map, Set, Date, Uint8Array].some((odd) => value instanceof odd)) return false; if (typeof value === 'object' && value !== null) {",
-      ),
+      ]),
       ...inContent(
         'if (!isPlainObject(value)) return',
         "if (typeof value !== 'object' || value === null) return",
@@ -259,24 +281,24 @@ export const canonicalMutants: readonly Mutant[] = [
   {
     name: 'first-halves-only',
     misconception: 'A string can only be cut at its end.',
-    edits: inContent(
+    edits: ownTest([
       'return isWholeText(value);',
       String.raw`return !/[\ud800-\udbff]$/.test(value);`,
-    ),
+    ]),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
   },
   {
     name: 'rounded-is-fine',
     misconception: 'A number that is finite is exact.',
-    edits: inContent('return Math.abs(value) < 2 ** 53;', 'return Number.isFinite(value);'),
+    edits: ownTest(['return Math.abs(value) < 2 ** 53;', 'return Number.isFinite(value);']),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
   },
   {
     name: 'one-integer-more',
     misconception: '2 ** 53 is the last exact integer.',
-    edits: inContent('< 2 ** 53', '<= 2 ** 53'),
+    edits: ownTest(['< 2 ** 53', '<= 2 ** 53']),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
     isSlip: true,
@@ -284,14 +306,14 @@ export const canonicalMutants: readonly Mutant[] = [
   {
     name: 'half-an-emoji',
     misconception: 'Every string can be sent.',
-    edits: inContent('return isWholeText(value);', 'return true;'),
+    edits: ownTest(['return isWholeText(value);', 'return true;']),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
   },
   {
     name: 'keys-unchecked',
     misconception: 'Only values can be odd; keys are names.',
-    edits: inContent('isWholeText(key) && ', ''),
+    edits: ownTest(['isWholeText(key) && ', '']),
     killedBy: '01.5',
     diagnosis: 'text-for-what-is-lost',
     isSlip: true,
@@ -300,7 +322,7 @@ export const canonicalMutants: readonly Mutant[] = [
     name: 'undefined-in-the-string',
     misconception: 'A part that was refused shows as the word undefined.',
     edits: writing(
-      "survives(value) && !write(value).includes('undefined') ? write(value) : undefined",
+      "hasCanonicalForm(value) && !write(value).includes('undefined') ? write(value) : undefined",
     ),
     killedBy: '01.4',
     diagnosis: 'refuses-a-plain-value',
@@ -311,7 +333,7 @@ export const canonicalMutants: readonly Mutant[] = [
     edits: [
       ...inContent('const write =', 'const known = new Map<unknown, string>(); const write ='),
       ...writing(
-        'survives(value) ? known.get(value) ?? known.set(value, write(value)).get(value) : undefined',
+        'hasCanonicalForm(value) ? known.get(value) ?? known.set(value, write(value)).get(value) : undefined',
       ),
     ],
     killedBy: '01.6',

@@ -1,16 +1,6 @@
 /** What a learner writes who follows each third hint word for word. */
 import type { Json } from '#contracts/identifiers.ts';
-import { isPlainObject, isWholeText, type Anything } from '#given/lab-01-content-address';
-
-// Accept null, booleans, strings that pass isWholeText, and numbers whose Math.abs is below 2 ** 53. Accept an array,
-// or an object that passes isPlainObject, if you accept all its parts, including the keys. Refuse everything else.
-const isAccepted = (value: Anything): boolean => {
-  if (value === null || typeof value === 'boolean') return true;
-  if (typeof value === 'string') return isWholeText(value);
-  if (typeof value === 'number') return Math.abs(value) < 2 ** 53;
-  if (Array.isArray(value)) return value.every(isAccepted);
-  return isPlainObject(value) && Object.entries(value).every(isAccepted);
-};
+import { hasCanonicalForm, type Anything } from '#given/lab-01-content-address';
 
 // Use recursion. For an array: the forms of its items, with commas, between [ and ]. For an object: the form of each
 // key, a colon and the form of its value, with commas, between { and }. For null and anything else, use
@@ -27,8 +17,10 @@ const formOf = (value: Anything): string => {
   return `{${keys.map((key) => `${formOf(key)}:${formOf(value[key])}`).join(',')}}`;
 };
 
+// Import hasCanonicalForm from #given/lab-01-content-address, if your file does not. Call it first, and return
+// undefined if it says false.
 export const canonical = (value: Anything): string | undefined =>
-  isAccepted(value) ? formOf(value) : undefined;
+  hasCanonicalForm(value) ? formOf(value) : undefined;
 
 // Make a copy without the two keys: const { id, signature, ...rest } = record. Hash the canonical form of the rest,
 // if it has one.
