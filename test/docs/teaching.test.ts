@@ -1,4 +1,4 @@
-/** The page for teachers gives the times of the catalogue and the sittings of the lab pages. */
+/** All pages give the times of the catalogue, and the page for teachers has the sittings of the lab pages. */
 import { expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
@@ -16,9 +16,14 @@ it('has the time and the sittings of each lab', () => {
     minutes: 60 * Number(hours),
     sittings: Number(sittings),
   }));
-  const known = LABS.map(({ name, chapter, number, minutes }) => {
+  const known = LABS.map(({ name, chapter, number, minutes, steps }) => {
     const heading = /^## (\w+) sittings$/m.exec(textOf(`labs/${name}/README.md`));
-    return { chapter, number, minutes, sittings: NUMBERS.indexOf(heading?.[1] ?? '') + 1 };
+    return {
+      chapter,
+      number,
+      minutes,
+      sittings: steps?.length ?? NUMBERS.indexOf(heading?.[1] ?? '') + 1,
+    };
   });
   expect(told).toEqual(known);
 });
@@ -26,4 +31,21 @@ it('has the time and the sittings of each lab', () => {
 it('has the sum of the hours', () => {
   const minutes = LABS.reduce((sum, lab) => sum + lab.minutes, 0);
   expect(page).toContain(`about ${Math.round(minutes / 60)} hours`);
+});
+
+// A teacher's own lab needs no more than its rows in the two tables.
+const OF_KIT = LABS.slice(0, 13);
+
+it.each(['README.md', 'modules/README.md'])('%s has the hours of the thirteen labs', (path) => {
+  const minutes = OF_KIT.reduce((sum, lab) => sum + lab.minutes, 0);
+  expect(textOf(path)).toContain(`about ${Math.round(minutes / 60)} hours`);
+});
+
+it.each(OF_KIT)('the plan and the page of $name have its time', ({ name, minutes }) => {
+  const [, planned] =
+    new RegExp(`\\[${name}\\].*\\| (\\S+) +\\|`).exec(textOf('modules/README.md')) ?? [];
+  const [, from, to = from] =
+    /\*\*Time:\*\* \D*([\d.]+)(?: to ([\d.]+))? hours/.exec(textOf(`labs/${name}/README.md`)) ?? [];
+  expect(60 * Number(planned)).toBe(minutes);
+  expect(30 * (Number(from) + Number(to))).toBe(minutes);
 });

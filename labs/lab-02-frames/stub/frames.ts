@@ -17,7 +17,7 @@ export const frame = (body: Uint8Array): Uint8Array => todo('02.2');
  * chunks in turns (02.5). `bodyBytesMax` is the length of the longest body that this decoder accepts.
  *
  * 02.8 How do you buffer an incomplete frame? That is your decision. The peer decides how long its frame is and how
- * slowly the bytes come. Your node pays for it, with memory and with copying. The lab page has the limits.
+ * slowly the bytes come. Your memory and your copying must stay in proportion to the bytes of the frame.
  */
 export const createDecoder = (bodyBytesMax: number): Decoder => {
   return {

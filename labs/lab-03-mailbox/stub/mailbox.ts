@@ -7,17 +7,14 @@
  * The comments say what must be true, not how to get there. Three properties hold for the whole file:
  *
  *   - A message is a number: 1, 2, 3 and so on. Times are in milliseconds, and `now` never goes back. It can be
- *     large, or have a fraction such as 0.25, with which no sum or difference is rounded.
+ *     large, or have a fraction such as 0.25.
  *   - An accepted message gets one answer. A refused message gets no other answer than the one of `post`.
  *   - All state is inside `create`, because one program has several mailboxes (03.1).
  */
 import { todo } from '#checkpoint';
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
-/**
- * `placesMax` is the capacity, at least 1. `patienceMs` is the timeout of each caller, above 0. A node may pass
- * `Infinity` for no timeout, but no check does.
- */
+/** `placesMax` is the capacity, at least 1. `patienceMs` is the timeout of each caller: above 0, or `Infinity`. */
 export const create: CreateQueue = (placesMax, patienceMs) => {
   /** Accepted messages that the handler has not begun. You may keep more about each than its number. */
   const waiting: number[] = [];

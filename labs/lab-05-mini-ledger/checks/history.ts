@@ -9,7 +9,7 @@ import { createPast } from '../reference/past.ts';
 
 export const NAMES = ['ann', 'ben', 'cleo', 'dora'] as const;
 
-/** The lab page promises that no history is longer. */
+/** `labs/marks.md` promises that no history is longer. */
 export const ENTRIES_MAX = 400;
 
 /** An entry to come. The last entry of its author is always one of its parents. */

@@ -48,7 +48,7 @@ export const create: CreateLedger = (limitOf, past) => {
 
     /**
      * 05.8 The balance of each account, by the accepted entries. Ledgers that were given the same entries have the same
-     * balances, in whatever order and however often the entries came. 05.8 also tries large amounts on all functions.
+     * balances, in whatever order and however often the entries came, and however large the amounts are.
      */
     balances() {
       return todo('05.8');

@@ -1,8 +1,8 @@
 /**
  * The causal history of an entry: its parents, their parents, and so on. `links` has the ids of the parents.
  *
- * How you represent it is your decision. Several ways pass, and they differ in steps and memory. When 05.8 passes, it
- * shows your figures next to those of the reference. All state is inside `createPast`.
+ * How you represent it is your decision. Several ways pass, and they differ in steps and memory.
+ * All state is inside `createPast`.
  */
 import { todo } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';

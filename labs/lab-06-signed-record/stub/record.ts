@@ -13,7 +13,7 @@ import type { Tools, Verdict } from '#given/lab-06-signed-record';
  *
  * `true` means: the owner of this DID has signed this message, and not another one with the same signature. All
  * arguments come from somebody else, and the answer is always `true` or `false`. The signature of an honest author
- * gets `true`. Whether you examine the key or the signature is up to you.
+ * gets `true`.
  */
 export const isSignedBy = (
   tools: Tools,

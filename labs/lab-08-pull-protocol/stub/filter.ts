@@ -11,11 +11,10 @@ import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
  * 08.2 and 08.8 The size m (`bits`) and the number of hashes k of a filter for n ids. `count` is n: 0 to 1 000 000.
  *
  * Peers accept only a power of two from 64 to 65 536 as m, and a whole number from 1 to 16 as k. Within that, m is your
- * decision: a larger filter costs bytes, and a smaller one costs rounds. The lab page has the limits of 08.8.
+ * decision: a larger filter costs bytes, and a smaller one costs rounds. The lab page has the budget for both.
  *
  * For your m, k gives the lowest false-positive rate. The chapter has the formula for the best k under "Bloom Filters",
- * and you may round it up or down. The exact tolerance: a rate passes if it is at most 1.18 times the lowest one that a
- * k from 1 to 16 gives, or at most 0.05 %.
+ * and you may round it up or down.
  */
 export const shape = (count: number): Shape => {
   return todo('08.2');

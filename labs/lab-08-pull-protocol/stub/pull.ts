@@ -12,7 +12,7 @@ import type { Entry, Filter } from '#given/lab-08-pull-protocol';
  *
  * An entry that the peer lacks can be a false positive of its filter. The filter has no false negatives.
  *
- * Very many paths can lead from an entry to an ancestor. In a log of 60 entries, reading `links` 300 000 times fails.
+ * Very many paths can lead from an entry to an ancestor: too many to follow each of them.
  */
 export const unseen = (log: readonly Entry[], filter: Filter): readonly Entry[] => {
   return todo('08.5');

@@ -65,7 +65,7 @@ export const LATE_REFUSALS: readonly History[] = [
 
 const drawHistory = (random: Random, length: number): History => {
   const saves: Save[] = [];
-  // The lab page leaves open an fsync that fails while the page cache has changes of a killed program.
+  // `labs/marks.md` leaves open an fsync that fails while the page cache has changes of a killed program.
   let isAfterKill = false;
   for (const letter of 'abcdefghijkl'.slice(0, length)) {
     const states = [1, 2, 3, 30].map((count) => letter.repeat(count));

@@ -15,8 +15,7 @@ export const seal = (text: string): Uint8Array => {
  * 10.1 and 10.2 The string that was given to `seal`, or `undefined` if the bytes are damaged. It never throws.
  *
  * Damaged bytes never become another string. They can be cut short or empty, have zeros or a flipped bit, or be a torn
- * write: partly a newer file and partly an older one. If other bytes follow intact ones, both the string and
- * `undefined` are right.
+ * write: partly a newer file and partly an older one.
  */
 export const unseal = (bytes: Uint8Array): string | undefined => {
   return todo('10.1');

@@ -30,8 +30,7 @@ export const convinces = (state: StateId, votes: readonly Vote[], members: numbe
  * The committee has 1 to 500 members, and is unsafe in at most one draw of 10 000. There are 500 to a million agents,
  * and at most a fifth of them are Byzantine.
  *
- * The size is your decision. Every vote is a signature, which all agents must store and check. A harder goal, without
- * points: for every swarm, stay within 3 members of the smallest safe committee.
+ * The size is your decision. Every vote is a signature, which all agents must store and check.
  */
 export const committee = (agents: number, liarsMax: number): number => {
   return todo('12.7');

@@ -25,7 +25,7 @@ export const groups = (members: Group, size: number): readonly Group[] => {
  *
  * There are `count` of them, which is at least 1, or all members if the group is smaller. Each member has the same
  * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. The
- * list `group` stays as it is. A group has up to 2 500 members here.
+ * list `group` stays as it is.
  */
 export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
   return todo('13.2');
@@ -55,7 +55,7 @@ export const levels = (
  * 1 agent in 2 000 is cut off.
  *
  * 13.6 A site has 100 agents with consecutive numbers. Until 95 % of the correct agents have the update, an agent makes
- * at most 3 cross-site contacts on average. A harder goal, without points: at most 11 rounds and 2 such contacts.
+ * at most 3 cross-site contacts on average.
  */
 export const design = (): Design => {
   return todo('13.5');

@@ -39,7 +39,7 @@ describe('the map', () => {
   it('shows points, and one next command: the lab, the gate, the real node, the capstone', async () => {
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
-      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 3.5 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
+      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
     );
     context.state.update(LAB.name, {
       verdicts: { a: 'pass', b: 'fail' },
@@ -72,11 +72,11 @@ describe('the map', () => {
   it.each([
     [
       80,
-      / {5}01 {2}Lab 1 {15}chapter 08 {2}layer 1 {9}yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}chapter 08 {2}reconciliation {2}not begun, 3.5 hours\n/,
+      / {5}01 {2}Lab 1 {15}chapter 08 {2}layer 1 {9}yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}chapter 08 {2}reconciliation {2}not begun, 7 hours\n/,
     ],
     [
       40,
-      / {5}01 {2}Lab 1, chapter 08: yours, 100\n {9}points\n[^]* {5}13 {2}Hierarchical swarm, chapter 08:\n {9}not begun, 3.5 hours\n/,
+      / {5}01 {2}Lab 1, chapter 08: yours, 100\n {9}points\n[^]* {5}13 {2}Hierarchical swarm, chapter 08:\n {9}not begun, 7 hours\n/,
     ],
   ])('has room for thirteen labs in %i columns', async (columns, expected) => {
     const labs = Array.from({ length: 13 }, (_, index) => ({
