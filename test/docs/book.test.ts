@@ -18,6 +18,12 @@ it('has every page of the kit, each at its own address', () => {
   expect(new Set(pages.map(({ url }) => url)).size).toBe(pages.length);
 });
 
+it('puts the second page of a lab behind its first', () => {
+  const urls = pages.map(({ url }) => url);
+  const first = urls.indexOf('course/lab-07-gossip-sync.html');
+  expect(urls[first + 1]).toBe('course/lab-07-gossip-sync-lookup.html');
+});
+
 describe('the HTML of a page', () => {
   it('has the ids of GitHub', () => {
     const html = rendered("# A — B\n## What You'll Build\n## `a_b` & c\n## What You'll Build");
