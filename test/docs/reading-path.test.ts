@@ -84,3 +84,26 @@ describe.each(LABS.slice(0, 13))('the row of lab $number', (lab) => {
     expect(skipped.filter((name) => !isThere(name))).toEqual([]);
   });
 });
+
+describe('the walk of lab 07', () => {
+  const section = sectionOf(PAGE, 'Lab 07');
+
+  it('links to the files that it names, and to no other source file', () => {
+    const sourcesIn = (text: string) => new Set(text.match(/(?<=\]\()[^)]+\.ts\b/g));
+    expect(sourcesIn(section)).toEqual(sourcesIn(section.split(/\.\s/)[0]!));
+  });
+
+  it('follows the steps of the lab', () => {
+    const { steps = [] } = LABS.find(({ number }) => number === '07')!;
+    expect(section.match(/(?<=^### ).+/gm)).toEqual(steps.map(({ title }) => title));
+  });
+
+  it('quotes calls that stand in the function that it links', () => {
+    const calls = [...section.matchAll(/\[`(\w+)`\]\(([^)]+)\) calls `(.+?)`/g)];
+    expect(calls.length).toBeGreaterThan(0);
+    for (const [, name, path, call] of calls) {
+      const paragraphs = textOf(`reference/${path}`).split('\n\n');
+      expect(paragraphs.find((text) => declarationOf(name!).test(text))).toContain(call);
+    }
+  });
+});
