@@ -37,8 +37,7 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
 
 /**
  * Makes a limiter, which is called with each message: `true` admits it, and `false` drops it. `now` is the wall clock
- * in milliseconds. It can be large, and have a fraction. 04.3 to 04.6 hold with plenty of memory: for 8 peers or more,
- * and twice as many as send.
+ * in milliseconds. Until 04.7, memory has room for every peer.
  *
  * 04.3 In every interval of t seconds, at most `burst + perSecond * t` messages of a peer are admitted. A message that
  * keeps to this is admitted.
@@ -46,20 +45,18 @@ export const mayEnter = (rule: Rule | undefined, peer: Peer, trust: TrustClass):
  * 04.4 The messages of one peer take nothing from another peer. A program can have several limiters, which share nothing.
  *
  * 04.5 People set the wall clock, forwards and back. No peer is locked out by a jump, and none gains more than one
- * burst from it. After a jump back, nobody knows how long a peer has been idle, so its next message may find its bucket
- * empty, or full. From that message on, it gets its normal rate again.
+ * burst from it. From its next message on, a peer gets its normal rate again.
  *
- * 04.6 The class of a peer can change with every message. A second after the first message in a new class, only that
- * class counts: the bucket may be empty then, but it has no debt. Until then, no peer gets more than one that always
- * has the better class: a peer that is sometimes Isolated and sometimes Known gets at most 10 messages through at one
- * moment, however often its class changes. A peer that keeps to the lower class is always admitted.
+ * 04.6 The class of a peer can change with every message. A change is no way to get more than the better class allows,
+ * and a peer that keeps to the lower class is always admitted. A second after the first message in a new class, only
+ * that class counts.
  *
  * 04.7 A stranger is an Isolated peer, and a friend is any other. You decide whom you evict when memory is full, and
  * how many tokens a new stranger gets then. Five rules must hold:
  *
  *   - Memory is bounded: you remember at most `peersMax` peers (2 or more), strangers and friends together.
  *   - Strangers share a limit: in every interval, they together get at most `peersMax` times as much as one stranger.
- *   - Idle peers make room: when nobody has sent anything for 2 s, a new peer gets its burst, even among friends.
+ *   - Idle peers make room: after 2 s without any message, a new peer gets its burst, even if friends fill the memory.
  *   - Friends get no extra tokens: strangers cannot evict a busy friend, which would return with a full bucket.
  *   - Friends get through: a friend gets its burst and its rate, also if it is new and strangers fill the memory.
  */

@@ -64,6 +64,7 @@ export const evictionMutants: readonly Mutant[] = [
     edits: inTrust(' && isBusy', ''),
     killedBy: '04.7',
     diagnosis: 'idle-friends-stay',
+    listedAs: ['A stranger never'],
   },
   {
     name: 'no-limit-among-friends',

@@ -113,10 +113,7 @@ it.each<Policy>(POLICIES)('leads to a pass from %j', (first) => {
     const [rule, change] = ADVICE[diagnosis]!;
     expect(broken).toContain(rule);
     policy = { ...policy, ...change };
-    expect(
-      verdictOf(policy).broken.filter((name) => !broken.includes(name)),
-      diagnosis,
-    ).toEqual([]);
+    expect(broken).toEqual(expect.arrayContaining(verdictOf(policy).broken));
   }
   expect(verdictOf(policy)).toEqual({ diagnosis: undefined, broken: [] });
 });

@@ -7,6 +7,7 @@ import {
   type CreateLimiter,
   type TrustClass,
 } from '#given/lab-04-trust-gate';
+import { crowdCheck } from '#labs/lab-04-trust-gate/checks/crowd.ts';
 import { createLimiter as reference } from '#labs/lab-04-trust-gate/reference.ts';
 import { createLimiter as solution } from '#solutions/lab-04-trust-gate/trust.ts';
 
@@ -32,6 +33,13 @@ describe('the lab page', () => {
     expect(rows.map(({ now, peer, trust }) => isHeard(now, peer, trust))).toEqual(
       rows.map(({ answer }) => answer),
     );
+  });
+
+  it.each(crowdCheck.rules!)('names the rule $name as the verdict and the stub do', ({ name }) => {
+    const stub = readFileSync('labs/lab-04-trust-gate/stub/trust.ts', 'utf8');
+    expect(name.length).toBeLessThanOrEqual(28);
+    expect(page).toContain(`| ${name} `);
+    expect(stub.toLowerCase()).toContain(`- ${name}:`);
   });
 
   it.each(TRUST_CLASSES)('says what a peer that is %s may send', (trust) => {
