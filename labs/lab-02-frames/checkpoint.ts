@@ -25,7 +25,7 @@ import {
   type Stream,
 } from './checks/streams.ts';
 import { traceCheck } from './checks/trace.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import { createDecoder, frame } from './reference.ts';
 
 const { oneFrame, severalFrames, anyCuts, ownBytes } = decodingChecks;
@@ -45,6 +45,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'what is in a body (lab 01), how many messages a peer may send (lab 04), who sends them (lab 06), compressed bodies, and messages of another version',
   reference: { frames: { createDecoder, frame } },

@@ -5,10 +5,11 @@ import { overloadCheck } from './checks/overload.ts';
 import { questionChecks } from './checks/questions.ts';
 import { queueChecks } from './checks/queue.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [...queueChecks, overloadCheck, ...questionChecks]),
+  hintsByDiagnosis,
   notCovered:
     'a fair share for each caller (lab 04), what a handler does after its caller was told, and the start and stop of whole components',
   reference: { mailbox: { create } },

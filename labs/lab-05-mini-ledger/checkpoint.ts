@@ -9,7 +9,7 @@ import { sumCheck } from './checks/sums.ts';
 import { verdictCheck } from './checks/verdicts.ts';
 import { versus } from './checks/versus.ts';
 import { waitingCheck } from './checks/waiting.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as ledger from './reference/ledger.ts';
 import * as past from './reference/past.ts';
 
@@ -24,6 +24,7 @@ export const checkpoint: Checkpoint = {
     withSamples(sameCheck, CHANGED_ARGUMENT, REAL_SAMPLES),
     ...questionChecks,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'whether an entry is signed by its author (lab 06), equivocation (lab 09), and histories of more than 400 entries',
   reference: { ledger: { ...ledger }, past: { ...past } },

@@ -8,7 +8,7 @@ import { recordChecks } from './checks/records.ts';
 import { signatureCheck } from './checks/signatures.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as did from './reference/did.ts';
 import * as hello from './reference/hello.ts';
 import * as record from './reference/record.ts';
@@ -23,6 +23,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'what a record may say (lab 05), who may write where (lab 04), equivocation (lab 09), and how a key is kept secret',
   reference: { did: { ...did }, record: { ...record }, hello: { ...hello } },

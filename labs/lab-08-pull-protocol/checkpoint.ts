@@ -10,7 +10,7 @@ import { sendingChecks } from './checks/sending.ts';
 import { shapeCheck } from './checks/shapes.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as clocks from './reference/clocks.ts';
 import * as filter from './reference/filter.ts';
 import * as pull from './reference/pull.ts';
@@ -27,6 +27,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'whom to ask and when (lab 07), which branch of a fork counts (lab 09), and logs of more than 8 192 entries, which a node compares by ranges of ids',
   reference: { clocks: { ...clocks }, filter: { ...filter }, pull: { ...pull } },

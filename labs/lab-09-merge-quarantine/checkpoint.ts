@@ -8,7 +8,7 @@ import { orderCheck } from './checks/order.ts';
 import { standingChecks } from './checks/standing.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as forks from './reference/forks.ts';
 import * as inbox from './reference/inbox.ts';
 import * as merge from './reference/merge.ts';
@@ -23,6 +23,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'entries that a council has settled (lab 12), disputes, and how much of an inbox one peer may fill',
   reference: { forks: { ...forks }, merge: { ...merge }, inbox: { ...inbox } },

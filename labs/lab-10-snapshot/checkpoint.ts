@@ -10,7 +10,7 @@ import { refusalCheck } from './checks/refusals.ts';
 import { betweenCheck, durableCheck } from './checks/saves.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as bytes from './reference/bytes.ts';
 import * as store from './reference/store.ts';
 
@@ -28,6 +28,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'states of an older program, which have to be translated, a file that somebody has changed on purpose, and a disk that is lost as a whole',
   reference: { bytes: { ...bytes }, store: { ...store } },

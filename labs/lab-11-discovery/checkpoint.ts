@@ -9,7 +9,7 @@ import { recordedCheck } from './checks/recorded.ts';
 import { sightingChecks } from './checks/sightings.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
@@ -21,6 +21,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'an address that leads to another key, which the handshake finds; invented peers that fill the table before a true peer comes; and more attackers than slots',
   reference: { table: { ...table } },

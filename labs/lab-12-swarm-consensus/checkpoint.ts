@@ -11,7 +11,7 @@ import { quorumCheck } from './checks/quorums.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
 import { vouchCheck } from './checks/vouching.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as agent from './reference/agent.ts';
 import * as quorum from './reference/quorum.ts';
 
@@ -28,6 +28,7 @@ export const checkpoint: Checkpoint = {
     explainCheck,
     debugCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'forged signatures, which the kit refuses, certificates in a ledger (the capstone), and groups of agents (lab 13)',
   reference: { quorum: { ...quorum }, agent: { ...agent } },

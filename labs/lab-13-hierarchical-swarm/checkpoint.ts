@@ -9,7 +9,7 @@ import { silentCheck } from './checks/silent.ts';
 import { traceCheck } from './checks/trace.ts';
 import { versus } from './checks/versus.ts';
 import { workCheck } from './checks/work.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as overlay from './reference/overlay.ts';
 
 export const checkpoint: Checkpoint = {
@@ -23,6 +23,7 @@ export const checkpoint: Checkpoint = {
     workCheck,
     traceCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'who may write an update and who votes for it (lab 12), and agents that join or leave during a run',
   reference: { overlay: { ...overlay } },

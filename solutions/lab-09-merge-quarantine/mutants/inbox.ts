@@ -97,6 +97,7 @@ export const inboxMutants: readonly Mutant[] = [
     ),
     killedBy: '09.7',
     diagnosis: 'stays-too-long',
+    place: { file: 'inbox.ts', symbol: 'save' },
   },
   {
     name: 'empty-after-a-restart',

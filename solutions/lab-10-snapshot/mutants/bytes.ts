@@ -143,6 +143,7 @@ export const byteMutants: readonly Mutant[] = [
     killedBy: '10.6',
     isSlip: true,
     diagnosis: 'next-save-is-lost',
+    place: { file: 'bytes.ts', symbol: 'unseal' },
   },
   {
     name: 'decodes-the-rest-strictly',

@@ -116,6 +116,7 @@ export const mutants: readonly Mutant[] = [
     killedBy: '10.3',
     isSlip: true,
     diagnosis: 'saves-nothing',
+    place: { file: 'store.ts', symbol: 'load' },
   },
   {
     name: 'empty-state-is-falsy',
