@@ -7,7 +7,7 @@ import { readingCheck } from './checks/reading.ts';
 import { refusalCheck } from './checks/refusals.ts';
 import { traceCheck } from './checks/trace.ts';
 import { comparisonOfTexts } from './checks/versus.ts';
-import { hints } from './hints.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
 import * as reference from './reference.ts';
 
 export const checkpoint: Checkpoint = {
@@ -19,6 +19,7 @@ export const checkpoint: Checkpoint = {
     traceCheck,
     explainCheck,
   ]),
+  hintsByDiagnosis,
   notCovered:
     'numbers from 1e21 on, instances of your own classes, sparse arrays, cycles, and limits of size and depth (the node checks those before it calls you)',
   reference: { content: { ...reference } },
