@@ -176,5 +176,6 @@ export const liars: readonly Mutant[] = [
     killedBy: '07.11',
     isSlip: true,
     diagnosis: 'refusal-not-counted',
+    place: { file: 'gossip.ts', symbol: 'take' },
   },
 ];

@@ -161,6 +161,7 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     edits: inGossip('[...effects, ...pull(peer, question.claim)]', 'pull(peer, question.claim)'),
     killedBy: '07.7',
     diagnosis: 'held-is-not-delivered',
+    place: { file: 'gossip.ts', symbol: 'pulled' },
   },
   {
     name: 'serves-without-the-last',
