@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { FILES, RELEASED, VERSIONS } from '#test/support/released.ts';
 
-const OF_EVERY_RELEASE = ['program.tar.br', 'solutions.tar.br', 'layout.json', 'balances.txt'];
+const OF_EVERY_RELEASE = [
+  'program.tar.br',
+  'solutions.tar.br',
+  'stubs.tar.br',
+  'layout.json',
+  'balances.txt',
+];
 
 it('every folder is a listed release', () => {
   const entries = readdirSync(RELEASED, { withFileTypes: true });

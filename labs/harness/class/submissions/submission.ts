@@ -1,5 +1,4 @@
 /** A submission as it was handed in - folders, archives, loose files or a git clone - and the files of it that are graded. */
-import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { LABS, type Lab } from '#labs/catalog.ts';
@@ -11,7 +10,7 @@ import { commitTime, isClone } from './commit.ts';
 import { type File, reasonOf, shown, unreadable } from './contents.ts';
 import { ARCHIVE, folderOf, isCalled, kitFilter, textOf } from './layout.ts';
 import { openAll, type Upload } from './open.ts';
-import { stubText } from './sources.ts';
+import { hashOf, isStub } from './stubs.ts';
 import { doubtsAbout, doubtsInKit, unplacedIn } from './unplaced.ts';
 import { type Version, versionsIn } from './versions.ts';
 
@@ -35,13 +34,11 @@ const kindOf = ({ path: place, name }: Upload): Submission['kind'] => {
 
 const REPORTED = /(?:^|\/)reports\/grade\.json$/;
 
-const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
-
 /** Whether a student wrote something of a lab: a file differs from the stub's. */
 export const isWritten = ({ files }: Submission, lab: Lab): boolean =>
   lab.files.some((file) => {
     const hash = files[`${lab.name}/${file}`];
-    return hash !== undefined && hash !== hashOf(stubText(lab, file));
+    return hash !== undefined && !isStub(lab, file, hash);
   });
 
 const NAMED_MAX = 5;

@@ -5,7 +5,7 @@ import { ROOT } from '#start/built.mjs';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { type File, shown, unreadable } from './contents.ts';
 import { labByPath, labByText, nameOf, namesBefore, textOf } from './layout.ts';
-import { stubText } from './sources.ts';
+import { hashOf, isStub } from './stubs.ts';
 import type { Version } from './versions.ts';
 
 const CODE = /\.[cm]?[jt]sx?(?:\.txt)?$/i;
@@ -107,7 +107,7 @@ export const doubtsInKit = async (lab: Lab, ofKit: readonly File[]): Promise<rea
     const original = path.join(ROOT, inKit);
     const isOriginal =
       existsSync(original) && text === readFileSync(original, 'utf8').replaceAll('\r\n', '\n');
-    if (isOriginal || text === stubText(lab, nameOf(file))) continue;
+    if (isOriginal || isStub(lab, nameOf(file), hashOf(text ?? ''))) continue;
     doubts.push(
       `${shown(file.path)} was not graded: if the student wrote it, move it to labs/mine/${lab.name}`,
     );

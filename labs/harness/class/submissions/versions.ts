@@ -13,7 +13,8 @@ import {
   namesBefore,
   textOf,
 } from './layout.ts';
-import { readSources, type Sources, stubText } from './sources.ts';
+import { readSources, type Sources } from './sources.ts';
+import { hashOf, isStub } from './stubs.ts';
 
 export interface Version extends Sources {
   readonly lab: Lab;
@@ -63,7 +64,8 @@ const meaningsIn = async (
   for (const name of lab.files) {
     const copies = files.filter((file) => isCalled(file, name));
     const written: File[] = [];
-    for (const file of copies) if ((await textOf(file)) !== stubText(lab, name)) written.push(file);
+    for (const file of copies)
+      if (!isStub(lab, name, hashOf((await textOf(file)) ?? ''))) written.push(file);
     if (copies.length > 0) meanings.set(name, written.length > 0 ? written : copies);
   }
   for (const [name, copies] of meanings) {
@@ -114,7 +116,7 @@ const readVersion = async (
     }
   }
   const written = [...sources.handedIn]
-    .filter(([name, text]) => !lab.files.includes(name) || text !== stubText(lab, name))
+    .filter(([name, text]) => !lab.files.includes(name) || !isStub(lab, name, hashOf(text)))
     .map(([name]) => name);
   return { ...found, ...sources, helpers, written, notes, doubts };
 };
