@@ -117,6 +117,10 @@ export interface Figure {
   /** The words after the number: `messages`. */
   readonly unit: string;
   readonly better: 'less' | 'more';
+  /** In `the reference needs 205`. The default is `needs` if less is better, and else `reaches`. */
+  readonly verb?: string;
+  /** What the number leaves out, if a choice can improve it at another cost: `4.3 rounds; the reference 1.2`. */
+  readonly price?: string;
 }
 
 /** One of several rules of a large check. The verdict of a failure says which of them hold. */

@@ -2,7 +2,7 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
-import type { Random } from '#reference/sim/random.ts';
+import { createRandom, type Random } from '#reference/sim/random.ts';
 import * as reference from '../reference.ts';
 import {
   drawWriting,
@@ -325,4 +325,11 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
       `The reference refuses ${inFiles} in files, which people write, and ${inMessages} in messages`
     );
   },
+  figureInputs: () => drawTexts(createRandom('figure')).filter(isClear),
+  figure: (observations, tried) => ({
+    value: (observations as Read[]).filter(({ isRefused }) => !isRefused).length,
+    reference: tried.filter(isText).filter(isReadInFiles).length,
+    unit: `of ${tried.length} harmless inputs accepted`,
+    better: 'more',
+  }),
 });

@@ -53,6 +53,8 @@ const DECODERS = 4;
 const MIB = 1_048_576;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
+/** The figure of the reference. A test measures it. */
+const REFERENCE_MIB = 4;
 
 const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   const stream = new Uint8Array(bytes).fill(0xa1);
@@ -272,5 +274,19 @@ export const priceCheck: Check = check({
       slow.isHidden ? [] : [lineOf(slow, prices[index]!)],
     );
     return shown.join('\n');
+  },
+  figure(prices, slows) {
+    const bytesOf = (name: Case): number =>
+      prices[slows.findLastIndex((slow) => slow.case === name)]?.yours ?? Infinity;
+    return {
+      // The bytes vary by some percent with what the engine has optimised, so they are rounded up to a power of 2.
+      value: 2 ** Math.ceil(Math.log2(Math.max(2, bytesOf('copying') / MIB))),
+      reference: REFERENCE_MIB,
+      unit: 'MiB at most allocated for 1 MiB',
+      better: 'less',
+      ...(1_000 * bytesOf('announced') > GOAL_BYTES && {
+        price: 'it reserves memory for bytes that may never come',
+      }),
+    };
   },
 });

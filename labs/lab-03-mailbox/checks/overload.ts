@@ -122,6 +122,12 @@ type Observation = Served | Played;
 const isLoad = (input: Input): input is Load => 'messages' in input;
 const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
 
+/** The loads of the figure: twice too many messages, and a handler that hangs once. */
+const PRICED: readonly Load[] = [LOADS[1]!, LOADS[3]!].map((load) => ({ ...load, seed: 'figure' }));
+
+const servedIn = (runs: readonly Served[]): number =>
+  runs.reduce((sum, { served }) => sum + served, 0);
+
 const percentOf = ({ served, could }: Served): number =>
   Math.min(100, Math.floor((100 * served) / could));
 
@@ -176,4 +182,11 @@ export const overloadCheck: Check = check<Input, Observation>({
       `(the reference ${percentOf(servedByReference(load))} %): ${loadText(load)}`,
     ].join(' ');
   },
+  figureInputs: () => PRICED,
+  figure: (observations) => ({
+    value: servedIn(observations as Served[]),
+    reference: servedIn(PRICED.map(servedByReference)),
+    unit: 'callers served in overload',
+    better: 'more',
+  }),
 });

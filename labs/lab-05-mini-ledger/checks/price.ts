@@ -4,7 +4,7 @@
  * so the memory that it allocates is counted too. The bytes vary with what the engine has optimised so far, so a price
  * only says on which side of a limit they are.
  */
-import type { Goal } from '#checkpoint';
+import type { Figure, Goal } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
 import { allocatedBy } from '#labs/harness/checks/memory.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -76,4 +76,14 @@ export const priceText = ({ steps, isSmall }: Price): string =>
 export const goalOf = (price: Price): Goal => ({
   isMet: price.steps <= STEPS_MAX && price.isSmall,
   text: `at most ${STEPS_MAX} steps and ${KILOBYTES_MAX} kB for one more entry; your past.ts takes ${priceText(price)}`,
+});
+
+export const figureOf = ({ steps, isSmall }: Price): Figure => ({
+  value: steps,
+  reference: REFERENCE_PRICE.steps,
+  unit: 'steps for one more entry',
+  better: 'less',
+  ...(!isSmall && {
+    price: `over ${KILOBYTES_MAX} kB of new memory, which the steps do not count`,
+  }),
 });

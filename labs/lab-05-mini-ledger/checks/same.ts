@@ -8,7 +8,15 @@ import { pays, shownEntriesOf, smallerMoves, verdictsOf, type Move } from './his
 import { createPastOf } from './asking.ts';
 import { misreads } from './misreading.ts';
 import { createOf, DRAFT, play, READS_IDS, type Step } from './play.ts';
-import { goalOf, PRICED_TEXT, priceOf, priceText, REFERENCE_PRICE, type Price } from './price.ts';
+import {
+  figureOf,
+  goalOf,
+  PRICED_TEXT,
+  priceOf,
+  priceText,
+  REFERENCE_PRICE,
+  type Price,
+} from './price.ts';
 import { ASKING_CHANGES, noList } from './verdict-reasons.ts';
 import {
   arrivals,
@@ -303,4 +311,5 @@ export const sameCheck: Check = check({
     ].join(' ');
   },
   goal: (observed) => goalOf(priceIn(observed)),
+  figure: (observed) => figureOf(priceIn(observed)),
 });

@@ -214,6 +214,15 @@ export const helloCheck: Check = check({
     );
     return `${required.size} attacks by replay or from the middle fail. Each Hello hashes your message of ${yours} bytes; that of the reference has ${reference}`;
   },
+  figure(seen, attacks) {
+    const { all, open } = secondFaultsOf(seen, attacks);
+    return {
+      value: all.length - open.length,
+      reference: all.length,
+      unit: `of ${all.length} harder attacks stopped`,
+      better: 'more',
+    };
+  },
   goal(seen, attacks) {
     const { all, open } = secondFaultsOf(seen, attacks);
     const example = open.length === 0 ? '' : `. One that is left: ${open[0]}`;

@@ -207,9 +207,11 @@ export const playOthers = (): readonly string[] => [
   ...OTHERS.map((bits) => lineOf(`${bits} bits/id`, play(fillWith(bits), PRICED))),
 ];
 
+const REFERENCE = { rounds: 1.2, bytes: 6_600 };
+
 /** The result of `playOthers`, which is the same for everybody and takes longer than all checks. A test compares them. */
 export const PRICES_OF_OTHERS: readonly string[] = [
-  'reference       1.2   6.6',
+  lineOf('reference', REFERENCE),
   '2 bits/id       4.3   6.2',
   '4 bits/id       2.4   6.7',
   '16 bits/id      1.0  11.0',
@@ -262,4 +264,14 @@ export const roundsCheck: Check = check({
   },
   inputText: sceneText,
   proves: (_, decided) => pricesText(priceOf(decided.at(-1)!)),
+  figure(decided) {
+    const { rounds, bytes } = priceOf(decided.at(-1)!);
+    return {
+      value: Number((bytes / 1_000).toFixed(1)),
+      reference: REFERENCE.bytes / 1_000,
+      unit: 'kB of filters',
+      better: 'less',
+      price: `${rounds.toFixed(1)} rounds; the reference ${REFERENCE.rounds}`,
+    };
+  },
 });

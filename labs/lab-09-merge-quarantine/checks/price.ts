@@ -2,7 +2,7 @@
  * What a rule costs. mallory has a limit of 10 hours. She has signed 50 conflicting entries, and pays somebody else 10
  * hours with each. They come to a node one by one, in several orders. The worst one is shown, and gives no points.
  */
-import type { Goal } from '#checkpoint';
+import type { Figure, Goal } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry, type Rule } from '../given.ts';
 import { createLedger, recordsOf } from '../reference/ledger.ts';
@@ -86,4 +86,16 @@ const TAKEN_BACK_MAX = 2;
 export const goalOf = ({ takenBack, owedMax, ofTwo }: Price): Goal => ({
   isMet: ofTwo === 1 && takenBack <= TAKEN_BACK_MAX && owedMax <= HOURS,
   text: `of 2 conflicting payments, exactly 1 counts (yours: ${ofTwo}); of ${RIVALS}, at most ${TAKEN_BACK_MAX} are taken back (yours: ${takenBack}), and mallory never owes more than ${HOURS} h (yours: ${owedMax} h)`,
+});
+
+/** A rule that lets all payments count takes none back, so those above the limit are added. */
+const harmOf = ({ takenBack, owed }: Price): number => takenBack + Math.max(0, owed / HOURS - 1);
+
+export const figureOf = (price: Price): Figure => ({
+  value: harmOf(price),
+  reference: harmOf(REFERENCE_PRICE),
+  unit: 'payments taken back or above the limit',
+  verb: 'has',
+  better: 'less',
+  ...(price.ofTwo === 0 && { price: 'of 2 conflicting payments, neither counts' }),
 });

@@ -18,7 +18,7 @@ import {
 import { hasOverlookedFork } from './forks.ts';
 import { afterRival, linesOf, namesText, rivalsIn, untouched } from './histories.ts';
 import { CHANGING, drawGrowing, judgeReturn } from './returning.ts';
-import { goalOf, nodeBy, priceOf, priceText, type Price } from './price.ts';
+import { figureOf, goalOf, nodeBy, priceOf, priceText, type Price } from './price.ts';
 import { ENTRIES_MAX, LARGE, LONG, SIMILAR_AUTHORS, SMALL_HISTORIES } from './small-histories.ts';
 
 const PLACE = { file: 'forks.ts', symbol: 'standing' } as const;
@@ -183,6 +183,7 @@ const stopCheck: Check = check({
   proves: (_, answers) =>
     `${HISTORIES} histories in which both branches go on. The price: ${priceText(answers.at(-1)!.price!)}`,
   goal: (answers) => goalOf(answers.at(-1)!.price!),
+  figure: (answers) => figureOf(answers.at(-1)!.price!),
 });
 
 export const standingChecks: readonly Check[] = [costCheck, stopCheck];

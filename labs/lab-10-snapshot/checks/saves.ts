@@ -256,6 +256,8 @@ interface DuringSave {
   readonly price?: Price;
 }
 
+const referencePrice = (): Price => priceOf(() => ({ bytes: { ...bytes }, store: { ...store } }));
+
 const pricesText = ({ syncs, generations }: Price): string =>
   `${syncs} ${syncs === 1 ? 'fsync' : 'fsyncs'} in a save, ${generations} ${generations === 1 ? 'generation' : 'generations'}`;
 
@@ -337,11 +339,22 @@ export const betweenCheck: Check = check({
   inputText: savesText,
   proves(_, seen) {
     const moments = seen.reduce((sum, each) => sum + each.moments, 0);
-    const reference = priceOf(() => ({ bytes: { ...bytes }, store: { ...store } }));
-    return `${moments} moments of ${seen.length} saves. Yours: ${pricesText(seen[0]!.price!)}; the reference: ${pricesText(reference)}`;
+    return `${moments} moments of ${seen.length} saves. Yours: ${pricesText(seen[0]!.price!)}; the reference: ${pricesText(referencePrice())}`;
   },
   goal: ([first]) => ({
     isMet: first!.price!.generations > 1,
     text: 'if the file of the newest state is damaged later, load gives the state before',
   }),
+  figure([first]) {
+    const [yours, reference] = [first!.price!, referencePrice()];
+    return {
+      value: yours.syncs,
+      reference: reference.syncs,
+      unit: `${yours.syncs === 1 ? 'fsync' : 'fsyncs'} in a save`,
+      better: 'less',
+      ...(yours.generations < reference.generations && {
+        price: 'no older generation to fall back on; the reference keeps one',
+      }),
+    };
+  },
 });

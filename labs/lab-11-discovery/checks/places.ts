@@ -1,5 +1,6 @@
 /** 11.7: the decision. Worlds with one attacker have a limit; the others show what the rule costs. */
 import { check, type Check, type TraceLine } from '#checkpoint';
+import { remembering } from '#labs/harness/checks/remembering.ts';
 import { combinations } from '#labs/harness/checks/awkward.ts';
 import { take as referenceTake } from '#reference/layers/discovery/table.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
@@ -170,9 +171,14 @@ const rowOf = (words: string, yours: number | string, its: number | string): str
 const dialsOf = (outcomes: readonly Outcome[]): number =>
   outcomes.reduce((sum, { wastedDials }) => sum + wastedDials, 0);
 
+const secondsOf = (outcomes: readonly Outcome[]): number =>
+  outcomes.reduce((sum, { lostSeconds }) => sum + lostSeconds, 0);
+
+const outcomesOf = remembering((take: Take) => PRICED.map(({ world }) => playWorld(take, world)));
+
 /** What this rule and the reference cost, a row for each story. */
 const pricesText = (yours: readonly Outcome[]): string => {
-  const its = PRICED.map(({ world }) => playWorld(reference, world));
+  const its = outcomesOf(reference);
   return [
     `seconds without ann's true address, of ${WORLD_SECONDS}:`,
     rowOf('story', 'yours', 'reference'),
@@ -226,6 +232,17 @@ const worldCheck: Check = check({
   },
   inputText: worldText,
   proves: (_, answers) => pricesText(answers.slice(0, PRICED.length)),
+  figure(answers) {
+    const [yours, its] = [answers.slice(0, PRICED.length), outcomesOf(reference)];
+    return {
+      value: secondsOf(yours),
+      reference: secondsOf(its),
+      unit: "seconds without ann's true address",
+      verb: 'has',
+      better: 'less',
+      price: `${dialsOf(yours)} wasted dials; the reference ${dialsOf(its)}`,
+    };
+  },
 });
 
 export const placesCheck: Check = {

@@ -138,4 +138,17 @@ export const committeeCheck: Check = check({
     }
     return { isMet: true, text: goal };
   },
+  figure(sizes) {
+    const { agents, liars } = PRICED;
+    const [value, reference] = [sizes[0]!, committee(agents, liars)];
+    const riskOf = (voters: number): string => chanceText(unsafeChance(agents, liars, voters));
+    return {
+      value,
+      reference,
+      unit: `committee members for ${spaced(agents)} agents`,
+      verb: 'has',
+      better: 'less',
+      price: `a chance of ${riskOf(value)} to be unsafe;\nthe reference ${riskOf(reference)}`,
+    };
+  },
 });

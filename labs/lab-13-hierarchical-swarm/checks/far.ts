@@ -1,5 +1,6 @@
 /** 13.6: how many cross-site contacts an agent makes, and the curve on which the design lies. */
 import { check, type Check, type Finding, type Goal, type Place } from '#checkpoint';
+import { remembering } from '#labs/harness/checks/remembering.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
@@ -37,6 +38,11 @@ const NEIGHBOURS = 10 * SITE_AGENTS;
 const GOAL = { rounds: 11, far: 2 };
 
 const GROUPS: Place = { file: 'overlay.ts', symbol: 'groups' };
+
+const ownRow = remembering(rowOf);
+const referenceRow = remembering((code: typeof reference) => rowOf(build(code, code.design())));
+
+const roundsOf = ({ rounds = Infinity }: Row): number => Number(rounds.toFixed(1));
 
 const why = (own: Row, seen: Seen): Omit<Finding, 'trace'> => {
   const common = {
@@ -94,7 +100,7 @@ export const farCheck: Check = check({
     return { own, others, areStrangers: farIn(halves) > NEIGHBOURS / 2 };
   },
   judge(_, seen): Finding | undefined {
-    const own = rowOf(seen.own);
+    const own = ownRow(seen.own);
     if (own.far <= FAR_MAX) return undefined;
     const curve = curveThrough(own, seen.others);
     const finding = why(own, seen);
@@ -110,9 +116,9 @@ export const farCheck: Check = check({
   },
   inputText: () => `${grouped(AGENTS)} agents in sites of ${SITE_AGENTS}`,
   proves(_, observations) {
-    const own = rowOf(observations[0]!.own);
+    const own = ownRow(observations[0]!.own);
     const curve = curveThrough(own, observations[0]!.others);
-    const other = rowOf(build(reference, reference.design()));
+    const other = referenceRow(reference);
     const textOf = (row: Row): string =>
       `${designText(row)} in ${counted(row.levels, 'level')}: ${priceText(row)}; the largest group has ${grouped(row.largest)} members`;
     return [
@@ -122,10 +128,20 @@ export const farCheck: Check = check({
     ].join('\n');
   },
   goal(observations): Goal {
-    const own = rowOf(observations[0]!.own);
+    const own = ownRow(observations[0]!.own);
     return {
       isMet: (own.rounds ?? Infinity) <= GOAL.rounds && Number(own.far.toFixed(1)) <= GOAL.far,
       text: `at most ${GOAL.rounds} rounds and ${GOAL.far} cross-site contacts; yours has ${priceText(own)}`,
+    };
+  },
+  figure(observations) {
+    const [own, other] = [ownRow(observations[0]!.own), referenceRow(reference)];
+    return {
+      value: roundsOf(own),
+      reference: roundsOf(other),
+      unit: 'rounds for an update',
+      better: 'less',
+      price: `${own.far.toFixed(1)} cross-site contacts of an agent; the reference ${other.far.toFixed(1)}`,
     };
   },
 });

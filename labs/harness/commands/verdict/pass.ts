@@ -8,8 +8,8 @@ import type { FeedbackContext } from './feedback-context.ts';
 /** `7 271`, `13.7`. */
 const numberText = (value: number): string => value.toLocaleString('en-US').replaceAll(',', ' ');
 
-const figureText = ({ value, unit, reference, better }: Figure): string =>
-  `${numberText(value)} ${unit}; the reference ${better === 'less' ? 'needs' : 'reaches'} ${numberText(reference)}`;
+const figureText = ({ value, unit, reference, better, verb }: Figure): string =>
+  `${numberText(value)} ${unit}; the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;
 
 const bestText = ({ value, code, before }: Best, result: Result): string =>
   code === result.code && before !== undefined
@@ -21,6 +21,7 @@ const figureLines = (result: Result, { best, paint }: FeedbackContext): string[]
   if (!figure) return [];
   return [
     ...field('figure', figureText(figure)).map((line) => paint.strong(line)),
+    ...(figure.price === undefined ? [] : field('price', figure.price)),
     ...(best ? field('best', `${bestText(best, result)} (${figure.better} is better)`) : []),
   ];
 };
