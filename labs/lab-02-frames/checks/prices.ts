@@ -53,8 +53,10 @@ const DECODERS = 4;
 const MIB = 1_048_576;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
+/** Allocated bytes vary with what the engine has optimised, so the figure is rounded up to one of these. */
+const STEPS_MIB = [2, 6, 20, 60];
 /** The figure of the reference. A test measures it. */
-const REFERENCE_MIB = 4;
+const REFERENCE_MIB = 6;
 
 const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   const stream = new Uint8Array(bytes).fill(0xa1);
@@ -279,8 +281,7 @@ export const priceCheck: Check = check({
     const bytesOf = (name: Case): number =>
       prices[slows.findLastIndex((slow) => slow.case === name)]?.yours ?? Infinity;
     return {
-      // The bytes vary by some percent with what the engine has optimised, so they are rounded up to a power of 2.
-      value: 2 ** Math.ceil(Math.log2(Math.max(2, bytesOf('copying') / MIB))),
+      value: STEPS_MIB.find((step) => bytesOf('copying') <= step * MIB) ?? MOST.copying,
       reference: REFERENCE_MIB,
       unit: 'MiB at most allocated for 1 MiB',
       better: 'less',
