@@ -34,19 +34,22 @@ const eventsOf = (
   throw new Fault('usage', events.length > 0 ? `nobody in this case is called ${who}` : nothing);
 };
 
+/** The questions of one check. Their events can fill many screens, so these come first. */
 const asked = (
-  question: Question,
+  questions: readonly Question[],
   again: string,
   isWhole: boolean,
   context: CommandContext,
 ): string[] => {
-  const { lines, events = [] } = question;
-  const asks = [...lines.flatMap((line) => hanging('     ', line)), ''];
-  if (events.length === 0) return asks;
-  const happened = isWhole
-    ? eventLines(events, context.paint)
-    : [`     all that happened: ${commandsHere(again)}`];
-  return [...asks, ...happened, ''];
+  const asks = questions.flatMap(({ lines }) => [
+    ...lines.flatMap((line) => hanging('     ', line)),
+    '',
+  ]);
+  const happened = questions.flatMap(({ events = [] }) =>
+    events.length === 0 ? [] : [...eventLines(events, context.paint), ''],
+  );
+  if (isWhole || happened.length === 0) return [...happened, ...asks];
+  return [...asks, `     all that happened: ${commandsHere(again)}`, ''];
 };
 
 /** Prints what is asked; the exit code. Throws Fault `usage` for a check that asks nothing. */
@@ -86,12 +89,12 @@ export const showCase = async (
   const parts = chosen.flatMap((check) => {
     const nothing = `${check.id} has no events; only ${only} has`;
     const again = `npm run lab ${lab.number} case ${check.id}${subject.words}`;
-    const questions = questionsOf(check, grading).flatMap((question) =>
+    const questions = questionsOf(check, grading);
+    const lines =
       who === undefined
-        ? asked(question, again, id !== undefined, context)
-        : eventsOf(question, who, nothing, context),
-    );
-    return [...hanging(`${check.id} ${check.verb}  `, check.law), ...questions];
+        ? asked(questions, again, id !== undefined, context)
+        : questions.flatMap((question) => eventsOf(question, who, nothing, context));
+    return [...hanging(`${check.id} ${check.verb}  `, check.law), ...lines];
   });
   context.say(
     ...parts,

@@ -1,9 +1,9 @@
 /** Checks that play schedules in worlds in which every node runs the learner's layers. */
-import { check, type Check, type Figure, type Finding, type Kept, type Place } from '#checkpoint';
-import { createRandom, type Random } from '#reference/sim/random.ts';
+import { check, type Check, type Finding, type Kept, type Place } from '#checkpoint';
+import type { Random } from '#reference/sim/random.ts';
 import type { Adapter } from '#checkpoint';
 import type { Places, Unplaced } from './diagnosis.ts';
-import { besideReference, sumOf } from './costs.ts';
+import { besideReference } from './costs.ts';
 import { smallerSchedules, wholePlay, type Schedule } from './draw.ts';
 import { judgeRun, playText, type Demands } from './laws.ts';
 import { recordingOf } from './recording.ts';
@@ -30,7 +30,7 @@ export interface Law {
   /** A diagnosis in the words of this check. */
   readonly sharpen?: (finding: Finding) => Finding;
   readonly proves: (count: number) => string;
-  /** The learner decides something here: a pass says what that cost, and the messages are the lab's figure. */
+  /** The learner decides something here: a pass says what that cost, beside the reference. */
   readonly isPriced?: boolean;
 }
 
@@ -85,15 +85,6 @@ export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Ch
         const reference = schedules.slice(-PRICED).map(playReference);
         return `${proves(count)}\n${besideReference(runs.slice(-PRICED), reference)}`;
       },
-      ...(isPriced && {
-        figureInputs: () => inputs(createRandom('figure')).slice(-PRICED),
-        figure: (runs: readonly WorldRun[], schedules: readonly Schedule[]): Figure => ({
-          value: sumOf(runs).messages,
-          reference: sumOf(schedules.map(playReference)).messages,
-          unit: 'messages',
-          better: 'less',
-        }),
-      }),
     });
   };
 };

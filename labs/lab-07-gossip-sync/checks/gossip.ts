@@ -13,6 +13,7 @@ import {
   pushes,
   storms,
 } from './schedules.ts';
+import { withFigure } from './figure.ts';
 import { isNotFor } from './once.ts';
 import { apartScenes } from './scenes/apart.ts';
 import { lateScenes } from './scenes/late.ts';
@@ -80,16 +81,19 @@ export const gossipChecks: readonly Check[] = [
     gapScenes,
   ),
   withScenes(
-    inWorlds({
-      id: '07.7',
-      after: ['07.5'],
-      law: 'What a push lost, a digest finds and a pull brings',
-      points: 9,
-      place: at('compare'),
-      demands: { everywhere: true, waives: isNotFor('07.7') },
-      inputs: cuts,
-      proves: (count) => `${count} schedules with losses that no node notices, among up to 4 nodes`,
-    }),
+    withFigure(
+      inWorlds({
+        id: '07.7',
+        after: ['07.5'],
+        law: 'What a push lost, a digest finds and a pull brings',
+        points: 9,
+        place: at('compare'),
+        demands: { everywhere: true, waives: isNotFor('07.7') },
+        inputs: cuts,
+        proves: (count) =>
+          `${count} schedules with losses that no node notices, among up to 4 nodes`,
+      }),
+    ),
     pullScenes,
   ),
   withScenes(

@@ -14,11 +14,11 @@ import type { Debug, Explain, Trace } from '#given/lab-07-gossip-sync';
 export const trace: Trace = () => todo('07.12');
 
 /**
- * 07.13 For each fault a schedule of at most five steps that shows it. lookup.md lists all kinds of steps
- * under "Schedules". An answer looks like this:
+ * 07.13 For each fault a schedule of at most five steps that shows it: see "Schedules" in lookup.md. ann, ben and cleo
+ * are connected at first, and time passes only in a `wait`. An answer looks like this:
  * `{ 'counts-over-holes': ['write ann', 'wait 1'], 'drops-what-waits': ['cut ann ben', 'write ben'] }`.
  */
-export const explain: Explain = (fault) => todo('07.13');
+export const explain: Explain = () => todo('07.13');
 
 /**
  * 07.14 For each cluster the node that has a fault, the part of gossip that is wrong, and the fault, such as

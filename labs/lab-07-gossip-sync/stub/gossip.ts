@@ -69,7 +69,7 @@ export const create: CreateGossip = (options) => {
     return todo('07.6');
   };
 
-  /** 07.6 For each id, the peer gets the stored entry, `read(id)`, or learns that this log lacks it. */
+  /** 07.6 For each id, the peer gets the entry or learns that it is missing. `read(id)` is a stored entry, or undefined. */
   const answer = (peer: Did, ids: readonly RecordId[]): readonly Effect[] => todo('07.6');
 
   /** 07.6 The timer `ask` has run out. The asking goes on as long as a parent is missing and somebody listens. */

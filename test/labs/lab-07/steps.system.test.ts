@@ -88,7 +88,7 @@ describe('the rules of 07.11', () => {
 
 it('has a number to beat, which is the same under every seed', async () => {
   const figureAt = async (other: string) =>
-    (await grade({ ...terms, seed: other, checks: ['07.9'], edits: afterSteps(4) })).checks[0]!
+    (await grade({ ...terms, seed: other, checks: ['07.7'], edits: afterSteps(4) })).checks[0]!
       .figure!;
   const figure = await figureAt('one');
   expect(figure.value).toBeLessThan(figure.reference);
