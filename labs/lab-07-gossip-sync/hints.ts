@@ -90,7 +90,7 @@ export const hints: Hints = {
   '07.13': [
     'Both faults show only where there is a gap: an entry arrives, and the one before it is not there. What does each of the two nodes do with the entry that arrived?',
     'If the same steps harm both nodes, they do not tell the two faults apart. So ask what can still repair the harm: a digest, or the missing entry itself. Which of the two nodes does each of these help?',
-    'The third node passes entries on, so an entry must miss both ways to the node that shall lack it. A digest comes after about 10 seconds. For each fault, let happen what helps the other node and not this one. Read the list of steps again: a push can fail in more than one way.',
+    'The third node passes entries on, so an entry must miss both ways to the node that shall lack it. A digest comes after about 10 seconds. For each fault, let happen what helps the other node and not this one. A push can fail in two ways: lose ann ben loses it, and late ann ben delays it until half a second of a wait has passed.',
   ],
   '07.14': [
     'The three nodes do the same things in turn. Which of them never does something that the other two do?',
@@ -189,6 +189,6 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'waits-for-ever': ["An entry without a missing parent leaves waiting in settle, whether log.add accepts it or not."],
   'asks-for-what-came': ["The answer was refused, so the parent is still missing. What does take do then, and what will mallory answer?", "Remember missing() at the start of take. At its end, ask only for ids that were not missing then. The timer asks for the others."],
   'waits-for-the-unfit': ["log.add has refused a parent, and will refuse every copy of it. What becomes of its children?", "In settle, call giveUp with the id of an entry that log.add refuses."],
-  'waits-for-the-refused': ["After which refusals of open can a better copy still come, and after which not?", "For record_topic_unknown and record_not_permitted, call giveUp with the id of the record. Do this only for a verified record, because a forgery can state any id."],
+  'waits-for-the-refused': ["After which refusals of open can a better copy still come, and after which not?", "For record_topic_unknown and record_not_permitted, call giveUp with claimedId(claim), in take or in open. Do this only for a verified record, because a forgery can state any id."],
   'pulls-without-end': ["mallory's digest and her truncated promise more for ever. What can your node see for itself?", "In pulled, pull again only if this answer brought an entry into the log: take returns these in fresh."],
 };

@@ -144,6 +144,7 @@ export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
       ...common,
       // Without a reason of its own, an entry is refused by the log.
       diagnosis: run.written[brought]?.why ? 'waits-for-the-refused' : 'waits-for-the-unfit',
+      headline: `${node} waits for ever for ${brought}, ${run.written[brought]?.why ?? 'which does not fit its chain'}`,
       because: `${brought} came and was refused, and every other copy will be: an entry that depends on it can never enter`,
     };
   }

@@ -30,7 +30,7 @@ export const readSchedule = (
     isStep: (step): step is Step => known.includes(step) || secondsIn(step) !== undefined,
     stepsMax,
     input,
-    examples: '"write ann" or "lose ann ben"',
+    examples: `"write ann", "wait 1" or "lose ann ben"; between two nodes: ${BETWEEN.join(', ')}`,
   });
 };
 

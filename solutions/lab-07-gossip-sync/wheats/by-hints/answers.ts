@@ -45,8 +45,8 @@ export const trace: Trace = ({ steps, left, right }) => {
 };
 
 // The third node passes entries on, so an entry must miss both ways to the node that shall lack it. A digest
-// comes after about 10 seconds. For each fault, let happen what helps the other node and not this one. Read the
-// list of steps again: a push can fail in more than one way.
+// comes after about 10 seconds. For each fault, let happen what helps the other node and not this one. A push can
+// fail in two ways: lose ann ben loses it, and late ann ben delays it until half a second of a wait has passed.
 export const explain: Explain = (fault, { lacks, silent }) => {
   const author = NAMES.find((name) => name !== lacks && name !== silent)!;
   const [verb, wait] =
