@@ -11,6 +11,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findLab, LABS, type Lab } from '#labs/catalog.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
+import { TYPE_ROWS } from '#labs/harness/commands/verdict/types.ts';
 import { plain } from '#labs/harness/context/layout.ts';
 import { unreachedBy } from '#labs/harness/matrix/diagnoses.ts';
 import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
@@ -19,6 +20,8 @@ import { isClean, isWellPlaced, runMatrix, type Matrix } from '#labs/harness/mat
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import type { CheckResult, Remark } from '#labs/harness/grading/result.ts';
 import { wordsToRun } from '#start/built.mjs';
+import { context, results } from './commands/results.ts';
+import { onScreen, squeezed } from './commands/screen.ts';
 
 const PROGRAM = await wordsToRun('labs/harness/matrix/main.ts');
 const TERMS = { seeds: 1, mutantSeeds: 1, atOnce: 2 };
@@ -120,6 +123,7 @@ const printed = (
       pathOf: (file) => `${folderOf(lab)}/${file}`,
       afterPass: '',
       watching: false,
+      all: true,
       paint: plain,
     },
   )
@@ -163,6 +167,9 @@ const edited = (lab: Lab, { edits }: Mutant, file: string): string =>
 const BANNED = /\b(?:just|simply|obviously|easy|easily|you forgot)\b/i;
 const INSIDE =
   /node_modules|node:internal|\/(?:home|Users|work|root|tmp)\/|\b(?:observe|judge|harness|vitest|mutant|specimen|demands)\b/;
+
+/** Above a report, `watch` names its folder and the check that was red. */
+const WATCH_ROWS = 2;
 
 const RUN_WORDS = 12;
 
@@ -254,6 +261,35 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
         expect(text).toMatch(/^ {5}(?:input|t=)/m);
         expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab (?:replay TOKEN|\d\d hint)$/);
         expect(runsOf(text).filter((run) => known.has(run))).toEqual([]);
+      });
+
+      it('fits 80 by 24 under watch, with its first bad event, if all later checks fail too', async () => {
+        const kill = await killOf(lab, mutant);
+        const place = checks.findIndex(({ id }) => id === kill.id);
+        const rules = checks[place]!.rules?.map(({ name }, index) => ({ name, holds: index > 0 }));
+        const graded = checks.map(({ id }, index): CheckResult => ({
+          ...kill,
+          ...(rules && { rules }),
+          id,
+          verdict: index < place ? 'pass' : 'fail',
+        }));
+        const takenRows = WATCH_ROWS + TYPE_ROWS;
+        const rows = onScreen(80, () =>
+          feedback(
+            { ...results['fails']!, checks: graded },
+            {
+              ...context,
+              lab,
+              takenRows,
+              pathOf: (file) => `labs/mine/${lab.name}/${file}`,
+              page: `node_modules/murmuration-kit/labs/${lab.name}/README.md`,
+            },
+          ),
+        );
+        (await import('node:fs')).appendFileSync(`== ${mutant.name}\n${rows.join('\n')}\n`); // TEMP
+        expect(rows.length + takenRows).toBeLessThanOrEqual(23);
+        const bad = kill.finding?.trace?.find((event) => event.bad)?.text ?? '';
+        expect(squeezed(...rows)).toContain(squeezed(bad));
       });
 
       it('has a headline of one line, and a place that is there', async () => {
