@@ -51,23 +51,64 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"order-changes-the-text": ["JSON.stringify and Object.keys follow the order in which the keys were added. Which order could two nodes agree on without a message?", "Sort the keys of an object, and write its members in that order."],
-"two-values-one-text": ["Compare the two values with their string. Which difference between them has your code removed?", "Write each inner value by recursion, and keep the order of arrays. A list of keys as the second argument of JSON.stringify drops all other keys, also in inner objects."],
-"keys-out-of-order": ["At every depth, sort the keys alone, with sort and no comparator. Join the strings of the members yourself, because a new object would put keys such as \"9\" first again."],
-"text-is-no-json": ["Check the commas and brackets, and then the quotes. Let JSON.stringify write each string and each key: it escapes quotes, backslashes and control characters."],
-"reads-back-as-another": ["Find the step that drops or changes this part. Keep every key, also one whose value is null, and give strings and numbers to JSON.stringify without normalizing or rounding."],
-"white-space": ["Look at the separators that you write: a comma and a colon have no space beside them. JSON.stringify needs no third argument."],
-"spelled-otherwise": ["Use the result of JSON.stringify for a single string or number as it is, with no escapes or formats of your own."],
-"names-itself": ["Leave both `id` and `signature` out of a copy of the record, and give that copy to canonical."],
-"name-leaves-out-more": ["An `id` deeper in the record is content, such as a reference to another record. Remove the two keys only at the top, and keep all other keys."],
-"changes-the-record": ["delete and assignments change the caller's object. Destructuring with a rest element gives you a copy without the two keys."],
-"names-what-has-no-text": ["canonical can return undefined. Return undefined then too, before you call sha256."],
-"hashes-another-text": ["Print what sha256 gets. It must be the result of your canonical, with no JSON.stringify in its place or around it."],
-"name-is-no-hash": ["Call the argument sha256 once, with the canonical form, and return its result unchanged."],
-"takes-what-two-readers-understand-differently": ["After JSON.parse, the value shows no trace of a repeated key. What could you compare the input with?", "A canonical form never repeats a key, so the strict way accepts an input only if canonical gives it again. If you scan for keys instead, compare them after parsing: an escape spells the same key in another way."],
-"refuses-canonical-text": ["If canonical of the parsed value equals the unchanged input, accept it before any other test. That includes 0, false, null and the empty string."],
-"takes-what-has-no-name": ["JSON.parse and JSON.stringify both let such a value through. Ask your canonical about the parsed value, and refuse what it refuses."],
-"takes-what-is-no-json": ["Give JSON.parse the input as it came, and refuse if it throws. trim removes more characters than JSON allows as white space."],
-"refuses-a-plain-value": ["Let the given hasCanonicalForm decide what is refused, once, for the whole value. Remove other reasons to refuse, and check that every other path returns a string."],
-"text-for-what-is-lost": ["You need not find all such values yourself. Give the whole value to hasCanonicalForm from #given/lab-01-content-address before you write anything, and return undefined if it says false."],
+  'order-changes-the-text': [
+    'JSON.stringify and Object.keys follow the order in which the keys were added. Which order could two nodes agree on without a message?',
+    'Sort the keys of an object, and write its members in that order.',
+  ],
+  'two-values-one-text': [
+    'Compare the two values with their string. Which difference between them has your code removed?',
+    'Write each inner value by recursion, and keep the order of arrays. A list of keys as the second argument of JSON.stringify drops all other keys, also in inner objects.',
+  ],
+  'keys-out-of-order': [
+    'At every depth, also inside arrays, sort the keys alone, with sort and no comparator. Join the strings of the members yourself, because a new object would put keys such as "9" first again.',
+  ],
+  'text-is-no-json': [
+    'Check the commas and brackets, and then the quotes. Let JSON.stringify write each string and each key: it escapes quotes, backslashes and control characters.',
+  ],
+  'reads-back-as-another': [
+    'Find the step that drops or changes this part. Keep every key, also one whose value is null, and give strings and numbers to JSON.stringify without normalizing or rounding.',
+  ],
+  'white-space': [
+    'Look at the separators that you write: a comma and a colon have no space beside them. JSON.stringify needs no third argument.',
+  ],
+  'spelled-otherwise': [
+    'Use the result of JSON.stringify for a single string or number as it is, with no escapes or formats of your own.',
+  ],
+  'names-itself': [
+    'Leave both `id` and `signature` out of a copy of the record, and give that copy to canonical.',
+  ],
+  'name-leaves-out-more': [
+    'An `id` deeper in the record is content, such as a reference to another record. Remove the two keys only at the top, and keep all other keys.',
+  ],
+  'changes-the-record': [
+    "delete and assignments change the caller's object. Destructuring with a rest element gives you a copy without the two keys.",
+  ],
+  'names-what-has-no-text': [
+    'canonical can return undefined. Return undefined then too, before you call sha256.',
+  ],
+  'hashes-another-text': [
+    'Print what sha256 gets. It must be the result of your canonical, with no JSON.stringify in its place or around it.',
+  ],
+  'name-is-no-hash': [
+    'Call the argument sha256 once, with the canonical form, and return its result unchanged.',
+  ],
+  'takes-what-two-readers-understand-differently': [
+    'After JSON.parse, the value shows no trace of a repeated key. What could you compare the input with?',
+    'A canonical form never repeats a key, so the strict way accepts an input only if canonical gives it again. If you scan for keys instead, compare them after parsing: an escape spells the same key in another way.',
+  ],
+  'refuses-canonical-text': [
+    'If canonical of the parsed value equals the unchanged input, accept it before any other test. That includes 0, false, null and the empty string.',
+  ],
+  'takes-what-has-no-name': [
+    'JSON.parse and JSON.stringify both let such a value through. Ask your canonical about the parsed value, and refuse what it refuses.',
+  ],
+  'takes-what-is-no-json': [
+    'Give JSON.parse the input as it came, and refuse if it throws. trim removes more characters than JSON allows as white space.',
+  ],
+  'refuses-a-plain-value': [
+    'Let the given hasCanonicalForm decide what is refused, once, for the whole value. Remove other reasons to refuse, and check that every other path returns a string.',
+  ],
+  'text-for-what-is-lost': [
+    'You need not find all such values yourself. Give the whole value to hasCanonicalForm from #given/lab-01-content-address before you write anything, and return undefined if it says false.',
+  ],
 };

@@ -56,37 +56,106 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"length-in-body": ["The body begins 4 bytes after its frame. Return only the bytes from there on."],
-"no-list": ["Return an array on every path of push, also for one body or none. Each body in it is a Uint8Array."],
-"no-frame": ["An array of numbers, an ArrayBuffer and a DataView are other types. Return the Uint8Array that holds the length and the body."],
-"length-counts-itself": ["There are two sizes here. The array needs room for prefix and body, but the number that you write into it is body.length."],
-"little-endian": ["setUint32 of a DataView writes big-endian unless its third argument is true. A Uint32Array uses the byte order of the processor, so it does not work here."],
-"wrong-length": ["One element of a Uint8Array holds only 0 to 255. setUint32 of a DataView spreads a number over 4 of them."],
-"one-frame-for-all": ["A subarray shares the memory of its array. Allocate a new Uint8Array in each call of frame."],
-"frame-lost": ["After a body, treat the rest of the chunk like a new chunk. Return only when the rest holds no complete frame."],
-"first-length-again": ["Read each length at the offset of its own frame. A DataView on view.buffer begins at byte 0 of the whole buffer, unless you also pass view.byteOffset."],
-"next-frame-in-body": ["Take the end of a body from its length prefix, and not from the end of the chunk. The next length begins exactly there."],
-"length-in-one-byte": ["Check how you read the length: getUint32 of a DataView reads all 4 bytes as one number."],
-"length-in-pieces": ["Only 2 bytes of a length have come. What can push know about this frame, and where are these bytes at the next call?", "Read a length only when all 4 of its bytes are there. Until then, keep them in the decoder, and let the next chunk continue them."],
-"body-in-pieces": ["A chunk ends inside a body. How does the next call know that its first byte belongs to this body, whatever that byte looks like?", "Keep the length and the part of the body between calls. Every chunk first completes that body, and only the bytes after it begin a new frame."],
-"reads-beside-the-piece": ["Look at each use of .buffer. Pass byteOffset and byteLength with it, or read through the chunk itself."],
-"body-overwritten": ["The body that you return is a view of memory that you fill again. Return a copy, or take a new buffer for the next frame."],
-"one-memory-for-all": ["Declare everything that changes inside createDecoder: the buffer, counters and flags, and also the limit."],
-"keeps-the-callers-bytes": ["Before push returns, copy the bytes that must wait into memory of your own. `new Uint8Array(view)` copies; `slice` of a Buffer does not."],
-"gives-what-changes": ["Copy a body also if it lies whole in one chunk. `new Uint8Array(view)` copies; `slice` of a Buffer does not."],
-"refuses-the-longest": ["Try your conditions with the lengths 1 and bodyBytesMax. Refuse only 0 and a length above bodyBytesMax, and use no limit of your own."],
-"accepts-the-body": ["Test the length directly after you read it, before you ask whether its body is there. No path may skip this test."],
-"waits-for-the-impossible": ["The length alone decides. Test it in the call that completes its 4 bytes, before you wait for any byte of the body."],
-"another-status": ["Test the two limits separately, and add exactly one status to the list, behind the bodies that came before it."],
-"throws": ["For a wrong length, add its status to the list that push returns, in place of an exception. Test the length before you allocate memory for it."],
-"loses-what-was-right": ["Append the status to the bodies that this call has found, and return that whole list."],
-"goes-on-after-the-end": ["A refusal must end the loop in this call, and also keep later calls from reading. Test one flag of the decoder for both."],
-"refuses-again": ["Only the call that completes the wrong length returns the status. Every later call returns an empty list."],
-"length-with-a-sign": ["getInt32, `<<` and `|` give signed numbers, and a negative length is below every limit. Read it with getUint32."],
-"end-between-frames-refused": ["Print what end looks at. It must count the bytes of an incomplete frame, and not the capacity of the buffer or bytes that are decoded already."],
-"end-inside-a-body": ["The buffer can be empty inside a frame, if you have taken the length out of it. end must also ask whether a body is expected."],
-"end-inside-a-length": ["A frame begins with the first byte of its length. end must also ask whether such bytes are buffered."],
-"copies-again-and-again": ["A body comes in 1 000 chunks. How often does your code copy its first byte?", "Keep spare room in the buffer, and count the used bytes separately. If a chunk does not fit, at least double the size: all copies together then cost about twice the body."],
-"an-object-for-each-piece": ["A Uint8Array has an overhead of many bytes, even if it holds only one. Copy the chunks into one buffer that doubles when it is full."],
-"keeps-what-it-gave": ["What in the decoder still refers to a frame after push has returned it? Drop that, and keep only the incomplete frame. A subarray keeps its whole buffer alive."],
+  'length-in-body': [
+    'The body begins 4 bytes after its frame. Return only the bytes from there on.',
+  ],
+  'no-list': [
+    'Return an array on every path of push, also for one body or none. Each body in it is a Uint8Array.',
+  ],
+  'no-frame': [
+    'An array of numbers, an ArrayBuffer and a DataView are other types. Return the Uint8Array that holds the length and the body.',
+  ],
+  'length-counts-itself': [
+    'There are two sizes here. The array needs room for prefix and body, but the number that you write into it is body.length.',
+  ],
+  'little-endian': [
+    'setUint32 of a DataView writes big-endian unless its third argument is true. A Uint32Array uses the byte order of the processor, so it does not work here.',
+  ],
+  'wrong-length': [
+    'One element of a Uint8Array holds only 0 to 255. setUint32 of a DataView spreads a number over 4 of them.',
+  ],
+  'one-frame-for-all': [
+    'A subarray shares the memory of its array. Allocate a new Uint8Array in each call of frame.',
+  ],
+  'frame-lost': [
+    'After a body, treat the rest of the chunk like a new chunk. Return only when the rest holds no complete frame.',
+  ],
+  'first-length-again': [
+    'Read each length at the offset of its own frame. A DataView on view.buffer begins at byte 0 of the whole buffer, unless you also pass view.byteOffset.',
+  ],
+  'next-frame-in-body': [
+    'Take the end of a body from its length prefix, and not from the end of the chunk. The next length begins exactly there.',
+  ],
+  'length-in-one-byte': [
+    'Check how you read the length: getUint32 of a DataView reads all 4 bytes as one number.',
+  ],
+  'length-in-pieces': [
+    'Only 2 bytes of a length have come. What can push know about this frame, and where are these bytes at the next call?',
+    'Read a length only when all 4 of its bytes are there. Until then, keep them in the decoder, and let the next chunk continue them.',
+  ],
+  'body-in-pieces': [
+    'A chunk ends inside a body. How does the next call know that its first byte belongs to this body, whatever that byte looks like?',
+    'Keep the length and the part of the body between calls. Every chunk first completes that body, and only the bytes after it begin a new frame.',
+  ],
+  'reads-beside-the-piece': [
+    'Look at each use of .buffer. Pass byteOffset and byteLength with it, or read through the chunk itself.',
+  ],
+  'body-overwritten': [
+    'The body that you return is a view of memory that you fill again. Return a copy, or take a new buffer for the next frame.',
+  ],
+  'one-memory-for-all': [
+    'Declare everything that changes inside createDecoder: the buffer, counters and flags, and also the limit.',
+  ],
+  'keeps-the-callers-bytes': [
+    'Before push returns, copy the bytes that must wait into memory of your own. `new Uint8Array(view)` copies; `slice` of a Buffer does not.',
+  ],
+  'gives-what-changes': [
+    'Copy a body also if it lies whole in one chunk. `new Uint8Array(view)` copies; `slice` of a Buffer does not.',
+  ],
+  'refuses-the-longest': [
+    'Try your conditions with the lengths 1 and bodyBytesMax. Refuse only 0 and a length above bodyBytesMax, and use no limit of your own.',
+  ],
+  'accepts-the-body': [
+    'Test the length directly after you read it, before you ask whether its body is there. No path may skip this test.',
+  ],
+  'waits-for-the-impossible': [
+    'The length alone decides. Test it in the call that completes its 4 bytes, before you wait for any byte of the body.',
+  ],
+  'another-status': [
+    'Test the two limits separately, and add exactly one status to the list, behind the bodies that came before it.',
+  ],
+  throws: [
+    'For a wrong length, add its status to the list that push returns, in place of an exception. Test the length before you allocate memory for it.',
+  ],
+  'loses-what-was-right': [
+    'Append the status to the bodies that this call has found, and return that whole list.',
+  ],
+  'goes-on-after-the-end': [
+    'A refusal must end the loop in this call, and also keep later calls from reading. Test one flag of the decoder for both.',
+  ],
+  'refuses-again': [
+    'Only the call that completes the wrong length returns the status. Every later call returns an empty list.',
+  ],
+  'length-with-a-sign': [
+    'getInt32, `<<` and `|` give signed numbers, and a negative length is below every limit. Read it with getUint32.',
+  ],
+  'end-between-frames-refused': [
+    'Print what end looks at. It must count the bytes of an incomplete frame, and not the capacity of the buffer or bytes that are decoded already.',
+  ],
+  'end-inside-a-body': [
+    'The buffer can be empty inside a frame, if you have taken the length out of it. end must also ask whether a body is expected.',
+  ],
+  'end-inside-a-length': [
+    'A frame begins with the first byte of its length. end must also ask whether such bytes are buffered.',
+  ],
+  'copies-again-and-again': [
+    'A body comes in 1 000 chunks. How often does your code copy its first byte?',
+    'Keep spare room in the buffer, and count the used bytes separately. If a chunk does not fit, at least double the size: all copies together then cost about twice the body.',
+  ],
+  'an-object-for-each-piece': [
+    'A Uint8Array has an overhead of many bytes, even if it holds only one. Copy the chunks into one buffer that doubles when it is full.',
+  ],
+  'keeps-what-it-gave': [
+    'What in the decoder still refers to a frame after push has returned it? Drop that, and keep only the incomplete frame. A subarray keeps its whole buffer alive.',
+  ],
 };

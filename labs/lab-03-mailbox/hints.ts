@@ -51,31 +51,88 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"begins-twice": ["next can be called at any time. Take a message out of the queue in the call that begins it, and return each effect only once."],
-"state-outside-create": ["Move the declaration of each variable that changes into create. Resetting it there is not enough, because the first mailbox still uses it."],
-"no-effects": ["Return an array on every path of next, and an empty one if there is nothing to do. Compare its items with the type Effect."],
-"no-answer-to-a-post": ["Look for a path through post that returns none of the three words, such as the one that queues the message."],
-"never-begins": ["Print the queue in next, and whether you take the handler for busy. Every call of done must free the handler, and the following next must begin a waiting message."],
-"out-of-order": ["If you add with push, take with shift. You may shed an old message by ending it, but no message may overtake one that still waits."],
-"begins-while-busy": ["Which call tells you that the handler has stopped working? Does a timeout stop it?", "Begin a message only if none is running. Only done clears the running message: a timeout answers its caller and leaves it in place."],
-"full-with-room": ["Print the number that post compares with placesMax. It must leave out the running message, the new one and those that have ended. If it does, your rule for shedding refuses too early."],
-"more-than-the-places": ["Try placesMax = 1 with one message waiting. post must refuse when the length of the queue has reached placesMax, before it adds anything."],
-"stopped-when-open": ["Return 'stopped' only after a call of close. Every refusal for lack of room or time is 'full'."],
-"begins-unaccepted": ["Decide first in post, and add the message to the queue only on the path that returns 'accepted'."],
-"stuck-after-a-failure": ["In done, `as` decides only what the caller is told. Free the handler for both of its values."],
-"another-answer in done": ["Pass on the argument `as` of done, and only for the message that was running."],
-"no-answer-after-the-work": ["done returns nothing, so its answer must wait until next returns it. Follow that way for both 'handled' and 'failed'."],
-"answers-unposted": ["Look at what you put into `end`. It must be the argument `message` of post, and not an index or a counter of your own."],
-"too-late": ["At the marked moment, does this message wait or run? Does next reach the test of its deadline in that state?", "Fix the deadline once, in post. In every call of next, test deadline <= now for the waiting messages and the running one, also while the handler is busy or the mailbox is closed."],
-"answers-twice": ["done, a timeout and close can each answer the same message. Let all three go through one function, which marks the message as answered and skips a marked one."],
-"gives-up-too-early": ["Print the deadline of this message: it is now + patienceMs of its own post, without rounding or bit operators. If that is right, your rule for shedding ends a message that runs or has enough time."],
-"begins-after-the-answer": ["When you answer a waiting message, also take it out of the queue. Do this before you choose the message to begin."],
-"drops-at-close": ["'finish' changes only what post answers. Leave the queue as it is, and let next go on as before."],
-"silent-at-close": ["Two kinds of callers have no answer yet: those in the queue, and that of the running message. After 'give up', next must return 'aborted' for both."],
-"accepts-after-close": ["Let post ask first whether close was ever called, before it looks for room, and return 'stopped' then."],
-"begins-after-giving-up": ["Empty the queue when you abort its messages, so that next finds nothing to begin, also after a later close('finish')."],
-"serves-too-few": ["The handler works, but for callers who time out before it is done. How could you know at a post that the answer will come too late?", "Estimate the wait: the work time of one message, times the running message, the waiting ones and the new one. If others wait and this exceeds the timeout, say 'full'. Take the work time from every call of done, also a late one."],
-"refuses-when-idle": ["If you refuse everything, you never measure that the handler is fast again. Apply your rule for shedding only while messages wait."],
-"refuses-too-many": ["Print the estimate by which post refuses. It must fall again when the handler gets faster, so take it from the latest messages, and always accept if nobody waits."],
-"drops-when-free": ["If next sheds every message, done never measures a better time. Always begin a message that has hardly waited, whatever your estimate is."],
+  'begins-twice': [
+    'next can be called at any time. Take a message out of the queue in the call that begins it, and return each effect only once.',
+  ],
+  'state-outside-create': [
+    'Move the declaration of each variable that changes into create. Resetting it there is not enough, because the first mailbox still uses it.',
+  ],
+  'no-effects': [
+    'Return an array on every path of next, and an empty one if there is nothing to do. Compare its items with the type Effect.',
+  ],
+  'no-answer-to-a-post': [
+    'Look for a path through post that returns none of the three words, such as the one that queues the message.',
+  ],
+  'never-begins': [
+    'Print the queue in next, and whether you take the handler for busy. Every call of done must free the handler, and the following next must begin a waiting message.',
+  ],
+  'out-of-order': [
+    'If you add with push, take with shift. You may shed an old message by ending it, but no message may overtake one that still waits.',
+  ],
+  'begins-while-busy': [
+    'Which call tells you that the handler has stopped working? Does a timeout stop it?',
+    'Begin a message only if none is running. Only done clears the running message: a timeout answers its caller and leaves it in place.',
+  ],
+  'full-with-room': [
+    'Print the number that post compares with placesMax. It must leave out the running message, the new one and those that have ended. If it does, your rule for shedding refuses too early.',
+  ],
+  'more-than-the-places': [
+    'Try placesMax = 1 with one message waiting. post must refuse when the length of the queue has reached placesMax, before it adds anything.',
+  ],
+  'stopped-when-open': [
+    "Return 'stopped' only after a call of close. Every refusal for lack of room or time is 'full'.",
+  ],
+  'begins-unaccepted': [
+    "Decide first in post, and add the message to the queue only on the path that returns 'accepted'.",
+  ],
+  'stuck-after-a-failure': [
+    'In done, `as` decides only what the caller is told. Free the handler for both of its values.',
+  ],
+  'another-answer in done': [
+    'Pass on the argument `as` of done, and only for the message that was running.',
+  ],
+  'no-answer-after-the-work': [
+    "done returns nothing, so its answer must wait until next returns it. Follow that way for both 'handled' and 'failed'.",
+  ],
+  'answers-unposted': [
+    'Look at what you put into `end`. It must be the argument `message` of post, and not an index or a counter of your own.',
+  ],
+  'too-late': [
+    'At the marked moment, does this message wait or run? Does next reach the test of its deadline in that state?',
+    'Fix the deadline once, in post. In every call of next, test deadline <= now for the waiting messages and the running one, also while the handler is busy or the mailbox is closed.',
+  ],
+  'answers-twice': [
+    'done, a timeout and close can each answer the same message. Let all three go through one function, which marks the message as answered and skips a marked one.',
+  ],
+  'gives-up-too-early': [
+    'Print the deadline of this message: it is now + patienceMs of its own post, without rounding or bit operators. If that is right, your rule for shedding ends a message that runs or has enough time.',
+  ],
+  'begins-after-the-answer': [
+    'When you answer a waiting message, also take it out of the queue. Do this before you choose the message to begin.',
+  ],
+  'drops-at-close': [
+    "'finish' changes only what post answers. Leave the queue as it is, and let next go on as before.",
+  ],
+  'silent-at-close': [
+    "Two kinds of callers have no answer yet: those in the queue, and that of the running message. After 'give up', next must return 'aborted' for both.",
+  ],
+  'accepts-after-close': [
+    "Let post ask first whether close was ever called, before it looks for room, and return 'stopped' then.",
+  ],
+  'begins-after-giving-up': [
+    "Empty the queue when you abort its messages, so that next finds nothing to begin, also after a later close('finish').",
+  ],
+  'serves-too-few': [
+    'The handler works, but for callers who time out before it is done. How could you know at a post that the answer will come too late?',
+    "Estimate the wait: the work time of one message, times the running message, the waiting ones and the new one. If others wait and this exceeds the timeout, say 'full'. Take the work time from every call of done, also a late one.",
+  ],
+  'refuses-when-idle': [
+    'If you refuse everything, you never measure that the handler is fast again. Apply your rule for shedding only while messages wait.',
+  ],
+  'refuses-too-many': [
+    'Print the estimate by which post refuses. It must fall again when the handler gets faster, so take it from the latest messages, and always accept if nobody waits.',
+  ],
+  'drops-when-free': [
+    'If next sheds every message, done never measures a better time. Always begin a message that has hardly waited, whatever your estimate is.',
+  ],
 };

@@ -62,9 +62,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'This score is exactly a threshold. Which class begins there?',
     'Compare with >=: 0.1 is already Known, 0.4 is Partner, and 0.7 is Federated.',
   ],
-  'public-is-closed': [
-    'Return true for a Public topic before you look at the peer or its class.',
-  ],
+  'public-is-closed': ['Return true for a Public topic before you look at the peer or its class.'],
   'private-by-class': [
     'A Private topic asks one question: is this peer in the list?',
     'Return whether allowed includes the peer. Make no exception for a high class or an empty list.',

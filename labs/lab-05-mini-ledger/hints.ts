@@ -56,37 +56,106 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"sides-differ": ["Sum debits minus credits over all lines. Every result but 0n is unbalanced, above zero as well as below."],
-"objects-to-equal-sides": ["An entry can have any number of lines, in any order. Compare only the two totals, and remember that 0n !== 0."],
-"objects-to-a-fair-entry": ["Judge accounts, and not lines: balancesOf([entry]) gives the net change of each. Object only to a change below 0n of somebody who is not the author."],
-"theft-accepted": ["Look at the net change of every account but the author's. One change below 0n makes the entry unauthorised, also if the author pays too."],
-"second-fault-first": ["Finish the test of the two totals, and return its result, before you look at who loses hours."],
-"debit-and-credit-reversed": ["A bank statement uses these words the other way round. Here, add a debit and subtract a credit. Check the same sign in objection."],
-"rounds-large-amounts": ["Look for Number(...) on the way of an amount: converting back does not restore the lost digits. Add and compare as bigint, from 0n."],
-"misses-an-entry": ["Draw the path from the given parents to the missing entry. At which entry does your code stop following it?", "The history includes all links of every entry that you reach, to any depth. This holds for a refused entry too: leave out its lines, but not its links."],
-"counts-twice": ["Two parents share an ancestor. What happens to its hours if you add up what each parent leads to?", "First collect the ids of all ancestors in one Set. Then add up the lines of each entry in it."],
-"counts-unseen": ["Another node may not have this entry yet, and must compute the same balance. Begin at `links`, and count only what you reach from there."],
-"refused-counts": ["Let `counts` decide whether the lines of an entry go into the sum. Follow its links in both cases."],
-"reads-ids": ["Use an id only whole, as a key or with ===. The author is in entry.author, and the order follows from entry.links."],
-"misses-a-line": ["An entry can have lines of many accounts, and several of one account. Go through all its lines, whoever its author is."],
-"past-changes-later": ["Look for a Set, Map or array that an entry takes over from its parent and then changes. Copy it before you add to it."],
-"takes-links-out": ["pop, shift and splice change the list itself. Copy `links` before you use it as a list of open work."],
-"depends-on-an-earlier-call": ["Create the visited set and the sum anew in each call. If you cache results, the key needs both the parents and the account."],
-"accepts-too-much": ["The verdict computes with three numbers: the balance before, the change and the limit. Print yours. Which one differs?", "The balance comes from past.balance, because your ledger also has entries that the author never saw. Add all lines of the author in this entry. Refuse a result below -limitOf(entry), also if the limit is 0n."],
-"refuses-too-much": ["Only the author's balance matters: past.balance plus all debits and minus all credits of the author in this entry. Exactly -limitOf(entry) is still allowed."],
-"kept-with-the-wrong-word": ["The second argument of past.keep means that the entry moves hours. Derive it from the verdict: it is true only for 'accepted'."],
-"not-kept": ["Call past.keep directly after each verdict, whatever it is, and before you judge the next entry."],
-"forgets-the-lines": ["In verdictOf, any result of objection is the verdict. The limit matters only if there is none."],
-"no-verdict": ["Treat a refused entry as decided: it belongs in the list that add returns, and its children must not wait for it."],
-"asking-changes-the-ledger": ["Find what verdictOf writes: a set, a list, a balance, or a call of past.keep. Only add may do that."],
-"returns-no-list": ["Look at each way out of add, also the early ones for a copy or a waiting entry. Those return an empty array; the others return an id and a verdict for each decided entry."],
-"two-verdicts": ["Keep the rules in one function inside create. Use it as verdictOf, and call it from add before you change anything."],
-"waits-too-long": ["One verdict can free a waiting entry, and that one the next. Look through the waiting entries again until none is ready, and drop none without a verdict."],
-"decides-too-early": ["Before any verdict, also an objection, ask whether every id in links has a verdict. If not, the entry waits. A parent that has come but waits itself is not enough."],
-"decides-again": ["At the start of add, look the id up among both the decided and the waiting entries. For a copy, return an empty list."],
-"waiting-moves-hours": ["Let an entry into the balances at the place where it gets the verdict 'accepted', and not when it arrives."],
-"refused-moves-hours": ["Decided and accepted are two sets. Children wait for the first, and balances sums only the second."],
-"copy-counts-again": ["Add the hours of an entry at the one place where it gets its verdict. A copy must leave add before that."],
-"state-outside-create": ["Move the declaration of each variable that changes into the function that creates the ledger or the past. Resetting it there is not enough, because the first ledger still uses it."],
-"limit-of-another-entry": ["One call of add can decide several entries. Call limitOf with the one that you judge, and not with the argument of add."],
+  'sides-differ': [
+    'Sum debits minus credits over all lines. Every result but 0n is unbalanced, above zero as well as below.',
+  ],
+  'objects-to-equal-sides': [
+    'An entry can have any number of lines, in any order. Compare only the two totals, and remember that 0n !== 0.',
+  ],
+  'objects-to-a-fair-entry': [
+    'Judge accounts, and not lines: balancesOf([entry]) gives the net change of each. Object only to a change below 0n of somebody who is not the author.',
+  ],
+  'theft-accepted': [
+    "Look at the net change of every account but the author's. One change below 0n makes the entry unauthorised, also if the author pays too.",
+  ],
+  'second-fault-first': [
+    'Finish the test of the two totals, and return its result, before you look at who loses hours.',
+  ],
+  'debit-and-credit-reversed': [
+    'A bank statement uses these words the other way round. Here, add a debit and subtract a credit. Check the same sign in objection.',
+  ],
+  'rounds-large-amounts': [
+    'Look for Number(...) on the way of an amount: converting back does not restore the lost digits. Add and compare as bigint, from 0n.',
+  ],
+  'misses-an-entry': [
+    'Draw the path from the given parents to the missing entry. At which entry does your code stop following it?',
+    'The history includes all links of every entry that you reach, to any depth. This holds for a refused entry too: leave out its lines, but not its links.',
+  ],
+  'counts-twice': [
+    'Two parents share an ancestor. What happens to its hours if you add up what each parent leads to?',
+    'First collect the ids of all ancestors in one Set. Then add up the lines of each entry in it.',
+  ],
+  'counts-unseen': [
+    'Another node may not have this entry yet, and must compute the same balance. Begin at `links`, and count only what you reach from there.',
+  ],
+  'refused-counts': [
+    'Let `counts` decide whether the lines of an entry go into the sum. Follow its links in both cases.',
+  ],
+  'reads-ids': [
+    'Use an id only whole, as a key or with ===. The author is in entry.author, and the order follows from entry.links.',
+  ],
+  'misses-a-line': [
+    'An entry can have lines of many accounts, and several of one account. Go through all its lines, whoever its author is.',
+  ],
+  'past-changes-later': [
+    'Look for a Set, Map or array that an entry takes over from its parent and then changes. Copy it before you add to it.',
+  ],
+  'takes-links-out': [
+    'pop, shift and splice change the list itself. Copy `links` before you use it as a list of open work.',
+  ],
+  'depends-on-an-earlier-call': [
+    'Create the visited set and the sum anew in each call. If you cache results, the key needs both the parents and the account.',
+  ],
+  'accepts-too-much': [
+    'The verdict computes with three numbers: the balance before, the change and the limit. Print yours. Which one differs?',
+    'The balance comes from past.balance, because your ledger also has entries that the author never saw. Add all lines of the author in this entry. Refuse a result below -limitOf(entry), also if the limit is 0n.',
+  ],
+  'refuses-too-much': [
+    "Only the author's balance matters: past.balance plus all debits and minus all credits of the author in this entry. Exactly -limitOf(entry) is still allowed.",
+  ],
+  'kept-with-the-wrong-word': [
+    "The second argument of past.keep means that the entry moves hours. Derive it from the verdict: it is true only for 'accepted'.",
+  ],
+  'not-kept': [
+    'Call past.keep directly after each verdict, whatever it is, and before you judge the next entry.',
+  ],
+  'forgets-the-lines': [
+    'In verdictOf, any result of objection is the verdict. The limit matters only if there is none.',
+  ],
+  'no-verdict': [
+    'Treat a refused entry as decided: it belongs in the list that add returns, and its children must not wait for it.',
+  ],
+  'asking-changes-the-ledger': [
+    'Find what verdictOf writes: a set, a list, a balance, or a call of past.keep. Only add may do that.',
+  ],
+  'returns-no-list': [
+    'Look at each way out of add, also the early ones for a copy or a waiting entry. Those return an empty array; the others return an id and a verdict for each decided entry.',
+  ],
+  'two-verdicts': [
+    'Keep the rules in one function inside create. Use it as verdictOf, and call it from add before you change anything.',
+  ],
+  'waits-too-long': [
+    'One verdict can free a waiting entry, and that one the next. Look through the waiting entries again until none is ready, and drop none without a verdict.',
+  ],
+  'decides-too-early': [
+    'Before any verdict, also an objection, ask whether every id in links has a verdict. If not, the entry waits. A parent that has come but waits itself is not enough.',
+  ],
+  'decides-again': [
+    'At the start of add, look the id up among both the decided and the waiting entries. For a copy, return an empty list.',
+  ],
+  'waiting-moves-hours': [
+    "Let an entry into the balances at the place where it gets the verdict 'accepted', and not when it arrives.",
+  ],
+  'refused-moves-hours': [
+    'Decided and accepted are two sets. Children wait for the first, and balances sums only the second.',
+  ],
+  'copy-counts-again': [
+    'Add the hours of an entry at the one place where it gets its verdict. A copy must leave add before that.',
+  ],
+  'state-outside-create': [
+    'Move the declaration of each variable that changes into the function that creates the ledger or the past. Resetting it there is not enough, because the first ledger still uses it.',
+  ],
+  'limit-of-another-entry': [
+    'One call of add can decide several entries. Call limitOf with the one that you judge, and not with the argument of add.',
+  ],
 };

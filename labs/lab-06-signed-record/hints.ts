@@ -51,24 +51,59 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"no-kind-of-key": ["toBase58 must get 34 bytes in one list: 0xed, 0x01, and then the key."],
-"no-base58": ["Use the given toBase58, once, for the two prefix bytes and the key together."],
-"no-did-key": ["toBase58 does not write the z. Put all of did:key:z in front of its result."],
-"takes-another-text": ["You need no list of all wrong spellings. Which of your functions knows the only right one for a key?", "Accept a key only if it has 32 bytes and didOf gives exactly the string that keyOf got, before any trimming or splitting."],
-"refuses-otherwise": ["Look at each path of keyOf that refuses, and let it return undefined."],
-"refuses-a-did": ["Print the lengths on the way. After the 9 characters of did:key:z, the rest decodes to 34 bytes, and the key is the last 32."],
-"takes-another-signature": ["Return true only if tools.fits has said so for the key of this author, this text and this signature, all unchanged. Every other path returns false."],
-"remembers-a-signature": ["Gossip brings the same signature many times, so a repeat is no attack. Remove what isSignedBy stores between calls."],
-"fits-every-text": ["You cannot list all weak keys. What does such a signature do that an honest one never does, and how could tools.fits show it?", "Ask tools.fits about a second message too, such as the text with one more character. If the signature fits both, refuse it."],
-"refuses-a-signature": ["The signature must fit the text as it came. If you also try a second message, make it by appending a character: replacing one can give the same text again."],
-"believes-the-id": ["The signature covers only the id, so only the hash ties it to the content. Compare all of record.id with tools.idOf of the content, and return id_mismatch before you look at the signature."],
-"refuses-an-honest-record in 06.5": ["Make the content by leaving id and signature out of a copy, and not by choosing fields. All others stay as they are, also those that are null."],
-"refuses-an-honest-record in 06.6": ["Print what open verifies. The signer is record.author, whoever the body names, and the message is icn/v1/record: with the id directly behind it."],
-"changes-the-record": ["delete and assignments change the caller's object. Destructuring with a rest element gives you a copy without the two fields."],
-"believes-the-author": ["Let one call of isSignedBy decide for every record, with its author and the id behind icn/v1/record:. Accept on no other path. tools.fits alone lets weak keys through."],
-"remembers-a-record": ["A forger can copy any id and any author, so a verdict says nothing about the next record that has them. Remove what open stores between calls."],
-"convinces-another-peer": ["Print your message for both meetings. Which fact does ben choose anew each time, and which one differs if cleo sits between two connections?", "The message needs all of peer.nonce against a replay, and all of binding against a man in the middle. Put them into a list or an object: in a template string, an object becomes [object Object]."],
-"asks-for-more": ["The nonce of the peer makes the message fresh, and both ends know it. Use it in place of a time or a random number."],
-"two-texts-for-one-meeting": ["Remove each counter or other variable that outlives the call. The nonces make each meeting different."],
-"no-text": ["Print your result, and look for undefined in it. A field that the type Facts does not have gives that value."],
+  'no-kind-of-key': ['toBase58 must get 34 bytes in one list: 0xed, 0x01, and then the key.'],
+  'no-base58': ['Use the given toBase58, once, for the two prefix bytes and the key together.'],
+  'no-did-key': ['toBase58 does not write the z. Put all of did:key:z in front of its result.'],
+  'takes-another-text': [
+    'You need no list of all wrong spellings. Which of your functions knows the only right one for a key?',
+    'Accept a key only if it has 32 bytes and didOf gives exactly the string that keyOf got, before any trimming or splitting.',
+  ],
+  'refuses-otherwise': ['Look at each path of keyOf that refuses, and let it return undefined.'],
+  'refuses-a-did': [
+    'Print the lengths on the way. After the 9 characters of did:key:z, the rest decodes to 34 bytes, and the key is the last 32.',
+  ],
+  'takes-another-signature': [
+    'Return true only if tools.fits has said so for the key of this author, this text and this signature, all unchanged. Every other path returns false.',
+  ],
+  'remembers-a-signature': [
+    'Gossip brings the same signature many times, so a repeat is no attack. Remove what isSignedBy stores between calls.',
+  ],
+  'fits-every-text': [
+    'You cannot list all weak keys. What does such a signature do that an honest one never does, and how could tools.fits show it?',
+    'Ask tools.fits about a second message too, such as the text with one more character. If the signature fits both, refuse it.',
+  ],
+  'refuses-a-signature': [
+    'The signature must fit the text as it came. If you also try a second message, make it by appending a character: replacing one can give the same text again.',
+  ],
+  'believes-the-id': [
+    'The signature covers only the id, so only the hash ties it to the content. Compare all of record.id with tools.idOf of the content, and return id_mismatch before you look at the signature.',
+  ],
+  'refuses-an-honest-record in 06.5': [
+    'Make the content by leaving id and signature out of a copy, and not by choosing fields. All others stay as they are, also those that are null.',
+  ],
+  'refuses-an-honest-record in 06.6': [
+    'Print what open verifies. The signer is record.author, whoever the body names, and the message is icn/v1/record: with the id directly behind it.',
+  ],
+  'changes-the-record': [
+    "delete and assignments change the caller's object. Destructuring with a rest element gives you a copy without the two fields.",
+  ],
+  'believes-the-author': [
+    'Let one call of isSignedBy decide for every record, with its author and the id behind icn/v1/record:. Accept on no other path. tools.fits alone lets weak keys through.',
+  ],
+  'remembers-a-record': [
+    'A forger can copy any id and any author, so a verdict says nothing about the next record that has them. Remove what open stores between calls.',
+  ],
+  'convinces-another-peer': [
+    'Print your message for both meetings. Which fact does ben choose anew each time, and which one differs if cleo sits between two connections?',
+    'The message needs all of peer.nonce against a replay, and all of binding against a man in the middle. Put them into a list or an object: in a template string, an object becomes [object Object].',
+  ],
+  'asks-for-more': [
+    'The nonce of the peer makes the message fresh, and both ends know it. Use it in place of a time or a random number.',
+  ],
+  'two-texts-for-one-meeting': [
+    'Remove each counter or other variable that outlives the call. The nonces make each meeting different.',
+  ],
+  'no-text': [
+    'Print your result, and look for undefined in it. A field that the type Facts does not have gives that value.',
+  ],
 };

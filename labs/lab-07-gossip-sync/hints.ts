@@ -101,94 +101,262 @@ export const hints: Hints = {
 
 export const hintsByDiagnosis: HintsByDiagnosis = {
   // Step 1
-  'changes-its-input': ["Look for a set or delete on an argument, or on a vector in links. Make a copy with new Map(...), and change that."],
-  'result-changes-later': ["Two calls return the same Map. Create the result inside the function."],
-  'no-clock': ["Return a Map. A plain object or a list of pairs is no vector here."],
-  'merge-forgets-author': ["An author can be in only one of the two vectors. Decide author by author, and let an absent counter count as 0."],
-  'merge-overwrites': ["Where both vectors have an author, compare the two counters before you set one. The larger one stays."],
-  'merge-invents': ["{ann 2} and {ann 3} count the same first two entries. Keep the larger counter, and never set a 0."],
-  'record-leaves-itself-out': ["The parents cannot know of this entry. As the last step, set the counter of its author to sequence."],
-  'record-forgets-its-past': ["Each vector in links counts, and so does each author in it. The counter of the entry's own author is sequence, whatever the parents count."],
-  'missing-is-wrong': ["The parents are previous and all of parents; linksOf lists them together. Keep those that held lacks, and remove repetitions with a Set."],
-  'changes-the-entry': ["Look for a push or a sort on record.parents. linksOf gives you a list of your own."],
-  'wrong-type': ["missing returns an array, add a boolean, and clock a Map. Look at each return of this function; [...set] makes an array of a Set."],
-  'takes-over-a-hole': ["Before add changes anything, it has to ask missing. One missing parent is a reason to refuse."],
-  'takes-twice': ["add returns true only for news. Refuse an entry whose id the log has."],
-  'takes-what-does-not-follow': ["All parents of this entry are there, but it does not continue its chain. Refuse it in add: the given function fits tests what the line because states."],
-  'refuses-the-next': ["Decide by the entry's id and its parents, and not by the version vector. Two different entries with one number both enter."],
-  'held-is-wrong': ["Put an entry into held exactly when add returns true, with its id as the key."],
-  'clock-behind': ["A counter is the largest sequence of its author, compared as a number. The entry that was added last need not have it."],
-  'clock-over-a-hole': ["Take the largest sequence among the entries in held. A refused entry does not count, and neither does the number of entries."],
+  'changes-its-input': [
+    'Look for a set or delete on an argument, or on a vector in links. Make a copy with new Map(...), and change that.',
+  ],
+  'result-changes-later': ['Two calls return the same Map. Create the result inside the function.'],
+  'no-clock': ['Return a Map. A plain object or a list of pairs is no vector here.'],
+  'merge-forgets-author': [
+    'An author can be in only one of the two vectors. Decide author by author, and let an absent counter count as 0.',
+  ],
+  'merge-overwrites': [
+    'Where both vectors have an author, compare the two counters before you set one. The larger one stays.',
+  ],
+  'merge-invents': [
+    '{ann 2} and {ann 3} count the same first two entries. Keep the larger counter, and never set a 0.',
+  ],
+  'record-leaves-itself-out': [
+    'The parents cannot know of this entry. As the last step, set the counter of its author to sequence.',
+  ],
+  'record-forgets-its-past': [
+    "Each vector in links counts, and so does each author in it. The counter of the entry's own author is sequence, whatever the parents count.",
+  ],
+  'missing-is-wrong': [
+    'The parents are previous and all of parents; linksOf lists them together. Keep those that held lacks, and remove repetitions with a Set.',
+  ],
+  'changes-the-entry': [
+    'Look for a push or a sort on record.parents. linksOf gives you a list of your own.',
+  ],
+  'wrong-type': [
+    'missing returns an array, add a boolean, and clock a Map. Look at each return of this function; [...set] makes an array of a Set.',
+  ],
+  'takes-over-a-hole': [
+    'Before add changes anything, it has to ask missing. One missing parent is a reason to refuse.',
+  ],
+  'takes-twice': ['add returns true only for news. Refuse an entry whose id the log has.'],
+  'takes-what-does-not-follow': [
+    'All parents of this entry are there, but it does not continue its chain. Refuse it in add: the given function fits tests what the line because states.',
+  ],
+  'refuses-the-next': [
+    "Decide by the entry's id and its parents, and not by the version vector. Two different entries with one number both enter.",
+  ],
+  'held-is-wrong': [
+    'Put an entry into held exactly when add returns true, with its id as the key.',
+  ],
+  'clock-behind': [
+    'A counter is the largest sequence of its author, compared as a number. The entry that was added last need not have it.',
+  ],
+  'clock-over-a-hole': [
+    'Take the largest sequence among the entries in held. A refused entry does not count, and neither does the number of entries.',
+  ],
 
   // Step 2
-  'effects-unusable': ["Every path through the function must return a flat list of effects, and a delay must be a number. Look for a missing return or spread, and for a pace.sooner() that gave undefined."],
-  'message-malformed': ["Compare the field in the line saw with the tables in lookup.md. Every message has type and topic, and every list is an array, also an empty one."],
-  'delivered-unstored': ["For each new entry, put the effect store into the list before the effect deliver."],
-  'said-before-stored': ["An entry may go into a message only if it is in the log and has had its effect store. That excludes the waiting ones."],
-  'delivered-twice': ["Deliver what entered the log in this call, and not what arrived."],
-  'stored-twice': ["A copy got through. Refuse an entry for which isHere is true, and count it as new only if log.add returns true."],
-  'stores-what-is-old': ["settle returns only the entries that entered in this call. Begin each call with an empty list."],
-  'rebroadcast': ["What would stop a rumor in a ring of three nodes?", "Announce what settle returns, and not what arrived. A copy does not enter the log, so it ends there."],
-  'announces-nothing': ["take also calls announce when nothing was new. Return no message if fresh is empty."],
-  'told-the-bringer': ["Remove the sender, `from`, from the listeners before you choose among them."],
-  'not-pushed in announce': ["Each entry that enters the log is pushed: an own one, one from a peer, one from a file. Check that take returns the effects of announce, and that you leave out the sender before you choose listeners."],
-  'pushes-to-who-left': ["left deletes exactly this peer from listeners, and nobody if it is no listener. Choose from that set anew for each push."],
-  'effect-before-cause': ["Deliver entries in the order in which log.add accepted them."],
-  'left-waiting': ["ann#2 and ann#3 wait, and ann#1 arrives. How many entries can enter now?", "Each entry that enters can free another one. Let settle repeat until no waiting entry has all its parents."],
-  'drops-what-waits': ["The entry that came too early is the only sign that another one was lost.", "Keep it in waiting, and call ask with missing() and the sender."],
-  'waits-without-asking': ["The entry waits, but no request goes out. After settle, take has to call ask for the missing parents, and return its effects."],
-  'dropped-on-arrival': ["Follow this message from receive with console.log. Each of its records must reach waiting, and leave it only through log.add or giveUp."],
-  'asks-once': ["Who tells your node that its request was lost?", "Nobody does. Return later(settings.requestRetryMs, 'ask') together with each request."],
-  'rings-without-asking': ["As long as missing() has ids, askAgain has to send a request to a listener, and set the timer again."],
-  'stops-asking': ["A timer runs out once. Set the timer ask with every request, also with a repeated one, and with the first after a time without listeners."],
-  'asks-who-is-gone': ["Choose the peer anew for each retry, among the present listeners. The author or the first sender may be out of reach."],
-  'request-unanswered': ["The request arrived, and the entry did not come back. answer sends the peer a response, with asJson(read(id)) for each id that the log has."],
-  'answers-in-part': ["Answer every id of every request. Set no limit, and do not remember what a peer got before."],
-  'answers-without-a-word': ["Each requested id that the log lacks goes into missing, also that of a waiting entry. Send the response even if it has no record."],
-  'denies-what-it-holds': ["Split the ids with log.has: an id is in records or in missing, never in both."],
-  'leaving-empties-the-room': ["Another peer may have the missing parent. Do not change waiting in left."],
+  'effects-unusable': [
+    'Every path through the function must return a flat list of effects, and a delay must be a number. Look for a missing return or spread, and for a pace.sooner() that gave undefined.',
+  ],
+  'message-malformed': [
+    'Compare the field in the line saw with the tables in lookup.md. Every message has type and topic, and every list is an array, also an empty one.',
+  ],
+  'delivered-unstored': [
+    'For each new entry, put the effect store into the list before the effect deliver.',
+  ],
+  'said-before-stored': [
+    'An entry may go into a message only if it is in the log and has had its effect store. That excludes the waiting ones.',
+  ],
+  'delivered-twice': ['Deliver what entered the log in this call, and not what arrived.'],
+  'stored-twice': [
+    'A copy got through. Refuse an entry for which isHere is true, and count it as new only if log.add returns true.',
+  ],
+  'stores-what-is-old': [
+    'settle returns only the entries that entered in this call. Begin each call with an empty list.',
+  ],
+  rebroadcast: [
+    'What would stop a rumor in a ring of three nodes?',
+    'Announce what settle returns, and not what arrived. A copy does not enter the log, so it ends there.',
+  ],
+  'announces-nothing': [
+    'take also calls announce when nothing was new. Return no message if fresh is empty.',
+  ],
+  'told-the-bringer': [
+    'Remove the sender, `from`, from the listeners before you choose among them.',
+  ],
+  'not-pushed in announce': [
+    'Find the last node in the trace that has the entry. Did it announce it to nobody, or to too few?',
+    'If to too few: leave out the sender first, and then tell at least two listeners. If to nobody: take has to return the effects of announce for every new entry, whether it is its own, from a peer or from a file.',
+  ],
+  'pushes-to-who-left': [
+    'left deletes exactly this peer from listeners, and nobody if it is no listener. Choose from that set anew for each push.',
+  ],
+  'effect-before-cause': ['Deliver entries in the order in which log.add accepted them.'],
+  'left-waiting': [
+    'ann#2 and ann#3 wait, and ann#1 arrives. How many entries can enter now?',
+    'Each entry that enters can free another one. Let settle repeat until no waiting entry has all its parents.',
+  ],
+  'drops-what-waits': [
+    'The entry that came too early is the only sign that another one was lost.',
+    'Keep it in waiting, and call ask with missing() and the sender.',
+  ],
+  'waits-without-asking': [
+    'The entry waits, but no request goes out. After settle, take has to return the effects of ask for each parent that has become missing in this call, also if nothing entered the log.',
+  ],
+  'dropped-on-arrival': [
+    'Follow this message from receive with console.log. Each of its records must reach waiting, and leave it only through log.add or giveUp.',
+  ],
+  'asks-once': [
+    'Who tells your node that its request was lost?',
+    "Nobody does. Return later(settings.requestRetryMs, 'ask') together with each request.",
+  ],
+  'rings-without-asking': [
+    'As long as missing() has ids, askAgain has to send a request to a listener, and set the timer again.',
+  ],
+  'stops-asking': [
+    'A timer runs out once. Set the timer ask with every request, also with a repeated one, and with the first after a time without listeners.',
+  ],
+  'asks-who-is-gone': [
+    'Choose the peer anew for each retry, among the present listeners. The author or the first sender may be out of reach.',
+  ],
+  'request-unanswered': [
+    'The request arrived, and the entry did not come back. answer sends the peer a response, with asJson(read(id)) for each id that the log has.',
+  ],
+  'answers-in-part': [
+    'Answer every id of every request. Set no limit, and do not remember what a peer got before.',
+  ],
+  'answers-without-a-word': [
+    'Each requested id that the log lacks goes into missing, also that of a waiting entry. Send the response even if it has no record.',
+  ],
+  'denies-what-it-holds': [
+    'Split the ids with log.has: an id is in records or in missing, never in both.',
+  ],
+  'leaving-empties-the-room': [
+    'Another peer may have the missing parent. Do not change waiting in left.',
+  ],
 
   // Step 3
-  'never-compares-notes': ["Follow the timer digest. Who sets it again after it has run out, and which listeners get a digest then?", "elapsed sets the timer digest again each time, also if nobody listens. Choose the listeners anew each time, for example with few."],
-  'digests-too-rare': ["Setting the timer digest replaces its old time. Outside of elapsed, set it only to a time from pace.sooner(). In elapsed, always send digests, and set it to at most two minutes."],
-  'rings-without-pause': ["A delay is in milliseconds. Pass pace.next() or settings.requestRetryMs to later unchanged."],
-  'behind-and-silent': ["behind means that this node lacks entries. Whenever it is true, compare returns the effects of pull, with all ranges of reconciliation.request."],
-  'believes-digests': ["A digest says what the peer has. Keep it apart from your own vector, which only log.add changes."],
-  'announces-to-a-digest': ["Send no records in answer to a digest. A peer that is behind needs your digest, and then pulls."],
-  'not-pushed in compare': ["If offer has ids, send them to this peer in an announce with records: []. Do so also if the node is neither behind nor ahead."],
-  'endless-talk in compare': ["Two nodes run your compare. After which digest does one of them send nothing?", "Answer with a digest only if this node is ahead and not behind."],
-  'livelock': ["Each node is behind and ahead at once. What does your compare send then, and what does that make the other node send?", "In compare, a node that is behind only pulls, also if it is ahead too. Without the digest in return, no second pull replaces the first, and the answer is taken."],
-  'pulls-once': ["An open pull may never be answered. Let a new digest start a new pull, also if pulls has one for this peer."],
-  'pull-unanswered': ["serve has to return a pull-response for every request, with the result of reconciliation.serve."],
-  'answers-no-question': ["The peer recognises the answer by its nonce. In serve, copy wish.nonce."],
-  'forgets-its-question': ["pulled did not recognise the answer. Draw the nonce once in pull, send it, and keep the same one in pulls until the last piece has come."],
-  'answer-not-taken': ["pulled has to pass the records of the answer to take. If it tests the nonce first, check that pull has stored the one that it sent."],
-  'held-is-not-delivered in pulled': ["take has changed the log, and its effects got lost. Return them on every path through pulled."],
-  'serves-a-part': ["Pass the request to reconciliation.serve unchanged, and send its records and truncated unchanged."],
-  'serves-something-else': ["Serve each request anew, with the peer's limit wish.maxBytes. Send the result even if it is empty, with its truncated and with done: true."],
-  'never-says-done': ["truncated says that there are more entries, and done that this answer is complete. The answer of serve is always done."],
-  'heals-in-silence': ["The connection is back, and both nodes notice. What does each of them not know about the other?", "joined returns a digest to this peer, each time it joins."],
-  'shares-between-nodes': ["Move that variable into create, so that each node gets its own."],
-  'restless': ["The last line of the trace has a message that nobody needs. Send no announce for an empty offer, no pull without ranges, and no request without ids."],
-  'asks-in-vain in giveUp': ["A peer has reported an id as missing. Which entries still wait because of it, directly or through another waiting entry?", "giveUp removes each waiting entry that has one of the ids as a missing parent. Then it does the same for the ids of the removed entries."],
-  'stores-other-entries in giveUp': ["giveUp removes too much. Keep each entry that depends on none of the absent ids."],
-  'refuses-what-is-genuine': ["An entry is a duplicate only while isHere is true for it. Keep no list of seen or refused ids, because the entry may be needed when it comes again."],
-  'stopped-halfway': ["The answer was cut. What does the old digest still say about the rest?", "After the last piece of an answer that brought something into the log, call pull again with the same claim."],
-  'drops-later-pieces': ["Take every piece. Close the pull, or start the next one, only at the piece that is done."],
-  'asks-for-what-it-has': ["The log has grown since the last pull. Compute the ranges anew each time, with reconciliation.request."],
-  'pulls-too-much': ["Set maxBytes of each pull-request to settings.pullBytesMax."],
-  'deaf-to-strangers': ["listeners decides only who gets pushes and digests. Do not consult it before an answer."],
+  'never-compares-notes': [
+    'Follow the timer digest. Who sets it again after it has run out, and which listeners get a digest then?',
+    'elapsed sets the timer digest again each time, also if nobody listens. Choose the listeners anew each time, for example with few.',
+  ],
+  'digests-too-rare': [
+    'Setting the timer digest replaces its old time. Outside of elapsed, set it only to a time from pace.sooner(). In elapsed, always send digests, and set it to at most two minutes.',
+  ],
+  'rings-without-pause': [
+    'A delay is in milliseconds. Pass pace.next() or settings.requestRetryMs to later unchanged.',
+  ],
+  'behind-and-silent': [
+    'behind means that this node lacks entries. Whenever it is true, compare returns the effects of pull, with all ranges of reconciliation.request.',
+  ],
+  'believes-digests': [
+    'A digest says what the peer has. Keep it apart from your own vector, which only log.add changes.',
+  ],
+  'announces-to-a-digest': [
+    'Send no records in answer to a digest. A peer that is behind needs your digest, and then pulls.',
+  ],
+  'not-pushed in compare': [
+    'If offer has ids, send them to this peer in an announce with records: []. Do so also if the node is neither behind nor ahead.',
+  ],
+  'endless-talk in compare': [
+    'Two nodes run your compare. After which digest does one of them send nothing?',
+    'Answer with a digest only if this node is ahead and not behind.',
+  ],
+  livelock: [
+    'Each node is behind and ahead at once. What does your compare send then, and what does that make the other node send?',
+    'In compare, a node that is behind only pulls, also if it is ahead too. Without the digest in return, no second pull replaces the first, and the answer is taken.',
+  ],
+  'pulls-once': [
+    'An open pull may never be answered. Let a new digest start a new pull, also if pulls has one for this peer.',
+  ],
+  'pull-unanswered': [
+    'serve has to return a pull-response for every request, with the result of reconciliation.serve.',
+  ],
+  'answers-no-question': [
+    'The peer recognises the answer by its nonce. In serve, copy wish.nonce.',
+  ],
+  'forgets-its-question': [
+    'pulled did not recognise the answer. Draw the nonce once in pull, send it, and keep the same one in pulls until the last piece has come.',
+  ],
+  'answer-not-taken': [
+    'pulled has to pass the records of the answer to take. If it tests the nonce first, check that pull has stored the one that it sent.',
+  ],
+  'held-is-not-delivered in pulled': [
+    'take has changed the log, and its effects got lost. Return them on every path through pulled.',
+  ],
+  'serves-a-part': [
+    'Pass the request to reconciliation.serve unchanged, and send its records and truncated unchanged.',
+  ],
+  'serves-something-else': [
+    "Serve each request anew, with the peer's limit wish.maxBytes. Send the result even if it is empty, with its truncated and with done: true.",
+  ],
+  'never-says-done': [
+    'truncated says that there are more entries, and done that this answer is complete. The answer of serve is always done.',
+  ],
+  'heals-in-silence': [
+    'The connection is back, and both nodes notice. What does each of them not know about the other?',
+    'joined returns a digest to this peer, each time it joins.',
+  ],
+  'shares-between-nodes': ['Move that variable into create, so that each node gets its own.'],
+  restless: [
+    'The last line of the trace has a message that nobody needs. Send no announce for an empty offer, no pull without ranges, and no request without ids.',
+  ],
+  'asks-in-vain in giveUp': [
+    'A peer has reported an id as missing. Which entries still wait because of it, directly or through another waiting entry?',
+    'giveUp removes each waiting entry that has one of the ids as a missing parent. Then it does the same for the ids of the removed entries.',
+  ],
+  'stores-other-entries in giveUp': [
+    'giveUp removes too much. Keep each entry that depends on none of the absent ids.',
+  ],
+  'refuses-what-is-genuine': [
+    'An entry is a duplicate only while isHere is true for it. Keep no list of seen or refused ids, because the entry may be needed when it comes again.',
+  ],
+  'stopped-halfway': [
+    'The answer was cut. What does the old digest still say about the rest?',
+    'After the last piece of an answer that brought something into the log, call pull again with the same claim.',
+  ],
+  'drops-later-pieces': [
+    'Take every piece. Close the pull, or start the next one, only at the piece that is done.',
+  ],
+  'asks-for-what-it-has': [
+    'The log has grown since the last pull. Compute the ranges anew each time, with reconciliation.request.',
+  ],
+  'pulls-too-much': ['Set maxBytes of each pull-request to settings.pullBytesMax.'],
+  'deaf-to-strangers': [
+    'listeners decides only who gets pushes and digests. Do not consult it before an answer.',
+  ],
 
   // Step 4
-  'took-what-is-not-genuine': ["The headline says what is wrong with this record. Which test would find that, and does a record from this kind of message pass through it?", "Every record goes through open, and comes out only after all three tests: records.open, its topic, and trust.mayPublish. Add the one that is absent."],
-  'stored-what-does-not-fit': ["log.add can refuse an entry that has all its parents. settle then removes it from waiting, and does not return it."],
-  'refusal-not-counted in take': ["For each string that open returns, add note(reason, from) to the effects of take."],
-  'refusal-not-counted in open': ["Each refused record needs a note with its own reason from the table in lookup.md. A copy counts too, also that of a waiting entry."],
-  'one-refusal-spoils-all': ["After a refused record, go on with the next one of the message."],
-  'waits-without-bound': ["At the end of take, after settle, cut waiting down to settings.waitingMax entries."],
-  'waits-for-ever': ["An entry without a missing parent leaves waiting in settle, whether log.add accepts it or not."],
-  'asks-for-what-came': ["The answer was refused, so the parent is still missing. What does take do then, and what will mallory answer?", "Remember missing() at the start of take. At its end, ask only for ids that were not missing then. The timer asks for the others."],
-  'waits-for-the-unfit': ["log.add has refused a parent, and will refuse every copy of it. What becomes of its children?", "In settle, call giveUp with the id of an entry that log.add refuses."],
-  'waits-for-the-refused': ["After which refusals of open can a better copy still come, and after which not?", "For record_topic_unknown and record_not_permitted, call giveUp with claimedId(claim), in take or in open. Do this only for a verified record, because a forgery can state any id."],
-  'pulls-without-end': ["mallory's digest and her truncated promise more for ever. What can your node see for itself?", "In pulled, pull again only if this answer brought an entry into the log: take returns these in fresh."],
+  'took-what-is-not-genuine': [
+    'The headline says what is wrong with this record. Which test would find that, and does a record from this kind of message pass through it?',
+    'Every record goes through open, and comes out only after all three tests: records.open, its topic, and trust.mayPublish. Add the one that is absent.',
+  ],
+  'stored-what-does-not-fit': [
+    'log.add can refuse an entry that has all its parents. settle then removes it from waiting, and does not return it.',
+  ],
+  'refusal-not-counted in take': [
+    'For each string that open returns, add note(reason, from) to the effects of take.',
+  ],
+  'refusal-not-counted in open': [
+    'Each refused record needs a note with its own reason from the table in lookup.md. A copy counts too, also that of a waiting entry.',
+  ],
+  'one-refusal-spoils-all': ['After a refused record, go on with the next one of the message.'],
+  'waits-without-bound': [
+    'At the end of take, after settle, cut waiting down to settings.waitingMax entries.',
+  ],
+  'waits-for-ever': [
+    'An entry without a missing parent leaves waiting in settle, whether log.add accepts it or not.',
+  ],
+  'asks-for-what-came': [
+    'The answer was refused, so the parent is still missing. What does take do then, and what will mallory answer?',
+    'Remember missing() at the start of take. At its end, ask only for ids that were not missing then. The timer asks for the others.',
+  ],
+  'waits-for-the-unfit': [
+    'log.add has refused a parent, and will refuse every copy of it. What becomes of its children?',
+    'In settle, call giveUp with the id of an entry that log.add refuses.',
+  ],
+  'waits-for-the-refused': [
+    'After which refusals of open can a better copy still come, and after which not?',
+    'For record_topic_unknown and record_not_permitted, call giveUp with claimedId(claim), in take or in open. Do this only for a verified record, because a forgery can state any id.',
+  ],
+  'pulls-without-end': [
+    "mallory's digest and her truncated promise more for ever. What can your node see for itself?",
+    'In pulled, pull again only if this answer brought an entry into the log: take returns these in fresh.',
+  ],
 };

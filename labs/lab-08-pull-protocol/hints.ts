@@ -56,34 +56,93 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"asks-for-what-it-has": ["Begin a range one after your own counter. For an author that you do not know, that counter is 0."],
-"asks-for-no-entry": ["Leave out an author if `from` would be above `to`. That happens for equal counters, and also if you are ahead."],
-"leaves-a-run-out": ["Go through the authors of `claimed`, and take 0 where `held` has none. The range has everything after your counter, up to and including that of the peer."],
-"several-runs": ["What you lack of one author has no gaps. The two counters give both ends, so you need no loop over entries."],
-"asks-beyond-the-claim": ["Unlike the end of a slice, `to` belongs to the range: it is the counter of the peer. A range of one entry has `from` equal to `to`."],
-"no-power-of-two": ["Begin with 64 bits, and double them until you have as many as you want, or 65 536."],
-"no-size-of-a-filter": ["Clamp the bits to 64 at least and 65 536 at most, and compute the hashes from the clamped size."],
-"too-few-hashes": ["With few positions, another id matches all of them too often. Compute k from the bits that you return, with Math.LN2, round it, and keep it within 1 to 16."],
-"too-many-hashes": ["Each hash sets more bits, and a nearly full filter matches every id. Compute k from count and the bits that you return, round it, and keep it within 1 to 16."],
-"no-number-of-hashes": ["Try your formula with the counts 0, 1 and 1 000 000. As the last step, round k and clamp it to 1 to 16."],
-"other-length": ["The length of a Uint8Array counts bytes. Allocate bits / 8 of them."],
-"place-not-set": ["Position p is in byte p >> 3, counted from the lowest bit, in fill and in has. Set it with |=, because = erases other bits and + carries over. Do so for every position of every id."],
-"denies-an-id": ["Check how has reads a bit. A byte masked with 1 << (p & 7) gives 0 or that power of two, so compare it with 0, and not with 1."],
-"believes-too-much": ["Other ids can have set some of these bits. One bit that is 0 proves that the id is absent, so return true only after you have seen all positions."],
-"remembers-a-call": ["Each filter has its own salt and its own ids, so nothing from the last call holds for it. Create every set or cache inside the function."],
-"salt-changes-nothing": ["The positions must change from one filter to the next. Give `places` the argument `salt` of fill, and return the same salt in the filter."],
-"another-salt": ["Use the argument `salt` whole and unchanged, both for `places` and in the filter that you return."],
-"too-many-rounds": ["Print bits / count in shape. Below about 4 bits for each id, many missing entries look present in every round. Let the size grow with count."],
-"dearer-than-a-list": ["Print bits / count in shape. Beyond about 16 bits for each id, a larger filter saves hardly a round. Let a small log have a small filter."],
-"sends-what-the-peer-has": ["The filter holds what the peer has. Send an entry only if has is false for it or for one of its ancestors."],
-"effect-before-cause": ["The log has parents first already. Keep its order in your answer: go through it from the front, and do not sort."],
-"leaves-an-entry-out": ["If has is false for an entry, no other condition may keep it out of the answer. Try your code on an entry without parents."],
-"sends-twice": ["An entry can have several reasons to be sent. Decide once for each entry of the log, and add it outside the loop over its parents."],
-"sends-something-else": ["Return the entries of the log themselves, and not their ids or objects with some of their fields."],
-"leaves-a-hole": ["The filter has this entry, but that is a false positive. What do you know of its parents, even if they are false positives too?", "Keep a Set of the ids that you send, as you go through the log. Send an entry also if any of its links is in that Set, and add its own id too."],
-"looks-again-and-again": ["The log has parents first, so one pass from the front is enough. Keep the missing ids in a Set, and look up only the direct parents there."],
-"above-the-budget": ["Compare the sum with bytesMax as it would be with the next entry, before you take that entry."],
-"sends-nothing": ["Apply the budget only from the second entry on. The bytes of the first still count towards the sum."],
-"leaves-a-gap": ["A later entry may be a child of the one that you skip, and the peer could not store it. End the loop there, and do not look for a smaller one."],
-"ends-too-early": ["A sum of exactly bytesMax still fits. Check your comparison, and that each entry counts once."],
+  'asks-for-what-it-has': [
+    'Begin a range one after your own counter. For an author that you do not know, that counter is 0.',
+  ],
+  'asks-for-no-entry': [
+    'Leave out an author if `from` would be above `to`. That happens for equal counters, and also if you are ahead.',
+  ],
+  'leaves-a-run-out': [
+    'Go through the authors of `claimed`, and take 0 where `held` has none. The range has everything after your counter, up to and including that of the peer.',
+  ],
+  'several-runs': [
+    'What you lack of one author has no gaps. The two counters give both ends, so you need no loop over entries.',
+  ],
+  'asks-beyond-the-claim': [
+    'Unlike the end of a slice, `to` belongs to the range: it is the counter of the peer. A range of one entry has `from` equal to `to`.',
+  ],
+  'no-power-of-two': [
+    'Begin with 64 bits, and double them until you have as many as you want, or 65 536.',
+  ],
+  'no-size-of-a-filter': [
+    'Clamp the bits to 64 at least and 65 536 at most, and compute the hashes from the clamped size.',
+  ],
+  'too-few-hashes': [
+    'With few positions, another id matches all of them too often. Compute k from the bits that you return, with Math.LN2, round it, and keep it within 1 to 16.',
+  ],
+  'too-many-hashes': [
+    'Each hash sets more bits, and a nearly full filter matches every id. Compute k from count and the bits that you return, round it, and keep it within 1 to 16.',
+  ],
+  'no-number-of-hashes': [
+    'Try your formula with the counts 0, 1 and 1 000 000. As the last step, round k and clamp it to 1 to 16.',
+  ],
+  'other-length': ['The length of a Uint8Array counts bytes. Allocate bits / 8 of them.'],
+  'place-not-set': [
+    'Position p is in byte p >> 3, counted from the lowest bit, in fill and in has. Set it with |=, because = erases other bits and + carries over. Do so for every position of every id.',
+  ],
+  'denies-an-id': [
+    'Check how has reads a bit. A byte masked with 1 << (p & 7) gives 0 or that power of two, so compare it with 0, and not with 1.',
+  ],
+  'believes-too-much': [
+    'Other ids can have set some of these bits. One bit that is 0 proves that the id is absent, so return true only after you have seen all positions.',
+  ],
+  'remembers-a-call': [
+    'Each filter has its own salt and its own ids, so nothing from the last call holds for it. Create every set or cache inside the function.',
+  ],
+  'salt-changes-nothing': [
+    'The positions must change from one filter to the next. Give `places` the argument `salt` of fill, and return the same salt in the filter.',
+  ],
+  'another-salt': [
+    'Use the argument `salt` whole and unchanged, both for `places` and in the filter that you return.',
+  ],
+  'too-many-rounds': [
+    'Print bits / count in shape. Below about 4 bits for each id, many missing entries look present in every round. Let the size grow with count.',
+  ],
+  'dearer-than-a-list': [
+    'Print bits / count in shape. Beyond about 16 bits for each id, a larger filter saves hardly a round. Let a small log have a small filter.',
+  ],
+  'sends-what-the-peer-has': [
+    'The filter holds what the peer has. Send an entry only if has is false for it or for one of its ancestors.',
+  ],
+  'effect-before-cause': [
+    'The log has parents first already. Keep its order in your answer: go through it from the front, and do not sort.',
+  ],
+  'leaves-an-entry-out': [
+    'If has is false for an entry, no other condition may keep it out of the answer. Try your code on an entry without parents.',
+  ],
+  'sends-twice': [
+    'An entry can have several reasons to be sent. Decide once for each entry of the log, and add it outside the loop over its parents.',
+  ],
+  'sends-something-else': [
+    'Return the entries of the log themselves, and not their ids or objects with some of their fields.',
+  ],
+  'leaves-a-hole': [
+    'The filter has this entry, but that is a false positive. What do you know of its parents, even if they are false positives too?',
+    'Keep a Set of the ids that you send, as you go through the log. Send an entry also if any of its links is in that Set, and add its own id too.',
+  ],
+  'looks-again-and-again': [
+    'The log has parents first, so one pass from the front is enough. Keep the missing ids in a Set, and look up only the direct parents there.',
+  ],
+  'above-the-budget': [
+    'Compare the sum with bytesMax as it would be with the next entry, before you take that entry.',
+  ],
+  'sends-nothing': [
+    'Apply the budget only from the second entry on. The bytes of the first still count towards the sum.',
+  ],
+  'leaves-a-gap': [
+    'A later entry may be a child of the one that you skip, and the peer could not store it. End the loop there, and do not look for a smaller one.',
+  ],
+  'ends-too-early': [
+    'A sum of exactly bytesMax still fits. Check your comparison, and that each entry counts once.',
+  ],
 };

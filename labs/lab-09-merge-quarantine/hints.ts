@@ -58,40 +58,104 @@ const SPLIT: readonly string[] = ["Ask two questions of each entry of the batch,
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"fork-overlooked": ["Conflicting entries can lie anywhere in the list, and there can be more than two. Every result of `families` with more than one entry is a fork, also if previous is null."],
-"fork-invented": ["The first entries of all authors have the same previous: null. Group by author and previous together, as `families` does, and leave out groups of one."],
-"lost-without-a-fork": ["standing returns all entries that count, and not only the winners of forks. Begin with all entries, and take out those that a fork costs."],
-"order-decides": ["Reverse the list in your mind. Where does your code take the first or last of something, or rely on what it has seen so far?", "Find all forks before you judge any entry. Choose among all entries of a fork by what they contain, such as the smallest id, and keep nothing between calls."],
-"confuses-ids": ["If your comparison ends in a tie, the order of the list decides. Compare the whole ids with <, or sort them without a comparator."],
-"returns-no-set": ["Collect the ids, and not the entries, and return them in a Set."],
-"remembers-a-call": ["Create every Set and Map inside standing, and compute them from `entries` in each call."],
-"reads-ids": ["Do not take an id apart. The author is in `author`, and the position in a chain follows from `previous`."],
-"others-lose": ["Follow only `previous` when you ask whether a fork costs an entry. `parents` lead into the chains of other authors."],
-"earlier-entry-lost": ["Judge each entry, and not its author. It can lose only if it conflicts itself, or if `previous` leads from it to a conflicting entry."],
-"goes-on-after-a-fork": ["Follow `previous` all the way back, and not one step. Any conflicting entry on that way rules the entry out, also the one that won its fork."],
-"counts-again": ["Which later entry has changed the winner of this fork? Could somebody sign another one that changes it back?", "Choose by the conflicting entries alone, and not by what follows or references them. With the smallest id, for example, a loser can never win again."],
-"not-displaced": ["A new entry can make an old one lose. Compare standing of `held` with standing of old and new entries together: displaced is what only the first has."],
-"entry-twice": ["Before you join the two lists, leave out the entries of the batch whose id is in `held`. Compare ids, because a copy is another object."],
-"in-two-lists": SPLIT,
-"in-no-list": SPLIT,
-"wrong-list": SPLIT,
-"displaced-without-a-reason": ["An entry that had lost before is no news. Begin with standing(held), and not with `held`, and keep the ids that do not count after the batch."],
-"one-id-too-many": ["Build accepted, quarantined and duplicates in one pass over the batch, and not over all entries of the node."],
-"fuller-than-its-limit": ["After add has put the new item in, remove the oldest as long as there are more than itemsMax."],
-"wrong-item-left": ["Look at which end of your list add cuts, and when. The new item always stays, and the oldest leaves only if there are more than itemsMax."],
-"clock-decides": ["The position in your list records the order of arrival. Use the time only for expiry, and never sort by it."],
-"other-order": ["Keep the items in the order of the calls of add, and let list return a reversed copy. reverse changes the array itself; toReversed does not."],
-"state-outside-create": ["Move the declaration of each variable that changes into createInbox. Resetting it there is not enough, because the first inbox still uses it."],
-"item-changed": ["Keep your own data, such as the time, in an object around the item. list then returns the item untouched."],
-"stays-too-long": ["list must test each item, because after the clock was set back, a later one can expire first. An item has left when its age is exactly ttlMs."],
-"stays-too-long in save": ["Save the `now` of its add with each item, and use that time unchanged after a restart."],
-"lost-by-a-restart": ["Print `saved` in createInbox. It must have each item with its time, and the inbox must begin with them. A Map or a Set becomes {} in JSON."],
-"leaves-too-early": ["Store the `now` of its add with each item, and never adjust it. Compare it only with the `now` of the current call, also if the clock went back."],
-"restart-forgets-the-order": ["save and createInbox must agree on which end is the oldest. Save an array in the order in which you keep the items, which need not be that of list."],
-"save-changes-the-inbox": ["splice, reverse and sort change the array itself. Let save work on a copy."],
-"forgery-replaces": ["Where add looks for a copy, compare all of item.key, and not item.id."],
-"same-claim-twice": ["Let add return early if an unexpired item has the same key. Compare the keys, because a copy is another object."],
-"kept-out-for-ever": ["In add, remove all expired items before you look for the key. If you keep the keys separately, each must leave with its item."],
-"copy-renews": ["If an unexpired item has this key, return from add without removing or storing it again."],
-"copy-pushes-out": ["Change the order in add: look for the key first, and make room only for a new item."],
+  'fork-overlooked': [
+    'Conflicting entries can lie anywhere in the list, and there can be more than two. Every result of `families` with more than one entry is a fork, also if previous is null.',
+  ],
+  'fork-invented': [
+    'The first entries of all authors have the same previous: null. Group by author and previous together, as `families` does, and leave out groups of one.',
+  ],
+  'lost-without-a-fork': [
+    'standing returns all entries that count, and not only the winners of forks. Begin with all entries, and take out those that a fork costs.',
+  ],
+  'order-decides': [
+    'Reverse the list in your mind. Where does your code take the first or last of something, or rely on what it has seen so far?',
+    'Find all forks before you judge any entry. Choose among all entries of a fork by what they contain, such as the smallest id, and keep nothing between calls.',
+  ],
+  'confuses-ids': [
+    'If your comparison ends in a tie, the order of the list decides. Compare the whole ids with <, or sort them without a comparator.',
+  ],
+  'returns-no-set': ['Collect the ids, and not the entries, and return them in a Set.'],
+  'remembers-a-call': [
+    'Create every Set and Map inside standing, and compute them from `entries` in each call.',
+  ],
+  'reads-ids': [
+    'Do not take an id apart. The author is in `author`, and the position in a chain follows from `previous`.',
+  ],
+  'others-lose': [
+    'Follow only `previous` when you ask whether a fork costs an entry. `parents` lead into the chains of other authors.',
+  ],
+  'earlier-entry-lost': [
+    'Judge each entry, and not its author. It can lose only if it conflicts itself, or if `previous` leads from it to a conflicting entry.',
+  ],
+  'goes-on-after-a-fork': [
+    'Follow `previous` all the way back, and not one step. Any conflicting entry on that way rules the entry out, also the one that won its fork.',
+  ],
+  'counts-again': [
+    'Which later entry has changed the winner of this fork? Could somebody sign another one that changes it back?',
+    'Choose by the conflicting entries alone, and not by what follows or references them. With the smallest id, for example, a loser can never win again.',
+  ],
+  'not-displaced': [
+    'A new entry can make an old one lose. Compare standing of `held` with standing of old and new entries together: displaced is what only the first has.',
+  ],
+  'entry-twice': [
+    'Before you join the two lists, leave out the entries of the batch whose id is in `held`. Compare ids, because a copy is another object.',
+  ],
+  'in-two-lists': SPLIT,
+  'in-no-list': SPLIT,
+  'wrong-list': SPLIT,
+  'displaced-without-a-reason': [
+    'An entry that had lost before is no news. Begin with standing(held), and not with `held`, and keep the ids that do not count after the batch.',
+  ],
+  'one-id-too-many': [
+    'Build accepted, quarantined and duplicates in one pass over the batch, and not over all entries of the node.',
+  ],
+  'fuller-than-its-limit': [
+    'After add has put the new item in, remove the oldest as long as there are more than itemsMax.',
+  ],
+  'wrong-item-left': [
+    'Look at which end of your list add cuts, and when. The new item always stays, and the oldest leaves only if there are more than itemsMax.',
+  ],
+  'clock-decides': [
+    'The position in your list records the order of arrival. Use the time only for expiry, and never sort by it.',
+  ],
+  'other-order': [
+    'Keep the items in the order of the calls of add, and let list return a reversed copy. reverse changes the array itself; toReversed does not.',
+  ],
+  'state-outside-create': [
+    'Move the declaration of each variable that changes into createInbox. Resetting it there is not enough, because the first inbox still uses it.',
+  ],
+  'item-changed': [
+    'Keep your own data, such as the time, in an object around the item. list then returns the item untouched.',
+  ],
+  'stays-too-long': [
+    'list must test each item, because after the clock was set back, a later one can expire first. An item has left when its age is exactly ttlMs.',
+  ],
+  'stays-too-long in save': [
+    'Save the `now` of its add with each item, and use that time unchanged after a restart.',
+  ],
+  'lost-by-a-restart': [
+    'Print `saved` in createInbox. It must have each item with its time, and the inbox must begin with them. A Map or a Set becomes {} in JSON.',
+  ],
+  'leaves-too-early': [
+    'Store the `now` of its add with each item, and never adjust it. Compare it only with the `now` of the current call, also if the clock went back.',
+  ],
+  'restart-forgets-the-order': [
+    'save and createInbox must agree on which end is the oldest. Save an array in the order in which you keep the items, which need not be that of list.',
+  ],
+  'save-changes-the-inbox': [
+    'splice, reverse and sort change the array itself. Let save work on a copy.',
+  ],
+  'forgery-replaces': ['Where add looks for a copy, compare all of item.key, and not item.id.'],
+  'same-claim-twice': [
+    'Let add return early if an unexpired item has the same key. Compare the keys, because a copy is another object.',
+  ],
+  'kept-out-for-ever': [
+    'In add, remove all expired items before you look for the key. If you keep the keys separately, each must leave with its item.',
+  ],
+  'copy-renews': [
+    'If an unexpired item has this key, return from add without removing or storing it again.',
+  ],
+  'copy-pushes-out': [
+    'Change the order in add: look for the key first, and make room only for a new item.',
+  ],
 };

@@ -56,25 +56,66 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"believed-too-long": ["Try your comparison with `now` equal to untilMs. That claim must be left out."],
-"other-claims": ["current only filters. Compare `now` with untilMs as they are, without rounding, and keep the claims themselves."],
-"address-twice": ["If a claim has this DID and this address, put the new one in its position. Only a new address goes to places."],
-"keeps-its-first-end": ["Follow a known address through take. Its claim must be replaced by one with a new untilMs, and the test for a full table must not stop a DID that is in the table."],
-"not-listed in places": ["places is also asked about the first address of a peer. If `known` is empty, the result must have `fresh`."],
-"not-listed in 11.5": ["A peer can have several rows. Compare the number of different DIDs with PEERS_MAX, without the new one."],
-"changes-the-old-table": ["push, splice, sort and assignments to a claim change what the caller holds. Build a new array with filter or map, and a new object for a refreshed claim."],
-"goodbye-ignored": ["A goodbye is an announcement whose ttlSeconds is 0. Handle it before the other cases: return the table without the claim that has this DID and this address."],
-"goodbye-ends-another-address": ["Remove a claim only if its DID and its whole address, with the port, are those of the goodbye."],
-"goodbye-ends-a-neighbour": ["Two peers can have the same address. Remove a claim only if its DID matches too."],
-"ttl-in-milliseconds": ["Multiply the seconds by 1 000 before you add them to `now`. Check that your limit of a day has the unit of what it limits."],
-"longer-than-a-day": ["Limit ttlSeconds to 86 400 before you compute untilMs, both for a new address and for a refreshed one."],
-"other-end": ["Limit the TTL to a day first, and add `now` afterwards. No older claim has a part in the result, even if it would last longer."],
-"other-end in places": ["places only chooses among claims. Return `fresh` with the untilMs that it came with."],
-"unannounced-address": ["A spoofed address would last as long as the real peer announces itself. Keep or drop the other claims of this peer, but leave their untilMs as it is."],
-"no-bound": ["Count the different DIDs before you add a new one. With exactly PEERS_MAX of them, the table is full already."],
-"loses-another-peer": ["Split the table by DID first, and pass on the unexpired claims of all other peers, also those at the same address. If the table is full, it is the new peer that stays out."],
-"refused-by-ghosts": ["Count and search in the result of current, and not in `table` itself."],
-"hidden-by-a-liar": ["The attacker can be first, last and most frequent, with any port and TTL. What do all of the spoofed addresses still have in common?", "Let a new address replace a claim of its own host, so that one host cannot push out another. Compare the results of hostOf with ===, and keep room for at least two hosts."],
-"hidden-by-a-liar in take": ["Leave places as it is. In take, a known address replaces only its own claim, and the other claims of the peer stay in their order. For a new address, keep all that places returns."],
-"keeps-everything": ["places must return at most four claims, with `fresh` counted. When you choose one to drop, think of which host has sent the most."],
+  'believed-too-long': [
+    'Try your comparison with `now` equal to untilMs. That claim must be left out.',
+  ],
+  'other-claims': [
+    'current only filters. Compare `now` with untilMs as they are, without rounding, and keep the claims themselves.',
+  ],
+  'address-twice': [
+    'If a claim has this DID and this address, put the new one in its position. Only a new address goes to places.',
+  ],
+  'keeps-its-first-end': [
+    'Follow a known address through take. Its claim must be replaced by one with a new untilMs, and the test for a full table must not stop a DID that is in the table.',
+  ],
+  'not-listed in places': [
+    'places is also asked about the first address of a peer. If `known` is empty, the result must have `fresh`.',
+  ],
+  'not-listed in 11.5': [
+    'A peer can have several rows. Compare the number of different DIDs with PEERS_MAX, without the new one.',
+  ],
+  'changes-the-old-table': [
+    'push, splice, sort and assignments to a claim change what the caller holds. Build a new array with filter or map, and a new object for a refreshed claim.',
+  ],
+  'goodbye-ignored': [
+    'A goodbye is an announcement whose ttlSeconds is 0. Handle it before the other cases: return the table without the claim that has this DID and this address.',
+  ],
+  'goodbye-ends-another-address': [
+    'Remove a claim only if its DID and its whole address, with the port, are those of the goodbye.',
+  ],
+  'goodbye-ends-a-neighbour': [
+    'Two peers can have the same address. Remove a claim only if its DID matches too.',
+  ],
+  'ttl-in-milliseconds': [
+    'Multiply the seconds by 1 000 before you add them to `now`. Check that your limit of a day has the unit of what it limits.',
+  ],
+  'longer-than-a-day': [
+    'Limit ttlSeconds to 86 400 before you compute untilMs, both for a new address and for a refreshed one.',
+  ],
+  'other-end': [
+    'Limit the TTL to a day first, and add `now` afterwards. No older claim has a part in the result, even if it would last longer.',
+  ],
+  'other-end in places': [
+    'places only chooses among claims. Return `fresh` with the untilMs that it came with.',
+  ],
+  'unannounced-address': [
+    'A spoofed address would last as long as the real peer announces itself. Keep or drop the other claims of this peer, but leave their untilMs as it is.',
+  ],
+  'no-bound': [
+    'Count the different DIDs before you add a new one. With exactly PEERS_MAX of them, the table is full already.',
+  ],
+  'loses-another-peer': [
+    'Split the table by DID first, and pass on the unexpired claims of all other peers, also those at the same address. If the table is full, it is the new peer that stays out.',
+  ],
+  'refused-by-ghosts': ['Count and search in the result of current, and not in `table` itself.'],
+  'hidden-by-a-liar': [
+    'The attacker can be first, last and most frequent, with any port and TTL. What do all of the spoofed addresses still have in common?',
+    'Let a new address replace a claim of its own host, so that one host cannot push out another. Compare the results of hostOf with ===, and keep room for at least two hosts.',
+  ],
+  'hidden-by-a-liar in take': [
+    'Leave places as it is. In take, a known address replaces only its own claim, and the other claims of the peer stay in their order. For a new address, keep all that places returns.',
+  ],
+  'keeps-everything': [
+    'places must return at most four claims, with `fresh` counted. When you choose one to drop, think of which host has sent the most.',
+  ],
 };

@@ -56,24 +56,66 @@ export const hints: Hints = {
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"two-decisions": ["Two quorums of q among n members share at least 2q - n members. How many must they share, so that one of these is honest?", "They must share more than f. Solve 2q - n > f for q, and take the next whole number that is strictly above the bound."],
-"liars-can-stop-it": ["If f members never vote, n - f votes are all that can come. That is the largest quorum that works."],
-"counts-repeated": ["Count voters, and not votes: put the numbers of the voters into a Set. A Set of vote objects keeps the copies."],
-"counts-stranger": ["The members have the numbers 0 to members - 1. Leave out every other voter before you count."],
-"counts-other-state": ["Compare the whole state of each vote with the argument `state` before you count its voter."],
-"enough-is-refused": ["Print your count: exactly votesMin(members) voters are enough. If it is too low, look for what loses voters, such as a bit mask, which holds only 32."],
-"one-vote-spoils-it": ["Skip a vote that does not count, and go on. A vote of a member for this state counts, whatever else that member has signed."],
-"counts-short": ["Compare the number of voters with votesMin(members). With a lower threshold, two states could both have a certificate."],
-"too-often-unsafe": ["A sample can have a larger share of Byzantine agents than the swarm. Let unsafeChance judge each size for these arguments, and return one for which it is at most 1 in 10 000."],
-"no-such-committee": ["Return a whole number from 1 to `agents` on every path. Even without Byzantine agents, one member must vote."],
-"too-many-voters": ["The safe size depends on the share of Byzantine agents, and hardly on the size of the swarm. Search upwards from 1 with unsafeChance, and stop at the first safe size."],
-"signs-twice": ["vouch is called again after each message. Which field of the memory shows what it has answered before?", "If memory.vouched is set, return it before you look at any state or vote."],
-"never-signs": ["The first vote needs no votes of others. If the agent has not voted, choose from memory.states as soon as there is one."],
-"signs-for-anything": ["Choose only from memory.states. If that list is empty, return undefined, and no other value."],
-"accepts-too-early": ["Count the votes of each state separately, and compare that count with the argument votesMin. Neither the total of all votes nor a lead over another state decides."],
-"waits-for-more": ["Several votes can come in one message, so the count can jump over votesMin. Test each state for votesMin votes or more."],
-"refuses-the-other-state": ["An agent can be outvoted. Count for every state in the memory: memory.vouched limits how it votes, and not what it decides."],
-"votes-do-not-travel": ["Which votes in the memory does tells leave out? The next agent may lack any of them, so relay those of other voters, old ones, and that of voter 0 too."],
-"enough-and-undecided": ["Select the votes for one state first, and count them afterwards. Do not reduce the memory to one vote for each voter, or remove a voter who signed both states."],
-"proof-is-not-handed-on": ["tells cannot know which votes make the certificate. It may need votes against this agent's own choice, and second votes of a member, so leave none out."],
+  'two-decisions': [
+    'Two quorums of q among n members share at least 2q - n members. How many must they share, so that one of these is honest?',
+    'They must share more than f. Solve 2q - n > f for q, and take the next whole number that is strictly above the bound.',
+  ],
+  'liars-can-stop-it': [
+    'If f members never vote, n - f votes are all that can come. That is the largest quorum that works.',
+  ],
+  'counts-repeated': [
+    'Count voters, and not votes: put the numbers of the voters into a Set. A Set of vote objects keeps the copies.',
+  ],
+  'counts-stranger': [
+    'The members have the numbers 0 to members - 1. Leave out every other voter before you count.',
+  ],
+  'counts-other-state': [
+    'Compare the whole state of each vote with the argument `state` before you count its voter.',
+  ],
+  'enough-is-refused': [
+    'Print your count: exactly votesMin(members) voters are enough. If it is too low, look for what loses voters, such as a bit mask, which holds only 32.',
+  ],
+  'one-vote-spoils-it': [
+    'Skip a vote that does not count, and go on. A vote of a member for this state counts, whatever else that member has signed.',
+  ],
+  'counts-short': [
+    'Compare the number of voters with votesMin(members). With a lower threshold, two states could both have a certificate.',
+  ],
+  'too-often-unsafe': [
+    'A sample can have a larger share of Byzantine agents than the swarm. Let unsafeChance judge each size for these arguments, and return one for which it is at most 1 in 10 000.',
+  ],
+  'no-such-committee': [
+    'Return a whole number from 1 to `agents` on every path. Even without Byzantine agents, one member must vote.',
+  ],
+  'too-many-voters': [
+    'The safe size depends on the share of Byzantine agents, and hardly on the size of the swarm. Search upwards from 1 with unsafeChance, and stop at the first safe size.',
+  ],
+  'signs-twice': [
+    'vouch is called again after each message. Which field of the memory shows what it has answered before?',
+    'If memory.vouched is set, return it before you look at any state or vote.',
+  ],
+  'never-signs': [
+    'The first vote needs no votes of others. If the agent has not voted, choose from memory.states as soon as there is one.',
+  ],
+  'signs-for-anything': [
+    'Choose only from memory.states. If that list is empty, return undefined, and no other value.',
+  ],
+  'accepts-too-early': [
+    'Count the votes of each state separately, and compare that count with the argument votesMin. Neither the total of all votes nor a lead over another state decides.',
+  ],
+  'waits-for-more': [
+    'Several votes can come in one message, so the count can jump over votesMin. Test each state for votesMin votes or more.',
+  ],
+  'refuses-the-other-state': [
+    'An agent can be outvoted. Count for every state in the memory: memory.vouched limits how it votes, and not what it decides.',
+  ],
+  'votes-do-not-travel': [
+    'Which votes in the memory does tells leave out? The next agent may lack any of them, so relay those of other voters, old ones, and that of voter 0 too.',
+  ],
+  'enough-and-undecided': [
+    'Select the votes for one state first, and count them afterwards. Do not reduce the memory to one vote for each voter, or remove a voter who signed both states.',
+  ],
+  'proof-is-not-handed-on': [
+    "tells cannot know which votes make the certificate. It may need votes against this agent's own choice, and second votes of a member, so leave none out.",
+  ],
 };

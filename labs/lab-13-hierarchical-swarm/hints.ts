@@ -48,29 +48,77 @@ const BY_RANK: readonly string[] = ["Only `rank` depends on the seed, and each m
 
 /** For a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
-"in-no-group": ["Check both ends: the last group can be smaller than `size`, and agent 0 is a member although 0 is falsy."],
-"in-two-groups": ["Each group must begin where the one before it ends, and slice leaves out its end index. Super-peers connect the groups later."],
-"stranger-in-a-group": ["Put the values of `members` into the groups, and not their indexes. A for...in loop gives indexes."],
-"group-too-large": ["`size` counts the members of one group, and not the groups. Begin a new group after that many members."],
-"too-many-groups": ["Fill each group before you begin the next, and begin one only if a member is left. Look for an empty group at the end."],
-"known-before-the-seed": BY_RANK,
-"unequal-chances": BY_RANK,
-"wrong-number-of-ambassadors": ["A separate draw for each member gives the right number only on average. Order the members by rank, and take `count` of them, or all if there are fewer."],
-"ambassador-twice": ["Draw without replacement: take the beginning of one list that is ordered by rank. A group with fewer than `count` members has fewer super-peers."],
-"changes-the-group": ["sort and splice change the array itself. Use toSorted, or work on a copy."],
-"ambassador-of-another-group": ["Check whether you return ranks or indexes. Sort the agents themselves, and call rank only to compare them."],
-"not-determined-by-the-seed": ["Remove each counter or cache that outlives the call. `rank` is the only source of chance that all agents share."],
-"part-is-never-chosen": ["Rank all members of the group before you cut the list, however long it is."],
-"work-grows-too-fast": ["filter, splice, shift and a slice of the whole rest each touch all remaining members. Move an index through the list, and copy only the members of one group at each step."],
-"missing-in-the-lowest-level": ["Make the lowest level from all numbers 0 to agents - 1, and leave it unchanged when you build the next one."],
-"too-many-in-the-lowest-level": ["`agents` is a count. The lowest level has each number from 0 to agents - 1 once."],
-"lowest-group-too-large": ["Take the size from the argument `design` of levels, and not from a constant or from your function of that name."],
-"too-many-levels": ["design.size limits only the lowest level. If you reach a third level, put all its members into one group, and stop."],
-"not-the-ambassadors": ["Build each level from the one directly below it. Call ambassadors for each group there, with design.ambassadors, and group only these agents."],
-"levels-ignore-the-seed": ["Choose with ambassadors and `rank` for every group that has a level above it: also in a higher level, and also if the group is not full."],
-"never-hears-it": ["Draw your levels, and follow the update upwards from its group. Where could it cross to the group that it misses?", "Every group needs super-peers one level up, until a level is a single group. If you reach a third level, make it one group, however large."],
-"cut-off-by-silence": ["One super-peer crashes with a chance of 1 in 10. How likely is it that all k of a group crash?", "Each further super-peer divides the risk by 10, and with three levels an agent depends on two groups. Raise `ambassadors` until both risks together are below 1 in 2 000."],
-"groups-across-sites": ["Write down where your first three groups begin and end. Sites begin at 0, 100 and 200: choose a size with which no group crosses such a border."],
-"too-many-ambassadors": ["The share of super-peers is ambassadors / size. Make a group as large as a site, and take the fewest super-peers with which 13.5 passes."],
-"groups-of-strangers": ["Do not deal the members out like cards. Cut the list into consecutive pieces."],
+  'in-no-group': [
+    'Check both ends: the last group can be smaller than `size`, and agent 0 is a member although 0 is falsy.',
+  ],
+  'in-two-groups': [
+    'Each group must begin where the one before it ends, and slice leaves out its end index. Super-peers connect the groups later.',
+  ],
+  'stranger-in-a-group': [
+    'Put the values of `members` into the groups, and not their indexes. A for...in loop gives indexes.',
+  ],
+  'group-too-large': [
+    '`size` counts the members of one group, and not the groups. Begin a new group after that many members.',
+  ],
+  'too-many-groups': [
+    'Fill each group before you begin the next, and begin one only if a member is left. Look for an empty group at the end.',
+  ],
+  'known-before-the-seed': BY_RANK,
+  'unequal-chances': BY_RANK,
+  'wrong-number-of-ambassadors': [
+    'A separate draw for each member gives the right number only on average. Order the members by rank, and take `count` of them, or all if there are fewer.',
+  ],
+  'ambassador-twice': [
+    'Draw without replacement: take the beginning of one list that is ordered by rank. A group with fewer than `count` members has fewer super-peers.',
+  ],
+  'changes-the-group': [
+    'sort and splice change the array itself. Use toSorted, or work on a copy.',
+  ],
+  'ambassador-of-another-group': [
+    'Check whether you return ranks or indexes. Sort the agents themselves, and call rank only to compare them.',
+  ],
+  'not-determined-by-the-seed': [
+    'Remove each counter or cache that outlives the call. `rank` is the only source of chance that all agents share.',
+  ],
+  'part-is-never-chosen': [
+    'Rank all members of the group before you cut the list, however long it is.',
+  ],
+  'work-grows-too-fast': [
+    'filter, splice, shift and a slice of the whole rest each touch all remaining members. Move an index through the list, and copy only the members of one group at each step.',
+  ],
+  'missing-in-the-lowest-level': [
+    'Make the lowest level from all numbers 0 to agents - 1, and leave it unchanged when you build the next one.',
+  ],
+  'too-many-in-the-lowest-level': [
+    '`agents` is a count. The lowest level has each number from 0 to agents - 1 once.',
+  ],
+  'lowest-group-too-large': [
+    'Take the size from the argument `design` of levels, and not from a constant or from your function of that name.',
+  ],
+  'too-many-levels': [
+    'design.size limits only the lowest level. If you reach a third level, put all its members into one group, and stop.',
+  ],
+  'not-the-ambassadors': [
+    'Build each level from the one directly below it. Call ambassadors for each group there, with design.ambassadors, and group only these agents.',
+  ],
+  'levels-ignore-the-seed': [
+    'Choose with ambassadors and `rank` for every group that has a level above it: also in a higher level, and also if the group is not full.',
+  ],
+  'never-hears-it': [
+    'Draw your levels, and follow the update upwards from its group. Where could it cross to the group that it misses?',
+    'Every group needs super-peers one level up, until a level is a single group. If you reach a third level, make it one group, however large.',
+  ],
+  'cut-off-by-silence': [
+    'One super-peer crashes with a chance of 1 in 10. How likely is it that all k of a group crash?',
+    'Each further super-peer divides the risk by 10, and with three levels an agent depends on two groups. Raise `ambassadors` until both risks together are below 1 in 2 000.',
+  ],
+  'groups-across-sites': [
+    'Write down where your first three groups begin and end. Sites begin at 0, 100 and 200: choose a size with which no group crosses such a border.',
+  ],
+  'too-many-ambassadors': [
+    'The share of super-peers is ambassadors / size. Make a group as large as a site, and take the fewest super-peers with which 13.5 passes.',
+  ],
+  'groups-of-strangers': [
+    'Do not deal the members out like cards. Cut the list into consecutive pieces.',
+  ],
 };

@@ -14,9 +14,9 @@ export const bestOf = (lab: Lab, state: StateFile): Best | undefined => {
 export const keepBest = (lab: Lab, { checks, code }: Result, state: StateFile): void => {
   const figure = checks.find((check) => check.figure)?.figure;
   if (!figure) return;
-  const { value, better } = figure;
+  const { value, price, better } = figure;
   const before = bestOf(lab, state)?.value;
   if (before === undefined || (better === 'less' ? value < before : value > before)) {
-    state.update(lab.name, { best: { value, before, code, edition: editionOf(lab.name) } });
+    state.update(lab.name, { best: { value, price, before, code, edition: editionOf(lab.name) } });
   }
 };

@@ -18,6 +18,8 @@ export type Earlier = Pick<LabProgress, 'code' | 'verdicts' | 'points'>;
 /** The best figure that a whole pass has reached. */
 export interface Best {
   readonly value: number;
+  /** What that figure left out. */
+  readonly price?: string | undefined;
   /** The best that it replaced. */
   readonly before?: number | undefined;
   /** Hash of the code that reached it. */

@@ -227,7 +227,10 @@ const judgeEnd = (
     const asked = run.events.findLast(
       (event) => event.on === 'say' && event.node === stuck && event.said.type === 'request',
     );
-    const near = concerns(stuck, asked?.on === 'say' ? asked.said.ids : [], run);
+    const unstored = Object.keys(run.written).filter((entry) => !holds(stuck, entry));
+    const concerned = concerns(stuck, asked?.on === 'say' ? asked.said.ids : unstored, run);
+    const near = (event: Event): boolean =>
+      concerned(event) && !(event.on === 'say' && event.said.type === 'digest');
     const about = { node: stuck };
     return { ...whyStuck(run, stuck), input, trace: traceOf(run, undefined, near, closing), about };
   }

@@ -96,7 +96,7 @@ export const judgeOrder = (typed: string, saw: Given): Finding | undefined => {
   return {
     ...compared(typed, saw),
     diagnosis: 'keys-out-of-order',
-    headline: `The key ${shown(keys[place]!)} comes before ${shown(right[place]!)}`,
+    headline: `The key ${shown(keys[place]!)} comes before ${shown(right[place]!)}, and belongs after it`,
     because: 'every node sorts the keys of every object as strings, by their UTF-16 code units',
   };
 };

@@ -31,8 +31,8 @@ const SCHEDULE: Schedule = {
 
 /** The mean time from the writing of an entry until the last node delivers it. */
 const delayText = ({ events }: WorldRun): string => {
-  const writes = events.filter((event) => event.on === 'write');
-  const deliveries = events.filter((event) => event.on === 'deliver');
+  const writes = events.flatMap((event) => (event.on === 'write' ? [event] : []));
+  const deliveries = events.flatMap((event) => (event.on === 'deliver' ? [event] : []));
   const totalMs = writes.reduce(
     (sum, { entry, atMs }) =>
       sum + (deliveries.findLast((each) => each.entry === entry)?.atMs ?? atMs) - atMs,

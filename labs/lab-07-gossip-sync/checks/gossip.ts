@@ -129,7 +129,7 @@ export const gossipChecks: readonly Check[] = [
   withScenes(
     inWorlds({
       id: '07.10',
-      after: ['07.5', '07.7', '07.8'],
+      after: ['07.5', '07.7', '07.8', '07.9'],
       law: 'Any peer that asks gets everything, in as many short answers as that takes',
       points: 6,
       place: at('pulled'),

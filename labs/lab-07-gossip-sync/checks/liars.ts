@@ -263,6 +263,11 @@ export const liarChecks: readonly Check[] = [
       rules: Object.entries(RULES).map(([key, name]) => ({
         name,
         isTriedBy: ({ lie }: Told) => STORIES[lie].rule === key,
+        judge(told: Told, run: WorldRun) {
+          const finding = judge(told, run);
+          // This is looked for last, so the run has kept the other rules.
+          return key !== 'ending' && finding?.diagnosis === 'waits-for-ever' ? undefined : finding;
+        },
       })),
       inputText,
       describe: (_, run) => linesWithDrops(run),

@@ -57,7 +57,7 @@ export const create: CreateGossip = (options) => {
   /** 07.5 Afterwards, only entries with a missing parent wait. Returns those that entered the log, parents first. */
   const settle = (): readonly SignedRecord[] => todo('07.5');
 
-  /** 07.5 The push, to at least one listener other than `from`, if there is one. No new entry, no message. */
+  /** 07.5 The push, to at least two listeners other than `from`, as far as there are any. No new entry, no message. */
   const announce = (fresh: readonly SignedRecord[], from: Did): readonly Effect[] => todo('07.5');
 
   /**

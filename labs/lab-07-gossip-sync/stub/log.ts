@@ -37,7 +37,10 @@ export const create: CreateTopicLog = (topic) => {
      */
     add: (record) => todo('07.4'),
 
-    /** 07.4 The version vector of the log. Two entries with one author and one number count once. */
+    /**
+     * 07.4 The version vector of the log. Two entries can have the same number, such as ann#1 and ann#1b. Both enter,
+     * at any time, and they count once.
+     */
     clock: () => todo('07.4'),
 
     /** Given: the vector of one entry, by your `ofRecord`. */

@@ -46,6 +46,11 @@ it.each([
   expect((await verdictOf({ better, value })).at(-2)).toContain(text);
 });
 
+it('says what the best has cost, if this pass has another price', async () => {
+  await verdictOf({ value: 100, price: '46 s' });
+  expect((await verdictOf({ value: 140, price: '4 s' })).at(-2)).toContain('then: 46 s');
+});
+
 it('counts no other code, no single check, no other layers and no failure', async () => {
   await verdictOf({ value: 200 });
   const verdicts = [

@@ -63,7 +63,7 @@ const push = [
   gossip(
     EFFECTS,
     '07.5',
-    `few([...listeners].filter((peer) => peer !== from && fresh.length > 0), random)
+    `few([...listeners].filter((peer) => peer !== from && fresh.length > 0), random).slice(0, 2)
     .map((peer) => send(peer, { type: 'announce', topic, records: fresh.map(asJson), ids: [] }))`,
   ),
   gossip(

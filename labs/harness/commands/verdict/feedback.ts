@@ -115,10 +115,10 @@ const linesIn = (result: Result, context: FeedbackContext, room: Room): string[]
 
 /** Everything that is said about a result. */
 export const feedback = (result: Result, context: FeedbackContext): string[] => {
-  const { checks, problem } = result;
+  const { checks, problem, remarks = [] } = result;
   if (problem) return [...header(result, context), ...loadLines(problem, context)];
-  // A passed check is graded alone to see its remarks and measurements.
-  if (context.all || (checks.length === 1 && !firstOpen(checks))) {
+  // A passed check is graded alone to see its remarks, or else its measurements.
+  if (context.all || (checks.length === 1 && !firstOpen(checks) && remarks.length === 0)) {
     return linesIn(result, { ...context, all: true }, FULL_ROOM);
   }
   const room = roomThatFits(

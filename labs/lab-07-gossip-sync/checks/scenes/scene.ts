@@ -200,6 +200,12 @@ export const withScenes = (
         name: rule.name,
         isTriedBy: (input) =>
           isScene(input) ? RULES[sceneOf(input).rule!] === rule.name : rule.isTriedBy(input),
+        judge: (input, run) =>
+          isScene(input)
+            ? judgeScene(check.id, sceneOf(input), run as WorldRun)
+            : rule.judge
+              ? rule.judge(input, run)
+              : check.judge(input, run),
       })),
     }),
     observe(parts, input, others, load) {
