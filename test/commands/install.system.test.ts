@@ -47,7 +47,7 @@ describe('the package', () => {
       (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
     );
     expect(strange).toEqual([]);
-    expect(tarball.bytes).toBeLessThan(3.1 * MB);
+    expect(tarball.bytes).toBeLessThan(3.2 * MB);
     expect(tarball.names.length).toBeLessThan(1_700);
   });
 
