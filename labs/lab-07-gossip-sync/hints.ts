@@ -135,7 +135,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'takes-twice': ['add returns true only for news. Refuse an entry whose id the log has.'],
   'takes-what-does-not-follow': [
-    'All parents of this entry are there, but it does not continue its chain. Refuse it in add: the given function fits tests what the line because states.',
+    'All parents of this entry are there, but it does not continue its chain. Let add refuse an entry that does not fit, as the line because describes it.',
   ],
   'refuses-the-next': [
     "Decide by the entry's id and its parents, and not by the version vector. Two different entries with one number both enter.",
@@ -182,7 +182,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'not-pushed in announce': [
     'Find the last node in the trace that has the entry. Did it announce it to nobody, or to too few?',
-    'If to too few: leave out the sender first, and then tell at least two listeners. If to nobody: take has to return the effects of announce for every new entry, whether it is its own, from a peer or from a file.',
+    'If to too few: leave out the sender first, and then tell at least two listeners. If to nobody: follow that entry from settle into the records of the message. Each entry of fresh belongs there, whether it came from this node, a peer or a file.',
   ],
   'pushes-to-who-left': [
     'left deletes exactly this peer from listeners, and nobody if it is no listener. Choose from that set anew for each push.',
@@ -200,11 +200,17 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'The entry waits, but no request goes out. After settle, take has to return the effects of ask for each parent that has become missing in this call, also if nothing entered the log.',
   ],
   'dropped-on-arrival': [
-    'Follow this message from receive with console.log. Each of its records must reach waiting, and leave it only through log.add or giveUp.',
+    'Print waiting before and after the arrival of this entry. It must reach waiting, also if a parent is missing, and leave it only through log.add or giveUp.',
+  ],
+  'stores-other-entries': [
+    'The usual runs work, and the line because names the special case of this one. Print waiting and your effects at each of its inputs, and find the first that differs from what you expect.',
+  ],
+  'stores-other-entries in ask': [
+    'If peer is self, send nothing, but set the timer ask. Then askAgain chooses a listener.',
   ],
   'asks-once': [
     'Who tells your node that its request was lost?',
-    "Nobody does. Return later(settings.requestRetryMs, 'ask') together with each request.",
+    "Nobody does. Return later(settings.requestRetryMs, 'ask') together with each request. A much longer delay leaves the gap open for too long.",
   ],
   'rings-without-asking': [
     'As long as missing() has ids, askAgain has to send a request to a listener, and set the timer again.',
@@ -277,8 +283,8 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'answer-not-taken': [
     'pulled has to pass the records of the answer to take. If it tests the nonce first, check that pull has stored the one that it sent.',
   ],
-  'held-is-not-delivered in pulled': [
-    'take has changed the log, and its effects got lost. Return them on every path through pulled.',
+  'held-is-not-delivered': [
+    'log.add has accepted this entry, but its effects did not reach the node. Let only take and settle add entries, give each the effects store and deliver, and return the effects of take on every path.',
   ],
   'serves-a-part': [
     'Pass the request to reconciliation.serve unchanged, and send its records and truncated unchanged.',
@@ -298,7 +304,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'The last line of the trace has a message that nobody needs. Send no announce for an empty offer, no pull without ranges, and no request without ids.',
   ],
   'asks-in-vain in giveUp': [
-    'A peer has reported an id as missing. Which entries still wait because of it, directly or through another waiting entry?',
+    'When an id is given up, which entries still wait because of it, directly or through another waiting entry?',
     'giveUp removes each waiting entry that has one of the ids as a missing parent. Then it does the same for the ids of the removed entries.',
   ],
   'stores-other-entries in giveUp': [
@@ -335,6 +341,9 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'refusal-not-counted in open': [
     'Each refused record needs a note with its own reason from the table in lookup.md. A copy counts too, also that of a waiting entry.',
+  ],
+  'stores-other-entries in 07.11': [
+    'A refused record has cost a valid entry. After a duplicate or a forgery, change nothing and go on with the next record. Call giveUp only for a verified entry that can never enter, and that the log lacks.',
   ],
   'one-refusal-spoils-all': ['After a refused record, go on with the next one of the message.'],
   'waits-without-bound': [

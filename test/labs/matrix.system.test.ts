@@ -286,7 +286,6 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
             },
           ),
         );
-        (await import('node:fs')).appendFileSync(`== ${mutant.name}\n${rows.join('\n')}\n`); // TEMP
         expect(rows.length + takenRows).toBeLessThanOrEqual(23);
         const bad = kill.finding?.trace?.find((event) => event.bad)?.text ?? '';
         expect(squeezed(...rows)).toContain(squeezed(bad));

@@ -2,7 +2,7 @@
 import type { Checkpoint } from '#checkpoint';
 import type { Outcome } from '../context/state.ts';
 
-export interface FailureHints {
+interface FailureHints {
   /** Shown hints are counted under this name. */
   readonly key: string;
   readonly hints: readonly string[];

@@ -9,7 +9,7 @@ export const optionSpec: OptionSpec = {
     mayBeValue: true,
   },
   watch: { summary: 'grades again at every save, the red check first' },
-  hint: { summary: 'shows the next of three hints; `hint 07.4`: for that check' },
+  hint: { summary: 'shows the next hint; `hint 07.4`: for that check' },
   all: {
     summary:
       'shows the long verdict, with a row for each check; `hint all`: the general hints of a check',

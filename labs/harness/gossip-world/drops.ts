@@ -32,9 +32,11 @@ const dropText = (
     return `${node} drops the answer of ${peer}: response_unsolicited`;
   }
   const { held = [], waiting = 0 } = run.end[node] ?? {};
-  const mayWait = (entry: Entry): boolean =>
-    run.written[entry]?.links.some((link) => !stored.has(link)) === true &&
-    (did('say') || waiting > 0 || held.includes(entry));
+  const mayWait = (entry: Entry): boolean => {
+    const absent = run.written[entry]?.links.filter((link) => !stored.has(link)) ?? [];
+    const isGivenUp = did('say') && absent.some((link) => !held.includes(link));
+    return absent.length > 0 && (isGivenUp || waiting > 0 || held.includes(entry));
+  };
   // A forgery that a node passes on is sent as `ann#1`, and stored as `altered ann#1`.
   const dropped = said.entries.filter(
     (entry) =>

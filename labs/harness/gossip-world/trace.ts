@@ -75,6 +75,16 @@ const noncesIn = (events: readonly Event[]): boolean => {
 /** The first letters of a nonce, as they stand in a trace. */
 export const nonceText = (nonce: string | undefined): string => `${nonce?.slice(0, 4)}...`;
 
+const GAP: TraceLine = { text: '...' };
+
+/** At most TRACE_MAX lines: some of the first, the last four, and the one at the index `kept`. */
+const shortened = (lines: readonly TraceLine[], kept: number): readonly TraceLine[] => {
+  if (lines.length <= TRACE_MAX) return lines;
+  const tail = lines.length - 4;
+  if (kept < 3 || kept >= tail) return [...lines.slice(0, 3), GAP, ...lines.slice(tail)];
+  return [lines[0]!, GAP, lines[kept]!, ...(kept + 1 < tail ? [GAP] : []), ...lines.slice(tail)];
+};
+
 /** The first and last few lines that matter, the bad one at the end; of equal digests the last is enough. */
 export const traceOf = (
   run: WorldRun,
@@ -105,8 +115,12 @@ export const traceOf = (
     ({ text }, index) => !isDigest(text) || index >= lines.length - 1 || last.get(text) === index,
   );
   const all = closing ? [...distinct, closing] : distinct;
-  if (all.length <= TRACE_MAX) return all;
-  return [...all.slice(0, 3), { text: '...' }, ...all.slice(4 - TRACE_MAX)];
+  const arrivals = chosen.filter(({ on }) => on === 'hear');
+  const drop = linesWithDrops(run, arrivals).at(-1);
+  return shortened(
+    all,
+    all.findLastIndex(({ text }) => text === drop?.text),
+  );
 };
 
 export const entriesOf = (event: Event): readonly Entry[] => {

@@ -178,4 +178,11 @@ export const liars: readonly Mutant[] = [
     diagnosis: 'refusal-not-counted',
     place: { file: 'gossip.ts', symbol: 'take' },
   },
+  {
+    name: 'gives-up-for-a-copy',
+    misconception: 'A duplicate was refused, so nothing may wait for it.',
+    edits: inGossip("['record_topic_unknown', ", "['record_duplicate', 'record_topic_unknown', "),
+    killedBy: '07.11',
+    diagnosis: 'stores-other-entries',
+  },
 ];

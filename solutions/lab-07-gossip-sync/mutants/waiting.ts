@@ -116,4 +116,11 @@ export const waiting: readonly Mutant[] = [
     killedBy: '07.6',
     diagnosis: 'message-malformed',
   },
+  {
+    name: 'no-timer-for-a-file',
+    misconception: 'Without a sender there is no request, and so nothing to repeat.',
+    edits: inGossip('peer === self ? [again] :', 'peer === self ? [] :'),
+    killedBy: '07.6',
+    diagnosis: 'stores-other-entries',
+  },
 ];

@@ -42,3 +42,23 @@ it('shows no drop for a copy, or for an entry that waits', () => {
   expect(run.end['ben'].count).toBe(4);
   expect(linesWithDrops(run)).toEqual(linesOf(run.events));
 });
+
+it('keeps a drop that lies in the middle of a long trace', () => {
+  // ben asks for the parent, and forgets the entry that came too early.
+  const gossip = (options) => {
+    const [core, other] = [create(options), create(options)];
+    return {
+      ...core,
+      receive: (now, peer, message) =>
+        (message.type === 'announce' ? other : core).receive(now, peer, message),
+    };
+  };
+  const { trace } = judgeRun(
+    among(GAP),
+    play(among(GAP), () => ({ gossip })),
+    { everywhere: true },
+  );
+  expect(trace.map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['...', 'ben gets and does not store ann#2']),
+  );
+});

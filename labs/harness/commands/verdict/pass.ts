@@ -23,7 +23,7 @@ const figureLines = (result: Result, { best, paint }: FeedbackContext): string[]
     ...field('figure', figureText(figure)).map((line) => paint.strong(line)),
     ...(figure.price === undefined ? [] : field('price', figure.price)),
     ...(best ? field('best', `${bestText(best, result)} (${figure.better} is better)`) : []),
-    ...(best?.price && best.price !== figure.price ? field('', `then: ${best.price}`) : []),
+    ...(best?.price && best.value !== figure.value ? field('', `then: ${best.price}`) : []),
   ];
 };
 
