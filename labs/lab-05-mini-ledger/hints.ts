@@ -95,7 +95,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Use an id only whole, as a key or with ===. The author is in entry.author, and the order follows from entry.links.',
   ],
   'misses-a-line': [
-    'An entry can have lines of many accounts, and several of one account. Go through all its lines, whoever its author is.',
+    'An entry can have lines of many accounts, and several of one account. Go through all its lines, and not only those of its author.',
   ],
   'past-changes-later': [
     'Look for a Set, Map or array that an entry takes over from its parent and then changes. Copy it before you add to it.',

@@ -82,7 +82,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Make the content by leaving id and signature out of a copy, and not by choosing fields. All others stay as they are, also those that are null.',
   ],
   'refuses-an-honest-record in 06.6': [
-    'Print what open verifies. The signer is record.author, whoever the body names, and the message is icn/v1/record: with the id directly behind it.',
+    'Print what open verifies. The signer is record.author, even if the body names another, and the message is icn/v1/record: with the id directly behind it.',
   ],
   'changes-the-record': [
     "delete and assignments change the caller's object. Destructuring with a rest element gives you a copy without the two fields.",

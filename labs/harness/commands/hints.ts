@@ -55,7 +55,7 @@ const showRung = (
   return rung === hints.length;
 };
 
-/** The function at fault, or the todo that was reached. Warns if that was found in other files than today's. */
+/** The function at fault, or the todo that was reached. Warns if the files have changed since. */
 const whereLines = (
   lab: Lab,
   { place }: Check,
