@@ -57,7 +57,7 @@ export const FAULTS = {
   },
   'deaf-to-digests': {
     part: 'pull',
-    does: 'receives digests and never asks for anything',
+    does: 'receives digests and never pulls',
     layers: {
       gossip: hearing((message) => (message.type === 'digest' ? undefined : message))(
         createReference,
