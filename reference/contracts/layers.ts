@@ -55,3 +55,11 @@ export type NodeLayers = Pick<
   | 'discovery'
   | 'swarm'
 > & { readonly council: CreateCouncilLayer };
+
+/** Which layers of a node a learner wrote. Both lists are in the order of the course. */
+export type LayerReport = {
+  readonly yours: readonly string[];
+  readonly reference: readonly string[];
+  /** Where the learner's layers have differed from the reference since the start, for people. */
+  readonly warnings: readonly string[];
+};

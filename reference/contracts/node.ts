@@ -11,6 +11,7 @@ import type { Genesis } from './genesis.ts';
 import type { Cancel, Candidate } from './host.ts';
 import type { Did, Json, NetworkId, RecordId, Topic } from './identifiers.ts';
 import type { Knowledge } from './knowledge.ts';
+import type { LayerReport } from './layers.ts';
 import type { Conflict, Credit, Dispute, HistoryRow, LedgerStatus, Verdict } from './ledger.ts';
 import type { MergeDecision } from './merge.ts';
 import type { Outcome, Refused } from './outcome.ts';
@@ -346,6 +347,8 @@ export interface Node extends NodeCurrencies {
    * The metrics and spans of the node. If the node runs in a real process, they include the metrics of that process.
    */
   readonly telemetry: Telemetry;
+  /** Undefined if all layers are the reference's. */
+  readonly layerReport?: (() => LayerReport) | undefined;
   /** How often each counted event has occurred since the start. */
   counters(): ReadonlyMap<NodeCount, number>;
 

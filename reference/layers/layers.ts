@@ -1,5 +1,5 @@
 /** The reference's own record of layers: what a node runs on unless somebody grafts. */
-import type { NodeLayers } from '#contracts/layers.ts';
+import type { LayerReport, NodeLayers } from '#contracts/layers.ts';
 import { create as content } from './content/content.ts';
 import { create as council } from './council/council.ts';
 import { create as discovery } from './discovery/discovery.ts';
@@ -29,4 +29,17 @@ export const referenceLayers: NodeLayers = {
   discovery,
   swarm,
   council,
+};
+
+/** The report on a node in which a learner wrote these layers. */
+export const reportOn = (
+  yours: readonly string[],
+  warnings: readonly string[] = [],
+): LayerReport => {
+  const all = Object.keys(referenceLayers);
+  return {
+    yours: all.filter((name) => yours.includes(name)),
+    reference: all.filter((name) => !yours.includes(name)),
+    warnings,
+  };
 };

@@ -26,6 +26,7 @@ export interface ApiOptions {
   readonly self: Did;
   readonly network: Network;
   readonly telemetry: Telemetry;
+  readonly layerReport: Node['layerReport'];
   readonly snapshots: SnapshotStore | undefined;
   readonly isDid: Node['isDid'];
   readonly store: Pick<RecordStore, 'read'>;
@@ -161,6 +162,7 @@ export const createApi = (options: ApiOptions): Node => {
 
     // Monitoring.
     telemetry: options.telemetry,
+    layerReport: options.layerReport,
     watch: events.watch,
     counters: events.counts,
   };

@@ -244,6 +244,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     self,
     network,
     telemetry: host.telemetry,
+    layerReport: options.layerReport,
     snapshots,
     isDid: stack.isDid,
     store,

@@ -2,7 +2,7 @@
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { Host } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
-import type { Network } from '#contracts/node.ts';
+import type { Network, Node } from '#contracts/node.ts';
 import type { Records, Signer } from '#contracts/records.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
@@ -13,6 +13,7 @@ export interface NodeOptions {
   readonly network: Network;
   readonly signer: Signer;
   readonly layers: NodeLayers;
+  readonly layerReport?: Node['layerReport'];
   readonly settings: NodeSettings;
   /** The commands that refusals and warnings recommend to the operator. */
   readonly commandLines: CommandLines;

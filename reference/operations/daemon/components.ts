@@ -10,7 +10,7 @@ import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Candidate, LogLevel } from '#contracts/host.ts';
-import type { NodeLayers } from '#contracts/layers.ts';
+import type { LayerReport, NodeLayers } from '#contracts/layers.ts';
 import { PROTOCOL } from '#contracts/messages.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import { startMdns } from '#reference/host/mdns/mdns.ts';
@@ -40,6 +40,8 @@ import { openTransport, type TransportKind } from './transports.ts';
 export interface DaemonOptions {
   readonly home: Home;
   readonly layers: NodeLayers;
+  /** If a learner wrote some of the layers. */
+  readonly layerReport?: () => LayerReport;
   readonly settings: NodeSettings;
   /** `quic` unless told. */
   readonly transport?: TransportKind;
@@ -132,6 +134,7 @@ export const componentsOf = (options: DaemonOptions) => {
         network,
         signer,
         layers,
+        layerReport: options.layerReport,
         settings,
         commandLines,
         notes: await openNotes(home, host.value.store),

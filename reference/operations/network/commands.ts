@@ -37,6 +37,7 @@ const printStatus = ({
   foreign = [],
   dials: _,
   clock,
+  layers,
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -44,7 +45,9 @@ const printStatus = ({
     address: addresses.join(', ') || facts.address,
     network: `${network.name}, ${network.id}`,
     cut: cut.join(', ') || 'nobody',
+    ...(layers && { yours: layers.yours.join(', '), reference: layers.reference.join(', ') }),
   }),
+  ...(layers?.warnings ?? []),
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
   ...(home?.checking ? ['this node is still checking its older records'] : []),

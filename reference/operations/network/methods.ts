@@ -44,6 +44,7 @@ const status = async (node: Node) =>
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),
     counters: Object.fromEntries(node.counters()),
     ...finding(node),
+    ...(node.layerReport && { layers: node.layerReport() }),
   });
 
 const peers = (node: Node) =>
