@@ -113,11 +113,12 @@ const ledgerBy =
       learn: (certificate) => withBalances(whole.learn(certificate)),
       certify(certificate) {
         const { decision } = certificate;
-        if (decision.kind === 'ruling') {
+        const change = whole.certify(certificate);
+        if (decision.kind === 'ruling' && change.balances.length > 0) {
           rulesOf(decision.topic);
           ruledByCouncil.add(decision.topic);
         }
-        return withBalances(whole.certify(certificate));
+        return withBalances(change);
       },
       balance: (topic, account) => balances(topic).get(account) ?? 0n,
       balances,

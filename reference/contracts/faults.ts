@@ -26,6 +26,8 @@ export const FAULT_CODES = [
   'transport_unavailable',
   'deadline_exceeded',
   'environment',
+  'layer_failed',
+  'layer_unfinished',
 ] as const;
 /** One of `FAULT_CODES`. */
 export type FaultCode = (typeof FAULT_CODES)[number];

@@ -219,7 +219,10 @@ export const built = async (name, contents, folder) => {
  */
 export const wordsToRun = async (file, folder) => {
   try {
-    return ['--enable-source-maps', await built(programOf(file), `import './${file}';`, folder)];
+    return [
+      '--enable-source-maps',
+      await built(programOf(file), `export * from './${file}';`, folder),
+    ];
   } catch (error) {
     if (!isUnkept(error)) throw error;
     return ['--import', import.meta.resolve('tsx'), path.join(ROOT, file)];

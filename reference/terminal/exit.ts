@@ -33,6 +33,7 @@ const OTHERS: { readonly [status: string]: number } = {
   store_failed: EXIT.environment,
   port_in_use: EXIT.environment,
   environment: EXIT.environment,
+  layer_unfinished: EXIT.unfinished,
   defect: EXIT.defect,
 };
 

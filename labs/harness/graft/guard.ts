@@ -30,6 +30,21 @@ const isPart = (value: unknown): value is object =>
   !ArrayBuffer.isView(value) &&
   !COLLECTIONS.some((collection) => value instanceof collection);
 
+/** Methods of frames, quarantine and snapshot whose result goes on calling the learner's code. */
+const FACTORIES = ['decoder', 'begin', 'storeAt'];
+
+/** One call of the learner's function of this name. */
+export const watched = <Value>(watch: Watch, name: string, call: () => Value): Value => {
+  watch.called(name);
+  try {
+    const value = call();
+    watch.returned();
+    return value;
+  } catch (error) {
+    return watch.failed(error);
+  }
+};
+
 /**
  * The same layer, watched: its functions, and those of the objects that are its properties. All of them are
  * properties of the result itself, so `{ ...layer }` has them too, also those of a class instance.
@@ -54,10 +69,10 @@ export const guarded = <Layer extends object>(layer: Layer, watch: Watch): Layer
         if (isPart(value)) return shellOf(value);
         if (typeof value !== 'function') return value;
         return (...args: readonly unknown[]) => {
-          watch.called(String(name));
-          const answer = attempt(() => Reflect.apply(value, part, args));
-          watch.returned();
-          return answer;
+          const answer: unknown = watched(watch, String(name), () =>
+            Reflect.apply(value, part, args),
+          );
+          return FACTORIES.includes(String(name)) && isPart(answer) ? shellOf(answer) : answer;
         };
       };
       Object.defineProperty(shell, name, { get, enumerable: true, configurable: true });
@@ -66,3 +81,19 @@ export const guarded = <Layer extends object>(layer: Layer, watch: Watch): Layer
   };
   return shellOf(layer) as Layer;
 };
+
+/** The factories of an adapter, so that each makes a watched layer. */
+export const guardedLayers = <Factories extends object>(
+  factories: Factories,
+  watch: Watch,
+): Factories =>
+  Object.fromEntries(
+    Object.entries(factories).map(([name, create]: [string, (options: unknown) => object]) => [
+      name,
+      (options: unknown) =>
+        guarded(
+          watched(watch, 'create', () => create(options)),
+          watch,
+        ),
+    ]),
+  ) as Factories;

@@ -13,7 +13,7 @@ import { SCRIPT } from '../grading/wire.ts';
 import type { Watch } from './guard.ts';
 import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report } from './trouble.ts';
-import { BEATS, CALL, NO_CALL, type Watched } from './watchdog.ts';
+import { BEATS, CALL, NO_CALL, type Call, type Watched } from './watchdog.ts';
 
 /** What a learner wrote for one lab, as one script. */
 export interface Graft {
@@ -37,8 +37,14 @@ export const failed = (thrown: unknown): never => {
   return process.exit(1);
 };
 
-/** Begins to look whether this thread comes back from its calls; gives what is to be told of each. */
-const startWatchdog = async (limits: ProcessLimits): Promise<Omit<Watch, 'failed'>> => {
+/**
+ * Begins to look whether this thread comes back from its calls; gives what is to be told of each. `lastWords` is for a
+ * process that a person has started. It words a failure of the current call in advance, because a thread that hangs cannot.
+ */
+export const startWatchdog = async (
+  limits: ProcessLimits,
+  lastWords?: (what: string) => string,
+): Promise<Omit<Watch, 'failed'>> => {
   const words = await wordsToRun('labs/harness/graft/watchdog.ts');
   const script = JSON.stringify(pathToFileURL(words.at(-1)!).href);
   // A thread has no loader of its own; what is kept as a script needs none, and starts a second sooner.
@@ -46,7 +52,7 @@ const startWatchdog = async (limits: ProcessLimits): Promise<Omit<Watch, 'failed
     ? `import('tsx/esm/api').then(({ tsImport }) => tsImport(${script}, ${script}))`
     : `import(${script})`;
   const beats = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
-  const workerData: Watched = { beats, limits };
+  const workerData: Watched = { beats, limits, isChild: !lastWords };
   const worker = new Worker(load, { eval: true, workerData });
   worker.unref();
   const beat = (call: number): void => {
@@ -59,7 +65,12 @@ const startWatchdog = async (limits: ProcessLimits): Promise<Omit<Watch, 'failed
     if (known !== undefined) return known;
     const number = numbers.size + 1;
     numbers.set(name, number);
-    worker.postMessage(name, []);
+    const call: Call = {
+      name,
+      time: lastWords?.(`was still running after ${(limits.missedMax * BEAT_MS) / 1_000} s`),
+      memory: lastWords?.(`was running when the node had used ${limits.residentMB} MB of memory`),
+    };
+    worker.postMessage(call, []);
     return number;
   };
   // One function of the learner's may call another one.

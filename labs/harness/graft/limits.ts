@@ -17,3 +17,6 @@ export const NODE: ProcessLimits = { heapMB: 256, residentMB: 768, missedMax: 20
 
 /** Many agents in one process: one call may work on a million of them. */
 export const SWARM: ProcessLimits = { heapMB: 1_024, residentMB: 1_536, missedMax: 200 };
+
+/** A learner's own node: its store grows for weeks, and the labs ask for no fast code. */
+export const OWN_NODE: ProcessLimits = SWARM;

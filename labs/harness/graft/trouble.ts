@@ -67,7 +67,7 @@ export interface Grafted extends Bundled {
 }
 
 /** The function that did not come back: the last file that defines it, for files build on those before. */
-const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
+export const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
   const found = grafts.flatMap((code) =>
     code.lab.files
       .map((file) => whereIs(code.subject, code.bundle.texts, { file, symbol }))

@@ -2,6 +2,7 @@
  * A thread beside one that runs a learner's code: notices when that one does not come back from a call, or
  * uses too much memory, says so and ends the process. It also ends it when nobody waits for it any more.
  */
+import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report, type Trouble } from './trouble.ts';
@@ -10,21 +11,33 @@ import { report, type Trouble } from './trouble.ts';
 export interface Watched {
   readonly beats: Int32Array;
   readonly limits: ProcessLimits;
+  /** Another command of the kit has started the process, and reads its reports. */
+  readonly isChild: boolean;
 }
+
+/** A function of the learner's, and what a person reads if it exceeds a limit. */
+export interface Call {
+  readonly name: string;
+  readonly time?: string | undefined;
+  readonly memory?: string | undefined;
+}
+
 export const [BEATS, CALL] = [0, 1];
 /** In place of a number: none of the learner's functions is called. */
 export const NO_CALL = 0;
 
+const STDERR = 2;
 const MB = 1024 * 1024;
 
-const watch = ({ beats, limits }: Watched): void => {
+const watch = ({ beats, limits, isChild }: Watched): void => {
   const { missedMax, residentMB } = limits;
   const parent = process.ppid;
-  /** Names of functions by number. Each arrives once, before its first call. */
-  const names = ['none'];
-  parentPort!.on('message', (name: string) => names.push(name));
-  const end = (trouble?: Trouble): void => {
-    if (trouble) report(trouble);
+  /** Functions by number. Each arrives once, before its first call. */
+  const calls: Call[] = [];
+  parentPort!.on('message', (call: Call) => calls.push(call));
+  const end = (trouble?: Trouble, words?: string): void => {
+    if (words !== undefined) writeSync(STDERR, `${words}\n`);
+    else if (trouble) report(trouble);
     process.kill(process.pid, 'SIGKILL');
   };
   let last = 0;
@@ -33,12 +46,14 @@ const watch = ({ beats, limits }: Watched): void => {
     const count = Atomics.load(beats, BEATS);
     missed = count === last ? missed + 1 : 0;
     last = count;
-    const call = Atomics.load(beats, CALL);
-    if (missed > missedMax && call !== NO_CALL) {
-      end({ kind: 'time', seconds: (missedMax * BEAT_MS) / 1_000, call: names[call]! });
+    const call = calls[Atomics.load(beats, CALL) - 1];
+    if (missed > missedMax && call) {
+      end({ kind: 'time', seconds: (missedMax * BEAT_MS) / 1_000, call: call.name }, call.time);
     }
-    if (process.memoryUsage.rss() > residentMB * MB) end({ kind: 'memory', megabytes: residentMB });
-    if (process.ppid !== parent) end();
+    if (process.memoryUsage.rss() > residentMB * MB && (isChild || call)) {
+      end({ kind: 'memory', megabytes: residentMB }, call?.memory);
+    }
+    if (isChild && process.ppid !== parent) end();
   }, BEAT_MS);
 };
 

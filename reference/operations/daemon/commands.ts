@@ -1,5 +1,6 @@
 /** `start` at a terminal: runs a node until it is told to stop, and prints what happens. */
 import { fstatSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { COUNCIL_TOPIC, type VoteBody } from '#contracts/certificates.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -26,11 +27,16 @@ import { warnIfNoPeers } from '../network/no-peers-warning.ts';
 import { isOffline, ownHosts, reachableAt } from '../network/reachable.ts';
 import { eventView } from '../serving/events.ts';
 import { createPrinter } from '../serving/printing.ts';
-import { show, subcommand } from '../subcommand.ts';
-import type { Daemon } from './daemon.ts';
+import { show, subcommand, type Subcommand } from '../subcommand.ts';
+import type { Daemon, DaemonOptions } from './daemon.ts';
 import { checkPeers, TRANSPORTS } from './transports.ts';
 
 const startWords: OptionSpec = {
+  with: {
+    value: 'mine|LAYER,...',
+    summary: 'runs your layers: those whose labs you have passed, or exactly these',
+    mayBeValue: true,
+  },
   port: {
     value: 'N',
     summary: 'the port for peers: UDP for QUIC, TCP for WebTransport; 0 is any free port',
@@ -84,6 +90,7 @@ const startedView = (
   multicast: args.values.has('alone')
     ? 'not wanted'
     : (node.search?.reason ?? multicastUnavailable ?? null),
+  ...(node.layerReport && { layers: node.layerReport() }),
 });
 
 /** Node.js and npm undo what `nohup` does to SIGHUP before any of this code runs, so a node cannot detect it. */
@@ -94,10 +101,11 @@ const HANGUP =
 const mayBeUnderNohup = (): boolean => !process.stdout.isTTY && process.platform !== 'win32';
 
 const printStarted = (
-  { did, network, address, addresses, transport, control }: ReturnType<typeof startedView>,
+  { did, network, address, addresses, transport, control, layers }: ReturnType<typeof startedView>,
   search: Search,
 ): readonly string[] => [
   `${did} runs in ${network}`,
+  ...(layers ? [`your layers: ${layers.yours.join(', ')}`] : []),
   `listening at ${addresses.join(' and ')} (${transport}), control server at ${control ?? ''}`,
   searchLine(search),
   ...(search.reason === undefined || isOffline(address, addresses)
@@ -152,7 +160,12 @@ const createEventPrinter = (
   };
 };
 
-const run = async (home: Home, args: ParsedArgs): Promise<number> => {
+/** Runs a node until it is told to stop; gives the exit code. `own` has the layers of a learner. */
+export const runNode = async (
+  home: Home,
+  args: ParsedArgs,
+  own?: Pick<DaemonOptions, 'layers' | 'layerReport'>,
+): Promise<number> => {
   const { values } = args;
   if (values.has('alone')) withoutIdle(args, ['interface'], 'with "alone"');
   // Loaded here: a question to a running node passes through this file and needs none of it.
@@ -176,6 +189,7 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     {
       home,
       layers: referenceLayers,
+      ...own,
       settings,
       transport,
       listen: formatAddress({ host, port }),
@@ -219,16 +233,22 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
       }
     },
   ).finally(() => endAdvice?.());
+  if (ran && !values.has('json')) console.log(`${timeNow()} stopped`);
   return ran ? EXIT.ok : EXIT.interrupted;
+};
+
+/** The course loads a learner's layers. It is a program of its own, so a plain start builds and needs none of it. */
+const runOwnNode: Subcommand['run'] = async (home, args) => {
+  const { wordsToRun } = await import('#start/built.mjs');
+  const words = await wordsToRun('labs/harness/own-node/start.ts');
+  if (words[0] === '--import') await import(words[1]!);
+  const course = (await import(pathToFileURL(words.at(-1)!).href)) as { start: Subcommand['run'] };
+  return course.start(home, args);
 };
 
 export const start = subcommand({
   summary: 'runs the node until Ctrl-C',
   words: startWords,
   moreWords: settingWords,
-  async run(home, args) {
-    const code = await run(home, args);
-    if (code === EXIT.ok && !args.values.has('json')) console.log(`${timeNow()} stopped`);
-    return code;
-  },
+  run: (home, args) => (args.values.has('with') ? runOwnNode : runNode)(home, args),
 });

@@ -1,0 +1,121 @@
+/**
+ * Guards for questions that have one right answer: ids, signatures and access. The learner's layer and the reference
+ * both answer. If they differ, the node warns and uses the answer of the reference.
+ *
+ * The learner's functions get copies, because they might change their arguments.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { CreateContent } from '#contracts/content.ts';
+import type { Outcome } from '#contracts/outcome.ts';
+import type { CreateRecords } from '#contracts/records.ts';
+import type { CreateTrust } from '#contracts/trust.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import type { Culprit, Reporter } from './reporter.ts';
+
+const SHOWN_CHARACTERS = 32;
+
+/** Both values as text. Long ones are cut to the place where they begin to differ. */
+const excerpts = (...values: readonly [unknown, unknown]): readonly string[] => {
+  const [left = '', right = ''] = values.map((value) =>
+    typeof value === 'object' ? JSON.stringify(value) : String(value as string),
+  );
+  let same = 0;
+  while (same < left.length && left[same] === right[same]) same += 1;
+  const from = Math.max(0, same - SHOWN_CHARACTERS / 2);
+  const to = from + SHOWN_CHARACTERS;
+  return [left, right].map(
+    (text) => `${from > 0 ? '...' : ''}${text.slice(from, to)}${text.length > to ? '...' : ''}`,
+  );
+};
+
+const compare = (reporter: Reporter, culprit: Culprit, gave: unknown, right: unknown): void => {
+  if (isDeepStrictEqual(gave, right)) return;
+  const [saw, expected] = excerpts(gave, right);
+  if (saw === expected) return;
+  reporter.warn(
+    culprit,
+    `answers ${saw}, and the reference ${expected}; the node uses the reference's answer`,
+  );
+};
+
+type Answer = Outcome<unknown, string>;
+const valueOf = (answer: Answer): unknown => (answer.ok ? answer.value : undefined);
+const statusOf = (answer: Answer): string => (answer.ok ? 'accepted' : answer.status);
+
+export const guardContent =
+  (create: CreateContent, reporter: Reporter): CreateContent =>
+  () => {
+    const [own, reference] = [create(), referenceLayers.content()];
+    const checked =
+      <Input, Right extends Answer>(
+        symbol: string,
+        askOwn: (input: Input) => Answer,
+        ask: (input: Input) => Right,
+      ) =>
+      (input: Input): Right => {
+        const right = ask(input);
+        if (!right.ok) return right;
+        const gave = askOwn(structuredClone(input));
+        compare(reporter, ['content', symbol], valueOf(gave), right.value);
+        return right;
+      };
+    return {
+      ...reference,
+      canonicalize: checked('canonical', own.canonicalize, reference.canonicalize),
+      id: checked('nameOf', own.id, reference.id),
+      parseCanonical: checked('read', own.parse, reference.parseCanonical),
+    };
+  };
+
+/** The Hello is the reference's: learners choose their own text, and two nodes link only if they sign the same one. */
+export const guardRecords =
+  (create: CreateRecords, reporter: Reporter): CreateRecords =>
+  (options) => {
+    const [own, reference] = [create(options), referenceLayers.records(options)];
+    return {
+      ...reference,
+      open(claim) {
+        const right = reference.open(claim);
+        if (statusOf(right) === 'malformed') return right;
+        const gave = own.open(structuredClone(claim));
+        compare(reporter, ['records', 'open'], statusOf(gave), statusOf(right));
+        return right;
+      },
+    };
+  };
+
+/** The lab allows several rate limits, so the learner's limiter decides alone. */
+export const guardTrust =
+  (create: CreateTrust, reporter: Reporter): CreateTrust =>
+  (options) => {
+    const own = create({
+      ...options,
+      accessOf: (topic) => structuredClone(options.accessOf(topic)),
+    });
+    const reference = referenceLayers.trust(options);
+    const checked =
+      (question: 'mayRead' | 'mayPublish'): typeof reference.mayRead =>
+      (topic, peer) => {
+        const right = reference[question](topic, peer);
+        compare(reporter, ['trust', 'classOf'], own.classOf(peer), reference.classOf(peer));
+        compare(reporter, ['trust', 'mayEnter'], own[question](topic, peer), right);
+        return right;
+      };
+    return {
+      ...reference,
+      mayRead: checked('mayRead'),
+      mayPublish: checked('mayPublish'),
+      attested(record) {
+        own.attested(record);
+        return reference.attested(record);
+      },
+      noted(now, peer, deed) {
+        own.noted(now, peer, deed);
+        reference.noted(now, peer, deed);
+      },
+      spend(now, peer) {
+        reference.spend(now, peer); // Its penalties decay with the time that it gets here.
+        return own.spend(now, peer);
+      },
+    };
+  };

@@ -1,0 +1,47 @@
+/** The guard of the mailbox. Its messages are orders such as `pay`: each runs at most once, and gets a true answer. */
+import type { CreateMailbox, MailboxOptions } from '#contracts/mailbox.ts';
+import type { Culprit, Reporter } from './reporter.ts';
+
+const NEXT: Culprit = ['mailbox', 'next'];
+
+interface Order<Message> {
+  readonly message: Message;
+  state: 'waiting' | 'running' | 'handled' | 'failed' | 'withdrawn';
+}
+
+export const guardMailbox =
+  (create: CreateMailbox, reporter: Reporter): CreateMailbox =>
+  <Message>(options: MailboxOptions<Message>) => {
+    const mailbox = create<Order<Message>>({
+      ...options,
+      async handle(order, handling) {
+        if (order.state === 'withdrawn') return;
+        if (order.state !== 'waiting') reporter.fail(NEXT, 'begins a message a second time');
+        order.state = 'running';
+        try {
+          await options.handle(order.message, handling);
+          order.state = 'handled';
+        } catch (error) {
+          order.state = 'failed';
+          throw error;
+        }
+      },
+      ended(order, ending, error) {
+        const isGivenUp = ending === 'aborted' || ending === 'deadline_exceeded';
+        if (!isGivenUp && ending !== order.state) {
+          reporter.fail(NEXT, `ends a message as ${ending}, although it is ${order.state}`);
+        }
+        // Its caller now learns that it has not begun, and may send it again.
+        if (order.state === 'waiting') order.state = 'withdrawn';
+        options.ended(order.message, ending, error);
+      },
+    });
+    return {
+      post: (message: Message) => mailbox.post({ message, state: 'waiting' }),
+      stop: mailbox.stop,
+      abort: mailbox.abort,
+      get length() {
+        return mailbox.length;
+      },
+    };
+  };

@@ -1,0 +1,12 @@
+/** How a guard reports what it finds. */
+
+/** A function that a learner wrote. */
+export type Culprit = readonly [layer: string, symbol: string];
+
+/** `what` continues a sentence that begins with the layer: "Your gossip ...". */
+export interface Reporter {
+  /** The node goes on. Only the first warning about a function is shown. */
+  warn(culprit: Culprit, what: string): void;
+  /** Ends the node, before the current step is stored or sent. */
+  fail(culprit: Culprit, what: string): never;
+}

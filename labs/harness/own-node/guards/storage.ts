@@ -1,0 +1,93 @@
+/**
+ * Guards for the two layers that choose their own format on disk. The reference goes on writing its formats, so a node
+ * without the learner's layers finds everything.
+ */
+import { messageOf } from '#contracts/faults.ts';
+import type { CreateQuarantine } from '#contracts/quarantine.ts';
+import type { CoordinationState, CreateSnapshot, SnapshotStore } from '#contracts/snapshot.ts';
+import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import type { Reporter } from './reporter.ts';
+
+/** People see the learner's inbox. It lives in memory, and each start fills it with the items of the reference. */
+export const guardQuarantine =
+  (create: CreateQuarantine): CreateQuarantine =>
+  (options) => {
+    const own = create({ ...options, read: (id) => structuredClone(options.read(id)) });
+    const reference = referenceLayers.quarantine(options);
+    return {
+      ...reference,
+      list: own.list,
+      get: own.get,
+      count: own.count,
+      review: own.review,
+      get evicted() {
+        return own.evicted;
+      },
+      begin() {
+        const [inbox, stored] = [own.begin(), reference.begin()];
+        return {
+          added(...given) {
+            inbox.added(...structuredClone(given));
+            stored.added(...given);
+          },
+          moved(ids) {
+            inbox.moved(ids);
+            stored.moved(ids);
+          },
+          note(...given) {
+            inbox.note(...structuredClone(given));
+            stored.note(...given);
+          },
+          close(now) {
+            inbox.close(now);
+            return stored.close(now);
+          },
+        };
+      },
+      drop(now, key) {
+        const wasShown = own.drop(now, key) !== undefined;
+        return reference.drop(now, key) ?? (wasShown ? [] : undefined);
+      },
+      restore([...entries]) {
+        own.restore(entries);
+        return reference.restore(entries);
+      },
+    };
+  };
+
+/**
+ * Each snapshot is saved twice, and the learner's copy is read back. A start uses the reference's file, because the
+ * learner's folder is out of date if the node has run without this layer.
+ */
+export const guardSnapshot =
+  (create: CreateSnapshot, reporter: Reporter): CreateSnapshot =>
+  (options) => {
+    const snapshot = referenceLayers.snapshot(options);
+    const isSame = (left: CoordinationState, right: CoordinationState): boolean =>
+      Buffer.compare(snapshot.encode(left), snapshot.encode(right)) === 0;
+    const warn = (symbol: string, what: string): void =>
+      reporter.warn(['snapshot', symbol], `${what}; the snapshot of the reference is whole`);
+
+    const storeAt = (path: string): SnapshotStore => {
+      const own = create(options).storeAt?.(path);
+      const file = createSnapshotFile({ path, snapshot });
+      if (!own) return file;
+      return {
+        ...file,
+        async save(state) {
+          await file.save(state);
+          const readBack = async (): Promise<void> => {
+            const found = await own.load();
+            if (found.ok && isSame(found.value.state, state)) return;
+            warn('load', 'does not load the state that it has saved');
+          };
+          await own
+            .save(state)
+            .then(readBack)
+            .catch((error: unknown) => warn('save', `cannot save and load: ${messageOf(error)}`));
+        },
+      };
+    };
+    return { ...snapshot, storeAt };
+  };

@@ -1,0 +1,64 @@
+/**
+ * The layers of a learner's own node: what the adapters make of the labs, each inside its guard.
+ *
+ * A graft runs the same adapters without guards, because it has to show what a wrong layer does. This node has a key and
+ * a store that outlive the mistake.
+ */
+import type { Parts } from '#checkpoint';
+import type { CreateGossip } from '#contracts/gossip.ts';
+import type { NodeLayers } from '#contracts/layers.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { isLedger } from '#reference/node/topics/policies.ts';
+import { guardedLayers, type Watch } from '../graft/guard.ts';
+import { guardContent, guardRecords, guardTrust } from './guards/answers.ts';
+import { guardGossip } from './guards/gossip.ts';
+import { guardLedger } from './guards/ledger.ts';
+import { guardMailbox } from './guards/mailbox.ts';
+import { guardReconciliation } from './guards/messages.ts';
+import type { Reporter } from './guards/reporter.ts';
+import { guardQuarantine, guardSnapshot } from './guards/storage.ts';
+
+/** The learner's functions of one lab. */
+export interface LoadedLab {
+  readonly lab: Lab;
+  readonly parts: Parts;
+  readonly watch: Watch;
+}
+
+/** The learner's layers carry the ledgers. Other topics hold votes, or forget old records, which no lab teaches. */
+const gossipOf = (own: Partial<NodeLayers>, reporter: Reporter): CreateGossip => {
+  const create = own.gossip ? guardGossip(own.gossip, reporter) : referenceLayers.gossip;
+  const pulls = own.reconciliation?.({ content: referenceLayers.content() });
+  const replaced = pulls && { reconciliation: guardReconciliation(pulls, reporter) };
+  return (options) =>
+    isLedger(options.topic) ? create({ ...options, ...replaced }) : referenceLayers.gossip(options);
+};
+
+/** `labs` are in the order of the course, because a later adapter builds on the earlier ones. */
+export const ownLayers = async (
+  labs: readonly LoadedLab[],
+  reporter: Reporter,
+): Promise<NodeLayers> => {
+  const own: Partial<NodeLayers> = {};
+  for (const { lab, parts, watch } of labs) {
+    const adapter = await lab.adapter!();
+    Object.assign(own, guardedLayers(adapter(parts, { ...referenceLayers, ...own }), watch));
+  }
+  const yours = labs.map(({ lab }) => lab.layer);
+  return {
+    ...referenceLayers,
+    ...(own.content && { content: guardContent(own.content, reporter) }),
+    // Its adapter compares each frame with that of the reference.
+    ...(own.frames && { frames: own.frames }),
+    ...(own.mailbox && { mailbox: guardMailbox(own.mailbox, reporter) }),
+    ...(own.trust && { trust: guardTrust(own.trust, reporter) }),
+    ...(own.ledger && { ledger: guardLedger(own.ledger, reporter, yours) }),
+    ...(own.records && { records: guardRecords(own.records, reporter) }),
+    gossip: gossipOf(own, reporter),
+    ...(own.quarantine && { quarantine: guardQuarantine(own.quarantine) }),
+    ...(own.snapshot && { snapshot: guardSnapshot(own.snapshot, reporter) }),
+    // It only suggests addresses, and the Hello proves who is there.
+    ...(own.discovery && { discovery: own.discovery }),
+  };
+};

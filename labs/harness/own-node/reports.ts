@@ -1,0 +1,92 @@
+/** What a node says about the learner's layers: each sentence names the layer, and its file and line. */
+import { Fault } from '#contracts/faults.ts';
+import { advised } from '#reference/terminal/commands-here.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
+import { printWarning } from '#reference/terminal/print.ts';
+import { describeThrown } from '../grading/child/thrown.ts';
+import { oneLine, wordsOfThrown } from '../grading/judge.ts';
+import { blame } from '../grading/others.ts';
+import type { Where } from '../grading/result.ts';
+import { whereIs } from '../grading/where.ts';
+import { definitionOf, type Grafted } from '../graft/trouble.ts';
+import type { Culprit, Reporter } from './guards/reporter.ts';
+
+export interface Reports extends Reporter {
+  readonly warnings: readonly string[];
+  /** Reports an error and ends the node. `caller` is the function that ran, for a stack without a learner's line. */
+  threw(error: unknown, caller?: Culprit): never;
+  /** What `fail` would print. */
+  lastWords(culprit: Culprit, what: string): string;
+}
+
+interface Location {
+  readonly code: Grafted;
+  readonly where: Where;
+}
+
+const sentence = ({ code, where }: Location, what: string): string => {
+  const symbol = where.symbol === undefined ? '' : ` (${where.symbol})`;
+  const place = `${code.pathOf(where.file)}:${where.line}${symbol}`;
+  return oneLine(`Your ${code.lab.layer} layer ${what}. See ${place}.`);
+};
+
+const lastWords = (location: Location, what: string): string =>
+  advised(
+    `${sentence(location, what)} The node has stopped, and its data is whole. ` +
+      `Test the layer with "npm run lab ${location.code.lab.number}", or start the node without "with".`,
+  );
+
+export const createReports = async (
+  grafts: readonly Grafted[],
+  json: boolean,
+): Promise<Reports> => {
+  const checkpoints = await Promise.all(grafts.map(({ lab }) => lab.checkpoint()));
+  const warnings = new Map<string, string>();
+
+  /** The main function of the lab stands for one that the learner has renamed. */
+  const locate = ([layer, symbol]: Culprit): Location => {
+    const index = grafts.findLastIndex(({ lab }) => lab.layer === layer);
+    const code = grafts.at(index)!;
+    const places = checkpoints
+      .at(index)!
+      .checks.filter(({ verb }) => verb === 'implement')
+      .map(({ place }) => whereIs(code.subject, code.bundle.texts, place));
+    const checked = places.find((where) => where.symbol === symbol && where.line > 1);
+    return { code, where: checked ?? definitionOf(symbol, [code])?.where ?? places.at(-1)! };
+  };
+
+  // The node ends as in a crash, because to close it would call the layers again.
+  const end = (error: unknown): never => process.exit(reportFailure(error, json));
+
+  return {
+    get warnings() {
+      return [...warnings.values()];
+    },
+    warn(culprit, what) {
+      if (warnings.has(culprit.join())) return;
+      const warning = sentence(locate(culprit), what);
+      warnings.set(culprit.join(), warning);
+      printWarning(warning);
+    },
+    fail: (culprit, what) => end(new Fault('layer_failed', lastWords(locate(culprit), what))),
+    threw(error, caller) {
+      const thrown = describeThrown(error);
+      const location = blame(thrown.stack, grafts) ?? (caller && locate(caller));
+      if (!location || error instanceof Fault) return end(error);
+      return end(
+        thrown.kind === 'unfinished'
+          ? new Fault('layer_unfinished', lastWords(location, `lacks task ${thrown.task}`))
+          : new Fault(
+              'layer_failed',
+              lastWords(location, wordsOfThrown(thrown.name, thrown.message)),
+            ),
+      );
+    },
+    lastWords: (culprit, what) =>
+      fittedMessage(
+        `layer_failed: ${lastWords(locate(culprit), what)}`,
+        terminalColumns(process.stderr),
+      ),
+  };
+};
