@@ -88,11 +88,11 @@ export const guardedLayers = <Factories extends object>(
   watch: Watch,
 ): Factories =>
   Object.fromEntries(
-    Object.entries(factories).map(([name, create]: [string, (options: unknown) => object]) => [
+    Object.entries(factories).map(([name, create]: [string, (...given: unknown[]) => object]) => [
       name,
-      (options: unknown) =>
+      (...given: unknown[]) =>
         guarded(
-          watched(watch, 'create', () => create(options)),
+          watched(watch, 'create', () => create(...given)),
           watch,
         ),
     ]),

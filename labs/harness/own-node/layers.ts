@@ -43,7 +43,10 @@ export const ownLayers = async (
   const own: Partial<NodeLayers> = {};
   for (const { lab, parts, watch } of labs) {
     const adapter = await lab.adapter!();
-    Object.assign(own, guardedLayers(adapter(parts, { ...referenceLayers, ...own }), watch));
+    // The queue of lab 03 is also called on timers, outside of any call of its layer.
+    const queue = parts['mailbox'] && { mailbox: guardedLayers(parts['mailbox'], watch) };
+    const adapted = adapter({ ...parts, ...queue }, { ...referenceLayers, ...own });
+    Object.assign(own, guardedLayers(adapted, watch));
   }
   const yours = labs.map(({ lab }) => lab.layer);
   return {

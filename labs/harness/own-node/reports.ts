@@ -14,7 +14,7 @@ import type { Culprit, Reporter } from './guards/reporter.ts';
 
 export interface Reports extends Reporter {
   readonly warnings: readonly string[];
-  /** Reports an error and ends the node. `caller` is the function that ran, for a stack without a learner's line. */
+  /** Reports an error and ends the node. `caller` is the function that ran last, for a stack without a learner's line. */
   threw(error: unknown, caller?: Culprit): never;
   /** What `fail` would print. */
   lastWords(culprit: Culprit, what: string): string;
@@ -72,16 +72,18 @@ export const createReports = async (
     fail: (culprit, what) => end(new Fault('layer_failed', lastWords(locate(culprit), what))),
     threw(error, caller) {
       const thrown = describeThrown(error);
-      const location = blame(thrown.stack, grafts) ?? (caller && locate(caller));
+      const line = blame(thrown.stack, grafts);
+      const location = line ?? (caller && locate(caller));
       if (!location || error instanceof Fault) return end(error);
-      return end(
-        thrown.kind === 'unfinished'
-          ? new Fault('layer_unfinished', lastWords(location, `lacks task ${thrown.task}`))
-          : new Fault(
-              'layer_failed',
-              lastWords(location, wordsOfThrown(thrown.name, thrown.message)),
-            ),
-      );
+      if (thrown.kind === 'unfinished') {
+        return end(new Fault('layer_unfinished', lastWords(location, `lacks task ${thrown.task}`)));
+      }
+      // An adapter that has found the mistake itself throws an error without a name.
+      const what =
+        line || thrown.name === ''
+          ? wordsOfThrown(thrown.name, thrown.message)
+          : `may have returned a wrong value, because the node failed after calling it: ${thrown.message}`;
+      return end(new Fault('layer_failed', lastWords(location, what)));
     },
     lastWords: (culprit, what) =>
       fittedMessage(

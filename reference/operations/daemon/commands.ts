@@ -240,7 +240,7 @@ export const runNode = async (
 /** The course loads a learner's layers. It is a program of its own, so a plain start builds and needs none of it. */
 const runOwnNode: Subcommand['run'] = async (home, args) => {
   const { wordsToRun } = await import('#start/built.mjs');
-  const words = await wordsToRun('labs/harness/own-node/start.ts');
+  const words = await wordsToRun('labs/harness/commands/own-node.ts');
   if (words[0] === '--import') await import(words[1]!);
   const course = (await import(pathToFileURL(words.at(-1)!).href)) as { start: Subcommand['run'] };
   return course.start(home, args);

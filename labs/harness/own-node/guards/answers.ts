@@ -7,7 +7,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CreateContent } from '#contracts/content.ts';
 import type { Outcome } from '#contracts/outcome.ts';
-import type { CreateRecords } from '#contracts/records.ts';
+import type { CreateRecords, Records } from '#contracts/records.ts';
 import type { CreateTrust } from '#contracts/trust.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Culprit, Reporter } from './reporter.ts';
@@ -17,7 +17,7 @@ const SHOWN_CHARACTERS = 32;
 /** Both values as text. Long ones are cut to the place where they begin to differ. */
 const excerpts = (...values: readonly [unknown, unknown]): readonly string[] => {
   const [left = '', right = ''] = values.map((value) =>
-    typeof value === 'object' ? JSON.stringify(value) : String(value as string),
+    typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined'),
   );
   let same = 0;
   while (same < left.length && left[same] === right[same]) same += 1;
@@ -67,13 +67,19 @@ export const guardContent =
     };
   };
 
+export interface GuardedRecords extends Records {
+  /** For other guards: the tools of lab 06 take milliseconds for a signature. */
+  readonly reference?: Records;
+}
+
 /** The Hello is the reference's: learners choose their own text, and two nodes link only if they sign the same one. */
 export const guardRecords =
   (create: CreateRecords, reporter: Reporter): CreateRecords =>
-  (options) => {
+  (options): GuardedRecords => {
     const [own, reference] = [create(options), referenceLayers.records(options)];
     return {
       ...reference,
+      reference,
       open(claim) {
         const right = reference.open(claim);
         if (statusOf(right) === 'malformed') return right;

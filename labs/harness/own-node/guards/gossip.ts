@@ -12,6 +12,7 @@ import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { claimedId } from '#reference/layers/gossip/claim.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
+import type { GuardedRecords } from './answers.ts';
 import { malformation } from './messages.ts';
 import type { Reporter } from './reporter.ts';
 
@@ -21,7 +22,8 @@ const fieldsOf = (claim: Json): Partial<SignedRecord> => (claim ?? {}) as Partia
 export const guardGossip =
   (create: CreateGossip, reporter: Reporter): CreateGossip =>
   (options) => {
-    const { self, topic, records, trust, settings, isCertified = () => true } = options;
+    const { self, topic, trust, settings, isCertified = () => true } = options;
+    const records = (options.records as GuardedRecords).reference ?? options.records;
     const log = createLog(topic);
     /** The store also has the records of private topics. */
     const read = (id: RecordId | undefined): SignedRecord | undefined =>
@@ -124,6 +126,9 @@ export const guardGossip =
           reporter.warn(['gossip', symbol], what);
           return [];
         }
+        case 'schedule':
+          if (effect.delayMs >= 0) return [effect];
+          return reporter.fail(['gossip', symbol], `sets a timer of ${effect.delayMs} ms`);
         default:
           return [effect];
       }

@@ -1,0 +1,92 @@
+/** `npm run node start with mine`: a real node, in a real home, with the layers that a learner wrote. */
+import { Fault } from '#contracts/faults.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import { runNode } from '#reference/operations/daemon/commands.ts';
+import type { Home } from '#reference/operations/home/home.ts';
+import { dataWords } from '#reference/operations/network/link-advice.ts';
+import { advisingWith } from '#reference/terminal/commands-here.ts';
+import { reportFailure } from '#reference/terminal/exit.ts';
+import { printWarning } from '#reference/terminal/print.ts';
+import type { ParsedArgs } from '#reference/terminal/words.ts';
+import type { CommandContext } from '../context/context.ts';
+import { listed } from '../context/layout.ts';
+import { openContext } from '../context/open.ts';
+import { mineOf, type Places } from '../context/places.ts';
+import { stop as stopBundler } from '../grading/bundle.ts';
+import { bundleOf, isBundled } from '../grading/others.ts';
+import { isOfNode } from '../graft/layer-labs.ts';
+import type { Grafted } from '../graft/trouble.ts';
+import { placed } from '../naming.ts';
+import { loadLayers } from '../own-node/loading.ts';
+import { statusOf } from './map.ts';
+import { labsNamed } from './request.ts';
+
+const objectionTo = (lab: Lab): string | undefined => {
+  if (!isOfNode(lab)) return 'is no layer of a node';
+  const isOfCouncil = lab.layer === 'swarm' || lab.layer === 'council';
+  return isOfCouncil
+    ? 'counts the votes of the council, where only the reference votes'
+    : undefined;
+};
+
+interface Choice {
+  /** In the order of the course. */
+  readonly labs: readonly Lab[];
+  /** What the learner may not expect. */
+  readonly remark: string | undefined;
+}
+
+const notPassed = (labs: readonly Lab[], consequence: string): string | undefined => {
+  const names = labs.map(({ layer, number }) => `${layer} (lab ${number})`);
+  return labs.length === 0 ? undefined : `Not passed, ${consequence}: ${listed(names)}.`;
+};
+
+/** Throws Fault `usage` if a named lab cannot run in a node. */
+const choose = (names: string, { state }: Pick<CommandContext, 'state'>): Choice => {
+  const status = (lab: Lab): string => statusOf(state.progress(lab.name));
+  const possible = LABS.filter((lab) => objectionTo(lab) === undefined);
+  if (names === 'mine') {
+    const begun = possible.filter((lab) => status(lab) === 'begun');
+    const labs = possible.filter((lab) => status(lab) === 'yours');
+    return { labs, remark: notPassed(begun, 'and left to the reference') };
+  }
+  const named = labsNamed('with', names);
+  const other = named.find((lab) => !possible.includes(lab));
+  if (other) throw new Fault('usage', `with: ${other.layer} ${objectionTo(other)}: leave it out`);
+  const labs = possible.filter((lab) => named.includes(lab));
+  const unproven = labs.filter((lab) => status(lab) !== 'yours');
+  return { labs, remark: notPassed(unproven, 'but in this node') };
+};
+
+const bundle = async (lab: Lab, places: Places): Promise<Grafted> => {
+  const subject = mineOf(places, lab);
+  const bundled = await bundleOf({ lab, folder: subject.folder });
+  if (isBundled(bundled)) return { ...bundled, pathOf: subject.pathOf };
+  const problem = placed({ lab, subject }, bundled.problem.reason, bundled.problem.where);
+  throw new Fault(
+    'layer_failed',
+    `Your ${lab.layer} layer cannot be loaded: ${problem}. Type "npm run lab ${lab.number}"`,
+  );
+};
+
+const run = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const context = openContext(true);
+  const { labs, remark } = choose(args.values.get('with')!, context);
+  if (labs.length === 0) {
+    throw new Fault(
+      'layer_unfinished',
+      'none of the labs that build a layer of a node is passed in this folder: "npm run lab" shows the next one',
+    );
+  }
+  const grafts: Grafted[] = [];
+  for (const lab of labs) grafts.push(await bundle(lab, context.places));
+  await stopBundler();
+  if (remark !== undefined) printWarning(remark);
+  return runNode(home, args, await loadLayers(grafts, args.values.has('json')));
+};
+
+/** Gives the exit code. It reports its own Faults, because its caller is another bundle with another class `Fault`. */
+export const start = (home: Home, args: ParsedArgs): Promise<number> =>
+  advisingWith(dataWords(home), () => run(home, args)).catch((error: unknown) =>
+    reportFailure(error, args.values.has('json')),
+  );
