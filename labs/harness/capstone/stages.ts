@@ -5,6 +5,7 @@ import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
 import { counted, listed } from '../context/layout.ts';
 import { createTally, type Calls } from '../graft/calls.ts';
 import { playNodes, type StoryEnding } from '../graft/graft.ts';
+import type { Cast } from '../graft/story.ts';
 import { tellSwarm } from '../graft/swarm.ts';
 import { survey } from '../graft/survey.ts';
 import { troubleWords, type Grafted, type Trouble } from '../graft/trouble.ts';
@@ -223,30 +224,42 @@ const sawIn = (ending: StoryEnding, grafts: readonly Grafted[]): string => {
 const isOfNode = ({ lab }: Grafted): boolean =>
   lab.adapter !== undefined && lab.layer !== 'hierarchy';
 
-/** Three real nodes, of which one runs the learner's layers. `note` is told of another transport, and of each replay. */
+/**
+ * Three real nodes, of which one runs the learner's layers. `note` is told of another transport, and of each replay.
+ *
+ * @param afterPass is awaited after a day that has passed, while the three nodes still run.
+ */
 export const realDay = async (
   all: readonly Grafted[],
   note: (line: string) => void,
+  afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
 ): Promise<StageOutcome> => {
   const grafts = all.filter(isOfNode);
   if (grafts.length === 0) return { text: 'no node has these layers' };
   const transport = await chooseTransport((line) => note(fittedMessage(line, terminalColumns())));
   const tally = createTally();
-  const play = async (some: readonly Grafted[]) => {
+  const passed = (): StageOutcome => ({
+    text: 'three processes agree after a cut, a lie and a kill',
+    calls: tally.sum(),
+  });
+  const play = async (some: readonly Grafted[], hook?: typeof afterPass) => {
     let after = '';
     const say = (line: string): void => {
       after = line;
     };
     const story = dayOf(some.some(({ lab }) => lab.layer === 'discovery'));
-    const ending = await playNodes({ story, grafts: some, transport, say, tally }, (found) =>
-      Promise.resolve(found),
+    const ending = await playNodes(
+      { story, grafts: some, transport, say, tally },
+      async (found, cast) => {
+        if (found.how === 'told') await hook?.(cast, passed());
+        return found;
+      },
     );
     return { ending, after };
   };
-  const { ending, after } = await play(grafts);
+  const { ending, after } = await play(grafts, afterPass);
   const calls = tally.sum();
-  if (ending.how === 'told')
-    return { text: 'three processes agree after a cut, a lie and a kill', calls };
+  if (ending.how === 'told') return passed();
   const saw = sawIn(ending, grafts);
   const known = ending.how === 'trouble' ? blamed(ending.trouble, grafts) : undefined;
   const stack = ending.how === 'trouble' && 'stack' in ending.trouble ? ending.trouble.stack : '';

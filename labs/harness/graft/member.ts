@@ -9,7 +9,7 @@ import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers/layers.ts';
+import { referenceLayers, reportOn } from '#reference/layers/layers.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';
 import { findLab } from '#labs/catalog.ts';
 import { createCounter } from './calls.ts';
@@ -27,10 +27,9 @@ const optionSpec: OptionSpec = {
 };
 
 /** The reference's layers with the learner's in the place of its own. */
-const graftedLayers = async (file: string, isCounted: boolean): Promise<NodeLayers> => {
+const graftedLayers = async (grafts: readonly Graft[], isCounted: boolean): Promise<NodeLayers> => {
   const guard: Watch = { ...(await guardProcess(NODE)), failed };
   const counter = isCounted ? createCounter() : undefined;
-  const grafts = JSON.parse(readFileSync(file, 'utf8')) as readonly Graft[];
   const layers: { [name: string]: unknown } = { ...referenceLayers };
   for (const graft of grafts) {
     const lab = findLab(graft.lab)!;
@@ -59,9 +58,11 @@ const graftedLayers = async (file: string, isCounted: boolean): Promise<NodeLaye
 const run = async (): Promise<void> => {
   const { values } = readWords(process.argv.slice(2), optionSpec, 0);
   const word = (name: string): string => values.get(name)!;
+  const grafts = JSON.parse(readFileSync(word('grafts'), 'utf8')) as readonly Graft[];
   const daemon = await startDaemon({
     home: homeAt(word('data')),
-    layers: await graftedLayers(word('grafts'), values.has('counts')),
+    layers: await graftedLayers(grafts, values.has('counts')),
+    layerReport: () => reportOn(grafts.map(({ lab }) => findLab(lab)!.layer)),
     settings: readSettings(),
     transport: (values.get('transport') ?? 'quic') as TransportKind,
     listen: formatAddress({ host: word('host'), port: 0 }),
