@@ -102,6 +102,8 @@ export interface Actor {
   start(): Promise<void>;
   /** Asks it; a refusal is a Fault here, because the story has no place for one. */
   ask<Name extends string>(method: Name, params?: ParamsOf<Name>): Promise<ResultOf<Name>>;
+  /** Sends a message over the IPC channel, and gives the next one from there. For a program that answers. */
+  askProgram(message: string): Promise<unknown>;
   /** SIGKILL: no goodbye, no flush. */
   kill(): Promise<void>;
   /** SIGTERM, and SIGKILL for whoever has not listened after a while. For good: it is not started again. */
@@ -197,6 +199,18 @@ export const createActor = async (options: ActorOptions): Promise<Actor> => {
       const answer = await withinTime(`${name} to answer ${method}`, ANSWER_MS, call);
       if (!answer.ok) throw new Fault('node_unreachable', `${name}, ${method}: ${answer.reason}`);
       return answer.value;
+    },
+    askProgram(message) {
+      const answer = new Promise((resolve, reject) => {
+        const gone = (): void => reject(new Fault('node_not_running', `${name} is not running`));
+        if (!child) return gone();
+        const asked = child.once('disconnect', gone).once('message', (value) => {
+          asked.off('disconnect', gone);
+          resolve(value);
+        });
+        asked.send(message, (error) => error && gone());
+      });
+      return withinTime(`${name} to answer ${message}`, ANSWER_MS, answer);
     },
     kill: () => end('SIGKILL', STOP_MS),
     stop(patienceMs = STOP_MS) {

@@ -1,8 +1,9 @@
 /** The capstone with all layers at once, and with a fault that takes several runs to place. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
+import { wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { cleanUp } from '#test/support/command.ts';
-import { capstone, folderWith } from './capstone.ts';
+import { capstone, folderWith, longRunOf } from './capstone.ts';
 
 afterAll(cleanUp);
 
@@ -12,13 +13,39 @@ describe('the solutions', () => {
     expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
     expect(out).toContain(`\nPASS  a node with ${LABS.length} layers of ${LABS.length} yours\n`);
     expect(out).not.toContain('not used');
-    expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(25);
+    expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(60);
+    for (const name of ['canonical', 'push', 'verdictOf', 'settle', 'standing', 'save', 'load']) {
+      expect(out).toContain(`- your ${name}() `);
+    }
     expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);
     expect(code).toBe(0);
   });
 });
 
+describe.each(LABS.filter(({ number }) => number <= '09' && number !== '03'))(
+  'a long run with $layer',
+  (lab) => {
+    it.each(wheatsOf(lab))('passes with the wheat %s', async (wheat) => {
+      expect(await withWheat(lab, wheat, (folder) => longRunOf(lab, folder))).toBeUndefined();
+    });
+  },
+);
+
 describe('one layer with a fault among solutions', () => {
+  it('is named if only a long run shows it', async () => {
+    const edit = {
+      file: 'past.ts',
+      find: 'balancesOf(counting)',
+      replace: 'balancesOf(counting.slice(0, 512))',
+    };
+    const folder = folderWith('lab-05-mini-ledger', [edit]);
+    const { code, out } = await capstone(`with ledger,quarantine of ${folder} seed a`);
+    expect(out).toContain('\nFAIL  2 a bad week  a long run of 600 payments\n');
+    expect(out).toContain('\n     at fault  ledger (lab 05)\n');
+    expect(out).toMatch(/\n {5}where {5}\S*past\.ts:\d+ {2}balance\n/);
+    expect(code).toBe(1);
+  });
+
   it('is named if only a real node shows it, after a few more runs', async () => {
     const name = 'lab-10-snapshot';
     const edit = {
@@ -31,6 +58,8 @@ describe('one layer with a fault among solutions', () => {
       `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
     );
     expect(out).toMatch(/\nFAIL {2}3 a real day /);
+    // The replays are not told.
+    expect(out.match(/Morning/g)).toHaveLength(1);
     expect(out).toContain('\n     at fault  snapshot (lab 10)\n');
     expect(out).toMatch(/\n {5}where {5}\S*lab-10-snapshot\/store\.ts:\d+/);
     expect(code).toBe(1);

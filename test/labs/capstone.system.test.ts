@@ -26,11 +26,13 @@ const isAlive = (pid: number): boolean => {
 };
 
 // capstone.long.test.ts plays all of them together.
-it('a solution passes all stages, and has done something', async () => {
-  const { code, out } = await capstone('with mailbox of solution seed a');
+it('a solution passes all stages, and its day is told with its functions and no others', async () => {
+  const { code, out } = await capstone('with snapshot of solution seed a');
   expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
   expect(out).toContain(`\nPASS  a node with 1 layer of ${LABS.length} yours\n`);
-  expect(out).not.toContain('not used');
+  expect(out.match(/(?<=your )\w+(?=\(\))/g)).toEqual(['save', 'load']);
+  expect(out).toContain('in the middle of your next save, at "sync new"');
+  expect(out).toContain('yours sees: ann -9.00, ben +3.00, dan -1.00, yours +7.00');
   expect(code).toBe(0);
 });
 

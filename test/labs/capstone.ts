@@ -2,7 +2,11 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { LABS, type Lab } from '#labs/catalog.ts';
+import { playLongRun, type LongRunFailure } from '#labs/harness/capstone/long-run.ts';
+import { nodesWith } from '#labs/harness/gates/nodes.ts';
+import { bundleOf, isBundled } from '#labs/harness/grading/others.ts';
+import { partsOf } from '#labs/harness/graft/guarding.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { ROOT, launch, temporary, type Ran, type Started } from '#test/support/command.ts';
 
@@ -21,6 +25,15 @@ export const start = (
   });
 };
 export const capstone = (words: string): Promise<Ran> => start(words).ended;
+
+/** Plays only the long run, in this process, with the layer in this folder. */
+export const longRunOf = async (lab: Lab, folder: string): Promise<LongRunFailure | undefined> => {
+  const bundled = await bundleOf({ lab, folder });
+  if (!isBundled(bundled)) throw new Error(bundled.problem.reason);
+  const parts = partsOf({ lab: lab.number, ...bundled.bundle }, { called() {}, returned() {} });
+  const adapter = await lab.adapter!();
+  return playLongRun('a', nodesWith(adapter(parts, {})).own);
+};
 
 type Edit = Mutant['edits'][number];
 

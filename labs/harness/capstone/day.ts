@@ -5,18 +5,14 @@
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
-import {
-  allLinked,
-  balancesOf,
-  introduce,
-  pay,
-  type Sums,
-} from '#reference/commands/local-cluster.ts';
+import { allLinked, balancesOf, introduce, type Sums } from '#reference/commands/local-cluster.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import type { Cast, Story } from '../graft/story.ts';
 import { killAt, killedAt } from '#labs/lab-10-snapshot/killing.ts';
+import type { Narrator } from './narrator.ts';
+import { ROLES } from './roles.ts';
 
 /** For a node that hangs: what is told at once arrives within 100 ms, and the rest with the next digest. */
 const AGREE_MS = 30_000;
@@ -30,6 +26,7 @@ const hoursOf = (sums: Sums, name: string): number => Number(sums[name] ?? 0);
 const textOf = (sums: Sums): string =>
   Object.entries(sums)
     .filter(([name]) => name !== 'sum')
+    .toSorted(([left], [right]) => left.localeCompare(right))
     .map(([name, sum]) => `${name} ${sum}`)
     .join(', ');
 
@@ -84,86 +81,154 @@ const signTwice = async ({ ann, absent }: Cast, payees: readonly Actor[]) => {
 const accepted = async (actor: Actor): Promise<number> =>
   (await actor.ask('council.status')).accepted;
 
-/** Saves while an order to be killed is there; a save that makes few calls ends before. */
-const dieInSave = async ({ yours }: Cast): Promise<void> => {
+/** What a scene is played with. `say` begins the scene. */
+interface Day extends Cast {
+  readonly narrator: Narrator;
+  /** Resolves when all three are connected. */
+  meet(): Promise<void>;
+}
+
+const pay = (payer: Actor, payee: Actor, amount: string): Promise<unknown> =>
+  payer.ask('ledger.pay', { to: payee.name, amount });
+
+const meeting = async ({ yours, actors, say, narrator, meet }: Day): Promise<void> => {
+  say('Morning. Three nodes start: ann, ben and yours.');
+  await Promise.all(actors.map((actor) => actor.start()));
+  await meet();
+  await narrator.roles(yours, ROLES.meeting);
+  narrator.result(`yours is process ${yours.pid}, connected to both over ${yours.transport}`);
+};
+
+const paying = async (day: Day): Promise<void> => {
+  const { yours, ann, ben, say, narrator } = day;
+  say('ann pays you 10 hours for garden work. You pay ben 3 for bread.');
+  await pay(ann, yours, '10');
+  await pay(yours, ben, '3');
+  const sums = await agree(
+    day,
+    'all three to count both payments',
+    showing({ yours: 7, ann: -10, ben: 3 }),
+  );
+  await narrator.roles(yours, ROLES.paying);
+  narrator.result(`all agree: ${textOf(sums)}`);
+};
+
+const settling = async ({ yours, ann, say, narrator }: Day): Promise<void> => {
+  say('Noon. ann, the steward, settles these payments.');
+  await ann.ask('council.propose', { kind: 'checkpoint' });
+  await within('yours to accept the certificate of ann', AGREE_MS, async () =>
+    (await accepted(yours)) > 0 ? true : undefined,
+  );
+  await narrator.roles(yours, ROLES.settling);
+  narrator.result('yours accepts her certificate');
+};
+
+const cheating = async (day: Day): Promise<void> => {
+  const { yours, ann, ben, say, narrator } = day;
+  say(
+    'A storm cuts you off. dan signs two entries with one number: one pays you an hour, the other ben. ann pays ben 2, and you pay ann 1.',
+  );
+  await yours.ask('network.fault', { cut: ['ann', 'ben'] });
+  const [toYours, toBen] = await signTwice(day, [yours, ben]);
+  await yours.ask('ledger.import', { lines: [JSON.stringify(toYours)] });
+  await ben.ask('ledger.import', { lines: [JSON.stringify(toBen)] });
+  await pay(ann, ben, '2');
+  await pay(yours, ann, '1');
+  await narrator.roles(yours, ROLES.cheating);
+  for (const actor of [yours, ben]) {
+    narrator.result(`${actor.name} sees: ${textOf(await balancesOf(actor))}`);
+  }
+};
+
+/** Which of dan's two payments these balances count. */
+const countingIn = (sums: Sums): string => {
+  const [toYours, toBen] = [hoursOf(sums, 'yours') === 7, hoursOf(sums, 'ben') === 6];
+  if (toYours === toBen) return toYours ? 'both payments count' : 'neither payment counts';
+  return `only his payment to ${toYours ? 'you' : 'ben'} counts`;
+};
+
+/** Gives the balances on which all agree. */
+const healing = async (day: Day): Promise<Sums> => {
+  const { yours, actors, say, narrator } = day;
+  say('Evening. The cut heals, and the two histories meet.');
+  await yours.ask('network.fault', { heal: true });
+  await within('all three to have both entries of dan', AGREE_MS, async () => {
+    const forks = await Promise.all(actors.map((actor) => actor.ask('ledger.conflicts', {})));
+    return forks.every(({ length }) => length > 0) ? true : undefined;
+  });
+  // The rule for forks decides whether one, none or both of the entries count.
+  const sums = await agree(
+    day,
+    'all three to count the same entries after the cut',
+    (each) =>
+      hoursOf(each, 'ann') === -11 &&
+      [6, 7].includes(hoursOf(each, 'yours')) &&
+      [5, 6].includes(hoursOf(each, 'ben')),
+  );
+  await narrator.roles(yours, ROLES.healing);
+  narrator.result(`all three have caught dan, and ${countingIn(sums)}`);
+  narrator.result(`all agree: ${textOf(sums)}`);
+  return sums;
+};
+
+/** The second save has an order to be killed. Only a save of lab 10 follows it, and one with few calls ends before. */
+const saving = async ({ yours, say, narrator }: Day): Promise<void> => {
+  say(`Night. You save a new topic, ${TOPIC}, and open a second one.`);
   await yours.ask('gossip.open', { topic: TOPIC });
   await yours.ask('snapshot.save');
+  await narrator.roles(yours, ROLES.saving);
   killAt(yours.home.snapshotPath, KILLED_AT_CALL);
-  const failure = await yours.ask('snapshot.save').catch((error: unknown) => error);
-  if (failure instanceof Error && killedAt(yours.home.snapshotPath) === undefined) throw failure;
+  // A node saves only a state that has changed.
+  const failure = await yours
+    .ask('gossip.open', { topic: 'garden:tools' })
+    .then(() => yours.ask('snapshot.save'))
+    .catch((error: unknown) => error);
+  const call = killedAt(yours.home.snapshotPath);
+  if (failure instanceof Error && call === undefined) throw failure;
   await yours.kill(); // It waits for the end of the process.
+  const when =
+    call === undefined ? 'right after that' : `in the middle of your next save, at "${call}"`;
+  narrator.result(`SIGKILL ends yours ${when}`);
+};
+
+const returning = async (day: Day, before: Sums): Promise<void> => {
+  const { yours, ann, ben, actors, say, narrator, meet } = day;
+  say('ben pays ann 4 hours while yours is down. Then yours starts again.');
+  await pay(ben, ann, '4');
+  await yours.start();
+  await meet();
+  const sums = await agree(
+    day,
+    'all three to agree after the restart',
+    showing({ yours: hoursOf(before, 'yours'), ann: -7, ben: hoursOf(before, 'ben') - 4 }),
+  );
+  const topics = await yours.ask('gossip.topics');
+  if (!topics.some(({ topic }) => topic === TOPIC)) {
+    throw new Fault('usage', `yours has lost the topic ${TOPIC}, which it had saved before`);
+  }
+  await narrator.roles(yours, ROLES.returning);
+  for (const actor of actors) await actor.ask('ledger.verify');
+  narrator.result(`${TOPIC} is still there, and every record is verified again`);
+  narrator.result(`all agree: ${textOf(sums)}`);
 };
 
 /** @param hasDiscovery they find each other by themselves */
-export const dayOf = (hasDiscovery: boolean): Story => ({
+export const dayOf = (hasDiscovery: boolean, narrator: Narrator): Story => ({
   // Nodes with different rules for forks would show different balances.
   everywhere: ['quarantine'],
   multicast: hasDiscovery,
   quiet: true,
   absent: ['dan'],
   async tell(cast) {
-    const { yours, ann, ben, actors, say } = cast;
-    const meet = (): Promise<void> => (hasDiscovery ? allLinked(actors) : introduce(actors));
-    say('three nodes start and find each other');
-    await Promise.all(actors.map((actor) => actor.start()));
-    await meet();
-
-    say('ann pays yours 10 hours, and yours pays ben 3');
-    await pay({ actors, say: () => {} }, ann, yours, '10');
-    await pay({ actors, say: () => {} }, yours, ben, '3');
-    await agree(cast, 'all three to count both payments', showing({ yours: 7, ann: -10, ben: 3 }));
-
-    say('ann, the steward, settles these payments');
-    await ann.ask('council.propose', { kind: 'checkpoint' });
-    await within('yours to accept the certificate of ann', AGREE_MS, async () =>
-      (await accepted(yours)) > 0 ? true : undefined,
-    );
-
-    say(
-      'yours is cut off; dan signs two entries with one number, and shows yours one and ben the other',
-    );
-    await yours.ask('network.fault', { cut: ['ann', 'ben'] });
-    const [toYours, toBen] = await signTwice(cast, [yours, ben]);
-    await yours.ask('ledger.import', { lines: [JSON.stringify(toYours)] });
-    await ben.ask('ledger.import', { lines: [JSON.stringify(toBen)] });
-    await pay({ actors, say: () => {} }, ann, ben, '2');
-    await pay({ actors, say: () => {} }, yours, ann, '1');
-
-    say('the cut heals');
-    await yours.ask('network.fault', { heal: true });
-    await within('all three to have both entries of dan', AGREE_MS, async () => {
-      const forks = await Promise.all(actors.map((actor) => actor.ask('ledger.conflicts', {})));
-      return forks.every(({ length }) => length > 0) ? true : undefined;
-    });
-    // The rule for forks decides whether one, none or both of the entries count.
-    const sums = await agree(
-      cast,
-      'all three to count the same entries after the cut',
-      (each) =>
-        hoursOf(each, 'ann') === -11 &&
-        [6, 7].includes(hoursOf(each, 'yours')) &&
-        [5, 6].includes(hoursOf(each, 'ben')),
-    );
-
-    say('yours is killed while it saves; ben pays ann 4 hours; yours starts again');
-    await dieInSave(cast);
-    await pay({ actors, say: () => {} }, ben, ann, '4');
-    await yours.start();
-    await meet();
-    await agree(
-      cast,
-      'all three to agree after the restart',
-      showing({
-        yours: hoursOf(sums, 'yours'),
-        ann: -7,
-        ben: hoursOf(sums, 'ben') - 4,
-      }),
-    );
-    const topics = await yours.ask('gossip.topics');
-    if (!topics.some(({ topic }) => topic === TOPIC)) {
-      throw new Fault('usage', `yours has lost the topic ${TOPIC}, which it had saved before`);
-    }
-    for (const actor of actors) await actor.ask('ledger.verify');
-    say('every record on every node is verified again');
+    const meet = (): Promise<void> => (hasDiscovery ? allLinked : introduce)(cast.actors);
+    const day = { ...cast, narrator, meet };
+    await meeting(day);
+    await paying(day);
+    await settling(day);
+    await cheating(day);
+    const sums = await healing(day);
+    await saving(day);
+    await returning(day, sums);
+    narrator.end();
   },
 });

@@ -2,6 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import { chooseTransport } from '#reference/commands/local-cluster.ts';
 import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
+import type { Place } from '#checkpoint';
 import { counted, listed } from '../context/layout.ts';
 import { createTally, type Calls } from '../graft/calls.ts';
 import { playNodes, type StoryEnding } from '../graft/graft.ts';
@@ -17,6 +18,8 @@ import { withLoaded } from '../grading/with-loaded.ts';
 import type { Reply } from '../grading/wire.ts';
 import type { Naming } from '../naming.ts';
 import { dayOf } from './day.ts';
+import { LONG_RUN_PAYMENTS, type LongRunFailure } from './long-run.ts';
+import { busiestLines, createNarrator, silent, type Narrator, type Output } from './narrator.ts';
 import { suspectsByHalves, suspectsOneByOne, type Suspects } from './suspects.ts';
 import { checkpoint as weekly, weeksOf, type Week } from './week.ts';
 
@@ -47,10 +50,11 @@ export interface StageOutcome {
 const textOf = ({ pathOf }: Pick<Grafted, 'pathOf'>, { file, line, symbol }: Where): string =>
   `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
-/** The line that a stack leads to, if it is of this layer; else the function in which all of the lab comes together. */
-const culpritOf = async (graft: Grafted, stack = ''): Promise<Culprit> => {
+/** The line that a stack leads to, if it is of this layer; else `place`, or the main function of the lab. */
+const culpritOf = async (graft: Grafted, stack = '', place?: Place): Promise<Culprit> => {
   const { lab, subject, bundle } = graft;
-  const where = blame(stack, [graft])?.where ?? whereIs(subject, bundle.texts, await placeOf(lab));
+  const where =
+    blame(stack, [graft])?.where ?? whereIs(subject, bundle.texts, place ?? (await placeOf(lab)));
   return { lab, where: textOf(graft, where) };
 };
 
@@ -126,16 +130,19 @@ const LIMITS = { replyMs: 40_000, memoryMB: 512 };
 /** No simulated node has them. */
 const NOT_SIMULATED = ['mailbox', 'snapshot', 'discovery', 'hierarchy'];
 
-type Seen = Pick<StageFailure, 'saw' | 'because'> & { readonly stack?: string };
+type Seen = Pick<StageFailure, 'after' | 'saw' | 'because'> & {
+  readonly stack?: string;
+  readonly places?: LongRunFailure['places'];
+};
 
 /** What a run shows, if it fails. */
-const judge = (week: Week, reply: Reply): Seen | undefined => {
-  const [check] = weekly.checks;
+const seenIn = (
+  reply: Reply,
+  judge: (observation: unknown) => Seen | undefined,
+): Seen | undefined => {
   switch (reply.kind) {
-    case 'observed': {
-      const finding = check!.judge(week, reply.observation);
-      return finding && { saw: finding.saw, because: finding.because };
-    }
+    case 'observed':
+      return judge(reply.observation);
     case 'threw':
       return { saw: `${reply.name}: ${reply.message}`, stack: reply.stack };
     case 'unfinished':
@@ -155,7 +162,10 @@ const playWeeks = async (
   let index = 0;
   for await (const reply of runner.observe(weekly.checks[0]!.id, weeks, labs)) {
     const week = weeks[index++]!;
-    const seen = judge(week, reply);
+    const seen = seenIn(reply, (observation) => {
+      const finding = weekly.checks[0]!.judge(week, observation);
+      return finding && { saw: finding.saw, because: finding.because };
+    });
     if (seen) return { payments, week, seen };
     if (reply.kind === 'observed') {
       payments += (reply.observation as { readonly acknowledged: number }).acknowledged;
@@ -164,7 +174,39 @@ const playWeeks = async (
   return { payments };
 };
 
-/** Simulated nodes, with faults and a liar. `note` is told before it begins. */
+const playLong = async (
+  { runner }: Loaded,
+  seed: string,
+  grafts: readonly Grafted[],
+): Promise<Seen | undefined> => {
+  const labs = grafts.map(({ lab }) => lab.number);
+  let seen: Seen | undefined;
+  for await (const reply of runner.observe(weekly.checks[1]!.id, [seed], labs)) {
+    seen = seenIn(reply, (failure) => (failure as LongRunFailure | null) ?? undefined);
+  }
+  return seen;
+};
+
+/** Replays a run that has failed with fewer layers, to find those at fault. */
+const failureOf = async (
+  { places, ...seen }: Seen,
+  grafts: readonly Grafted[],
+  replay: (some: readonly Grafted[]) => Promise<Seen | undefined>,
+): Promise<StageFailure> => {
+  const alone = new Map<Grafted, Seen>();
+  const { layers, how } = await suspectsOneByOne(grafts, async (some) => {
+    const found = await replay(some);
+    if (found && some.length === 1) alone.set(some[0]!, found);
+    return found !== undefined;
+  });
+  const culprits = layers.map((graft) => {
+    const own = alone.get(graft);
+    return culpritOf(graft, own?.stack ?? seen.stack, (own?.places ?? places)?.[graft.lab.layer]);
+  });
+  return { ...seen, culprits: await Promise.all(culprits), how };
+};
+
+/** Simulated nodes: weeks with faults and a liar, then a long run. `note` is told before it begins. */
 export const badWeek = async (
   all: readonly Grafted[],
   seed: string,
@@ -184,20 +226,23 @@ export const badWeek = async (
   const play = async (loaded: Loaded): Promise<StageOutcome> => {
     const weeks = weeksOf(seed, RUNS.among, RUNS.alone);
     const { payments, week, seen } = await playWeeks(loaded, weeks, grafts);
-    if (!week || !seen) {
-      return { text: `${weeks.length} simulated runs, ${payments} payments, all laws held` };
+    if (week && seen) {
+      return {
+        text: `run ${weeks.indexOf(week) + 1} of ${weeks.length}`,
+        failure: await failureOf(
+          seen,
+          grafts,
+          async (some) => (await playWeeks(loaded, [week], some)).seen,
+        ),
+      };
     }
-    const stacks = new Map<Grafted, string | undefined>();
-    const { layers, how } = await suspectsOneByOne(grafts, async (some) => {
-      const found = await playWeeks(loaded, [week], some);
-      if (found.seen && some.length === 1) stacks.set(some[0]!, found.seen.stack);
-      return found.seen !== undefined;
-    });
-    const culprits = layers.map((graft) => culpritOf(graft, stacks.get(graft) ?? seen.stack));
-    return {
-      text: `run ${weeks.indexOf(week) + 1} of ${weeks.length}`,
-      failure: { ...seen, culprits: await Promise.all(culprits), how },
-    };
+    const long = `a long run of ${LONG_RUN_PAYMENTS}`;
+    const late = await playLong(loaded, seed, grafts);
+    if (late) {
+      const failure = await failureOf(late, grafts, (some) => playLong(loaded, seed, some));
+      return { text: `${long} payments`, failure };
+    }
+    return { text: `${weeks.length} runs, ${payments} payments, ${long}: all laws held` };
   };
   const found = await withLoaded(target, play, grafts);
   if (!found.ok) throw new Error(found.problem.reason);
@@ -225,29 +270,34 @@ const isOfNode = ({ lab }: Grafted): boolean =>
   lab.adapter !== undefined && lab.layer !== 'hierarchy';
 
 /**
- * Three real nodes, of which one runs the learner's layers. `note` is told of another transport, and of each replay.
+ * Three real nodes, of which one runs the learner's layers. The day is told as it happens; a replay is only noted.
  *
  * @param afterPass is awaited after a day that has passed, while the three nodes still run.
  */
 export const realDay = async (
   all: readonly Grafted[],
-  note: (line: string) => void,
+  output: Output,
   afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
 ): Promise<StageOutcome> => {
   const grafts = all.filter(isOfNode);
   if (grafts.length === 0) return { text: 'no node has these layers' };
+  const { note } = output;
   const transport = await chooseTransport((line) => note(fittedMessage(line, terminalColumns())));
   const tally = createTally();
   const passed = (): StageOutcome => ({
     text: 'three processes agree after a cut, a lie and a kill',
     calls: tally.sum(),
   });
-  const play = async (some: readonly Grafted[], hook?: typeof afterPass) => {
+  const play = async (some: readonly Grafted[], narrator: Narrator, hook?: typeof afterPass) => {
     let after = '';
     const say = (line: string): void => {
       after = line;
+      narrator.scene(line);
     };
-    const story = dayOf(some.some(({ lab }) => lab.layer === 'discovery'));
+    const story = dayOf(
+      some.some(({ lab }) => lab.layer === 'discovery'),
+      narrator,
+    );
     const ending = await playNodes(
       { story, grafts: some, transport, say, tally },
       async (found, cast) => {
@@ -257,7 +307,17 @@ export const realDay = async (
     );
     return { ending, after };
   };
-  const { ending, after } = await play(grafts, afterPass);
+  // A day that has failed can go on for a sentence or two.
+  let isOver = false;
+  const tell: Output['tell'] = (...lines) => {
+    if (!isOver) output.tell(...lines);
+  };
+  const { ending, after } = await play(
+    grafts,
+    createNarrator(grafts, { ...output, tell }),
+    afterPass,
+  );
+  isOver = true;
   const calls = tally.sum();
   if (ending.how === 'told') return passed();
   const saw = sawIn(ending, grafts);
@@ -267,7 +327,7 @@ export const realDay = async (
     ? ({ layers: [known], how: 'alone' } as const)
     : await suspectsByHalves(grafts, async (some) => {
         note(`again, with your ${listed(some.map(({ lab }) => lab.layer))}`);
-        return (await play(some)).ending.how !== 'told';
+        return (await play(some, silent)).ending.how !== 'told';
       });
   const culprits = await Promise.all(layers.map((graft) => culpritOf(graft, stack)));
   return { text: 'the three nodes do not agree', failure: { after, saw, culprits, how }, calls };
@@ -276,7 +336,7 @@ export const realDay = async (
 // --- 4: the swarm ---------------------------------------------------------------------------------------------
 
 /** Many agents in one process, for the labs that have a story of them. */
-export const swarm = async (all: readonly Grafted[]): Promise<StageOutcome> => {
+export const swarm = async (all: readonly Grafted[], { tell }: Output): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => lab.swarmStory);
   if (grafts.length === 0) return { text: 'none of these layers runs in a swarm' };
   const calls: { [layer: string]: Calls[string] } = {};
@@ -286,7 +346,11 @@ export const swarm = async (all: readonly Grafted[]): Promise<StageOutcome> => {
       after = line;
     });
     Object.assign(calls, told.calls);
-    if (!told.trouble) continue;
+    if (!told.trouble) {
+      const { layer } = graft.lab;
+      tell(...busiestLines(layer, Object.entries(told.calls[layer] ?? {})));
+      continue;
+    }
     const stack = 'stack' in told.trouble ? told.trouble.stack : '';
     const saw = troubleWords(told.trouble, [graft], 'your code');
     const culprits = [await culpritOf(graft, stack)];

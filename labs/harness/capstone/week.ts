@@ -11,6 +11,7 @@ import type { Plan } from '#reference/sim/nemesis/plan.ts';
 import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
 import { check, type Checkpoint } from '#checkpoint';
 import { nodesWith } from '../gates/nodes.ts';
+import { playLongRun } from './long-run.ts';
 
 /** One run. */
 export interface Week {
@@ -105,6 +106,21 @@ export const checkpoint: Checkpoint = {
         };
       },
       proves: (count) => `${count} weeks`,
+    }),
+    check({
+      id: 'long run',
+      verb: 'implement',
+      law: 'No law is broken in a long run',
+      points: 0,
+      place: { file: '', symbol: '' },
+      hints: ['', '', ''],
+      waits: true,
+      inputs: (): readonly string[] => [],
+      observe: async (_, seed, layers = {}) =>
+        (await playLongRun(seed, nodesWith(layers).own)) ?? null,
+      // The stage reads the observation, which is the failure itself.
+      judge: () => undefined,
+      proves: (count) => `${count} long runs`,
     }),
   ],
 };

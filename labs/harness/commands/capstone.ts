@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { quoted } from '#reference/terminal/text.ts';
@@ -18,7 +19,7 @@ import {
 } from '../capstone/stages.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Calls } from '../graft/calls.ts';
-import { isLayer } from '../graft/layer-labs.ts';
+import { isLayer, isOfNode } from '../graft/layer-labs.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import type { Naming } from '../naming.ts';
 import { withFolder } from './asked.ts';
@@ -115,16 +116,11 @@ const failureLines = (failure: StageFailure): string[] => {
   ];
 };
 
-/** Of each layer so many functions are told. */
-const FUNCTIONS_MAX = 2;
-
-/** What one layer did in the real nodes and in the swarm: `gossip          clock 57, receive 48`. */
-const deedOf = (layer: string, calls: Calls): string[] => {
-  const counts = Object.entries(calls[layer] ?? {}).filter(([name]) => !name.startsWith('create'));
-  const most = counts.toSorted(([, left], [, right]) => right - left).slice(0, FUNCTIONS_MAX);
-  const text = most.map(([name, count]) => `${name} ${count}`).join(', ');
-  return hanging(`     ${layer.padEnd(16)}`, text || 'not used');
-};
+/** What a learner can do with a node that has passed. */
+const onwardLines = (): string[] => [
+  fieldLine('watch it', commandsHere('npm run lab capstone stay')),
+  fieldLine('keep it', commandsHere('npm run node start with mine')),
+];
 
 /** What was played when a stage failed. */
 interface Attempt {
@@ -190,8 +186,8 @@ export const capstone = async (request: LabRequest, context: CommandContext): Pr
   const stages = [
     () => Promise.resolve<StageOutcome>(roll),
     () => badWeek(ready, seed, note),
-    () => realDay(ready, note),
-    () => swarm(ready),
+    () => realDay(ready, { tell, note, paint }),
+    () => swarm(ready, { tell, note, paint }),
   ];
   if (ready.length > 0 || roll.failure) {
     for (const play of stages) if (!finish(await play())) break;
@@ -241,9 +237,8 @@ export const capstone = async (request: LabRequest, context: CommandContext): Pr
     return EXIT.unfinished;
   }
   tell(
-    ...hanging('     ', 'how often the node and the swarm called your layers:'),
-    ...ready.flatMap(({ lab }) => deedOf(lab.layer, calls)),
     paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${labs.length} yours`),
+    ...(!ready.some(({ lab }) => isOfNode(lab)) ? [] : onwardLines()),
     nextLine('npm run lab'),
   );
   return EXIT.ok;

@@ -13,6 +13,7 @@ import { referenceLayers, reportOn } from '#reference/layers/layers.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';
 import { findLab } from '#labs/catalog.ts';
 import { createCounter } from './calls.ts';
+import { startCoverage } from './coverage.ts';
 import { guarded, type Watch } from './guard.ts';
 import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
 import { NODE } from './limits.ts';
@@ -59,6 +60,12 @@ const run = async (): Promise<void> => {
   const { values } = readWords(process.argv.slice(2), optionSpec, 0);
   const word = (name: string): string => values.get(name)!;
   const grafts = JSON.parse(readFileSync(word('grafts'), 'utf8')) as readonly Graft[];
+  if (values.has('counts')) {
+    const takeCounts = await startCoverage(grafts);
+    process.on('message', () => void takeCounts().then((counts) => process.send!(counts)));
+    // The listener must not keep the process alive after its node has stopped.
+    process.channel?.unref();
+  }
   const daemon = await startDaemon({
     home: homeAt(word('data')),
     layers: await graftedLayers(grafts, values.has('counts')),
