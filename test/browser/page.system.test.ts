@@ -6,6 +6,7 @@ import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { asJson } from '#contracts/records.ts';
+import { reportOn } from '#reference/layers/layers.ts';
 import { startControl, type ControlServer } from '#reference/operations/serving/control.ts';
 import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
@@ -111,6 +112,7 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     await showing(page, '.details', "ben's record 1 is accepted");
     await showing(page, '.details', '10.0.0.2');
     expect(await shown()).not.toMatch(/hasIssues|\d{13}\s|[{}]/);
+    expect(await textsOf(page, '.layers')).toEqual([]);
     // The page of a node only reads.
     expect(await textsOf(page, '.controls')).toEqual([]);
     expect(page.complaints).toEqual([]);
@@ -238,6 +240,28 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     expect(await textsOf(page, '.peers li')).toHaveLength(128);
     expect(await textsOf(page, '[aria-label=Links] tbody tr')).toHaveLength(200);
     expect(await textsOf(page, '[aria-label="Latest events"] tbody tr')).toHaveLength(100);
+  });
+
+  it('shows which layers a learner wrote, and a later warning as text', async () => {
+    const warnings: string[] = [];
+    const { node, store } = await openNode({
+      cooperative: foundCooperative(3),
+      member: 0,
+      folder: temporary(),
+      more: { layerReport: () => reportOn(['gossip', 'ledger'], warnings) },
+    });
+    const { page } = await open(node);
+    await showing(page, '.layers .own', 'ledger, gossip');
+    const [, reference] = await textsOf(page, '.layers dd');
+    expect(reference).toContain('council');
+    expect(reference).not.toContain('ledger');
+
+    warnings.push(`Your ledger differs: <b>7</b>. See ${'folder/'.repeat(12)}ledger.ts:50`);
+    await showing(page, '.attention > .notice', warnings[0]!);
+    await page.resize(390, 800);
+    expect(await overflowPx(page)).toBe(0);
+    await node.stop();
+    await store.close();
   });
 
   it('stays small with ten thousand entries and three hundred people', async () => {

@@ -42,6 +42,19 @@ describe('sides', () => {
     expect(headlineOf(nodes).title).toBe('Entries are on their way');
   });
 
+  it('does not call nodes agreed if the layers of a learner derive another balance', () => {
+    const showing = (name: string, peer: string, balance: string): Overview => ({
+      ...node(name, [link(peer)]),
+      people: { items: [{ name: 'cleo', did: 'c', balance, limit: '9' }], count: 1 },
+    });
+    const ann = { ...showing('ann', 'ben', '+1'), layers: { yours: ['ledger'], reference: [] } };
+    expect(headlineOf([ann, showing('ben', 'ann', '+1')]).title).toBe('Both nodes agree');
+    expect(headlineOf([ann, showing('ben', 'ann', '+2')])).toMatchObject({
+      tone: 'parted',
+      text: 'For the account of cleo, ann shows +1 and ben shows +2.',
+    });
+  });
+
   it('counts only the open links of one node', () => {
     const textOf = (links: readonly Link[]) => headlineOf([node('ann', links)]).text;
     expect(textOf([link('ben', 'lost')])).toBe('The node of ann has no open link.');

@@ -20,10 +20,12 @@ export interface Situation {
   readonly lost: readonly Did[];
   /** Whether the cooperative has no other member. */
   readonly isAlone: boolean;
+  /** Where a learner's layers have differed from the reference. */
+  readonly warnings: readonly string[];
 }
 
 /** Looks for one kind of trouble. */
-type Check = (node: Node, situation: Situation) => Notice | undefined;
+type Check = (node: Node, situation: Situation) => Notice | readonly Notice[] | undefined;
 
 const NAMES_MAX = 4;
 
@@ -75,6 +77,8 @@ const lostRecords: Check = (node) => {
     )
   );
 };
+
+const ownLayers: Check = (_node, { warnings }) => warnings.map((text) => ({ text }));
 
 /** The authors with a fork that the stewards must decide. A fork on an excluded branch needs no decision. */
 const forkedAuthors = (node: Node, topics: readonly Topic[]): readonly Did[] => {
@@ -208,6 +212,7 @@ const lostLinks: Check = (node, { lost }) =>
 const CHECKS = [
   signing,
   lostRecords,
+  ownLayers,
   forks,
   stoppedCouncil,
   restoredSteward,
@@ -221,6 +226,6 @@ const CHECKS = [
   lostLinks,
 ];
 
-/** At most one notice for each kind of trouble, the most urgent first. Commands have no `data DIR`. */
+/** One notice for each kind of trouble and each warning, the most urgent first. Commands have no `data DIR`. */
 export const attentionOf = (node: Node, situation: Situation): readonly Notice[] =>
   CHECKS.flatMap((check) => check(node, situation) ?? []);

@@ -37,6 +37,7 @@ import { createNewest } from './newest.ts';
 const PEOPLE_MAX = 200;
 const PAYMENTS_MAX = 100;
 const LINKS_MAX = 128;
+const WARNINGS_MAX = 20;
 /** A longer text is shortened. */
 const CHARACTERS_MAX = 500;
 /** A link that does not open again in this time is forgotten. */
@@ -230,6 +231,9 @@ export const createOverview = (node: Node): Overviews => {
     const version = [council.certified, council.accepted, ...node.knowledge(topic).heads()].join();
     const book = books.get(topic)!(currency, version);
     const lost = lostPeers();
+    const report = node.layerReport?.();
+    const warnings = report?.warnings.slice(0, WARNINGS_MAX).map(bounded) ?? [];
+    const isAlone = book.accounts.length === 1;
     return {
       name: nameOf(node.did, genesis),
       network: bounded(genesis.name),
@@ -242,7 +246,8 @@ export const createOverview = (node: Node): Overviews => {
       clock: book.clock,
       fingerprint: book.fingerprint,
       links: linksOf(node, lost),
-      attention: attentionOf(node, { council, lost, isAlone: book.accounts.length === 1 }),
+      ...(report && { layers: { yours: report.yours, reference: report.reference } }),
+      attention: attentionOf(node, { council, lost, isAlone, warnings }),
     };
   };
 

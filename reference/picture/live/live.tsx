@@ -4,7 +4,7 @@
  *
  *   scene.ts       the data;  source.ts   how the page gets it
  *   sides.ts       which nodes reach each other;  wires.ts   links, and what they carried
- *   attention.tsx, people.tsx, network.tsx, payments.tsx, details.tsx, controls.tsx   one section each
+ *   attention.tsx, people.tsx, network.tsx, layers.tsx, payments.tsx, details.tsx, controls.tsx   one section each
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -13,6 +13,7 @@ import { lookOf, type Look } from '../page/look.ts';
 import { Attention } from './attention.tsx';
 import { Controls } from './controls.tsx';
 import { Details } from './details.tsx';
+import { Layers } from './layers.tsx';
 import { Network } from './network.tsx';
 import { Time } from './parts.tsx';
 import { Payments } from './payments.tsx';
@@ -115,6 +116,7 @@ export const Live = ({ source, isEmbedded, introduction, advice, children }: Liv
           <Network {...shared} />
           {/* Here a visitor causes the trouble, and the picture must not move away at that moment. */}
           {canAct && <Attention nodes={nodes} />}
+          <Layers nodes={nodes} />
         </div>
         <Payments {...shared} />
       </div>

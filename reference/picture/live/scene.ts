@@ -103,6 +103,8 @@ export interface Overview {
   readonly fingerprint: string;
   /** Links that are cut or lost come first if the list is shortened. */
   readonly links: Some<Link>;
+  /** Only if the node runs layers that a learner wrote. */
+  readonly layers?: { readonly yours: readonly string[]; readonly reference: readonly string[] };
   /** The most urgent first. */
   readonly attention: readonly Notice[];
   /** The commands that print the whole lists. */

@@ -46,6 +46,19 @@ const headlineOfNode = ({ name, network, links }: Overview): Headline => {
   return { tone: 'plain', title: network, text };
 };
 
+/** A sentence about the first account whose balance is not the same on all nodes, if there is one. */
+const differenceOf = (nodes: readonly Overview[]): string | undefined => {
+  for (const { did, name } of nodes[0]!.people.items) {
+    const seen = nodes.flatMap(({ name: node, people }) =>
+      people.items.filter((each) => each.did === did).map(({ balance }) => ({ node, balance })),
+    );
+    if (seen.every(({ balance }) => balance === seen[0]!.balance)) continue;
+    const shown = seen.map(({ node, balance }) => `${node} shows ${balance}`);
+    return `For the account of ${name}, ${listed(shown)}.`;
+  }
+  return undefined;
+};
+
 /** What these nodes show. With several nodes, the second sentence names the next thing to try. */
 export const headlineOf = (nodes: readonly Overview[]): Headline => {
   if (nodes.length === 1) return headlineOfNode(nodes[0]!);
@@ -67,6 +80,11 @@ export const headlineOf = (nodes: readonly Overview[]): Headline => {
   if (!isAgreed) {
     const text = 'Each node passes new entries on to the others.';
     return { tone: 'plain', title: 'Entries are on their way', text };
+  }
+  // A learner's layers can derive other balances from the same entries.
+  const difference = nodes.some(({ layers }) => layers) && differenceOf(nodes);
+  if (difference) {
+    return { tone: 'parted', title: 'The same entries, but different balances', text: difference };
   }
   return {
     tone: 'good',
