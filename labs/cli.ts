@@ -25,7 +25,8 @@ const main = async (): Promise<number> => {
     await refuseDashes(['lab', ...typed], process.env, optionSpec);
     const request = readRequest(withLabOfFile(typed, context.places));
     // These have processes to end in order, and listen to the signals themselves.
-    const isOrderly = request.isPlayed || ['graft', 'versus'].includes(request.action);
+    const isOrderly =
+      request.isPlayed || request.isStaying || ['graft', 'versus'].includes(request.action);
     if (!isOrderly) endOnSignals();
     addPrograms(context.places, context.note);
     const { perform } = await import('./harness/commands/perform.ts');

@@ -1,5 +1,5 @@
 /**
- * The server of `npm run demo stay`: the live page with all nodes of the demo, and buttons to pay, cut and heal.
+ * The server of `demo stay` and `lab capstone stay`: the live page with all nodes, and buttons to pay, cut and heal.
  *
  *   GET  /          the live page
  *   POST /overview  a `Wish`; the answer has the overviews of the nodes that run
@@ -9,14 +9,30 @@ import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import { callNode, sceneOf, type Control } from '#reference/operations/serving/client.ts';
+import {
+  callNode,
+  readControl,
+  sceneOf,
+  type Control,
+} from '#reference/operations/serving/client.ts';
 import { jsonRoute, startGuarded } from '#reference/operations/serving/guard.ts';
 import { servePage } from '#reference/operations/serving/page/page.ts';
 import { wishShape } from '#reference/operations/serving/scenes.ts';
 import type { Act, Acted, Scene, Wish } from '#reference/picture/live/scene.ts';
+import type { Actor } from './node-process.ts';
 
 /** How to reach each node, by the name of its member. */
 export type Controls = ReadonlyMap<string, Control>;
+
+/** Reads how to reach these nodes. A node that has stopped is left out. */
+export const controlsOf = async (actors: readonly Actor[]): Promise<Controls> => {
+  const controls = new Map<string, Control>();
+  for (const { home, name } of actors) {
+    const control = await readControl(home.controlPath);
+    if (control) controls.set(name, control);
+  }
+  return controls;
+};
 
 /** A running server. `address` and `token` are for `pageOf`. */
 export interface DemoPage extends Omit<Control, 'pid'> {

@@ -13,11 +13,11 @@ import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
-import { pageOf, readControl, type Control } from '#reference/operations/serving/client.ts';
+import { pageOf } from '#reference/operations/serving/client.ts';
 import { openInBrowser } from '#reference/picture/show.ts';
 import { discardFolder } from '#start/busy-files.mjs';
 import { createActor, type Actor } from './node-process.ts';
-import { startDemoPage } from './demo-page.ts';
+import { controlsOf, startDemoPage } from './demo-page.ts';
 import { EXIT, reportFailure } from '../terminal/exit.ts';
 import {
   addressOf,
@@ -123,11 +123,7 @@ const epilogue = async (
   interrupted: Promise<void>,
 ): Promise<void> => {
   const tell = (line: string): void => console.log(commandsHere(`         ${line}`));
-  const controls = new Map<string, Control>();
-  for (const { home, name } of actors) {
-    const control = await readControl(home.controlPath);
-    if (control) controls.set(name, control);
-  }
+  const controls = await controlsOf(actors);
   const page = await startDemoPage(controls);
   say('they stay until Ctrl-C; in another terminal:');
   for (const { home } of actors) tell(`npm run node balances${dataWords(home)}`);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { COMMANDS } from '#labs/harness/course/folder.ts';
+import { sceneOf } from '#reference/operations/serving/client.ts';
 import { cleanUp, launch, until, within, type Started } from '#test/support/command.ts';
 import { KIT, newCourse, npmDone, textsIn } from '#test/support/installed.ts';
 
@@ -68,6 +69,18 @@ const givesPicture: Trial = async (started) => {
   expect(played).not.toHaveProperty('problem');
 };
 
+const staysWithPage: Trial = async (started) => {
+  const [, address, token] = await started.said(/http:\/\/(\S+)\/#(\S+)\n/);
+  expect(await (await fetch(`http://${address}`)).text()).toContain('Cut in two');
+  const layers = await until('the node of the learner', async () => {
+    const control = { address: address!, token: token!, pid: 0 };
+    return (await sceneOf(control, {}).catch(() => undefined))?.nodes.at(-1)!.layers;
+  });
+  expect(layers.yours).toEqual(['content']);
+  started.child.kill('SIGINT');
+  await ends(0, /^PASS {2}a node/m)(started);
+};
+
 /** A debugger that lets the program go on and leaves. */
 const DEBUGGER = `
   const socket = new WebSocket(process.argv[1]);
@@ -116,7 +129,7 @@ const TRIALS: readonly (readonly [string, Trial])[] = [
   ['lab 07 reset', ends(0, /undo/)],
   ['lab 07 undo', ends(0, /lab 07/)],
   ['lab gate 1 of solution', ends(0, /^PASS/m)],
-  ['lab capstone without gossip seed 1', ends(0, /^PASS/m)],
+  ['lab capstone without gossip seed 1 stay', staysWithPage],
   ['lab name ann', ends(0, /\bann\b/)],
   ['lab 01 case as ben', ends(0, /answers\.ts/)],
   ['grade 01 of solution', ends(0, /100 of 100/)],

@@ -17,6 +17,7 @@ import {
   type StageFailure,
   type StageOutcome,
 } from '../capstone/stages.ts';
+import type { KeepNodes } from '../capstone/stay.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Calls } from '../graft/calls.ts';
 import { isLayer, isOfNode } from '../graft/layer-labs.ts';
@@ -145,7 +146,11 @@ const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Atte
 };
 
 /** Plays all stages, one after the other; each begins after the one before has passed. Gives the exit code. */
-export const capstone = async (request: LabRequest, context: CommandContext): Promise<number> => {
+export const capstone = async (
+  request: LabRequest,
+  context: CommandContext,
+  keepNodes: KeepNodes = (_grafts, day) => day(),
+): Promise<number> => {
   const { say, note, paint, state } = context;
   const { json, of } = request;
   const labs = await layerLabs(request);
@@ -186,7 +191,7 @@ export const capstone = async (request: LabRequest, context: CommandContext): Pr
   const stages = [
     () => Promise.resolve<StageOutcome>(roll),
     () => badWeek(ready, seed, note),
-    () => realDay(ready, { tell, note, paint }),
+    () => keepNodes(ready, (afterPass) => realDay(ready, { tell, note, paint }, afterPass)),
     () => swarm(ready, { tell, note, paint }),
   ];
   if (ready.length > 0 || roll.failure) {
@@ -236,10 +241,8 @@ export const capstone = async (request: LabRequest, context: CommandContext): Pr
     giveReason(`the code of your ${layersOf(chosen)} is not written yet`);
     return EXIT.unfinished;
   }
-  tell(
-    paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${labs.length} yours`),
-    ...(!ready.some(({ lab }) => isOfNode(lab)) ? [] : onwardLines()),
-    nextLine('npm run lab'),
-  );
+  tell(paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${labs.length} yours`));
+  if (request.isStaying) return EXIT.ok;
+  tell(...(!ready.some(({ lab }) => isOfNode(lab)) ? [] : onwardLines()), nextLine('npm run lab'));
   return EXIT.ok;
 };

@@ -44,6 +44,11 @@ export const optionSpec: OptionSpec = {
   capstone: {
     summary: 'runs a node made of your layers among reference nodes: simulated, then over QUIC',
   },
+  stay: {
+    summary:
+      'with `capstone`: after a pass, keeps the three nodes running until Ctrl-C, and opens their live page',
+    mayBeValue: true,
+  },
   replay: {
     value: 'TOKEN',
     summary:
@@ -116,7 +121,7 @@ const SPECS = {
   graft: { takes: ['lab'], words: ['of', 'with'] },
   gate: { takes: [], words: ['of', 'as', 'json'], whyNoLab: 'a gate is about all labs so far' },
   // Its operands are read only to explain the mistake in `capstone with gossip, ledger, trust`.
-  capstone: { takes: [], words: ['of', 'with', 'without', 'seed', 'json'], operandsMax: 2 },
+  capstone: { takes: [], words: ['of', 'with', 'without', 'seed', 'json', 'stay'], operandsMax: 2 },
   replay: { takes: ['lab?'], words: ['of', 'as', 'json', 'play', ...FORMS, 'to'] },
   play: { takes: ['lab'], words: ['of'] },
   name: { takes: [], words: [], whyNoLab: 'your name is the same in all labs' },

@@ -161,6 +161,13 @@ const graft = async (
   return code;
 };
 
+const capstone = async (request: LabRequest, context: CommandContext): Promise<number> => {
+  const { capstone } = await import('./capstone.ts');
+  if (!request.isStaying) return capstone(request, context);
+  const { stayAfter } = await import('../capstone/stay.ts');
+  return stayAfter((keepNodes) => capstone(request, context, keepNodes), context);
+};
+
 /** The gate of a phase: every lab so far, then all of its layers in one node. */
 const gate = async (
   phase: Phase,
@@ -246,7 +253,7 @@ export const perform = async (request: LabRequest, context: CommandContext): Pro
   if (action === 'replay') return replay(request, context);
   if (action === 'test') return (await import('./own-tests/command.ts')).test(request, context);
   if (phase) return gate(phase, request, context);
-  if (action === 'capstone') return (await import('./capstone.ts')).capstone(request, context);
+  if (action === 'capstone') return capstone(request, context);
   if (action === 'map' || lab === undefined) return (await import('./map.ts')).map(context, json);
   return performOn(lab, request, context);
 };

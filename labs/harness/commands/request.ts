@@ -34,6 +34,8 @@ export interface LabRequest {
   readonly isPlayed: boolean;
   /** The tests run again at every save. */
   readonly isWatched: boolean;
+  /** The nodes of the capstone run on after its report. */
+  readonly isStaying: boolean;
   /** The phase whose gate is wanted. */
   readonly phase: Phase | undefined;
   readonly json: boolean;
@@ -107,7 +109,7 @@ const joinNames = (typed: readonly string[]): readonly string[] => {
   if (at === 0) return typed;
   // These words are newer than `as` and `name`, so a script may have them as a part of a name.
   const isOther = (word: string): boolean =>
-    (!['read', 'test', 'all'].includes(word) && Object.hasOwn(optionSpec, word)) ||
+    (!['read', 'test', 'all', 'stay'].includes(word) && Object.hasOwn(optionSpec, word)) ||
     /^\d{1,2}(?:\.\d+)?$/.test(word);
   const end = typed.findIndex((word, place) => place > at && isOther(word));
   const name = typed.slice(at, end === -1 ? undefined : end);
@@ -199,6 +201,7 @@ const wordsFor = (action: LabAction, lab: Lab | undefined, args: ParsedArgs): Va
     ...words,
     ...(words.includes('json') ? ['envelope'] : []),
   ]);
+  if (idle.includes('stay')) throw usage('"stay" goes only with the capstone: type capstone stay');
   for (const word of idle) {
     if (action === 'map') throw needsLab(word);
     if (WRITING.includes(action) || !CHOOSING.includes(word)) {
@@ -215,7 +218,7 @@ const wordsFor = (action: LabAction, lab: Lab | undefined, args: ParsedArgs): Va
 
 /** Refuses two kinds of output at once, and a file for any output but a page. */
 const readForm = (values: Values): PictureForm | undefined => {
-  const outputs = [...FORMS, values.has('json') ? 'json' : 'envelope', 'play'];
+  const outputs = [...FORMS, values.has('json') ? 'json' : 'envelope', 'play', 'stay'];
   const [output, other] = outputs.filter((word) => values.has(word));
   if (other !== undefined) throw usage(`use "${output}" or "${other}", not both`);
   if (values.has('to') && output !== 'html') {
@@ -256,6 +259,7 @@ export const readRequest = (typed: readonly string[]): LabRequest => {
     to: values.get('to'),
     isPlayed: values.has('play'),
     isWatched: values.has('watch'),
+    isStaying: values.has('stay'),
     phase: gate === undefined ? undefined : phaseNamed(gate),
     json: wantsJson(args),
     all: values.has('all'),

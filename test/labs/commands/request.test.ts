@@ -76,6 +76,11 @@ describe('words that are understood', () => {
     ['07 of envelope', { action: 'grade', lab: '07', of: 'envelope' }],
     ['capstone', { action: 'capstone' }],
     ['capstone seed x of ../x', { action: 'capstone', seed: 'x', of: '../x' }],
+    [
+      'capstone of stay seed stay json',
+      { action: 'capstone', of: 'stay', seed: 'stay', json: true },
+    ],
+    ['name ann stay', { action: 'name' }],
     ['07 help', { action: 'help', lab: '07' }],
   ])('%s', (text, expected) => {
     expect(brief(text)).toEqual({ lab: undefined, ...expected });
@@ -100,6 +105,9 @@ describe('words that are refused', () => {
     ['07 capstone', 'the capstone is about several layers: type capstone with gossip'],
     ['capstone with gosip', 'with: "gosip" is not one of content, '],
     ['capstone with gossip without frames', 'use "with" or "without", not both'],
+    ['stay', 'type capstone stay'],
+    ['07 stay', 'type capstone stay'],
+    ['capstone stay json', 'use "json" or "stay", not both'],
     ['07 watch hint', '"watch" and "hint" are two commands'],
     ['test watch', '"test" with "of" or "watch" needs a lab'],
     ['07 reset all', '"all" does not go with "reset"'],

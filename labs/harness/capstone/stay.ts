@@ -1,0 +1,132 @@
+/** `npm run lab capstone stay`: after a pass, the nodes of the real day run on with the demo's page until Ctrl-C. */
+import { setTimeout } from 'node:timers/promises';
+import { controlsOf, startDemoPage } from '#reference/commands/demo-page.ts';
+import type { Actor } from '#reference/commands/node-process.ts';
+import { dataWords } from '#reference/operations/network/link-advice.ts';
+import { pageOf } from '#reference/operations/serving/client.ts';
+import { openInBrowser } from '#reference/picture/show.ts';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import type { CommandContext } from '../context/context.ts';
+import { fieldLine, hanging, nextLine } from '../context/layout.ts';
+import { endOnSignals } from '../context/signals.ts';
+import { NODE } from '../graft/limits.ts';
+import type { Cast } from '../graft/story.ts';
+import {
+  readTrouble,
+  troubleOfEnd,
+  troubleWords,
+  type Grafted,
+  type Trouble,
+} from '../graft/trouble.ts';
+import type { StageOutcome } from './stages.ts';
+
+const POLL_MS = 100;
+const INDENT = '     ';
+
+/** Plays the real day. If it passes, its nodes run until `afterPass` resolves. */
+type Day = (
+  afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
+) => Promise<StageOutcome>;
+
+/** Returns the outcome of a day with these layers. If the day has passed, its nodes still run. */
+export type KeepNodes = (grafts: readonly Grafted[], day: Day) => Promise<StageOutcome>;
+
+interface KeptNodes {
+  readonly cast: Cast;
+  readonly grafts: readonly Grafted[];
+  /** Ends the processes and removes their folder. */
+  stop(): Promise<unknown>;
+}
+
+/** Undefined for a node that runs, and for one that a person has stopped. */
+const troubleOf = (actor: Actor): Trouble | undefined =>
+  actor.lastWords().map(readTrouble).find(Boolean) ?? troubleOfEnd(actor.ended, NODE);
+
+const invitation = ({ yours, ann }: Cast, address: string): readonly string[] => {
+  const command = (words: string): string =>
+    `${commandsHere(`npm run node ${words}`)}${dataWords(yours.home)}`;
+  return [
+    '',
+    ...hanging(INDENT, 'The three nodes stay until Ctrl-C. Pay, cut and heal in a browser:'),
+    fieldLine('page', address),
+    ...hanging(INDENT, 'Or use your node from a second terminal:'),
+    fieldLine('pay', command(`pay ${ann.name} 2.50`)),
+    fieldLine('look', command('balances')),
+    ...hanging(INDENT, 'Their data is temporary, and Ctrl-C removes it. For a node that you keep:'),
+    nextLine('npm run node start with mine'),
+  ];
+};
+
+/** Serves the page until a signal arrives or a learner's layer fails. Returns the exit code. */
+const serve = async (
+  { cast, grafts }: KeptNodes,
+  { say, paint }: CommandContext,
+): Promise<number> => {
+  const interruption = new AbortController();
+  // The handlers are not removed, because npm passes Ctrl-C on a second time.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, () => interruption.abort());
+  }
+  // The button of the page cuts off the last node.
+  const page = await startDemoPage(await controlsOf([cast.ann, cast.ben, cast.yours]));
+  try {
+    say(...invitation(cast, pageOf(page)));
+    await openInBrowser(pageOf(page));
+    while (!interruption.signal.aborted) {
+      const trouble = cast.grafted.map(troubleOf).find(Boolean);
+      if (trouble) {
+        say(
+          '',
+          ...hanging('FAIL  ', 'one of your layers failed after the pass, so the nodes stop').map(
+            paint.bad,
+          ),
+          fieldLine('saw', troubleWords(trouble, grafts)),
+        );
+        return EXIT.failed;
+      }
+      await setTimeout(POLL_MS);
+    }
+    return EXIT.ok;
+  } finally {
+    await page.close();
+  }
+};
+
+/** Plays the capstone, and stays if all its stages pass. Returns the exit code: 0 after Ctrl-C while the nodes stay. */
+export const stayAfter = async (
+  capstone: (keepNodes: KeepNodes) => Promise<number>,
+  context: CommandContext,
+): Promise<number> => {
+  let kept: KeptNodes | undefined;
+  const keepNodes: KeepNodes = (grafts, day) =>
+    new Promise((resolve, reject) => {
+      const ended = day(
+        (cast, outcome) =>
+          new Promise((release) => {
+            const stop = (): Promise<unknown> => {
+              release();
+              return ended;
+            };
+            kept = { cast, grafts, stop };
+            resolve(outcome);
+          }),
+      );
+      ended.then(resolve, reject);
+    });
+
+  const listenNoMore = endOnSignals();
+  try {
+    const code = await capstone(keepNodes);
+    if (code !== EXIT.ok) return code;
+    if (!kept) {
+      const reason = 'No node stays, because only the swarm runs these layers.';
+      context.say(...hanging(INDENT, reason), nextLine('npm run lab'));
+      return code;
+    }
+    listenNoMore();
+    return await serve(kept, context);
+  } finally {
+    await kept?.stop();
+  }
+};
