@@ -34,6 +34,7 @@ const FIRST = [
   'test/commands/install.system.test.ts',
   'test/commands/installers.system.test.ts',
   'test/commands/course-words.system.test.ts',
+  'test/labs/own-node/course-folders.system.test.ts',
   'test/labs/gate.system.test.ts',
   'test/labs/capstone.system.test.ts',
   'test/labs/small-lab.long.test.ts',

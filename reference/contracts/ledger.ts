@@ -237,8 +237,8 @@ export interface Ledger {
   balance(topic: Topic, account: Did): bigint;
   /** The balance of every account that a counting record has ever named, sorted by DID. */
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
-  /** What people see in place of `balances`, if a learner's ledger runs beside this one. It has the same accounts. */
-  shownBalances?(topic: Topic): ReadonlyMap<Did, bigint>;
+  /** What people see in place of `balances`, if a learner's ledger runs beside this one. */
+  shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
 
   /**

@@ -317,6 +317,8 @@ export interface Node extends NodeCurrencies {
   readonly snapshots: SnapshotStore | undefined;
 
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
+  /** The balances by a learner's ledger, if one runs. They are only for people to see. */
+  shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
   /** The entries that name an account, oldest first. With `since`, only the entries dated at or after that time. */
   history(topic: Topic, account: Did, since?: number): readonly HistoryRow[];

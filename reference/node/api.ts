@@ -1,5 +1,6 @@
 /** The API of a node: which part serves each member of `Node`. What each one promises is in `contracts/node.ts`. */
 import type { Did } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { SnapshotStore } from '#contracts/snapshot.ts';
 import type { Search } from '#contracts/surroundings.ts';
@@ -9,7 +10,6 @@ import type { Attestations } from './authoring/attestations.ts';
 import type { SigningGuard } from './authoring/signing-guard.ts';
 import type { Statements } from './authoring/statements.ts';
 import type { Following } from './currencies/following.ts';
-import type { Ledgers } from './currencies/ledgers.ts';
 import type { RecordStore } from './durable/record-store.ts';
 import type { ResumePointWriter } from './durable/resume-point-writer.ts';
 import type { Snapshotter } from './durable/snapshotter.ts';
@@ -30,7 +30,7 @@ export interface ApiOptions {
   readonly snapshots: SnapshotStore | undefined;
   readonly isDid: Node['isDid'];
   readonly store: Pick<RecordStore, 'read'>;
-  readonly ledger: Pick<Ledgers, 'shownBalances' | 'credit' | 'verdict'>;
+  readonly ledger: Pick<Ledger, 'balances' | 'shownBalances' | 'credit' | 'verdict'>;
   readonly trust: Pick<TrustLayer, 'trusted'>;
   readonly attestations: Pick<Attestations, 'view'>;
   readonly events: Pick<Events, 'emit' | 'watch' | 'counts'>;
@@ -87,7 +87,8 @@ export const createApi = (options: ApiOptions): Node => {
     // Ledgers.
     currencies: following.currencies,
     follow: following.follow,
-    balances: (topic) => ledger.shownBalances(topic),
+    balances: (topic) => ledger.balances(topic),
+    shownBalances: (topic) => ledger.shownBalances?.(topic),
     credit: (topic, account) => ledger.credit(topic, account),
     verdict: (id) => ledger.verdict(id),
     history: queries.history,

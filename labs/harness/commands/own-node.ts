@@ -7,7 +7,7 @@ import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { advisingWith } from '#reference/terminal/commands-here.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { printWarning } from '#reference/terminal/print.ts';
-import type { ParsedArgs } from '#reference/terminal/words.ts';
+import { listed as itemsOf, type ParsedArgs } from '#reference/terminal/words.ts';
 import type { CommandContext } from '../context/context.ts';
 import { listed } from '../context/layout.ts';
 import { openContext } from '../context/open.ts';
@@ -19,7 +19,7 @@ import type { Grafted } from '../graft/trouble.ts';
 import { placed } from '../naming.ts';
 import { loadLayers } from '../own-node/loading.ts';
 import { statusOf } from './map.ts';
-import { labsNamed } from './request.ts';
+import { labOf } from './request.ts';
 
 const objectionTo = (lab: Lab): string | undefined => {
   if (!isOfNode(lab)) return 'is no layer of a node';
@@ -50,9 +50,16 @@ const choose = (names: string, { state }: Pick<CommandContext, 'state'>): Choice
     const labs = possible.filter((lab) => status(lab) === 'yours');
     return { labs, remark: notPassed(begun, 'and left to the reference') };
   }
-  const named = labsNamed('with', names);
-  const other = named.find((lab) => !possible.includes(lab));
-  if (other) throw new Fault('usage', `with: ${other.layer} ${objectionTo(other)}: leave it out`);
+  const named = itemsOf(names).map((name) => {
+    const lab = labOf(name);
+    if (lab && possible.includes(lab)) return lab;
+    if (lab) throw new Fault('usage', `with: ${lab.layer} ${objectionTo(lab)}: leave it out`);
+    const layers = possible.map(({ layer }) => layer).join(',');
+    throw new Fault(
+      'usage',
+      `with: "${name}" is no layer; type "with mine", or name some of ${layers}`,
+    );
+  });
   const labs = possible.filter((lab) => named.includes(lab));
   const unproven = labs.filter((lab) => status(lab) !== 'yours');
   return { labs, remark: notPassed(unproven, 'but in this node') };
@@ -65,13 +72,13 @@ const bundle = async (lab: Lab, places: Places): Promise<Grafted> => {
   const problem = placed({ lab, subject }, bundled.problem.reason, bundled.problem.where);
   throw new Fault(
     'layer_failed',
-    `Your ${lab.layer} layer cannot be loaded: ${problem}. Type "npm run lab ${lab.number}"`,
+    `Your ${lab.layer} layer in ${subject.pathOf('')} cannot be loaded: ${problem}. Type "npm run lab ${lab.number}"`,
   );
 };
 
 const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   const context = openContext(true);
-  const { labs, remark } = choose(args.values.get('with')!, context);
+  const { labs, remark } = choose(args.values.get('with')!.toLowerCase(), context);
   if (labs.length === 0) {
     throw new Fault(
       'layer_unfinished',

@@ -76,7 +76,7 @@ const labNamed = (name: string): Lab => {
 };
 
 /** Labs by their layers or numbers: `gossip,05`. */
-export const labsNamed = (word: string, names: string): readonly Lab[] =>
+const labsNamed = (word: string, names: string): readonly Lab[] =>
   listed(names).map((name) => {
     const lab = labOf(name);
     if (lab) return lab;

@@ -49,9 +49,12 @@ const playForks = ({ lab, parts, watch }: LoadedLab, reports: Reports): void => 
   const rule = parts['forks']?.['standing'] as Rule | undefined;
   const difference = rule && watched(watch, 'standing', () => differenceAtForks(rule));
   if (difference === undefined) return;
-  reports.warn(
-    [lab.layer, 'standing'],
-    `has another rule for forks than the reference: ${difference}. After a fork, this node can show other balances than its peers`,
+  // As a note, so that the first real difference still gets its warning.
+  reports.note(
+    reports.describe(
+      [lab.layer, 'standing'],
+      `has another rule for forks than the reference: ${difference}. After a fork, this node can show other balances than its peers`,
+    ),
   );
 };
 

@@ -16,6 +16,8 @@ export interface Reports extends Reporter {
   readonly warnings: readonly string[];
   /** Reports an error and ends the node. `caller` is the function that ran last, for a stack without a learner's line. */
   threw(error: unknown, caller?: Culprit): never;
+  /** What `warn` would print. */
+  describe(culprit: Culprit, what: string): string;
   /** What `fail` would print. */
   lastWords(culprit: Culprit, what: string): string;
 }
@@ -42,7 +44,13 @@ export const createReports = async (
   json: boolean,
 ): Promise<Reports> => {
   const checkpoints = await Promise.all(grafts.map(({ lab }) => lab.checkpoint()));
-  const warnings = new Map<string, string>();
+  const warnings = new Set<string>();
+  const warned = new Set<string>();
+
+  const note = (warning: string): void => {
+    if (!warnings.has(warning)) printWarning(warning);
+    warnings.add(warning);
+  };
 
   /** The main function of the lab stands for one that the learner has renamed. */
   const locate = ([layer, symbol]: Culprit): Location => {
@@ -61,14 +69,14 @@ export const createReports = async (
 
   return {
     get warnings() {
-      return [...warnings.values()];
+      return [...warnings];
     },
     warn(culprit, what) {
-      if (warnings.has(culprit.join())) return;
-      const warning = sentence(locate(culprit), what);
-      warnings.set(culprit.join(), warning);
-      printWarning(warning);
+      if (!warned.has(culprit.join())) note(sentence(locate(culprit), what));
+      warned.add(culprit.join());
     },
+    note,
+    describe: (culprit, what) => sentence(locate(culprit), what),
     fail: (culprit, what) => end(new Fault('layer_failed', lastWords(locate(culprit), what))),
     threw(error, caller) {
       const thrown = describeThrown(error);

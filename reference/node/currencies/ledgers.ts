@@ -21,7 +21,6 @@ export interface LedgersOptions {
 
 /** All ledgers of a node, as one. The ledger of an added currency is made when it is first asked for. */
 export interface Ledgers extends Ledger, AddedCurrencies {
-  shownBalances(topic: Topic): ReadonlyMap<Did, bigint>;
   /** This node follows an added currency. */
   open(topic: Topic): void;
   /** Forgets the ledger of an added currency. */
@@ -116,7 +115,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     standing: (id) => having(id).standing(id),
     balance: (topic, account) => of(topic).balance(topic, account),
     balances: (topic) => of(topic).balances(topic),
-    shownBalances: (topic) => of(topic).shownBalances?.(topic) ?? of(topic).balances(topic),
+    shownBalances: (topic) => of(topic).shownBalances?.(topic),
     credit: (topic, account) => of(topic).credit(topic, account),
     tips: (topic, authors) => of(topic).tips(topic, authors),
     conflicts: (topic, authors) => of(topic).conflicts(topic, authors),

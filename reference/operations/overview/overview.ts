@@ -110,7 +110,8 @@ const readBook = (
   const topic = ledgerTopic(name);
   const { genesis } = node.network;
   const held = node.knowledge(topic);
-  const balances = node.balances(topic);
+  const booked = node.balances(topic);
+  const balances = node.shownBalances?.(topic) ?? booked;
   const rulings = rulingsOf(node, topic);
   const disputed = disputedIn(node, topic);
   const entries =
@@ -118,6 +119,7 @@ const readBook = (
   const clock = held.clock().size > CLOCK_AUTHORS_MAX ? [] : [...held.clock()];
   const sum = [...balances.values()].reduce((total, balance) => total + balance, 0n);
   return {
+    booked,
     balances,
     accounts: accountsOf(node, balances.keys(), before),
     sum: formatAmount(sum, decimals),
@@ -157,7 +159,7 @@ const peopleOf = (node: Node, currency: Currency, book: Book, find = ''): Overvi
   if (own) shown[PEOPLE_MAX - 1] = own;
   const items = shown.map(({ name, did }) => {
     const balance = book.balances.get(did) ?? 0n;
-    const limit = limitOf(node.credit(ledgerTopic(currency.name), did), balance);
+    const limit = limitOf(node.credit(ledgerTopic(currency.name), did), book.booked.get(did) ?? 0n);
     return {
       name,
       did,

@@ -16,14 +16,15 @@ const balancesIn = (node: Node, asked: InCurrency) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
   const { topic, decimals } = found.value;
-  const balances = node.balances(topic);
+  const booked = node.balances(topic);
+  const balances = node.shownBalances?.(topic) ?? booked;
   const rowOf = (did: Did) => {
     const balance = balances.get(did) ?? 0n;
     return {
       name: nameOf(did, node.network.genesis),
       did,
       balance: formatAmount(balance, decimals, true),
-      limit: formatAmount(limitOf(node.credit(topic, did), balance), decimals),
+      limit: formatAmount(limitOf(node.credit(topic, did), booked.get(did) ?? 0n), decimals),
     };
   };
   const sum = [...balances.values()].reduce((total, balance) => total + balance, 0n);

@@ -4,6 +4,7 @@ import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { findLab } from '#labs/catalog.ts';
 import { mutantsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
+import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf, exportOf, problemsOf, recordsOf } from '#test/support/clusters.ts';
 import { ann, ben, cleo, dan } from '#test/support/stewards.ts';
@@ -175,4 +176,22 @@ it('keeps a private topic from a peer whom the trust layer lets in', async () =>
     false,
   ]);
   expect([...life.warnings.keys()]).toEqual(['trust mayEnter']);
+});
+
+it("shows an account that only the learner's rule pays, and the limits of the reference", async () => {
+  const lab = findLab('09')!;
+  const life = await found([
+    await withWheat(lab, 'every-rival', (folder) => load(lab, [], folder)),
+  ]);
+  const sign = (to: number) => life.liar.sign({ after: undefined, to: life.place(to), amount: 50 });
+  await importInto(life, [ben, cleo].map(sign));
+  await life.wait(60_000);
+  expect(life.balances(ann)).toEqual([0n, 50n, 50n, -100n]);
+  const limitsOn = async (index: number) => {
+    const answer = await runMethod(life.at(index), 'ledger.balances', {});
+    return JSON.stringify(answer)
+      .match(/"limit":"[\d.]+"/g)!
+      .sort();
+  };
+  expect(await limitsOn(ann)).toEqual(await limitsOn(ben));
 });

@@ -53,6 +53,7 @@ export const found = async (labs: readonly Omit<LoadedLab, 'watch'>[]) => {
   };
   const reporter: Reporter = {
     warn: (culprit, what) => void warnings.set(culprit.join(' '), what),
+    note: (sentence) => void warnings.set('note', sentence),
     fail: (culprit, what) => stop(`${culprit.join(' ')}: ${what}`),
   };
   const watch = { ...unwatched, failed: (error: unknown) => stop(String(error)) };
@@ -88,7 +89,12 @@ export const found = async (labs: readonly Omit<LoadedLab, 'watch'>[]) => {
     warnings,
     failures,
     liar: createLiar(cluster, place(dan)),
-    balances: (index: number) => balancesOf(cluster, place(index)),
+    /** As people see them. */
+    balances(index: number) {
+      const node = nodeOf(place(index));
+      const shown = node.shownBalances?.(TOPIC) ?? node.balances(TOPIC);
+      return cluster.places.map(({ did }) => shown.get(did) ?? 0n);
+    },
     async trade() {
       for (const from of [ann, ben, cleo]) cluster.pay(from, (from + 1) % 3, BigInt(100 + from));
       await wait(2_000);

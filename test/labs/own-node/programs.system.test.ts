@@ -23,7 +23,7 @@ describe.each(['01', '02', '04', '05', '06', '07', '08', '09'])('lab %s', async 
     const life = await live([loaded]);
     expect(life.failures).toEqual([]);
     expect([...life.warnings.keys()]).toEqual([
-      ...(lab.layer === 'ledger' ? ['ledger create'] : []),
+      ...(lab.layer === 'ledger' ? ['note'] : []),
       ...(hasOtherRule ? ['quarantine standing'] : []),
     ]);
     expect(life.cluster.acknowledged.size).toBe(17);

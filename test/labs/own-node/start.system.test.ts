@@ -36,7 +36,7 @@ const learner = async (number = '05', file?: string, find = '', replace = '') =>
 describe('the choice of layers', () => {
   it.each([
     ['mine', 3, 'layer_unfinished', 'none of the labs'],
-    ['gosip', 64, 'usage', '"gosip" is not one of'],
+    ['gosip', 64, 'usage', '"gosip" is no layer'],
     ['ledger,swarm', 64, 'usage', 'only the reference votes'],
     ['hierarchy', 64, 'usage', 'no layer of a node'],
   ])('refuses with %s', async (names, exit, status, words) => {

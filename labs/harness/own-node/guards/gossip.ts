@@ -175,7 +175,9 @@ export const guardGossip =
         return importClaims(now, ready.map(asJson));
       },
       receive: (now, peer, message) =>
-        checked('receive', own.receive(now, peer, screened(message))),
+        checked('receive', own.receive(now, peer, screened(message))).map((effect) =>
+          effect.effect === 'deliver' ? { ...effect, peer } : effect,
+        ),
       start: (now) => checked('start', own.start(now)),
       joined: (now, peer) => checked('joined', own.joined(now, peer)),
       left: (now, peer) => checked('left', own.left(now, peer)),

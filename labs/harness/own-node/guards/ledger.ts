@@ -29,8 +29,8 @@ export const guardLedger =
     const own = create(options);
     // Without `packing`, each start gives every entry to both ledgers again.
     const { packing: _, ...reference } = referenceLayers.ledger(options);
-    const shown = new Map<string, bigint>();
-    const shownOf = (topic: Topic, account: Did): bigint => shown.get(`${topic} ${account}`) ?? 0n;
+    const shown = new Map<Topic, Map<Did, bigint>>();
+    const shownOf = (topic: Topic, account: Did): bigint => shown.get(topic)?.get(account) ?? 0n;
     const hasFork = (topic: Topic): boolean => reference.conflicts(topic).length > 0;
 
     const compareVerdicts = (record: SignedRecord, gave?: Verdict, right?: Verdict): void => {
@@ -44,9 +44,9 @@ export const guardLedger =
 
     const compareBalances = (gave: LedgerChange, right: LedgerChange): LedgerChange => {
       for (const { topic, account, balance } of gave.balances) {
-        if (typeof balance !== 'bigint')
-          reporter.fail(BALANCES, 'gives a balance that is no bigint');
-        shown.set(`${topic} ${account}`, balance);
+        if (typeof account !== 'string' || typeof balance !== 'bigint')
+          reporter.fail(BALANCES, 'gives no map from accounts to bigints');
+        shown.set(topic, (shown.get(topic) ?? new Map<Did, bigint>()).set(account, balance));
       }
       for (const { topic, account } of [...gave.balances, ...right.balances]) {
         const amounts = [shownOf(topic, account), reference.balance(topic, account)];
@@ -60,18 +60,19 @@ export const guardLedger =
       return right;
     };
 
-    const noteTakeover = (topic: Topic, cause: string): void => {
+    const noteTakeover = (topic: Topic): void => {
       if (!yours.includes('ledger')) return;
-      reporter.warn(
-        ['ledger', 'create'],
-        `rests in ${currencyIn(topic)}, because lab 05 has no rule for ${cause}; the reference adds up the entries that count`,
+      reporter.note(
+        `Lab 05 has no rule for forks and rulings, so the reference now adds up the balances of the currency "${currencyIn(topic)}". Your code is not the cause.`,
       );
     };
 
     return {
       ...reference,
-      shownBalances: (topic) =>
-        new Map([...reference.balances(topic).keys()].map((did) => [did, shownOf(topic, did)])),
+      shownBalances(topic) {
+        const accounts = [...reference.balances(topic).keys(), ...(shown.get(topic)?.keys() ?? [])];
+        return new Map(accounts.sort().map((account) => [account, shownOf(topic, account)]));
+      },
       judge(record) {
         const right = reference.judge(record);
         compareVerdicts(record, own.judge(structuredClone(record)), right);
@@ -80,13 +81,13 @@ export const guardLedger =
       add(record) {
         const [gave, right] = [own.add(structuredClone(record)), reference.add(record)];
         compareVerdicts(record, own.verdict(record.id), reference.verdict(record.id));
-        if (hasFork(record.topic)) noteTakeover(record.topic, 'a fork');
+        if (hasFork(record.topic)) noteTakeover(record.topic);
         return compareBalances(gave, right);
       },
       learn: (certificate) => compareBalances(own.learn(certificate), reference.learn(certificate)),
       certify(certificate) {
         const right = reference.certify(certificate);
-        for (const { topic } of right.balances) noteTakeover(topic, 'a ruling of the council');
+        for (const { topic } of right.balances) noteTakeover(topic);
         return compareBalances(own.certify(certificate), right);
       },
       forget(id) {

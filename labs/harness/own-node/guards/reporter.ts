@@ -7,6 +7,8 @@ export type Culprit = readonly [layer: string, symbol: string];
 export interface Reporter {
   /** The node goes on. Only the first warning about a function is shown. */
   warn(culprit: Culprit, what: string): void;
+  /** A whole sentence about something that is no mistake. It is shown once. */
+  note(sentence: string): void;
   /** Ends the node, before the current step is stored or sent. */
   fail(culprit: Culprit, what: string): never;
 }
