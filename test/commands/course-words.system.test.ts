@@ -79,6 +79,7 @@ const staysWithPage: Trial = async (started) => {
   expect(layers.yours).toEqual(['content']);
   started.child.kill('SIGINT');
   await ends(0, /^PASS {2}a node/m)(started);
+  await started.said(/your canonical\(\)/);
 };
 
 /** A debugger that lets the program go on and leaves. */
