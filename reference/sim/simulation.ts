@@ -27,6 +27,8 @@ export interface SimulationOptions extends Pick<
   'layersOf' | 'programOf' | 'hostOf' | 'stopped' | 'log'
 > {
   readonly plan: Plan;
+  /** For layers that may send more than those of the reference. */
+  readonly framesPerLinkSecondMax?: number;
   readonly moved?: MembersOptions['moved'];
   /** Called often while the run goes on. It must not change the run. */
   readonly progressed?: ((progress: Progress) => void) | undefined;
@@ -219,7 +221,10 @@ const createWorld = (options: SimulationOptions) => {
 type World = ReturnType<typeof createWorld>;
 
 /** Who keeps an eye on the machines: laws of every moment are checked, and failed nodes started again. */
-const superviseIn = ({ cluster, members, witness, tasks, links, bounds, violations }: World) => {
+const superviseIn = (
+  { cluster, members, witness, tasks, links, bounds, violations }: World,
+  rateMax = FRAMES_PER_LINK_SECOND_MAX,
+) => {
   const restart = async (index: number): Promise<void> => {
     if (!members.isPresent(index)) return;
     if (cluster.places[index]?.failed) cluster.crash(index);
@@ -234,8 +239,8 @@ const superviseIn = ({ cluster, members, witness, tasks, links, bounds, violatio
       const rate = (frames - (sentBefore.get(place.index) ?? frames)) / links[place.index]!;
       sentBefore.set(place.index, frames);
       busiest = Math.max(busiest, rate);
-      if (rate <= FRAMES_PER_LINK_SECOND_MAX || violations.length > 0) continue;
-      const detail = `${Math.round(rate)} frames a link in one second, at most ${FRAMES_PER_LINK_SECOND_MAX} may`;
+      if (rate <= rateMax || violations.length > 0) continue;
+      const detail = `${Math.round(rate)} frames a link in one second, at most ${rateMax} may`;
       violations.push({ law: 'quiet', node: place.name, detail });
     }
   };
@@ -343,7 +348,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const { plan } = options;
   const world = createWorld(options);
   const { cluster, council, members, witness, tasks, violations, isOver } = world;
-  const supervisor = superviseIn(world);
+  const supervisor = superviseIn(world, options.framesPerLinkSecondMax);
   tasks.begin('linking', SETTLE_MS);
   for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();

@@ -124,6 +124,9 @@ const unknownWord = (word: string, optionSpec: OptionSpec, text: string | undefi
   if (meant === undefined && text !== undefined) {
     return usage(`"${word}" means nothing here; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`); // prettier-ignore
   }
+  const owner = known.find((each) => optionSpec[each]!.value?.split('|').includes(word));
+  if (meant === undefined && owner)
+    return usage(`"${word}" means nothing here; did you mean "${owner} ${word}"?`);
   const hint =
     meant === undefined ? `known words: ${known.join(', ')}` : `did you mean "${meant}"?`;
   return usage(`"${word}" means nothing here; ${hint}`);

@@ -140,7 +140,9 @@ const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Atte
   const { culprits } = failure;
   const [first] = culprits;
   if (stage === 0) return `npm run lab ${first!.lab.number}`;
-  if (culprits.length === played) return `npm run lab ${first!.lab.number} versus`;
+  // Only the long run of this stage has steps, and `versus` plays short runs.
+  const isLongRun = stage === 1 && failure.after !== undefined;
+  if (culprits.length === played && !isLongRun) return `npm run lab ${first!.lab.number} versus`;
   const layers = culprits.map(({ lab }) => lab.layer).join(',');
   return `npm run lab capstone with ${layers}${ofWords} seed ${quoted(seed)}`;
 };

@@ -1,4 +1,5 @@
 /** `npm run node start with mine`: a real node, in a real home, with the layers that a learner wrote. */
+import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { runNode } from '#reference/operations/daemon/commands.ts';
@@ -67,12 +68,18 @@ const choose = (names: string, { state }: Pick<CommandContext, 'state'>): Choice
 
 const bundle = async (lab: Lab, places: Places): Promise<Grafted> => {
   const subject = mineOf(places, lab);
+  if (!existsSync(subject.folder)) {
+    throw new Fault(
+      'layer_unfinished',
+      `lab ${lab.number} is not begun in this folder: type "npm run lab ${lab.number}"`,
+    );
+  }
   const bundled = await bundleOf({ lab, folder: subject.folder });
   if (isBundled(bundled)) return { ...bundled, pathOf: subject.pathOf };
   const problem = placed({ lab, subject }, bundled.problem.reason, bundled.problem.where);
   throw new Fault(
     'layer_failed',
-    `Your ${lab.layer} layer in ${subject.pathOf('')} cannot be loaded: ${problem}. Type "npm run lab ${lab.number}"`,
+    `Your ${lab.layer} layer cannot be loaded: ${problem}. Type "npm run lab ${lab.number}"`,
   );
 };
 

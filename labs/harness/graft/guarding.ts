@@ -13,7 +13,15 @@ import { SCRIPT } from '../grading/wire.ts';
 import type { Watch } from './guard.ts';
 import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report } from './trouble.ts';
-import { BEATS, CALL, NO_CALL, type Call, type Watched } from './watchdog.ts';
+import {
+  BEATS,
+  CALL,
+  NO_CALL,
+  OUTER_BEATS,
+  OUTER_CALL,
+  type Call,
+  type Watched,
+} from './watchdog.ts';
 
 /** What a learner wrote for one lab, as one script. */
 export interface Graft {
@@ -51,7 +59,7 @@ export const startWatchdog = async (
   const load = words.includes('--import')
     ? `import('tsx/esm/api').then(({ tsImport }) => tsImport(${script}, ${script}))`
     : `import(${script})`;
-  const beats = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
+  const beats = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
   const workerData: Watched = { beats, limits, isChild: !lastWords };
   const worker = new Worker(load, { eval: true, workerData });
   worker.unref();
@@ -75,7 +83,11 @@ export const startWatchdog = async (
   };
   // One function of the learner's may call another one.
   const calls: number[] = [];
-  const beatOfCalls = (): void => beat(calls.at(-1) ?? NO_CALL);
+  const beatOfCalls = (): void => {
+    beat(calls.at(-1) ?? NO_CALL);
+    Atomics.store(beats, OUTER_CALL, calls[0] ?? NO_CALL);
+    if (calls.length === 0) Atomics.add(beats, OUTER_BEATS, 1);
+  };
   setInterval(beatOfCalls, BEAT_MS).unref();
   return {
     called(name) {

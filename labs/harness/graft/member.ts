@@ -14,7 +14,7 @@ import { formatAddress } from '#reference/host/transport/address.ts';
 import { findLab } from '#labs/catalog.ts';
 import { createCounter } from './calls.ts';
 import { startCoverage } from './coverage.ts';
-import { guarded, type Watch } from './guard.ts';
+import { guardedLayers, type Watch } from './guard.ts';
 import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
 import { NODE } from './limits.ts';
 
@@ -31,29 +31,14 @@ const optionSpec: OptionSpec = {
 const graftedLayers = async (grafts: readonly Graft[], isCounted: boolean): Promise<NodeLayers> => {
   const guard: Watch = { ...(await guardProcess(NODE)), failed };
   const counter = isCounted ? createCounter() : undefined;
-  const layers: { [name: string]: unknown } = { ...referenceLayers };
+  const layers = { ...referenceLayers };
   for (const graft of grafts) {
     const lab = findLab(graft.lab)!;
     const watch = counter?.counting(lab.layer, guard) ?? guard;
     const adapter = await lab.adapter!();
-    const earlier = layers as Partial<NodeLayers>;
-    const adapted = Object.entries(adapter(partsOf(graft, watch), { ...earlier }));
-    for (const [name, create] of adapted) {
-      layers[name] = (...given: readonly unknown[]): object => {
-        try {
-          const layer = Reflect.apply(
-            create as (...given: readonly unknown[]) => object,
-            {},
-            given,
-          );
-          return guarded(layer, watch);
-        } catch (error) {
-          return failed(error);
-        }
-      };
-    }
+    Object.assign(layers, guardedLayers(adapter(partsOf(graft, watch), { ...layers }), watch));
   }
-  return layers as unknown as NodeLayers;
+  return layers;
 };
 
 const run = async (): Promise<void> => {

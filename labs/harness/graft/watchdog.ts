@@ -23,6 +23,8 @@ export interface Call {
 }
 
 export const [BEATS, CALL] = [0, 1];
+/** The same for the outermost call: an endless loop may call other layers, which come back. */
+export const [OUTER_BEATS, OUTER_CALL] = [2, 3];
 /** In place of a number: none of the learner's functions is called. */
 export const NO_CALL = 0;
 
@@ -40,13 +42,21 @@ const watch = ({ beats, limits, isChild }: Watched): void => {
     else if (trouble) report(trouble);
     process.kill(process.pid, 'SIGKILL');
   };
-  let last = 0;
-  let missed = 0;
+  /** Gives a function that counts the beats that were missed in a row. */
+  const countMissed = (slot: number): (() => number) => {
+    let [last, missed] = [0, 0];
+    return () => {
+      const count = Atomics.load(beats, slot);
+      missed = count === last ? missed + 1 : 0;
+      last = count;
+      return missed;
+    };
+  };
+  // The parent of a child has deadlines of its own for a loop of calls.
+  const [inner, outer] = [countMissed(BEATS), countMissed(isChild ? BEATS : OUTER_BEATS)];
   setInterval(() => {
-    const count = Atomics.load(beats, BEATS);
-    missed = count === last ? missed + 1 : 0;
-    last = count;
-    const call = calls[Atomics.load(beats, CALL) - 1];
+    const missed = outer();
+    const call = calls[Atomics.load(beats, inner() >= missed / 2 ? CALL : OUTER_CALL) - 1];
     if (missed > missedMax && call) {
       end({ kind: 'time', seconds: (missedMax * BEAT_MS) / 1_000, call: call.name }, call.time);
     }

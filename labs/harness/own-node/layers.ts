@@ -15,7 +15,7 @@ import { guardContent, guardRecords, guardTrust } from './guards/answers.ts';
 import { guardGossip } from './guards/gossip.ts';
 import { guardLedger } from './guards/ledger.ts';
 import { guardMailbox } from './guards/mailbox.ts';
-import { guardReconciliation } from './guards/messages.ts';
+import { guardReconciliation, guardRecovery } from './guards/messages.ts';
 import type { Reporter } from './guards/reporter.ts';
 import { guardQuarantine, guardSnapshot } from './guards/storage.ts';
 
@@ -32,7 +32,9 @@ const gossipOf = (own: Partial<NodeLayers>, reporter: Reporter): CreateGossip =>
   const pulls = own.reconciliation?.({ content: referenceLayers.content() });
   const replaced = pulls && { reconciliation: guardReconciliation(pulls, reporter) };
   return (options) =>
-    isLedger(options.topic) ? create({ ...options, ...replaced }) : referenceLayers.gossip(options);
+    isLedger(options.topic)
+      ? guardRecovery(create({ ...options, ...replaced }), options)
+      : referenceLayers.gossip(options);
 };
 
 /** `labs` are in the order of the course, because a later adapter builds on the earlier ones. */

@@ -21,6 +21,7 @@ import { createReports, type Reports } from './reports.ts';
 /** Runs the learner's scripts. From now on, a call that throws or hangs ends the node with its place. */
 const load = async (grafts: readonly Grafted[], reports: Reports): Promise<LoadedLab[]> => {
   const calls: Culprit[] = [];
+  /** Only the mailbox uses a result after the call of its layer has ended. */
   let returned: Culprit | undefined;
   const failed = (error: unknown): never => reports.threw(error, calls.at(-1) ?? returned);
   Error.stackTraceLimit = 50;
@@ -33,7 +34,8 @@ const load = async (grafts: readonly Grafted[], reports: Reports): Promise<Loade
         watchdog.called(`${lab.layer} ${name}`);
       },
       returned() {
-        returned = calls.pop();
+        const call = calls.pop();
+        returned = lab.layer === 'mailbox' ? call : undefined;
         watchdog.returned();
       },
       failed,

@@ -1,7 +1,7 @@
 /** What a node says about the learner's layers: each sentence names the layer, and its file and line. */
 import { Fault } from '#contracts/faults.ts';
 import { advised } from '#reference/terminal/commands-here.ts';
-import { reportFailure } from '#reference/terminal/exit.ts';
+import { explained, reportFailure } from '#reference/terminal/exit.ts';
 import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { describeThrown } from '../grading/child/thrown.ts';
@@ -82,7 +82,7 @@ export const createReports = async (
       const thrown = describeThrown(error);
       const line = blame(thrown.stack, grafts);
       const location = line ?? (caller && locate(caller));
-      if (!location || error instanceof Fault) return end(error);
+      if (!location || explained(error) instanceof Fault) return end(error);
       if (thrown.kind === 'unfinished') {
         return end(new Fault('layer_unfinished', lastWords(location, `lacks task ${thrown.task}`)));
       }

@@ -26,6 +26,7 @@ it.each([
   ['05', 'add-forgets-the-limit', 'ledger verdictOf'],
   ['06', 'id-is-enough', 'records open'],
   ['07', 'passes-copies-on', 'gossip receive'],
+  ['07', 'sooner-unchecked', 'gossip receive'],
   ['09', 'first-come', 'quarantine standing'],
 ])('goes on with %s %s, and warns about %s', async (number, name, culprit) => {
   const life = await live([await mutant(number, name)]);
@@ -41,7 +42,6 @@ it.each([
   ['07', 'announces-unstored', 'does not deliver a record that this node has signed'],
   ['07', 'newest-first', 'before one of its parents'],
   ['07', 'no-dedup', 'a second time'],
-  ['07', 'sooner-unchecked', 'sets a timer of undefined ms'],
   ['07', 'log-outside-create', 'does not fit'],
   ['08', 'short-salt', 'reconciliation fill: makes a pull that peers refuse'],
 ])('stops with %s %s: %s', async (number, name, words) => {
@@ -57,6 +57,7 @@ describe('the own chain', () => {
     ]);
     const own = recordsOf(life.place(ann)).filter(({ author }) => author === life.place(ann).did);
     expect(own.map(({ sequence }) => sequence)).toEqual([1, 2, 3, 4, 5]);
+    expect([...life.warnings.keys()]).toEqual(['gossip clock']);
     await life.expectWhole();
   });
 
@@ -188,10 +189,65 @@ it("shows an account that only the learner's rule pays, and the limits of the re
   await life.wait(60_000);
   expect(life.balances(ann)).toEqual([0n, 50n, 50n, -100n]);
   const limitsOn = async (index: number) => {
-    const answer = await runMethod(life.at(index), 'ledger.balances', {});
+    const answer = await runMethod(life.at(index), 'ledger.balance', {});
     return JSON.stringify(answer)
       .match(/"limit":"[\d.]+"/g)!
       .sort();
   };
   expect(await limitsOn(ann)).toEqual(await limitsOn(ben));
+});
+
+it.each([
+  ["{ effect: 'log', event: 'new_author', claim: asJson(record) }", false],
+  ["{ effect: 'log', event: 'record_id_mismatch', claim: asJson(record), detail: {} }", false],
+  ["{ effect: 'broadcast', peer: from, message: {} }", true],
+  ['[tell(from)]', true],
+])('stores every payment beside the effect %s', async (effect, isNamed) => {
+  const deliver = "{ effect: 'deliver', record }";
+  const life = await live([await edited('07', 'gossip.ts', deliver, `${deliver}, ${effect}`)]);
+  expect(life.cluster.acknowledged.size).toBe(17);
+  expect(life.warnings.has('gossip publish')).toBe(isNamed);
+  await life.expectWhole();
+});
+
+it('counts and quarantines a forgery in a long import, as the reference does', async () => {
+  const life = await found([await solution('07')]);
+  const chain: SignedRecord[] = [];
+  while (chain.length < 300)
+    chain.push(life.liar.sign({ after: chain.at(-1), to: life.place(ben), amount: 1 }));
+  const forged = { ...chain.pop()!, timestamp: 1 };
+  expect(await importInto(life, [...chain, forged])).toMatchObject({
+    taken: 299,
+    refused: 1,
+    outside: [{ index: 299, why: 'record_id_mismatch' }],
+  });
+  expect(life.at(ann).quarantine.list()).toMatchObject([{ id: forged.id }]);
+});
+
+it('gives a restored peer all its entries, although the gossip serves one too few', async () => {
+  const life = await found([await mutant('07', 'serves-without-the-last')]);
+  const { cluster, wait } = life;
+  const { disk, notes } = life.place(ben);
+  await life.trade();
+  cluster.crash(cleo);
+  const backup = { disk: disk.copy(), notes: notes.copy() };
+  cluster.pay(ben, ann, 2n);
+  await wait(2_000);
+  cluster.crash(ben);
+  disk.restore(backup.disk);
+  notes.restore(backup.notes);
+  await cluster.start(ben);
+  await wait(30_000);
+  cluster.pay(ben, ann, 3n);
+  await wait(30_000);
+  expect(life.at(ann).knowledge(TOPIC).clock().get(life.place(ben).did)).toBe(3);
+  expect(life.at(ann).knowledge(TOPIC).forked()).toEqual([]);
+});
+
+it('stays in the council with a limiter that refuses everybody', async () => {
+  const life = await found([await edited('04', 'trust.ts', 'tokens < 1', 'tokens > 1')]);
+  await life.trade();
+  await life.propose(ben, { kind: 'checkpoint' });
+  expect(await life.accepted()).toEqual([1]);
+  expect([...life.warnings.keys()]).toEqual(['trust createLimiter']);
 });

@@ -16,7 +16,8 @@ describe.each(['01', '02', '04', '05', '06', '07', '08', '09'])('lab %s', async 
   it.each(wheatsOf(lab))('runs the correct program %s', async (wheat) => {
     const loaded = await withWheat(lab, wheat, (folder) => load(lab, [], folder));
     const rule = loaded.parts['forks']?.['standing'] as Rule | undefined;
-    const hasOtherRule = ['every-rival', 'no-rival'].includes(wheat);
+    const hasOtherRule =
+      rule !== undefined && ['by-hints', 'every-rival', 'no-rival'].includes(wheat);
     // by-hints-2 differs only if there are three rivals.
     const isAnnounced = rule && differenceAtForks(rule) !== undefined;
     expect(isAnnounced).toBe(rule && (hasOtherRule || wheat === 'by-hints-2'));

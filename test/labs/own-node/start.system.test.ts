@@ -128,9 +128,36 @@ it.each([
     '  next(now)',
     0,
   ],
+  [
+    'answers a message with undefined',
+    '03',
+    'mailbox.ts',
+    "return 'accepted';",
+    '',
+    '  post(now',
+    0,
+  ],
+  [
+    'gives no map from accounts',
+    '05',
+    'ledger.ts',
+    'balancesOf(accepted)',
+    'new Map([[undefined, 1n]])',
+    '  balances:',
+    0,
+  ],
+  [
+    'was still running after 20 s',
+    '07',
+    'gossip.ts',
+    'const id = claimedId(claim);',
+    'for (;;) records.open(claim);',
+    '  publish:',
+    0,
+  ],
 ])('stops if a layer %s (lab %s)', async (words, number, file, find, replace, line, paid) => {
   const ann = await learner(number, file, find, replace);
-  const node = ann.start();
+  const node = ann.start('with mailbox,ledger,records,gossip,quarantine');
   await node.said(/Ctrl-C/);
   await ann.type('pay ben 1');
   const { code, err } = await node.ended;

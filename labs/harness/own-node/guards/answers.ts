@@ -8,11 +8,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CreateContent } from '#contracts/content.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import type { CreateRecords, Records } from '#contracts/records.ts';
-import type { CreateTrust } from '#contracts/trust.ts';
+import { BUDGETS, type CreateTrust } from '#contracts/trust.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Culprit, Reporter } from './reporter.ts';
 
 const SHOWN_CHARACTERS = 32;
+/** After such a pause, the token bucket of every class is full. */
+const REFILL_MS = 1_000;
 
 /** Both values as text. Long ones are cut to the place where they begin to differ. */
 const excerpts = (...values: readonly [unknown, unknown]): readonly string[] => {
@@ -90,7 +92,7 @@ export const guardRecords =
     };
   };
 
-/** The lab allows several rate limits, so the learner's limiter decides alone. */
+/** The lab allows several rate limits, so the learner's limiter decides until it refuses a member with a full bucket. */
 export const guardTrust =
   (create: CreateTrust, reporter: Reporter): CreateTrust =>
   (options) => {
@@ -99,6 +101,8 @@ export const guardTrust =
       accessOf: (topic) => structuredClone(options.accessOf(topic)),
     });
     const reference = referenceLayers.trust(options);
+    const lastMessageAt = new Map<string, number>();
+    let isLimiterWrong = false;
     const checked =
       (question: 'mayRead' | 'mayPublish'): typeof reference.mayRead =>
       (topic, peer) => {
@@ -120,8 +124,18 @@ export const guardTrust =
         reference.noted(now, peer, deed);
       },
       spend(now, peer) {
-        reference.spend(now, peer); // Its penalties decay with the time that it gets here.
-        return own.spend(now, peer);
+        const right = reference.spend(now, peer);
+        if (isLimiterWrong) return right;
+        const gave = own.spend(now, peer);
+        if (reference.budget(peer) === BUDGETS.Isolated) return gave;
+        isLimiterWrong = !gave && now - (lastMessageAt.get(peer) ?? -Infinity) >= REFILL_MS;
+        lastMessageAt.set(peer, now);
+        if (!isLimiterWrong) return gave;
+        reporter.warn(
+          ['trust', 'createLimiter'],
+          "refuses a member's first message after a pause; the node now uses the reference's limiter",
+        );
+        return right;
       },
     };
   };

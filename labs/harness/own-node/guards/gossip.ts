@@ -4,156 +4,112 @@
  * A record is stored only if the reference has checked its id and signature, and a log of the reference has taken it.
  * The node reads this log, so a wrong log of the learner's cannot make it sign one number twice.
  */
-import { isDeepStrictEqual } from 'node:util';
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
-import type { Json, RecordId } from '#contracts/identifiers.ts';
-import type { TopicMessage } from '#contracts/messages.ts';
+import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
+import { BATCH_MAX } from '#contracts/messages.ts';
+import { refused } from '#contracts/outcome.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { claimedId } from '#reference/layers/gossip/claim.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import type { GuardedRecords } from './answers.ts';
-import { malformation } from './messages.ts';
+import { createEffectCheck, type CheckedTopic } from './effects.ts';
 import type { Reporter } from './reporter.ts';
-
-/** What an unverified record says about itself. */
-const fieldsOf = (claim: Json): Partial<SignedRecord> => (claim ?? {}) as Partial<SignedRecord>;
 
 export const guardGossip =
   (create: CreateGossip, reporter: Reporter): CreateGossip =>
   (options) => {
-    const { self, topic, trust, settings, isCertified = () => true } = options;
+    const { self, topic, trust, settings, reconciliation, isCertified = () => true } = options;
     const records = (options.records as GuardedRecords).reference ?? options.records;
     const log = createLog(topic);
-    /** The store also has the records of private topics. */
-    const read = (id: RecordId | undefined): SignedRecord | undefined =>
-      id !== undefined && log.has(id) ? options.read(id) : undefined;
+    /** Lab 07 has no certificates. So an entry that names one without a quorum waits here. */
+    const uncertified = new Map<RecordId, SignedRecord>();
+    /** Delivered by the import that is running, and not stored before its end. */
+    const imported = new Map<RecordId, SignedRecord>();
+    /** The highest number that this node's key is known to have signed. */
+    let ownSequence = 0;
+
+    /** Only this topic: the store also has the records of private ones. */
+    const read: CheckedTopic['read'] = (id) =>
+      id !== undefined && log.has(id) ? (imported.get(id) ?? options.read(id)) : undefined;
+
+    const open: CheckedTopic['open'] = (claim) => {
+      const opened = records.open(claim);
+      if (!opened.ok) return opened;
+      const { topic: named, author } = opened.value;
+      if (named !== topic) return refused('topic_unknown', `expected ${topic}, got ${named}`);
+      if (trust.mayPublish(topic, author)) return opened;
+      return refused('not_permitted', `${author} may not publish in ${topic}`);
+    };
+
+    const summary: CheckedTopic['summary'] = () => structuredClone(reconciliation.summarise(log));
+    const checked = createEffectCheck({ log, open, read, summary }, reporter);
     const own = create({
       ...options,
       settings: { ...settings },
       read: (id) => structuredClone(read(id)),
     });
-    /** Lab 07 has no certificates. So an entry that names one without a quorum waits here. */
-    const uncertified = new Map<RecordId, SignedRecord>();
-    /** The highest number that this node's key is known to have signed. */
-    let ownSequence = 0;
 
-    const isOwn = (claim: Json): boolean => fieldsOf(claim).author === self;
-    const lacksCertificate = ({ certificate }: Partial<SignedRecord>): boolean =>
+    const lacksCertificate = ({ certificate }: SignedRecord): boolean =>
       certificate !== undefined && !isCertified(certificate);
 
-    /** The record, or why it does not belong into this topic. */
-    const open = (claim: Json): SignedRecord | string => {
-      const opened = records.open(claim);
-      if (!opened.ok) return opened.status;
-      if (opened.value.topic !== topic) return 'topic_unknown';
-      return trust.mayPublish(topic, opened.value.author) ? opened.value : 'not_permitted';
-    };
-
-    // --- What the learner's gossip gets -------------------------------------------------------------
-
-    const mayPass = (claim: Json): boolean => {
-      if (!isOwn(claim) && !lacksCertificate(fieldsOf(claim))) return true;
-      const record = open(claim);
-      if (typeof record === 'string') return true;
-      if (record.author === self) ownSequence = Math.max(ownSequence, record.sequence);
-      if (!lacksCertificate(record)) return true;
-      // Without room, a later pull brings it again.
-      if (uncertified.size < settings.waitingMax) uncertified.set(record.id, record);
-      return false;
-    };
-
-    const screened = (message: TopicMessage): TopicMessage =>
-      structuredClone(
-        'records' in message ? { ...message, records: message.records.filter(mayPass) } : message,
-      );
-
-    // --- What it answers ----------------------------------------------------------------------------
-
-    const enter = (claim: SignedRecord): SignedRecord => {
-      const record = open(asJson(claim));
-      if (typeof record === 'string') {
-        reporter.fail(
-          ['gossip', 'open'],
-          `delivers a record that the reference refuses: ${record}`,
-        );
-      }
-      if (log.has(record.id)) reporter.fail(['gossip', 'take'], 'delivers a record a second time');
-      if (log.missing(record).length > 0) {
-        reporter.fail(['gossip', 'missing'], 'delivers a record before one of its parents');
-      }
-      if (log.add(record)) return record;
-      return reporter.fail(
-        ['gossip', 'add'],
-        "delivers a record that does not fit its author's chain",
-      );
-    };
-
-    const objectionTo = (message: TopicMessage): string | undefined => {
-      if (message.topic !== topic) return `its topic is not ${topic}`;
-      const refusal = ('records' in message ? message.records : [])
-        .filter((claim) => !isDeepStrictEqual(claim, read(claimedId(claim))))
-        .map(open)
-        .find((record) => typeof record === 'string');
-      return refusal === undefined
-        ? malformation(message)
-        : `a record in it is refused: ${refusal}`;
-    };
-
-    /** The effects that the node performs. They are copies, because messages wait for a commit. */
-    const checked = (symbol: string, effects: readonly Effect[]): readonly Effect[] => {
-      try {
-        return structuredClone(effects).flatMap((effect) => inPlaceOf(effect, symbol));
-      } catch (error) {
-        if (!(error instanceof TypeError || error instanceof DOMException)) throw error;
-        return reporter.fail(['gossip', symbol], 'returns something that is no list of effects');
-      }
-    };
-
-    const inPlaceOf = (effect: Effect, symbol: string): readonly Effect[] => {
-      switch (effect.effect) {
-        case 'deliver':
-          return [{ effect: 'store', record: enter(effect.record) }, effect];
-        // The store holds exactly the delivered records.
-        case 'store':
-        case 'forget':
-          return [];
-        case 'send':
-        case 'broadcast': {
-          const objection = objectionTo(effect.message);
-          if (objection === undefined) return [effect];
-          const what = `made a message (${effect.message.type}) that was not sent: ${objection}`;
-          reporter.warn(['gossip', symbol], what);
-          return [];
+    /** The reference sees new claims first. The learner's gossip gets the refused ones too, and has to find them. */
+    const screen = (claims: readonly Json[], peer: Did) => {
+      const refusals: Effect[] = [];
+      const signed: SignedRecord[] = [];
+      const passed = claims.filter((claim) => {
+        if (read(claimedId(claim))) return true;
+        const opened = open(claim);
+        if (!opened.ok) {
+          const event = `record_${opened.status}` as const;
+          refusals.push({ effect: 'log', event, peer, detail: opened.reason, claim });
+          return true;
         }
-        case 'schedule':
-          if (effect.delayMs >= 0) return [effect];
-          return reporter.fail(['gossip', symbol], `sets a timer of ${effect.delayMs} ms`);
-        default:
-          return [effect];
-      }
+        const record = opened.value;
+        if (record.author === self) ownSequence = Math.max(ownSequence, record.sequence);
+        if (lacksCertificate(record)) {
+          // Without room, a later pull brings it again.
+          if (uncertified.size < settings.waitingMax) uncertified.set(record.id, record);
+          return false;
+        }
+        if (record.author === self) signed.push(record);
+        return true;
+      });
+      return { passed, refusals, signed };
     };
 
     /** The node confirms an own record after this step. If it were not stored, its number would be signed again. */
-    const demandOwn = (symbol: string, claims: readonly Json[]): void => {
-      for (const record of claims.filter(isOwn).map(open)) {
-        if (typeof record === 'string' || !log.add(record)) continue;
-        reporter.fail(['gossip', symbol], 'does not deliver a record that this node has signed');
-      }
+    const demandDelivered = (symbol: string, signed: readonly SignedRecord[]): void => {
+      // The log takes only a record that is new, and whose parents are there.
+      if (!signed.some((record) => log.add(record))) return;
+      reporter.fail(['gossip', symbol], 'does not deliver a record that this node has signed');
     };
 
+    /** In batches, because each call of the learner's code has a time limit. */
     const importClaims = (now: number, claims: readonly Json[]): readonly Effect[] => {
-      const passed = claims.filter(mayPass);
-      if (passed.length === 0) return [];
-      const effects = checked('import', own.import(now, structuredClone(passed)));
-      demandOwn('import', passed);
+      const { passed, refusals: effects, signed } = screen(claims, self);
+      for (let from = 0; from < passed.length; from += BATCH_MAX) {
+        const batch = structuredClone(passed.slice(from, from + BATCH_MAX));
+        for (const effect of checked('import', own.import(now, batch))) {
+          if (effect.effect === 'store') imported.set(effect.record.id, effect.record);
+          effects.push(effect);
+        }
+      }
+      imported.clear();
+      demandDelivered('import', signed);
       return effects;
     };
 
     return {
       knowledge: log,
       waiting() {
-        const { records: count, missing } = own.waiting();
+        const { records: count, missing } = { ...own.waiting() };
+        if (!Number.isInteger(count) || !Array.isArray(missing)) {
+          reporter.fail(
+            ['gossip', 'waiting'],
+            'gives no number of records and list of missing ids',
+          );
+        }
         const lacking = ownSequence - (log.clock().get(self) ?? 0);
         return { records: count + uncertified.size, missing, ...(lacking > 0 && { own: lacking }) };
       },
@@ -165,7 +121,7 @@ export const guardGossip =
       },
       publish(now, record) {
         const effects = checked('publish', own.publish(now, structuredClone(record)));
-        demandOwn('publish', [asJson(record)]);
+        demandDelivered('publish', [record]);
         return effects;
       },
       import: importClaims,
@@ -174,10 +130,13 @@ export const guardGossip =
         for (const { id } of ready) uncertified.delete(id);
         return importClaims(now, ready.map(asJson));
       },
-      receive: (now, peer, message) =>
-        checked('receive', own.receive(now, peer, screened(message))).map((effect) =>
-          effect.effect === 'deliver' ? { ...effect, peer } : effect,
-        ),
+      receive(now, peer, message) {
+        const { passed, refusals } = screen('records' in message ? message.records : [], peer);
+        const copy = structuredClone(
+          'records' in message ? { ...message, records: passed } : message,
+        );
+        return [...refusals, ...checked('receive', own.receive(now, peer, copy), peer)];
+      },
       start: (now) => checked('start', own.start(now)),
       joined: (now, peer) => checked('joined', own.joined(now, peer)),
       left: (now, peer) => checked('left', own.left(now, peer)),

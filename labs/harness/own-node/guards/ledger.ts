@@ -63,7 +63,7 @@ export const guardLedger =
     const noteTakeover = (topic: Topic): void => {
       if (!yours.includes('ledger')) return;
       reporter.note(
-        `Lab 05 has no rule for forks and rulings, so the reference now adds up the balances of the currency "${currencyIn(topic)}". Your code is not the cause.`,
+        `Lab 05 has no rule for forks, rulings and replaced keys, so the reference now adds up the balances of the currency "${currencyIn(topic)}". Your code is not the cause.`,
       );
     };
 

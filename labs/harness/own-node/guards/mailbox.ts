@@ -1,12 +1,16 @@
 /** The guard of the mailbox. Its messages are orders such as `pay`: each runs at most once, and gets a true answer. */
-import type { CreateMailbox, MailboxOptions } from '#contracts/mailbox.ts';
+import type { Cancel } from '#contracts/host.ts';
+import { POST_STATUSES, type CreateMailbox, type MailboxOptions } from '#contracts/mailbox.ts';
 import type { Culprit, Reporter } from './reporter.ts';
 
 const NEXT: Culprit = ['mailbox', 'next'];
+/** After the deadline of a message, the queue has had its turn. */
+const GRACE_MS = 1_000;
 
 interface Order<Message> {
   readonly message: Message;
   state: 'waiting' | 'running' | 'handled' | 'failed' | 'withdrawn';
+  cancelTimer?: Cancel | undefined;
 }
 
 export const guardMailbox =
@@ -27,6 +31,7 @@ export const guardMailbox =
         }
       },
       ended(order, ending, error) {
+        order.cancelTimer?.();
         const isGivenUp = ending === 'aborted' || ending === 'deadline_exceeded';
         if (!isGivenUp && ending !== order.state) {
           reporter.fail(NEXT, `ends a message as ${ending}, although it is ${order.state}`);
@@ -37,7 +42,17 @@ export const guardMailbox =
       },
     });
     return {
-      post: (message: Message) => mailbox.post({ message, state: 'waiting' }),
+      post(message: Message) {
+        const order: Order<Message> = { message, state: 'waiting' };
+        const status = mailbox.post(order);
+        if (!POST_STATUSES.includes(status))
+          reporter.fail(['mailbox', 'post'], `answers a message with ${status}`);
+        if (status !== 'accepted') return status;
+        order.cancelTimer = options.deadline?.after(options.deadline.ms + GRACE_MS, () =>
+          reporter.fail(NEXT, 'has not ended a message at its deadline'),
+        );
+        return status;
+      },
       stop: mailbox.stop,
       abort: mailbox.abort,
       get length() {

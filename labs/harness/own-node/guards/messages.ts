@@ -1,8 +1,10 @@
-/** Guards for what is sent. A peer closes the link after a malformed message, and the learner would not see why. */
+/** Guards for what peers get from the learner's gossip or reconciliation. */
+import type { Gossip, GossipOptions } from '#contracts/gossip.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { Pull, Reconciliation } from '#contracts/reconciliation.ts';
 import { canonicalize } from '#reference/layers/content/canonical.ts';
 import { readMessage } from '#reference/layers/frames/message.ts';
+import { createResponder } from '#reference/layers/gossip/pull/responder.ts';
 import { fragmentsOf } from '#reference/node/peers/fragmentation.ts';
 import type { Reporter } from './reporter.ts';
 
@@ -26,5 +28,20 @@ export const guardReconciliation = (own: Reconciliation, reporter: Reporter): Re
     ...own,
     request: (...given) => checked(own.request(...given)),
     next: (...given) => checked(own.next?.(...given)),
+  };
+};
+
+/**
+ * A peer that pulls its own records has lost some, and numbers its next one by the answer. An incomplete answer would
+ * make it sign one number twice, so the reference gives this one. `options` have the reference's reconciliation.
+ */
+export const guardRecovery = (gossip: Gossip, options: GossipOptions): Gossip => {
+  const responder = createResponder(options, gossip.knowledge);
+  return {
+    ...gossip,
+    receive: (now, peer, message) =>
+      message.type === 'pull-request' && message.ranges.some(({ author }) => author === peer)
+        ? responder.onPullRequest(peer, message)
+        : gossip.receive(now, peer, message),
   };
 };

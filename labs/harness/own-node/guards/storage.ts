@@ -70,13 +70,14 @@ export const guardSnapshot =
       reporter.warn(['snapshot', symbol], `${what}; the snapshot of the reference is whole`);
 
     const storeAt = (path: string): SnapshotStore => {
-      const own = create(options).storeAt?.(path);
       const file = createSnapshotFile({ path, snapshot });
-      if (!own) return file;
       return {
         ...file,
         async save(state) {
           await file.save(state);
+          // This makes the folder again, if the learner has deleted it.
+          const own = create(options).storeAt?.(path);
+          if (!own) return;
           const readBack = async (): Promise<void> => {
             const found = await own.load();
             if (found.ok && isSame(found.value.state, state)) return;
