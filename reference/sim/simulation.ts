@@ -27,8 +27,8 @@ export interface SimulationOptions extends Pick<
   'layersOf' | 'programOf' | 'hostOf' | 'stopped' | 'log'
 > {
   readonly plan: Plan;
-  /** For layers that may send more than those of the reference. */
-  readonly framesPerLinkSecondMax?: number;
+  /** For layers that may send more than those of the reference, and for longer after all agree. */
+  readonly pace?: { readonly framesPerLinkSecondMax: number; readonly drainMs: number };
   readonly moved?: MembersOptions['moved'];
   /** Called often while the run goes on. It must not change the run. */
   readonly progressed?: ((progress: Progress) => void) | undefined;
@@ -313,11 +313,12 @@ const runLiveness = async (
 };
 
 /** Who agrees has little left to say. */
-const runQuiet = async ({ cluster, tasks, links }: World): Promise<Violation[]> => {
-  tasks.begin('quiet', QUIET_MS * 1.5);
+const runQuiet = async (world: World, drainMs = QUIET_MS / 2): Promise<Violation[]> => {
+  const { cluster, tasks, links } = world;
+  tasks.begin('quiet', drainMs + QUIET_MS);
   const framesOf = (): number[] => cluster.honest.map((place) => place.load().frames);
   // What was under way when they agreed is said first.
-  await tasks.run(QUIET_MS / 2);
+  await tasks.run(drainMs);
   const before = framesOf();
   await tasks.run(QUIET_MS);
   return framesOf().flatMap((frames, index): Violation[] => {
@@ -348,7 +349,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const { plan } = options;
   const world = createWorld(options);
   const { cluster, council, members, witness, tasks, violations, isOver } = world;
-  const supervisor = superviseIn(world, options.framesPerLinkSecondMax);
+  const supervisor = superviseIn(world, options.pace?.framesPerLinkSecondMax);
   tasks.begin('linking', SETTLE_MS);
   for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();
@@ -366,7 +367,8 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   const history = { acknowledged, authored, gone: members.gone(), mayWait };
   const final = wasBroken ? [] : checkFinally(up, history);
   const liesLast = plan.actions.some(({ deed }) => deed.do === 'lie' && deed.forMs === undefined);
-  if (healedMs !== undefined && !wasBroken && !liesLast) final.push(...(await runQuiet(world)));
+  if (healedMs !== undefined && !wasBroken && !liesLast)
+    final.push(...(await runQuiet(world, options.pace?.drainMs)));
 
   const all = [...violations, ...witness.violations, ...final];
   const decided = council?.report();

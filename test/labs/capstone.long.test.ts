@@ -1,9 +1,11 @@
 /** The capstone with all layers at once, and with a fault that takes several runs to place. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { findLab, LABS } from '#labs/catalog.ts';
+import { checkpoint, weeksOf } from '#labs/harness/capstone/week.ts';
 import { wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { cleanUp } from '#test/support/command.ts';
 import { capstone, folderWith, longRunOf } from './capstone.ts';
+import { load } from './own-node/life.ts';
 
 afterAll(cleanUp);
 
@@ -30,6 +32,30 @@ describe.each(LABS.filter(({ number }) => number <= '09' && number !== '03'))(
     });
   },
 );
+
+describe('the limits on frames in a bad week', () => {
+  const lab = findLab('07')!;
+  const diagnosesOf = async ({ parts }: Awaited<ReturnType<typeof load>>) => {
+    const [check] = checkpoint.checks;
+    const layers = (await lab.adapter!())(parts, {});
+    const found = [];
+    for (const week of weeksOf('a', 12, 4).slice(-3)) {
+      found.push(check!.judge(week, await check!.observe({}, week, layers))?.diagnosis);
+    }
+    return [...new Set(found)];
+  };
+
+  it('pass a gossip that asks for one entry at a time', async () => {
+    const slow = await withWheat(lab, 'slow', (folder) => load(lab, [], folder));
+    expect(await diagnosesOf(slow)).toEqual([undefined]);
+  });
+
+  it('fail a gossip that never rests', async () => {
+    const find = "askAgain(), later(pace.next(), 'digest')";
+    const edit = { file: 'gossip.ts', find, replace: "askAgain(), later(200, 'digest')" };
+    expect(await diagnosesOf(await load(lab, [edit]))).toEqual(['quiet']);
+  });
+});
 
 describe('one layer with a fault among solutions', () => {
   it('is named if only a long run shows it', async () => {

@@ -22,8 +22,8 @@ export interface Week {
 
 const NODES = 4;
 const PAYMENTS = 30;
-/** Lab 07 allows a gossip that pulls one entry at a time. While it catches up, it sends more than the reference may. */
-const FRAMES_PER_LINK_SECOND_MAX = 400;
+/** Lab 07 allows a gossip that asks for one entry at a time. It sends more than the reference may, and for longer. */
+const PACE = { framesPerLinkSecondMax: 400, drainMs: 30_000 };
 /**
  * Nobody signs more than two entries with one number. Of more, a node of the reference keeps two, and no lab asks for
  * that.
@@ -87,7 +87,7 @@ export const checkpoint: Checkpoint = {
         const { verdict, violations, acknowledged } = await simulate({
           plan: planOf(week),
           layersOf,
-          framesPerLinkSecondMax: FRAMES_PER_LINK_SECOND_MAX,
+          pace: PACE,
         });
         return { verdict, violations: violations.slice(0, 1), acknowledged };
       },
