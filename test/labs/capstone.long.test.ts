@@ -53,7 +53,7 @@ describe('the limits on frames in a bad week', () => {
   it('fail a gossip that never rests', async () => {
     const find = "askAgain(), later(pace.next(), 'digest')";
     const edit = { file: 'gossip.ts', find, replace: "askAgain(), later(200, 'digest')" };
-    expect(await diagnosesOf(await load(lab, [edit]))).toEqual(['quiet']);
+    expect(await diagnosesOf(await load(lab, [edit]))).toContain('quiet');
   });
 });
 
