@@ -29,7 +29,8 @@ export const differenceAtForks = (rule: Rule): string | undefined => {
     const expected = countedBy(standing(entries as readonly SignedRecord[]), entries);
     for (const order of [entries, entries.toReversed()]) {
       const saw = countedBy(rule(structuredClone(order)), entries);
-      if (saw !== expected) return `if ${story}, it counts ${saw}, and the reference ${expected}`;
+      if (saw !== expected)
+        return `if ${story}, it counts ${saw}, and the reference counts ${expected}`;
     }
   }
   return undefined;

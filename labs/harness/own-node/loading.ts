@@ -55,7 +55,7 @@ const playForks = ({ lab, parts, watch }: LoadedLab, reports: Reports): void => 
   reports.note(
     reports.describe(
       [lab.layer, 'standing'],
-      `has another rule for forks than the reference: ${difference}. After a fork, this node can show other balances than its peers`,
+      `has another rule for forks than the reference. For example, ${difference}. After a fork, this node can show other balances than its peers`,
     ),
   );
 };

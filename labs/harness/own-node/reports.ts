@@ -13,6 +13,7 @@ import { definitionOf, type Grafted } from '../graft/trouble.ts';
 import type { Culprit, Reporter } from './guards/reporter.ts';
 
 export interface Reports extends Reporter {
+  /** Notes come last, because the live page folds all but the first. */
   readonly warnings: readonly string[];
   /** Reports an error and ends the node. `caller` is the function that ran last, for a stack without a learner's line. */
   threw(error: unknown, caller?: Culprit): never;
@@ -44,13 +45,9 @@ export const createReports = async (
   json: boolean,
 ): Promise<Reports> => {
   const checkpoints = await Promise.all(grafts.map(({ lab }) => lab.checkpoint()));
-  const warnings = new Set<string>();
-  const warned = new Set<string>();
-
-  const note = (warning: string): void => {
-    if (!warnings.has(warning)) printWarning(warning);
-    warnings.add(warning);
-  };
+  /** By function. */
+  const warnings = new Map<string, string>();
+  const notes = new Set<string>();
 
   /** The main function of the lab stands for one that the learner has renamed. */
   const locate = ([layer, symbol]: Culprit): Location => {
@@ -69,13 +66,18 @@ export const createReports = async (
 
   return {
     get warnings() {
-      return [...warnings];
+      return [...warnings.values(), ...notes];
     },
     warn(culprit, what) {
-      if (!warned.has(culprit.join())) note(sentence(locate(culprit), what));
-      warned.add(culprit.join());
+      if (warnings.has(culprit.join())) return;
+      const warning = sentence(locate(culprit), what);
+      warnings.set(culprit.join(), warning);
+      printWarning(warning);
     },
-    note,
+    note(text) {
+      if (!notes.has(text)) printWarning(text);
+      notes.add(text);
+    },
     describe: (culprit, what) => sentence(locate(culprit), what),
     fail: (culprit, what) => end(new Fault('layer_failed', lastWords(locate(culprit), what))),
     threw(error, caller) {

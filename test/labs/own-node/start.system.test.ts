@@ -172,7 +172,7 @@ it('says at its start that its rule for forks differs', async () => {
   const ann = await learner('09', 'forks.ts', 'toSorted()[0]', 'toSorted().at(-1)');
   await ann.start().said(/Ctrl-C/);
   const { out } = await ann.type('status');
-  expect(out).toContain('it counts ann#1b, and the reference ann#1a');
+  expect(out).toContain('it counts ann#1b, and the reference counts ann#1a');
   expect(out).toContain(ann.placeOf('const standing'));
 });
 
