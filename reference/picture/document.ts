@@ -10,7 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { deflateRaw } from 'node:zlib';
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
-import type { Recording, Take } from './recording.ts';
+import type { Illustration, PageContent } from './drawing.ts';
+import type { Take } from './recording.ts';
 import { capital } from './sentences.ts';
 
 /** A page's code for a browser. */
@@ -76,21 +77,24 @@ const policyOf = ({ script, style }: PageBundle): string =>
   ].join('; ');
 
 /** JSON, compressed (raw DEFLATE, RFC 1951), in base64. */
-const packed = async (takes: readonly Take[]): Promise<string> =>
+const packed = async (takes: PageContent): Promise<string> =>
   (await promisify(deflateRaw)(JSON.stringify(takes), { level: 9 })).toString('base64');
 
 /** What a person looks for among tabs and files: the fault, or what was run. */
-const titleOf = ({ finding, title, names }: Recording): string =>
-  capital(finding?.headline ?? title, names);
+const titleOf = (shown: Take | Illustration): string => {
+  if ('drawings' in shown) return shown.finding?.headline ?? shown.title;
+  const { finding, title, names } = shown.recording;
+  return capital(finding?.headline ?? title, names);
+};
 
 /** For a preview without scripts, and for an old browser. The script replaces it. */
 const NO_PICTURE =
   'If no picture appears here, save this file and open it in a current browser that may run scripts.';
 
 /** A whole document. The element `takes` holds the recordings; the script draws into the element `page`. */
-export const documentOf = async (bundle: PageBundle, takes: readonly Take[]): Promise<string> => {
+export const documentOf = async (bundle: PageBundle, takes: PageContent): Promise<string> => {
   const [first] = takes;
-  const title = escaped(first ? titleOf(first.recording) : 'A run');
+  const title = escaped(first ? titleOf(first) : 'A run');
   return `${HEAD}<meta http-equiv="Content-Security-Policy" content="${policyOf(bundle)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
@@ -103,8 +107,8 @@ export const documentOf = async (bundle: PageBundle, takes: readonly Take[]): Pr
 `;
 };
 
-/** The page file of these recordings. The first one is shown first. */
-export const pageFile = async (takes: readonly Take[]): Promise<string> =>
+/** The page file of these recordings or drawings. */
+export const pageFile = async (takes: PageContent): Promise<string> =>
   documentOf(await bundlePage(MAIN), takes);
 
 /** A newer page may replace such a file. */

@@ -2,7 +2,7 @@
  * Drawings of what is no run of several nodes: a timeline or a graph, as JSON. A lab says what is in a drawing, and
  * the page lays it out for the width of its window.
  */
-import type { Found } from './recording.ts';
+import type { Found, Take } from './recording.ts';
 
 /**
  * How a part looks. `active` is blue, `good` is green, `pending` is amber with a dashed border, and `off` is grey and
@@ -82,7 +82,10 @@ export interface Illustration {
   /** The law of the check. */
   readonly law: string;
   /** undefined: the law holds for this input. */
-  readonly finding?: Found & { readonly input?: string };
+  readonly finding?: Found & { readonly input?: string | undefined };
   /** Empty if the program threw an error or did not return. */
   readonly drawings: readonly Drawing[];
 }
+
+/** What a page shows: runs of nodes, or drawings. The reader chooses among them, and sees the first one first. */
+export type PageContent = readonly Take[] | readonly Illustration[];

@@ -6,7 +6,7 @@ import type { Written } from '#reference/terminal/replaced.ts';
 import { COURSE } from '#start/built.mjs';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { PAGE, pageFile } from './document.ts';
-import type { Take } from './recording.ts';
+import type { PageContent } from './drawing.ts';
 
 export interface Showing {
   /** The file as a person typed it. */
@@ -38,14 +38,14 @@ export const openInBrowser = async (place: string): Promise<void> => {
 };
 
 /**
- * Writes the page of these recordings to `to`, or to `.state/runs/NAME.html`. Returns its absolute path.
+ * Writes the page to `to`, or to `.state/runs/NAME.html`. Returns its absolute path.
  * An earlier page is replaced; any other file is left alone. A page in `.state/` does not count as `replaced`.
  *
  * @throws Fault `usage` if the page cannot be written there.
  */
 export const showPage = async (
   name: string,
-  takes: readonly Take[],
+  content: PageContent,
   { to, open }: Showing,
 ): Promise<Written> => {
   const state = path.join(COURSE, '.state');
@@ -62,7 +62,7 @@ export const showPage = async (
       // A folder that cannot be made is one that cannot be written to.
     }
   }
-  const replaced = writeOutput(file, PAGE, await pageFile(takes));
+  const replaced = writeOutput(file, PAGE, await pageFile(content));
   if (open) await openInBrowser(file);
   return { file, replaced: replaced && to !== undefined };
 };

@@ -2,6 +2,9 @@
 import { envelope } from '#reference/terminal/envelope.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 
+/** The labs of the kit for which `html` draws something. */
+export const DRAWN_LABS = '03, 05 and 07 to 13';
+
 /** Every word of the command. */
 export const optionSpec: OptionSpec = {
   read: {
@@ -59,7 +62,7 @@ export const optionSpec: OptionSpec = {
       'lab 07: runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
   },
   html: {
-    summary: 'lab 07: shows the failing run as a picture in the browser; also with `replay TOKEN`',
+    summary: `labs ${DRAWN_LABS}: draws the failure, or else what your code does, in the browser; also with \`replay TOKEN\``,
   },
   to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
   text: { summary: 'lab 07: prints the failing run as lines of text' },

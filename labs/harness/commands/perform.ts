@@ -3,40 +3,19 @@ import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { describeWords } from '#reference/terminal/words.ts';
 import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, openGrading, refuseOthersToken, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft } from '../context/earlier.ts';
 import type { GradedLab } from './gate.ts';
-import { field, hanging, nextLine } from '../context/layout.ts';
+import { hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
 import { editorVariables } from '../grading/editor-debugger.ts';
 import { hasGraft, isLayer, makesLayers } from '../graft/layer-labs.ts';
-import { optionSpec, type LabAction } from './grammar.ts';
+import type { LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
-
-const help = ({ say }: CommandContext): number => {
-  const words = describeWords(optionSpec);
-  const column = words[0]!.indexOf(Object.values(optionSpec)[0]!.summary);
-  say(
-    ...hanging(
-      '',
-      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Without a lab, it shows the map of the course.',
-    ),
-    '',
-    ...words.flatMap((line) => hanging(line.slice(0, column), line.slice(column))),
-    '',
-    ...field(
-      'exit',
-      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
-    ),
-    nextLine('npm run lab'),
-  );
-  return 0;
-};
 
 /** The learner's other labs, if they were asked for; says whose layers are in place. */
 const othersFor = async (
@@ -114,8 +93,14 @@ const replay = async (request: LabRequest, context: CommandContext): Promise<num
     isGood || words !== '' ? again : `${again} hint ${check}`;
   const { form, to } = request;
   if (form !== undefined) {
-    const { draw, sceneOfToken } = await import('./picture.ts');
-    const isGood = await draw(await sceneOfToken(token, grading), grading, { form, to }, context);
+    const { draw } = await import('./picture.ts');
+    const { sceneOfToken } = await import('./scene.ts');
+    const isGood = await draw(
+      await sceneOfToken(token, grading, form),
+      grading,
+      { form, to },
+      context,
+    );
     if (form === 'html') context.say(nextLine(nextOf(isGood)));
     return isGood ? EXIT.ok : EXIT.failed;
   }
@@ -243,7 +228,7 @@ const ASKING: readonly LabAction[] = ['grade', 'watch', 'case', 'gate', 'replay'
 /** Does it, and gives the exit code. */
 export const perform = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { action, lab, phase, json, of, as, to } = request;
-  if (action === 'help') return help(context);
+  if (action === 'help') return (await import('./help.ts')).help(lab, context);
   if (to !== undefined) (await import('#reference/picture/show.ts')).checkPlace(to);
   if (action === 'name') return (await import('./name.ts')).name(request.name!, context);
   if (ASKING.includes(action) && of === undefined && as === undefined) {

@@ -6,7 +6,7 @@ import type { Schedule } from '../gossip-world/draw.ts';
 import { withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
-import { sceneOfToken } from './picture.ts';
+import { sceneOfToken } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 

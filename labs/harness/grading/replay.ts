@@ -4,6 +4,7 @@ import type { Check, TraceLine } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import { checkOf } from './known.ts';
 import type { Replay } from './result.ts';
+import type { Runner } from './runner.ts';
 import { drawFor, type Loaded, type Target } from './target.ts';
 import { readToken, type Token } from './token.ts';
 import { printedIn, type Reply } from './wire.ts';
@@ -60,30 +61,33 @@ const marked = (
   return events.toSpliced(before < 0 ? events.length : before + 1, 0, bad);
 };
 
-/** What comes of one input; of a kept answer, if there is one. */
-const run = async (
-  { code, runner }: Loaded,
-  check: Check,
-  { input, answer }: ReturnType<typeof inputOf>,
-  sameCode: boolean,
-) => {
-  const replies: AsyncIterable<Reply> | readonly Reply[] =
-    answer === undefined
-      ? runner.observe(check.id, [input])
-      : [{ kind: 'observed', observation: answer }];
-  for await (const reply of replies) {
-    const judgement = judgeReply(code, check, input, reply);
-    const observation = reply.kind === 'observed' ? reply.observation : undefined;
-    const finding = 'finding' in judgement ? judgement.finding : undefined;
-    const described = reply.kind === 'observed' && check.describe?.(input, observation);
-    const events = described ? marked(described, finding?.trace) : (finding?.trace ?? []);
-    const printed = printedIn(reply);
-    if (judgement.verdict === 'pass') {
-      return { verdict: 'pass' as const, events, ...printed, ...(sameCode && { reason: HELD }) };
-    }
-    return { events, ...printed, ...judgement };
-  }
+/** One input of a check, and the answer that a token has kept for it. */
+export interface Scene {
+  readonly check: Check;
+  readonly input: unknown;
+  readonly answer?: unknown;
+}
+
+/** What the loaded code does with the input. A kept answer takes the place of the code. */
+export const replyTo = async (runner: Runner, { check, input, answer }: Scene): Promise<Reply> => {
+  if (answer !== undefined) return { kind: 'observed', observation: answer };
+  for await (const reply of runner.observe(check.id, [input])) return reply;
   throw new Error('a request was not answered');
+};
+
+const run = async ({ code, runner }: Loaded, scene: Scene, sameCode: boolean) => {
+  const { check, input } = scene;
+  const reply = await replyTo(runner, scene);
+  const judgement = judgeReply(code, check, input, reply);
+  const observation = reply.kind === 'observed' ? reply.observation : undefined;
+  const finding = 'finding' in judgement ? judgement.finding : undefined;
+  const described = reply.kind === 'observed' && check.describe?.(input, observation);
+  const events = described ? marked(described, finding?.trace) : (finding?.trace ?? []);
+  const printed = printedIn(reply);
+  if (judgement.verdict === 'pass') {
+    return { verdict: 'pass' as const, events, ...printed, ...(sameCode && { reason: HELD }) };
+  }
+  return { events, ...printed, ...judgement };
 };
 
 /**
@@ -101,7 +105,7 @@ export const replay = async (text: string, terms: ReplayTerms): Promise<Replay> 
 
   const replayed = await withLoaded(terms, async (loaded) => {
     const sameCode = isSame(loaded.bundle.code);
-    return { ...head, sameCode, ...(await run(loaded, check, asked, sameCode)) };
+    return { ...head, sameCode, ...(await run(loaded, { check, ...asked }, sameCode)) };
   });
   if (replayed.ok) return replayed.value;
   const { reason, where } = replayed.problem;

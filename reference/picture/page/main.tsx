@@ -1,20 +1,25 @@
-/** The page of recorded runs. Its data stand in the page: base64 of the JSON of `Take[]`, deflated. */
+/** The page of recorded runs and of drawings. Its data stand in the page: base64 of the JSON of `PageContent`, deflated. */
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import type { PageContent } from '../drawing.ts';
 import { momentAt } from '../moments.ts';
 import type { Take } from '../recording.ts';
-import { capital } from '../sentences.ts';
 import { areAlike } from './difference.ts';
+import { Illustrations } from './drawings/illustrations.tsx';
 import { Choice, differenceOf, momentsOf, opening, Story, useKeys, View } from './view.tsx';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
 import './picture.css';
+// oxlint-disable-next-line import/no-unassigned-import -- as above
+import './drawings/illustrations.css';
 
-const read = async (): Promise<readonly Take[]> => {
+const read = async (): Promise<PageContent> => {
   const text = document.getElementById('takes')?.textContent ?? '';
   const bytes = Uint8Array.from(atob(text.trim()), (letter) => letter.charCodeAt(0));
   const whole = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
-  return (await new Response(whole).json()) as readonly Take[];
+  return (await new Response(whole).json()) as PageContent;
 };
+
+const areRuns = (content: PageContent): content is readonly Take[] => 'recording' in content[0]!;
 
 const Page = ({ takes }: { readonly takes: readonly Take[] }) => {
   const [chosen, setChosen] = useState(0);
@@ -57,13 +62,11 @@ const Page = ({ takes }: { readonly takes: readonly Take[] }) => {
 
 /** A browser that cannot read the data keeps the words that the page has without a script. */
 const open = async (): Promise<void> => {
-  const takes = await read().catch(() => undefined);
-  if (!takes) return;
-  const { finding, title, names } = takes[0]!.recording;
-  document.title = finding ? capital(finding.headline, names) : title;
+  const content = await read().catch(() => undefined);
+  if (!content) return;
   const page = document.getElementById('page')!;
   page.replaceChildren();
-  render(<Page takes={takes} />, page);
+  render(areRuns(content) ? <Page takes={content} /> : <Illustrations all={content} />, page);
 };
 
 void open();

@@ -103,7 +103,7 @@ describe('words that do not go together', () => {
   it.each([
     ['07 html text', 'use "html" or "text", not both'],
     ['07 to x.html', '"to" names the file of a page: type html to FILE'],
-    ['01 html', 'lab 01 runs no nodes that could be drawn'],
+    ['01 html', 'lab 01 has no picture'],
     ['03 play', 'lab 03 has no nodes to play with'],
   ])('%s', async (words, reason) => {
     const { code, err } = await run(words);

@@ -1,0 +1,38 @@
+/** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out the pictures that lab 01 lacks. */
+import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { CommandContext } from '../context/context.ts';
+import { field, hanging, nextLine } from '../context/layout.ts';
+import { optionSpec } from './grammar.ts';
+
+const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
+  const { checks, own } = await lab.checkpoint();
+  const hasRuns = checks.some(({ recording }) => recording);
+  const lacking = new Set([
+    ...(hasRuns || lab.pictures ? [] : ['html', 'to']),
+    ...(hasRuns ? [] : ['text', 'mermaid']),
+    ...(own ? [] : ['play']),
+  ]);
+  return Object.fromEntries(Object.entries(optionSpec).filter(([word]) => !lacking.has(word)));
+};
+
+/** Prints the help, and gives the exit code. */
+export const help = async (lab: Lab | undefined, { say }: CommandContext): Promise<number> => {
+  const words = describeWords(lab ? await wordsFor(lab) : optionSpec);
+  const column = words[0]!.indexOf(Object.values(optionSpec)[0]!.summary);
+  say(
+    ...hanging(
+      '',
+      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Without a lab, it shows the map of the course.',
+    ),
+    '',
+    ...words.flatMap((line) => hanging(line.slice(0, column), line.slice(column))),
+    '',
+    ...field(
+      'exit',
+      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
+    ),
+    nextLine('npm run lab'),
+  );
+  return 0;
+};
