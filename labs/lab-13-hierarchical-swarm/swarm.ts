@@ -53,7 +53,7 @@ export const spread = (
 ): BulkRun =>
   bulkRun({ overlay, fanOut: 1, seed, source, silent: Uint32Array.from(silent), roundsMax });
 
-const siteOf = (agent: number): number => Math.floor(agent / SITE_AGENTS);
+export const siteOf = (agent: number): number => Math.floor(agent / SITE_AGENTS);
 
 /** Cross-site contacts that one group is expected to make in a round. */
 const farOf = (group: Group): number => {

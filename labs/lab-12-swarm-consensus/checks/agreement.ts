@@ -25,7 +25,7 @@ interface Outcome {
   readonly state: StateId | null;
 }
 
-interface Decisions {
+export interface Decisions {
   /** The quorum with which the swarm ran. */
   readonly votesMin: number;
   readonly outcomes: readonly Outcome[];
@@ -64,17 +64,26 @@ const placeOf = (shown: readonly Outcome[], yours: number, votesMin: number): Pl
 const outcomeText = ({ number, state }: Outcome): string =>
   `agent ${number} ${state === null ? 'does not decide' : `decides ${short(state)}`}`;
 
+/** Two agents that end differently, or one that has a quorum and no decision; none if all is well. */
+export const disagreeing = (
+  { agents }: Setting,
+  outcomes: readonly Outcome[],
+): readonly Outcome[] => {
+  const one = outcomes.find(({ state }) => state !== null);
+  const other = outcomes.find((each) =>
+    one ? each.state !== one.state : miscounts(each, quorumOf(agents).votesMin),
+  );
+  if (!other) return [];
+  return one ? [one, other] : [other];
+};
+
 const findInSwarm = (
   setting: Setting,
   { votesMin: yours, outcomes }: Decisions,
 ): Finding | undefined => {
   const { votesMin } = quorumOf(setting.agents);
-  const one = outcomes.find(({ state }) => state !== null);
-  const other = outcomes.find((each) =>
-    one ? each.state !== one.state : miscounts(each, votesMin),
-  );
-  if (!other) return undefined;
-  const shown = one ? [one, other] : [other];
+  const shown = disagreeing(setting, outcomes);
+  if (shown.length === 0) return undefined;
   return {
     diagnosis: 'no-common-decision',
     headline: 'The honest agents do not all decide on the same state',
@@ -90,7 +99,7 @@ const findInSwarm = (
 
 type Input = Setting | Count;
 type Slips = readonly (keyof AgentRules)[];
-type Seen = (Decisions | Answers) & { readonly slips: Slips };
+export type Seen = (Decisions | Answers) & { readonly slips: Slips };
 
 const REFERENCE: AgentRules = { ...quorum, ...agent };
 

@@ -10,7 +10,7 @@ import { functionsOf, unroundedQuorum } from '../parts.ts';
 import { dense, drawStates, frozen, series, short, STATES, votesIn, withoutOne } from './states.ts';
 
 /** Why a vote does not count. */
-const INVALID = {
+export const INVALID = {
   repeated: {
     diagnosis: 'counts-repeated',
     headline: 'A vote that is in the list twice counts twice',
@@ -38,7 +38,7 @@ const EXTRAS = ['repeated', 'stranger', 'second-vote'] as const;
 type Flaw = (typeof FLAWS)[number];
 type Extra = (typeof EXTRAS)[number];
 
-interface Certificate {
+export interface Certificate {
   readonly state: string;
   readonly members: number;
   readonly votes: readonly Vote[];
@@ -48,7 +48,7 @@ interface Certificate {
   readonly isFrozen?: boolean;
 }
 
-interface Seen {
+export interface Seen {
   /** For each of `listsOf`. */
   readonly answers: readonly boolean[];
   /** The learner's quorum, right or wrong. NaN arrives as null. */
@@ -91,7 +91,11 @@ export const drawCertificate = (
   };
 };
 
-const fixed = (members: number, notation: string, state: string = STATES.a): Certificate => ({
+export const fixed = (
+  members: number,
+  notation: string,
+  state: string = STATES.a,
+): Certificate => ({
   state,
   members,
   votes: votesIn(notation),
@@ -155,7 +159,11 @@ const drawMixed = (random: Random): Certificate => {
 };
 
 /** For each vote of the list, why it does not count. */
-const reasonsIn = ({ state, members, votes }: Certificate): readonly (Invalid | undefined)[] => {
+export const reasonsIn = ({
+  state,
+  members,
+  votes,
+}: Certificate): readonly (Invalid | undefined)[] => {
   const voters = new Set<number>();
   return votes.map((vote) => {
     if (vote.voter >= members) return 'stranger';
@@ -184,7 +192,8 @@ const textOf = ({ state, members, votes, earlier }: Certificate): string =>
       : []),
   ].join('; ');
 
-const callOf = ({ votes }: Certificate): string => `convinces(${counted(votes.length, 'vote')})`;
+export const callOf = ({ votes }: Certificate): string =>
+  `convinces(${counted(votes.length, 'vote')})`;
 
 const traceOf = (certificate: Certificate): readonly TraceLine[] => {
   const reasons = reasonsIn(certificate);
@@ -206,7 +215,7 @@ const sizesFor = (members: number): readonly [smallest: number, largest: number]
 };
 
 /** A wrong `votesMin` is the subject of 12.1, so it counts here too, unless it makes every answer the same. */
-const quorumsFor = (members: number, yours: number | null): readonly number[] => {
+export const quorumsFor = (members: number, yours: number | null): readonly number[] => {
   const isUsable = yours !== null && (members < 4 || (0 < yours && yours <= members));
   return [...(isUsable ? [yours] : []), ...sizesFor(members)];
 };
@@ -259,7 +268,7 @@ const findingOf = (
 };
 
 /** A list with invalid votes is first tried without them: only then does a failure show that they are the cause. */
-const listsOf = (certificate: Certificate): readonly Certificate[] => {
+export const listsOf = (certificate: Certificate): readonly Certificate[] => {
   const clean = cleaned(certificate);
   return clean.votes.length < certificate.votes.length ? [clean, certificate] : [certificate];
 };

@@ -26,14 +26,14 @@ export const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
   settingOf('silent', agents, 1),
 );
 
-interface Silence {
+export interface Silence {
   readonly cost: Cost;
-  /** The number of correct agents that have not decided. */
-  readonly undecided: number;
+  /** The correct agents that have not decided. */
+  readonly undecided: readonly number[];
   /** The one of them with the most votes, and the voters whose votes it does not relay. */
   readonly best?: {
     readonly agent: number;
-    readonly votes: number;
+    readonly voters: readonly number[];
     readonly omitted: readonly number[];
   };
 }
@@ -67,7 +67,7 @@ export const silenceCheck: Check = check({
       if (accepted === undefined) waiting.set(number, memory);
       else waiting.delete(number);
     });
-    const seen = { cost: costOf(run, setting.agents), undecided: waiting.size };
+    const seen = { cost: costOf(run, setting.agents), undecided: [...waiting.keys()] };
     const [best] = [...waiting].sort(([, one], [, other]) => other.votes.length - one.votes.length);
     if (!best) return seen;
     const [number, memory] = best;
@@ -75,16 +75,18 @@ export const silenceCheck: Check = check({
     const omitted = memory.votes
       .filter((vote) => !relayed.includes(vote))
       .map(({ voter }) => voter);
-    return { ...seen, best: { agent: number, votes: memory.votes.length, omitted } };
+    const voters = memory.votes.map(({ voter }) => voter);
+    return { ...seen, best: { agent: number, voters, omitted } };
   },
   judge(setting, { undecided, best }): Finding | undefined {
     if (!best) return undefined;
-    const { agent: number, votes, omitted } = best;
+    const { agent: number, omitted } = best;
+    const votes = best.voters.length;
     const correct = setting.agents - setting.liars;
     const voters = `${omitted.slice(0, 5).join(', ')}${omitted.length > 5 ? ', ...' : ''}`;
     return {
       diagnosis: 'votes-do-not-travel',
-      headline: `After ${ROUNDS_MAX} rounds, ${undecided} of ${correct} correct agents have not decided`,
+      headline: `After ${ROUNDS_MAX} rounds, ${undecided.length} of ${correct} correct agents have not decided`,
       input: settingText(setting),
       saw: `agent ${number} has ${counted(votes, 'vote')}, and relays ${votes - omitted.length} of them`,
       expected: `${quorumOf(setting.agents).votesMin} votes at each correct agent`,

@@ -11,9 +11,9 @@ import { dense, drawStates, frozen, series, short, STATES, votesIn, withoutOne }
 const SELF = 0;
 
 /** What the agent receives in a step. */
-type News = Partial<Pick<Memory, 'states' | 'votes'>>;
+export type News = Partial<Pick<Memory, 'states' | 'votes'>>;
 
-const textOf = ({ states = [], votes = [] }: News): string => {
+export const textOf = ({ states = [], votes = [] }: News): string => {
   const parts = [
     ...states.map((state) => `state ${short(state)}`),
     ...votes.map(({ voter, state }) => `the vote of agent ${voter} for ${short(state)}`),
@@ -22,7 +22,7 @@ const textOf = ({ states = [], votes = [] }: News): string => {
   return `receives ${shown.join(shown.length > 2 ? ', ' : ' and ') || 'nothing'}`;
 };
 
-const callOf = (step: number): string => `step ${step + 1}`;
+export const callOf = (step: number): string => `step ${step + 1}`;
 
 /** The answer of `vouch` after each step. */
 const play = (vouch: (memory: Memory) => StateId | undefined, news: readonly News[]) => {

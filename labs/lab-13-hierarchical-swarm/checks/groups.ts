@@ -9,7 +9,7 @@ import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn } from '../swarm.ts';
 import { fails } from './excuse.ts';
 
-interface Asked {
+export interface Asked {
   readonly members: Group;
   readonly size: number;
   /** Each beginning of the list is tried, up to the first wrong answer. */
@@ -18,7 +18,7 @@ interface Asked {
   readonly earlier?: { readonly length: number; readonly size: number };
 }
 
-interface Seen {
+export interface Seen {
   /** The members of the last call, before and after it. */
   readonly members: Group;
   readonly given: Group;
@@ -83,15 +83,22 @@ const drawAsked = (random: Random): Asked => {
   return { members, size: 2 + random.integer(5) };
 };
 
-type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'expected' | 'because'>;
+type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'expected' | 'because'> & {
+  /** The agent that a picture marks. */
+  readonly agent?: number | undefined;
+};
 
-const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake | undefined => {
+export const mistakeIn = (
+  { members, size }: Asked,
+  found: readonly Group[],
+): Mistake | undefined => {
   const all = membersIn(found);
   const [known, present] = [new Set(members), new Set(all)];
   const stranger = all.find((agent) => !known.has(agent));
   if (stranger !== undefined) {
     return {
       diagnosis: 'stranger-in-a-group',
+      agent: stranger,
       headline: `Agent ${stranger} is in a group, and it is no member`,
       expected: 'only the members',
       because: 'agents are numbers, and the members need not be 0, 1, 2',
@@ -101,6 +108,7 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
   if (missing !== undefined) {
     return {
       diagnosis: 'in-no-group',
+      agent: missing,
       headline: `Agent ${missing} is in no group`,
       expected: `a group with agent ${missing}`,
       because: 'an agent without a group contacts nobody, and never receives an update',
@@ -110,6 +118,7 @@ const mistakeIn = ({ members, size }: Asked, found: readonly Group[]): Mistake |
     const twice = all.find((agent, index) => all.indexOf(agent) !== index);
     return {
       diagnosis: 'in-two-groups',
+      agent: twice,
       headline: `Agent ${twice} is in the groups twice`,
       expected: `agent ${twice} once`,
       because: 'it would make twice as many contacts as the others',
@@ -146,7 +155,9 @@ const ask = ({ groups }: Functions, { members, size, earlier }: Asked): Seen => 
 const findingOf = (asked: Asked, { members, found }: Seen): Finding | undefined => {
   const last = { ...asked, members };
   const mistake = mistakeIn(last, found);
-  return mistake && { ...mistake, input: askedText(last), saw: groupsText(found) };
+  if (!mistake) return undefined;
+  const { agent: _, ...words } = mistake;
+  return { ...words, input: askedText(last), saw: groupsText(found) };
 };
 
 /** The beginnings of the list, the shortest first. */

@@ -31,7 +31,7 @@ import {
 } from './swarms.ts';
 import { growsTooFast, readsOf } from './work.ts';
 
-interface Seen {
+export interface Seen {
   readonly levels: Levels;
   /** An agent that is in the highest level with no seed at all. */
   readonly neverAtTop?: number;
@@ -112,9 +112,13 @@ const lineOf = (groups: readonly Group[], level: number): TraceLine => {
   return { text: `level ${level}: ${text}` };
 };
 
-type Mistake = Omit<Finding, 'input' | 'trace'>;
+type Mistake = Omit<Finding, 'input' | 'trace'> & {
+  /** What a picture marks. */
+  readonly spot?: { readonly level: number; readonly group?: Group };
+};
 
-const LOWEST: Pick<Mistake, 'expected' | 'because'> = {
+const LOWEST: Pick<Mistake, 'spot' | 'expected' | 'because'> = {
+  spot: { level: 0 },
   expected: 'each agent once in the lowest level',
   because: 'every agent needs a group of the lowest level, and a super-peer stays in its own',
 };
@@ -155,6 +159,7 @@ const mistakeAbove = (
     if (sent.length === right) continue;
     return {
       ...common,
+      spot: { level: level - 1, group },
       headline: `A group of level ${level - 1} has ${counted(sent.length, 'member')} one level up, and should have ${right}`,
       saw: `of the group [${listText(group)}], level ${level} has [${listText(sent)}]`,
       expected: `${right}, its super-peers`,
@@ -163,6 +168,7 @@ const mistakeAbove = (
   if (members.length === total) return undefined;
   return {
     ...common,
+    spot: { level },
     headline: `Level ${level} has ${counted(members.length, 'member')}, and should have ${total}`,
     saw: `[${listText(members)}]`,
     expected: `the ${counted(total, 'super-peer')} of level ${level - 1}`,
@@ -174,6 +180,7 @@ export const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => 
   if (levels.length > LEVELS_MAX) {
     return {
       diagnosis: 'too-many-levels',
+      spot: { level: LEVELS_MAX },
       headline: `There are ${levels.length} levels, and at most ${LEVELS_MAX} are allowed`,
       saw: levelsText(levels),
       expected: `at most ${LEVELS_MAX} levels`,
@@ -187,6 +194,7 @@ export const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => 
   if (large && upper.length > 0) {
     return {
       diagnosis: 'lowest-group-too-large',
+      spot: { level: 0, group: large },
       headline: `A group of the lowest level has ${large.length} members, and design.size is ${asked.size}`,
       saw: `[${listText(large)}]`,
       expected: `groups of at most ${asked.size}`,
@@ -236,7 +244,9 @@ const judge = (asked: Asked, seen: Seen | null): Finding | undefined => {
   if (!seen) return undefined;
   const { levels } = seen;
   const mistake = mistakeIn(asked, levels) ?? foreseenIn(seen);
-  return mistake && { ...mistake, input: askedText(asked), trace: levels.slice(0, 8).map(lineOf) };
+  if (!mistake) return undefined;
+  const { spot: _, ...words } = mistake;
+  return { ...words, input: askedText(asked), trace: levels.slice(0, 8).map(lineOf) };
 };
 
 const SMALL = { agents: 12, size: 4, ambassadors: 2, seed: 1 };

@@ -13,7 +13,7 @@ export interface Begun extends Asked {
 export const begunText = (begun: Begun): string =>
   `${askedText(begun)}; the update begins with agent ${begun.source}`;
 
-/** How many agents have the update after each round, and the first group in which nobody ever has it. */
+/** How many agents have the update after each round, when each one gets it, and the first group in which nobody ever has it. */
 export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   // A number that is no agent is the subject of 13.3.
   const known = levels.map((groups) =>
@@ -21,8 +21,14 @@ export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   );
   const run = spread(overlayOf(agents, known), { source, seed });
   const informed = Array.from(run.rounds(), (round) => round.informed);
-  const isDark = (agent: number): boolean => run.learnedIn(agent) === undefined;
-  return { informed, dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)) };
+  const roundOf = (agent: number): number | undefined =>
+    agent < agents ? run.learnedIn(agent) : undefined;
+  const isDark = (agent: number): boolean => roundOf(agent) === undefined;
+  return {
+    informed,
+    roundOf,
+    dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)),
+  };
 };
 
 const USUAL: Begun = { agents: 2_000, size: 100, ambassadors: 5, seed: 1, source: 1_234 };
