@@ -11,7 +11,7 @@ import { AGENTS, type Built } from './curve.ts';
 import type { Design, Group } from './given.ts';
 import { farIn, membersIn, SILENT_SHARE, siteOf, type Levels } from './swarm.ts';
 
-const [MEMBERS_MAX, GROUPS_MAX, LEVELS_SHOWN] = [12, 3, 6];
+const [MEMBERS_MAX, GROUPS_MAX, LEVELS_SHOWN] = [10, 3, 6];
 
 /** Up to `max` items in their order. Those with a higher priority are kept first. */
 const someOf = <Item>(
@@ -40,7 +40,7 @@ const chipsOf = (
     isWrong: agent === wrong,
   }));
   const rest = group.length - chips.length;
-  return rest > 0 ? [...chips, { text: `+${rest}` }] : chips;
+  return rest > 0 ? [...chips, { text: `${rest} more` }] : chips;
 };
 
 const groupsPicture: Picture<groups.Asked, groups.Seen> = {
@@ -223,7 +223,7 @@ const crashPicture: Picture<number, { readonly design: Design; readonly levels: 
             : [
                 superPeers > 6
                   ? 'almost no risk'
-                  : `risk 1 in ${grouped(SILENT_SHARE ** -superPeers)}`,
+                  : `risk 1 in ${grouped(SILENT_SHARE ** -superPeers).replaceAll(' ', '\u00A0')}`,
               ],
         }),
         mark: finding && { ...weakest, text: 'cut off too often' },

@@ -81,9 +81,11 @@ export interface Illustration {
   readonly title: string;
   /** The law of the check. */
   readonly law: string;
-  /** undefined: the law holds for this input. */
+  /** How the program breaks the law, if it does. */
   readonly finding?: Found & { readonly input?: string | undefined };
-  /** Empty if the program threw an error or did not return. */
+  /** Why the program did not run: it is not written yet, or cannot be loaded. */
+  readonly problem?: string;
+  /** Empty if the program did not run, threw an error or did not return. */
   readonly drawings: readonly Drawing[];
 }
 

@@ -79,8 +79,13 @@ export const showCase = async (
         recording ? [{ label: recording.title.replace(/^.*, the /, 'The '), recording }] : [],
       ),
     );
-    if (takes.length === 0)
-      throw new Fault('usage', `there is no run to draw; only ${only} has one`);
+    if (takes.length === 0) {
+      const drawn = asking.find((check) =>
+        questionsOf(check, grading).some(({ recording }) => recording),
+      );
+      const where = drawn ? `only ${drawn.id} has one` : `no question of lab ${lab.number} has one`;
+      throw new Fault('usage', `there is no run to draw; ${where}`);
+    }
     const { drawPage } = await import('./picture.ts');
     await drawPage(`case-${id ?? lab.number}`, takes, to, context);
     context.say(nextLine(`npm run lab ${lab.number}${subject.words}`));

@@ -1,6 +1,7 @@
 /** `npm run lab 07`: grades, prints, remembers. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -8,9 +9,9 @@ import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts
 import type { CommandContext } from '../context/context.ts';
 import { editionOf } from '../context/edition.ts';
 import { bestOf, keepBest } from './best.ts';
-import { feedback } from './verdict/feedback.ts';
+import { feedback, firstOpen } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
-import { field } from '../context/layout.ts';
+import { field, fieldLine } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { changeNote } from '../context/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
@@ -133,6 +134,19 @@ export const linesOf = (
 export const rowsBelow = ({ all }: Grading, lines: readonly string[]): number =>
   all ? Infinity : screenRows() - rowsOf(lines);
 
+/** Names the command that draws the failure of a verdict, if it has a picture. */
+const pictureLines = async (
+  { lab, subject, runWords = '' }: Grading,
+  { checks }: Result,
+): Promise<string[]> => {
+  const open = firstOpen(checks);
+  if (!open?.finding || open.token === undefined) return [];
+  const { drawnChecks } = await import('./scene.ts');
+  const isDrawn = (await drawnChecks(lab, 'html')).some(({ id }) => id === open.id);
+  const command = `npm run lab ${open.id} html${runWords}${subject.words}`;
+  return isDrawn ? [fieldLine('picture', commandsHere(command))] : [];
+};
+
 /** Grades once; what is missing in the learner's folder is restored first, and the result remembered. */
 export const gradeOnce = async (
   grader: Grader,
@@ -190,6 +204,8 @@ export const gradeLab = async (
     const problem = await types?.problem;
     const rowsMax = rowsBelow(grading, [...(context.noted ?? []), ...lines]);
     if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
+    const offer = problem ? [] : await pictureLines(grading, result);
+    if (offer.length > 0 && rowsOf(offer) <= rowsMax) context.say(...offer);
     // The next command is the last line, whatever else is said.
     context.say(...lines.slice(-1));
     return exitCodeOf(result);

@@ -12,7 +12,7 @@ import { illustrate } from '../grading/illustration.ts';
 import { judgeReply } from '../grading/judge.ts';
 import { replyTo, type Scene } from '../grading/replay.ts';
 import { exitCodeOf, type Result } from '../grading/result.ts';
-import type { Loaded, Source } from '../grading/target.ts';
+import type { Source } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { foundIn } from '../gossip-world/recording.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -41,22 +41,16 @@ const LABELS: { readonly [subject: string]: string } = {
 const titleOf = ({ check }: Scene, { lab }: Grading): string =>
   `Lab ${lab.number}, check ${check.id}`;
 
-/** Uses the graded code, or that of `source`. Throws Fault `usage` if it cannot be loaded. */
-const withCode = async <Value>(
-  grading: Grading,
-  source: Source | undefined,
-  use: (loaded: Loaded, pathOf: (file: string) => string) => Promise<Value>,
-): Promise<Value> => {
-  const pathOf = source ? (file: string) => file : grading.subject.pathOf;
-  const used = await withLoaded(termsOf(grading, source), (loaded) => use(loaded, pathOf));
-  if (used.ok) return used.value;
-  throw new Fault('usage', `there is no run to draw: ${used.problem.reason}`);
-};
+const labelOf = ({ subject: { name } }: Grading, source?: Source): string =>
+  source ? 'The reference' : (LABELS[name] ?? name);
+
+const pathsOf = ({ subject }: Grading, source?: Source): ((file: string) => string) =>
+  source ? (file) => file : subject.pathOf;
 
 /** Plays a run of nodes with that code. Throws Fault `usage` where the code does not get to the end. */
-const record = (scene: Scene, grading: Grading, source?: Source): Promise<Recording> =>
-  withCode(grading, source, async ({ code, runner }, pathOf) => {
-    const { check, input } = scene;
+const record = async (scene: Scene, grading: Grading, source?: Source): Promise<Recording> => {
+  const { check, input } = scene;
+  const loaded = await withLoaded(termsOf(grading, source), async ({ code, runner }) => {
     const reply = await replyTo(runner, { check, input });
     const judgement = judgeReply(code, check, input, reply);
     if (reply.kind !== 'observed') {
@@ -64,7 +58,8 @@ const record = (scene: Scene, grading: Grading, source?: Source): Promise<Record
       throw new Fault('usage', `there is no run to draw: ${reason}`);
     }
     const finding =
-      'finding' in judgement && foundIn(judgement.finding, whereText(judgement.where, pathOf));
+      'finding' in judgement &&
+      foundIn(judgement.finding, whereText(judgement.where, pathsOf(grading, source)));
     return {
       ...check.recording!(input, reply.observation),
       title: titleOf(scene, grading),
@@ -72,52 +67,48 @@ const record = (scene: Scene, grading: Grading, source?: Source): Promise<Record
       ...(finding && { finding }),
     };
   });
-
-const REFERENCE_LABEL = 'The reference';
-
-/** The graded code, then the reference. Where the graded code has nothing to show, the reference alone, and why. */
-const withReference = async <Shown>(
-  show: (label: string, source?: Source) => Promise<Shown>,
-  { subject: { name, folder } }: Grading,
-  { note }: CommandContext,
-): Promise<readonly Shown[]> => {
-  const [reference, own] = await Promise.all([
-    show(REFERENCE_LABEL, REFERENCE),
-    folder === undefined ? undefined : show(LABELS[name] ?? name).catch(faultOnly),
-  ]);
-  if (own === undefined) return [reference];
-  if (!(own instanceof Fault)) return [own, reference];
-  note(`${own.message}. The page shows the reference instead`);
-  return [reference];
+  if (loaded.ok) return loaded.value;
+  throw new Fault('usage', `there is no run to draw: ${loaded.problem.reason}`);
 };
 
-const takesOf = (
+/** Both codes on the same scene. Where the learner's does not get to the end, the reference alone, and why. */
+const takesOf = async (
   scene: Scene,
   grading: Grading,
-  context: CommandContext,
-): Promise<readonly Take[]> =>
-  withReference(
-    async (label, source) => ({ label, recording: await record(scene, grading, source) }),
-    grading,
-    context,
-  );
+  { note }: CommandContext,
+): Promise<readonly Take[]> => {
+  const [reference, own] = await Promise.all([
+    record(scene, grading, REFERENCE),
+    grading.subject.folder === undefined ? undefined : record(scene, grading).catch(faultOnly),
+  ]);
+  const beside = { label: labelOf(grading, REFERENCE), recording: reference };
+  if (own === undefined) return [beside];
+  if ('format' in own) return [{ label: labelOf(grading), recording: own }, beside];
+  note(`${own.message}. The page shows the reference instead`);
+  return [beside];
+};
 
-const illustrationsOf = async (
+/** The graded code, then the reference. A question has no reference, because that would be its answer. */
+const illustrationsOf = (
   scene: Scene,
   picture: Picture,
   grading: Grading,
-  context: CommandContext,
 ): Promise<readonly Illustration[]> => {
   const { id, law, question } = scene.check;
-  const show = (label: string, source?: Source): Promise<Illustration> =>
-    withCode(grading, source, async (loaded, pathOf) => ({
-      label,
+  const illustrationOf = async (source?: Source): Promise<Illustration> => {
+    const drawn = await withLoaded(termsOf(grading, source), (loaded) =>
+      illustrate(loaded, scene, picture, pathsOf(grading, source)),
+    );
+    return {
+      label: labelOf(grading, source),
       title: titleOf(scene, grading),
       law,
-      ...(await illustrate(loaded, scene, picture, pathOf)),
-    }));
-  if (!question) return withReference(show, grading, context);
-  if (grading.subject.folder !== undefined) return [await show('answers.ts')];
+      ...(drawn.ok ? drawn.value : { drawings: [], problem: drawn.problem.reason }),
+    };
+  };
+  const own = grading.subject.folder === undefined ? [] : [illustrationOf()];
+  if (!question) return Promise.all([...own, illustrationOf(REFERENCE)]);
+  if (own.length > 0) return Promise.all(own);
   throw new Fault('usage', `${id} draws your own answer. Type: npm run lab ${id} html`);
 };
 
@@ -148,15 +139,19 @@ export const draw = async (
   { form, to }: Wish,
   context: CommandContext,
 ): Promise<boolean> => {
+  const { id } = scene.check;
+  const picture = (await grading.lab.pictures?.())?.checks[id];
+  if (form === 'html' && picture) {
+    const illustrations = await illustrationsOf(scene, picture, grading);
+    await drawPage(`lab-${id}`, illustrations, to, context);
+    const { finding, problem } = illustrations[0]!;
+    return finding === undefined && problem === undefined;
+  }
   if (form === 'html') {
-    const picture = (await grading.lab.pictures?.())?.checks[scene.check.id];
-    const content = picture
-      ? await illustrationsOf(scene, picture, grading, context)
-      : await takesOf(scene, grading, context);
-    await drawPage(`lab-${scene.check.id}`, content, to, context);
-    const first = content[0]!;
-    const isGraded = first.label !== REFERENCE_LABEL || grading.subject.folder === undefined;
-    return isGraded && ('recording' in first ? first.recording : first).finding === undefined;
+    const takes = await takesOf(scene, grading, context);
+    await drawPage(`lab-${id}`, takes, to, context);
+    const isWhole = takes.length > 1 || grading.subject.folder === undefined;
+    return isWhole && takes[0]!.recording.finding === undefined;
   }
   const recording = await record(scene, grading);
   if (form === 'text') {

@@ -1,5 +1,4 @@
 /** Runs loaded code on one input of a check, and draws what it did with the lab's picture of that check. */
-import { Fault } from '#contracts/faults.ts';
 import type { Illustration } from '#reference/picture/drawing.ts';
 import type { Picture } from '#labs/pictures.ts';
 import { whereText } from '../naming.ts';
@@ -11,21 +10,18 @@ import type { Loaded } from './target.ts';
  * Code that throws or does not return gets a finding, and no drawings.
  *
  * @param pathOf gives a file of the code as people read it.
- * @throws Fault `usage` if the code is not written yet.
  */
 export const illustrate = async (
   { code, runner }: Loaded,
   scene: Scene,
   picture: Picture,
   pathOf: (file: string) => string,
-): Promise<Pick<Illustration, 'finding' | 'drawings'>> => {
+): Promise<Pick<Illustration, 'finding' | 'problem' | 'drawings'>> => {
   const { check, input } = scene;
   const reply = await replyTo(runner, scene);
   const judgement = judgeReply(code, check, input, reply);
   if (judgement.verdict === 'defect') throw new Error(judgement.reason);
-  if (judgement.verdict === 'unfinished') {
-    throw new Fault('usage', `there is no run to draw: ${judgement.reason}`);
-  }
+  if (judgement.verdict === 'unfinished') return { drawings: [], problem: judgement.reason };
   const found = 'finding' in judgement ? judgement.finding : undefined;
   const drawings = reply.kind === 'observed' ? picture.draw(input, reply.observation, found) : [];
   if (judgement.verdict === 'pass') return { drawings };

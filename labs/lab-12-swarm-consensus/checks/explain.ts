@@ -4,11 +4,11 @@ import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 
-const AGENTS = ['ann', 'ben', 'cleo', 'dan'] as const;
+export const AGENTS = ['ann', 'ben', 'cleo', 'dan'] as const;
 const LIAR = 'mallory';
 const MEMBERS = AGENTS.length + 1;
-const MAJORITY = Math.floor(MEMBERS / 2) + 1;
-const STEPS_MAX = 5;
+export const MAJORITY = Math.floor(MEMBERS / 2) + 1;
+export const STEPS_MAX = 5;
 const STEP = /^(?:show (a|b) (ann|ben|cleo|dan)|meet (ann|ben|cleo|dan) (?!\3)(ann|ben|cleo|dan))$/;
 
 /** The two agents that must decide on a state. Only the first one may get it from mallory. */
@@ -19,7 +19,8 @@ interface Asked {
   readonly b: Accepting;
 }
 
-const isStep = (value: unknown): value is string => typeof value === 'string' && STEP.test(value);
+export const isStep = (value: unknown): value is string =>
+  typeof value === 'string' && STEP.test(value);
 
 /** One agent: whose votes it has for each state, and what it did. */
 interface Agent {
@@ -31,7 +32,7 @@ interface Agent {
 const STATES = ['a', 'b'] as const;
 
 /** Plays the steps among agents for which so many votes decide. */
-const playSteps = (steps: readonly string[], votesMin: number) => {
+export const playSteps = (steps: readonly string[], votesMin: number) => {
   const agents = new Map<string, Agent>(
     AGENTS.map((name) => [
       name,
@@ -68,7 +69,11 @@ const playSteps = (steps: readonly string[], votesMin: number) => {
     });
     return { text: `${step}: ${shown.join('; ')}` };
   });
-  return { events, accepted: new Map([...agents].map(([name, { accepted }]) => [name, accepted])) };
+  return {
+    events,
+    agents,
+    accepted: new Map([...agents].map(([name, { accepted }]) => [name, accepted])),
+  };
 };
 
 const witnessCheck: Check = witnessing<Asked, readonly string[]>({

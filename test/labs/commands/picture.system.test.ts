@@ -1,7 +1,12 @@
 /** Own schedules and pictures of runs, as a learner has them: from a fault in `gossip.ts` to a page. */
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Illustration } from '#reference/picture/drawing.ts';
+import { LABS } from '#labs/catalog.ts';
+import { DRAWN_LABS } from '#labs/harness/commands/grammar.ts';
+import { drawnChecks } from '#labs/harness/commands/scene.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
 
 const LAB = 'lab-07-gossip-sync';
@@ -99,11 +104,89 @@ describe('a schedule of the learner', () => {
   });
 });
 
+describe('a lab with timelines and graphs', () => {
+  const name = 'lab-12-swarm-consensus';
+  /** The solution, with another body for one function of its quorums. */
+  const write = (symbol: string, body: string): void => {
+    cpSync(join(ROOT, 'solutions', name), join(home, name), { recursive: true });
+    const file = join(home, name, 'quorum.ts');
+    const rest = readFileSync(file, 'utf8').replace(`const ${symbol} `, 'const replaced ');
+    writeFileSync(file, `${rest}\nexport const ${symbol} = (count: number): number => ${body};\n`);
+  };
+  const drawn = async (words: string) => {
+    const ran = await run(`${words} html to drawn.html`);
+    const packed = /id="takes">([^<]*)/.exec(readFileSync(join(home, 'drawn.html'), 'utf8'))![1]!;
+    const json = inflateRawSync(Buffer.from(packed, 'base64')).toString();
+    return { ...ran, page: JSON.parse(json) as Illustration[] };
+  };
+
+  it('says that a stub has nothing to draw', async () => {
+    const { code, page } = await drawn('12');
+    expect(code).toBe(3);
+    expect(page[0]!.problem).toContain('is not written yet');
+  });
+
+  it('offers the picture of a failure, and draws it beside the reference', async () => {
+    write('votesMin', 'Math.floor(count / 2) + 1');
+    expect((await run('12')).out).toContain('picture   npm run lab 12.1 html\n');
+    const { code, page } = await drawn('12.1');
+    expect(code).toBe(1);
+    expect(page.map(({ label, finding }) => [label, finding?.saw])).toEqual([
+      ['Your code', 'a quorum of 6'],
+      ['The reference', undefined],
+    ]);
+    const { token } = JSON.parse((await run('12.1 json')).out).checks[0];
+    expect(await drawn(`replay ${token}`)).toMatchObject({ code, page });
+  });
+
+  it('names the error of code that throws', async () => {
+    write('votesMin', 'new Array(-count).length');
+    const { page } = await drawn('12.1');
+    expect(page[0]!.finding!.headline).toContain('RangeError');
+    expect(page.map(({ drawings }) => drawings.length)).toEqual([0, 2]);
+  });
+
+  it('offers no picture of a failure that has none, and says what the page shows instead', async () => {
+    write('committee', 'count');
+    expect((await run('12.7')).out).not.toContain('html');
+    expect((await drawn('12')).out).toContain(
+      'the failure of 12.7 has no picture; the page shows 12.6',
+    );
+  });
+
+  it('draws an answer without the reference', async () => {
+    expect((await drawn('12.9')).page.map(({ label }) => label)).toEqual(['Your code']);
+  });
+});
+
+describe('the help', () => {
+  it.each([
+    ['01', []],
+    ['12', ['html', 'to']],
+    ['07', ['play', 'html', 'to', 'text', 'mermaid']],
+  ])('of lab %s offers %j', async (lab, words) => {
+    const { out } = await run(`${lab} help`);
+    expect(out.match(/(?<=^ {0,4})(?:play|html|to|text|mermaid)\b/gm) ?? []).toEqual(words);
+  });
+
+  it('names the labs that have a picture', async () => {
+    const drawn = await Promise.all(LABS.map((lab) => drawnChecks(lab, 'html')));
+    const named = [...DRAWN_LABS.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, from, to = from]) =>
+      LABS.filter(({ number }) => from! <= number && number <= to!),
+    );
+    expect(named).toEqual(LABS.filter((_, index) => drawn[index]!.length > 0));
+  });
+});
+
 describe('words that do not go together', () => {
   it.each([
     ['07 html text', 'use "html" or "text", not both'],
     ['07 to x.html', '"to" names the file of a page: type html to FILE'],
     ['01 html', 'lab 01 has no picture'],
+    ['12.7 html', 'check 12.7 has no picture; these checks have one: 12.1,'],
+    ['12 text', 'For the picture: npm run lab 12 html'],
+    ['12 case html', 'no question of lab 12 has one'],
+    ['12.9 html of reference', '12.9 draws your own answer'],
     ['03 play', 'lab 03 has no nodes to play with'],
   ])('%s', async (words, reason) => {
     const { code, err } = await run(words);

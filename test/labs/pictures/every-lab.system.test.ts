@@ -41,15 +41,15 @@ describe.for(labs.map((each) => [each.lab.name, each] as const))('%s', ([, drawn
   const failures: { id: string; input: unknown }[] = [];
   afterAll(drawn.close);
 
-  const expectUnmarked = (runs: Awaited<ReturnType<typeof drawn.runs>>) => {
-    for (const run of runs) {
-      expect(run.finding, run.id).toBeUndefined();
-      expect(run.drawings, run.id).not.toEqual([]);
-      expect(marksIn(run), run.id).toEqual([]);
-      expect(run.drawings.flatMap(chipsIn).filter(({ isWrong }) => isWrong)).toEqual([]);
-      for (const drawing of run.drawings) expectWhole(drawing);
-    }
-  };
+  /** All that is marked or reported in these runs, behind the id of its check. */
+  const complaintsIn = (runs: Awaited<ReturnType<typeof drawn.runs>>) =>
+    runs.flatMap((run) => {
+      const { id, finding, drawings } = run;
+      expect(drawings).not.toEqual([]);
+      for (const drawing of drawings) expectWhole(drawing);
+      const chips = drawings.flatMap(chipsIn).filter(({ isWrong }) => isWrong);
+      return [...marksIn(run), ...chips, ...(finding ? [finding] : [])].map((each) => [id, each]);
+    });
 
   it.each(mutants.filter(({ diagnosis }) => diagnosis !== NO_RESULT))(
     'marks the mistake of $name',
@@ -63,14 +63,16 @@ describe.for(labs.map((each) => [each.lab.name, each] as const))('%s', ([, drawn
 
   it('marks nothing for the reference, also on the inputs of those mistakes', async () => {
     const asked = [...examples, ...failures].filter(ofCode);
-    expectUnmarked(await drawn.runs(asked, { reference: true }));
+    expect(complaintsIn(await drawn.runs(asked, { reference: true }))).toEqual([]);
   });
 
   it('marks nothing for the solution', async () => {
-    expectUnmarked([await drawn.showcase(), ...(await drawn.runs(examples))]);
+    expect(complaintsIn([await drawn.showcase(), ...(await drawn.runs(examples))])).toEqual([]);
   });
 
   it.each(wheatsOf(lab))('marks nothing for the correct variant %s', async (wheat) => {
-    expectUnmarked(await withWheat(lab, wheat, (folder) => drawn.runs(examples, { folder })));
+    expect(
+      complaintsIn(await withWheat(lab, wheat, (folder) => drawn.runs(examples, { folder }))),
+    ).toEqual([]);
   });
 });

@@ -56,8 +56,8 @@ const Fields = ({ finding }: Required<Pick<Illustration, 'finding'>>) => (
 export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }) => {
   const [chosen, choose] = useState(0);
   useKeys({ c: () => choose((chosen + 1) % all.length) });
-  const { label, title, law, finding, drawings } = all[chosen]!;
-  const shown = drawings.length > 0 ? drawings : all.at(-1)!.drawings;
+  const { label, title, law, finding, drawings, problem } = all[chosen]!;
+  const holds = !finding && drawings.length > 0;
   return (
     <div class="illustration">
       <header>
@@ -70,17 +70,17 @@ export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }
             choose={choose}
           />
         )}
-        <h1 data-tone={finding ? 'wrong' : 'good'}>{finding?.headline ?? law}</h1>
-        {!finding && <p>This law holds for the input that is drawn.</p>}
+        <h1 data-tone={holds ? 'good' : undefined}>{finding?.headline ?? law}</h1>
+        {holds && <p>This holds in the case that is drawn.</p>}
       </header>
       <main key={chosen}>
-        {shown !== drawings && (
-          <p class="mistake">
-            This program gave no result to draw. Below is what the reference does with the same
-            input.
+        {drawings.length === 0 && (
+          <p>
+            There is nothing to draw: {problem ?? 'this code gave no result'}.
+            {all.length > 1 && ' Choose "The reference" to see what that does with the same input.'}
           </p>
         )}
-        {shown.map((drawing, index) => (
+        {drawings.map((drawing, index) => (
           <Figure key={index} drawing={drawing} />
         ))}
       </main>

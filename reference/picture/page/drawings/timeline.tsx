@@ -9,6 +9,9 @@ const isOneBar = (above: State, below: State): boolean =>
   above!.tone === below!.tone &&
   !above!.isWrong === !below!.isWrong;
 
+/** A narrow lane may break a word after `_` and before the port of an address. */
+const breakable = (text: string): string => text.replaceAll(/(?<=_)|(?=:\d)/g, '\u200B');
+
 interface TimelineProps {
   readonly timeline: Timeline;
 }
@@ -35,7 +38,7 @@ const Event = ({ timeline, index }: TimelineProps & { readonly index: number }) 
             data-continues={isOneBar(state, rows[index + 1]?.states[lane]) || undefined}
           >
             {!isContinued && <span class="spoken">{lanes[lane]}: </span>}
-            {!isContinued && state.text.replaceAll('_', '_\u200B')}
+            <span>{breakable(state.text)}</span>
           </span>
         );
       })}
@@ -45,11 +48,15 @@ const Event = ({ timeline, index }: TimelineProps & { readonly index: number }) 
 };
 
 export const TimelineView = ({ timeline }: TimelineProps) => (
-  <div class="timeline" style={{ '--lanes': Math.max(1, timeline.lanes.length) }}>
+  <div
+    class="timeline"
+    data-crowded={timeline.lanes.length > 3 || undefined}
+    style={{ '--lanes': Math.max(1, timeline.lanes.length) }}
+  >
     <div class="lane-names" aria-hidden="true">
       {timeline.lanes.map((name, lane) => (
         <b key={lane} style={{ '--place': lane + 2 }}>
-          {name}
+          {breakable(name)}
         </b>
       ))}
     </div>
