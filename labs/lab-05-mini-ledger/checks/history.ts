@@ -221,7 +221,7 @@ export const lineText = (line: Line): string =>
     ? `credit ${line.account} ${line.credit}`
     : `debit ${line.account} ${line.debit}`;
 
-const deedText = (move: Move): string => {
+export const deedText = (move: Move): string => {
   const { author, to, hours, fault, shape } = move;
   if (shape) return `${author} signs (${linesOf(move).map(lineText).join(', ') || 'no lines'})`;
   if (fault === 'unauthorised') return `${author} takes ${hours} from ${to}`;

@@ -1,5 +1,6 @@
 /** Why the balance that a past gives is wrong, in words. */
 import { TOP, type Finding } from '#checkpoint';
+import type { Located } from '#labs/harness/checks/located.ts';
 import { takesLinks } from './arguments.ts';
 import { callText, type Asked, type Observed, type Wrong } from './asking.ts';
 import {
@@ -13,7 +14,7 @@ import {
 } from './history.ts';
 import { READS_IDS } from './play.ts';
 
-type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'> & Partial<Finding>;
+type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'> & Partial<Located>;
 
 /** If entry number `place` gives dora 10 ** place hours, each digit of her balance says how often an entry counts. */
 const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | undefined => {
@@ -28,6 +29,7 @@ const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | und
     if (times === (past.has(each) && !isRefused ? 1 : 0)) continue;
     if (times === 0) {
       return {
+        entry: other.id,
         diagnosis: 'misses-an-entry',
         headline: `${other.id} is missing from the causal history of ${id}`,
         because: `${other.id} is an accepted ancestor of ${id}, and the balance lacks its hours`,
@@ -35,6 +37,7 @@ const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | und
     }
     if (!past.has(each)) {
       return {
+        entry: other.id,
         diagnosis: 'counts-unseen',
         headline: `${other.id} counts for ${id}, and is no ancestor of it`,
         because: 'only the given parents and their ancestors count, whatever else was kept',
@@ -42,11 +45,13 @@ const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | und
     }
     return isRefused
       ? {
+          entry: other.id,
           diagnosis: 'refused-counts',
           headline: `${other.id} was refused, and still moves hours`,
           because: `past.keep got ${other.id} with counts = false`,
         }
       : {
+          entry: other.id,
           diagnosis: 'counts-twice',
           headline: `${other.id} counts ${times === 2 ? 'twice' : `${times} times`} in the causal history of ${id}`,
           because: 'an ancestor counts once, however many paths lead to it',
@@ -80,7 +85,7 @@ const byLines = (
   );
   if (lacking.length === 1) {
     const headline = `The balance of ${account} lacks a line of ${lacking[0]!.id}`;
-    return { diagnosis: 'misses-a-line', headline, because };
+    return { entry: lacking[0]!.id, diagnosis: 'misses-a-line', headline, because };
   }
   const headline = `The balance of ${account} in the causal history of ${entries[place]!.id} is wrong`;
   return { diagnosis: 'another-past', headline, because };
@@ -127,7 +132,7 @@ const wordsOf = ({ moves, isBeside, isHashed }: Asked, wrong: Wrong): Words => {
 export const askedText = ({ moves, text }: Asked): string =>
   `balance and keep, for ${text ?? historyText(moves)}`;
 
-export const judgePast = (asked: Asked, { emptiedBy, wrong }: Observed): Finding | undefined => {
+export const judgePast = (asked: Asked, { emptiedBy, wrong }: Observed): Located | undefined => {
   if (!wrong) return undefined;
   const { moves } = asked;
   const { question, saw, expected } = wrong;

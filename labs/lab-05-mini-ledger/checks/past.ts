@@ -1,6 +1,7 @@
 /** 05.4 and 05.5: balances in a causal history, asked before and after other entries have come. */
 import { check, type Check, type CheckDefinition } from '#checkpoint';
 import { PARENTS_MAX } from '#contracts/records.ts';
+import { withoutLocation } from '#labs/harness/checks/located.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { observePast, type Asked, type Observed } from './asking.ts';
 import {
@@ -114,7 +115,7 @@ const ASKING: Pick<
     unusualIn(asked.moves).some((entry) => hasWrongSums(parts, entry))
       ? {}
       : observePast(asked, load),
-  judge: judgePast,
+  judge: (asked, observed) => withoutLocation(judgePast(asked, observed)),
   inputText: askedText,
   smaller({ text: _, ...asked }) {
     const hasDigits = asked.moves.length <= DIGITS_MAX;

@@ -118,7 +118,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
 // --- 05.10 --------------------------------------------------------------------------------------------
 
 /** The payment on which the two nodes must disagree. */
-type Asked = Pick<Payment, 'author' | 'to' | 'hours'>;
+export type Asked = Pick<Payment, 'author' | 'to' | 'hours'>;
 
 interface Witness {
   readonly moves: readonly Move[];
@@ -134,7 +134,7 @@ const isOrder = (value: unknown, count: number): value is readonly number[] =>
   value.length === count &&
   Array.from({ length: count }, (_, index) => index + 1).every((number) => value.includes(number));
 
-const read = (_: Asked, answer: unknown): { readonly witness: Witness } | Finding => {
+export const read = (_: Asked, answer: unknown): { readonly witness: Witness } | Finding => {
   const { entries, first, second } = fields(answer);
   const refuse = (headline: string, saw: unknown, expected: string): Finding => ({
     diagnosis: 'no-witness',
@@ -165,13 +165,17 @@ const read = (_: Asked, answer: unknown): { readonly witness: Witness } | Findin
   return { witness: { moves, first, second } as Witness };
 };
 
+/** The same entries, which come in this order of their numbers. */
+export const inOrder = (moves: readonly Move[], order: readonly number[]): readonly Move[] =>
+  moves.map((move, place) => ({ ...move, comes: [order.indexOf(place + 1)] }));
+
 /** The verdict of each entry on a node to which they come in this order. */
 const verdictsOn = (
   createLedger: CreateLedger,
   moves: readonly Move[],
   order: readonly number[],
 ): ReadonlyMap<string, string> => {
-  const coming = moves.map((move, place) => ({ ...move, comes: [order.indexOf(place + 1)] }));
+  const coming = inOrder(moves, order);
   return new Map(play(createLedger, createPast(), coming).flatMap(({ decided }) => decided));
 };
 

@@ -1,6 +1,7 @@
 /** 05.8: nodes get the same entries in other orders, some of them twice. */
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
@@ -33,14 +34,14 @@ import {
   TRIANGLE,
 } from './waiting.ts';
 
-interface Observed {
+export interface Observed {
   readonly steps: readonly Step[];
   /** The same arrivals with short ids, without drafts and without a second ledger. */
   readonly plain?: readonly Step[];
   readonly price?: Price;
 }
 
-interface Node {
+export interface Node {
   readonly moves: readonly Move[];
   /** Another ledger of the same program gets other entries, before and in between. */
   readonly isBeside?: boolean;
@@ -71,7 +72,7 @@ const suspectOf = (
     );
   });
 
-type Why = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'place'>;
+type Why = Pick<Located, 'entry' | 'diagnosis' | 'headline' | 'because' | 'place'>;
 
 /** Why this entry must not be in the balances. */
 const whyNot = (
@@ -85,6 +86,7 @@ const whyNot = (
   if (id === undefined) return undefined;
   if (!decidable.has(id)) {
     return {
+      entry: id,
       diagnosis: 'waiting-moves-hours',
       headline: `${id} has no verdict, and already changes balances`,
       because: 'only accepted entries count, and a waiting one may still be refused',
@@ -93,6 +95,7 @@ const whyNot = (
   const verdict = verdictsOf(moves)[suspect];
   if (verdict !== 'accepted') {
     return {
+      entry: id,
       diagnosis: 'refused-moves-hours',
       headline: `${id} was refused, and changes balances`,
       because: `its verdict is ${verdict}`,
@@ -101,6 +104,7 @@ const whyNot = (
   }
   if (times < 2) return undefined;
   return {
+    entry: id,
     diagnosis: 'copy-counts-again',
     headline: `${id} came ${times === 2 ? 'twice' : `${times} times`}, and counts more than once`,
     because: 'several neighbours send the same entry, and it is still one entry',
@@ -108,7 +112,7 @@ const whyNot = (
   };
 };
 
-const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined => {
+const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Located | undefined => {
   const decidable = decidableAfter(moves);
   const verdicts = verdictsOf(moves);
   const accepted = shownEntriesOf(moves).filter((_, place) => verdicts[place] === 'accepted');
@@ -130,6 +134,7 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
     };
     return {
       ...why,
+      step: index,
       input: orderText(moves),
       saw,
       expected: `${name} has ${right.get(name) ?? 0n}`,
@@ -140,10 +145,10 @@ const judgeBalances = (moves: readonly Move[], steps: readonly Step[]): Finding 
   return undefined;
 };
 
-const judgeSteps = (moves: readonly Move[], steps: readonly Step[]): Finding | undefined => {
+export const judgeSteps = (moves: readonly Move[], steps: readonly Step[]): Located | undefined => {
   const copies = steps.filter((step) => steps.find(({ place }) => place === step.place) !== step);
   return (
-    noList(moves, copies, orderText(moves)) ??
+    noList(moves, steps, orderText(moves), copies) ??
     judgeDecisions(moves, steps) ??
     judgeBalances(moves, steps)
   );
@@ -161,12 +166,12 @@ const judgeNode = (
   { moves, isHashed, hasDrafts, isAskedEarly }: Node,
   { steps, plain }: Observed,
 ): Finding | undefined => {
-  const found = judgeSteps(moves, steps);
+  const found = withoutLocation(judgeSteps(moves, steps));
   if (!found || !plain) return found;
   const early = isAskedEarly ? `, and verdictOf(${shownEntriesOf(moves)[0]!.id}) before it` : '';
   const input = `${orderText(moves)}; verdictOf of a draft after each add${early}`;
   const cause = isHashed ? READS_IDS : hasDrafts ? { ...ASKING_CHANGES, input } : SHARED_STATE;
-  return judgeSteps(moves, plain) ?? { ...found, ...cause };
+  return withoutLocation(judgeSteps(moves, plain)) ?? { ...found, ...cause };
 };
 
 const keptDraft = ({ steps }: Observed): Finding | undefined => {

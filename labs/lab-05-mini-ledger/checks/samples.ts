@@ -35,7 +35,7 @@ const rowsFor = (n: bigint): readonly Row[] => {
   ];
 };
 
-interface Sample {
+export interface Sample {
   /** Its place among the rows. */
   readonly row: number;
   /** What the account of ben is called. */
@@ -44,13 +44,13 @@ interface Sample {
 }
 
 const ORDINARY_AMOUNT = 100n;
-const amountOf = ({ amount }: Sample): bigint => BigInt(amount ?? ORDINARY_AMOUNT);
-const rowOf = (sample: Sample): Row => rowsFor(amountOf(sample))[sample.row]!;
+export const amountOf = ({ amount }: Sample): bigint => BigInt(amount ?? ORDINARY_AMOUNT);
+export const rowOf = (sample: Sample): Row => rowsFor(amountOf(sample))[sample.row]!;
 
 const samplesWith = (value: Omit<Sample, 'row'>): readonly Sample[] =>
   rowsFor(ORDINARY_AMOUNT).map((_, row) => ({ row, ...value }));
 
-const entriesIn = (sample: Sample): readonly Entry[] => {
+export const entriesIn = (sample: Sample): readonly Entry[] => {
   const [, ...all] = rowOf(sample);
   const rename = (name: string): string => (name === 'ben' ? (sample.account ?? name) : name);
   const entries = all.map((signed, place) =>
@@ -96,7 +96,7 @@ const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): st
 
 const REFERENCE: Parts = { ledger: { ...ledger }, past: { createPast } };
 
-interface Observed {
+export interface Observed {
   /** It is missing if the function also fails with ordinary values, which its own check reports. */
   readonly saw?: string;
   readonly isChanged?: boolean;
@@ -192,7 +192,7 @@ export const CHANGED_ARGUMENT: Probe<Sample, Observed> = {
       : undefined,
 };
 
-const isSample = (input: unknown): input is Sample => Object.hasOwn(input as object, 'row');
+export const isSample = (input: unknown): input is Sample => Object.hasOwn(input as object, 'row');
 
 /** The same check, with one more probe, and with these samples after its own inputs. */
 export const withSamples = (

@@ -1,6 +1,7 @@
 /** Why a verdict is wrong, in words: by the numbers behind the right one, or by what the past was told. */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Verdict } from '#given/lab-05-mini-ledger';
+import type { Located, Location } from '#labs/harness/checks/located.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { takesLinks } from './arguments.ts';
 import {
@@ -25,15 +26,18 @@ const atAdd = (moves: readonly Move[], { place }: Step): Pick<Finding, 'call' | 
   place: { file: 'ledger.ts', symbol: 'add' },
 });
 
-/** The first of these calls of `add` that has returned no list of decisions. */
+/** The first call of `add` that has returned no list of decisions, `among` all steps or some of them. */
 export const noList = (
   moves: readonly Move[],
   steps: readonly Step[],
   input: string,
-): Finding | undefined => {
-  const step = steps.find(({ returned }) => returned !== undefined);
+  among = steps,
+): Located | undefined => {
+  const step = among.find(({ returned }) => returned !== undefined);
   return (
     step && {
+      step: steps.indexOf(step),
+      entry: shownEntriesOf(moves)[step.place]!.id,
       diagnosis: 'returns-no-list',
       headline: `${atAdd(moves, step).call} returned ${step.returned}`,
       input,
@@ -136,7 +140,7 @@ export const misfiled = (
   moves: readonly Move[],
   place: number,
   steps: readonly Step[],
-): Words | undefined => {
+): (Words & Location) | undefined => {
   const { emptiedBy } = steps.at(-1)!;
   if (emptiedBy) return takesLinks('ledger.ts', emptiedBy);
   const entries = shownEntriesOf(moves);
@@ -148,11 +152,13 @@ export const misfiled = (
     if (told.get(id) === right) continue;
     return told.has(id)
       ? {
+          cause: id,
           diagnosis: 'kept-with-the-wrong-word',
           headline: `${id} is ${verdicts[each]}, and past.keep got counts = ${told.get(id)}`,
           because: `past.balance is right only if past.keep(${id}, ${right}) was called`,
         }
       : {
+          cause: id,
           diagnosis: 'not-kept',
           headline: `${id} has its verdict, and past.keep did not get it in time`,
           because:

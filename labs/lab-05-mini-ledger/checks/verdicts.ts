@@ -1,5 +1,6 @@
 /** 05.6: an entry that comes after its parents gets the verdict that its causal history gives it. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check } from '#checkpoint';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createPast } from '../reference/past.ts';
 import { takesLinks } from './arguments.ts';
@@ -23,7 +24,7 @@ import {
   wordsOfVerdict,
 } from './verdict-reasons.ts';
 
-interface History {
+export interface History {
   readonly moves: readonly Move[];
   /** The author of the one entry only asks for its verdict: for this, `add` need not be there. */
   readonly isDraft?: boolean;
@@ -31,14 +32,17 @@ interface History {
   readonly isAskedAgain?: boolean;
 }
 
-interface Observed {
+export interface Observed {
   /** `verdictOf` is asked before each `add`. */
   readonly steps: readonly Step[];
   /** If `add` and `verdictOf` differ: the same history, and `verdictOf` is never asked. */
   readonly unasked?: readonly Step[];
 }
 
-const judge = ({ moves, isDraft }: History, { steps, unasked }: Observed): Finding | undefined => {
+export const judgeVerdicts = (
+  { moves, isDraft }: History,
+  { steps, unasked }: Observed,
+): Located | undefined => {
   const verdicts = verdictsOf(moves);
   const entries = shownEntriesOf(moves);
   const input = historyText(moves);
@@ -52,12 +56,14 @@ const judge = ({ moves, isDraft }: History, { steps, unasked }: Observed): Findi
     const trace = traceTo(moves, place, `${right} is right`);
     const alone = unasked?.[index]!.decided.find(([each]) => each === id)?.[1];
     const call = `${asked === right ? 'add' : 'verdictOf'}(${id})`;
+    const at = { step: index, entry: id };
     if (alone === right && asked === right) {
       const saw = `${added ?? 'no verdict'} from ${call}, after verdictOf(${id})`;
-      return { input, saw, expected: right, trace, call, ...ASKING_CHANGES };
+      return { ...at, input, saw, expected: right, trace, call, ...ASKING_CHANGES };
     }
     if (asked === right) {
       return {
+        ...at,
         diagnosis: added === undefined ? 'no-verdict' : 'two-verdicts',
         headline:
           added === undefined
@@ -79,7 +85,7 @@ const judge = ({ moves, isDraft }: History, { steps, unasked }: Observed): Findi
     const words = wordsOfVerdict(moves, place, asked);
     const cause = misfiled(moves, place, steps.slice(0, index + 1));
     const symbol = cause ? 'add' : 'verdictOf';
-    return { input, ...words, trace, call, place: { file: 'ledger.ts', symbol }, ...cause };
+    return { ...at, input, ...words, trace, call, place: { file: 'ledger.ts', symbol }, ...cause };
   }
   const place = steps.findIndex(
     ({ again }, each) => again !== undefined && again !== verdicts[each],
@@ -186,7 +192,7 @@ export const verdictCheck: Check = check<History, Observed>({
     );
     return isAlike ? { steps } : { steps, unasked: quietly(() => run(false)) };
   },
-  judge,
+  judge: (history, observed) => withoutLocation(judgeVerdicts(history, observed)),
   // The node asks for a verdict only before it adds the entry, and reads the list of `add` at once.
   probes: [
     {

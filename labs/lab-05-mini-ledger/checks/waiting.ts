@@ -1,6 +1,7 @@
 /** 05.7: entries come in any order. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { check, type Check, type TraceLine } from '#checkpoint';
 import { PARENTS_MAX } from '#contracts/records.ts';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createPast } from '../reference/past.ts';
@@ -22,7 +23,7 @@ import { misreads } from './misreading.ts';
 import { createOf, play, type Step } from './play.ts';
 import { misfiled, noList, wordsOfVerdict } from './verdict-reasons.ts';
 
-const decisionsText = (decided: Step['decided']): string => {
+export const decisionsText = (decided: Step['decided']): string => {
   const words = decided.map((row) => row.join(' '));
   if (words.length > 5) return `${words.length} verdicts, the last: ${words.at(-1)}`;
   return words.join(', ') || 'nothing';
@@ -90,7 +91,7 @@ const limitOfAnother = (moves: readonly Move[], place: number, came: number, ver
 export const judgeDecisions = (
   moves: readonly Move[],
   steps: readonly Step[],
-): Finding | undefined => {
+): Located | undefined => {
   const decidable = decidableAfter(moves);
   const verdicts = verdictsOf(moves);
   const entries = shownEntriesOf(moves);
@@ -99,13 +100,14 @@ export const judgeDecisions = (
   const input = orderText(moves);
   for (const [index, step] of steps.entries()) {
     const came = entries[step.place]!.id;
-    const at = { call: `add(${came})`, place: { file: 'ledger.ts', symbol: 'add' } };
+    const at = { step: index, call: `add(${came})`, place: { file: 'ledger.ts', symbol: 'add' } };
     const trace = () => arrivals(moves, steps, index, 'here');
     for (const [id, verdict] of step.decided) {
       const place = placeOf.get(id);
       if (place === undefined || decided.has(id)) {
         const isCopy = steps.slice(0, index + 1).filter((each) => each.place === place).length > 1;
         return {
+          entry: id,
           diagnosis: 'decides-again',
           headline: `${id} gets a second verdict`,
           input,
@@ -121,6 +123,7 @@ export const judgeDecisions = (
       if (!decidable[index]!.has(id)) {
         const missing = entries[place]!.links.find((link) => !decidable[index]!.has(link)) ?? id;
         return {
+          entry: id,
           diagnosis: 'decides-too-early',
           headline: `${id} gets a verdict, and ${missing} has none`,
           input,
@@ -140,12 +143,13 @@ export const judgeDecisions = (
         const cause =
           misfiled(moves, place, steps.slice(0, index + 1)) ??
           limitOfAnother(moves, place, step.place, verdict);
-        return { input, ...words, ...cause, trace: trace(), ...at };
+        return { entry: id, input, ...words, ...cause, trace: trace(), ...at };
       }
     }
     const late = [...decidable[index]!].find((id) => !decided.has(id));
     if (late !== undefined) {
       return {
+        entry: late,
         diagnosis: 'waits-too-long',
         headline: `${late} still waits, and all its parents have a verdict`,
         input,
@@ -162,6 +166,11 @@ export const judgeDecisions = (
   }
   return undefined;
 };
+
+export const judgeArrivals = (
+  moves: readonly Move[],
+  steps: readonly Step[],
+): Located | undefined => noList(moves, steps, orderText(moves)) ?? judgeDecisions(moves, steps);
 
 /** Each entry comes at a random time; a copy of some comes at another one. */
 export const shuffled = (random: Random, moves: readonly Move[], copies: number): readonly Move[] =>
@@ -189,7 +198,7 @@ export const TRIANGLE = [
 ];
 
 /** An input of 05.7. */
-interface Arrivals {
+export interface Arrivals {
   readonly moves: readonly Move[];
   /** In place of the entries, if there are many. */
   readonly text?: string;
@@ -288,8 +297,7 @@ export const waitingCheck: Check = check({
   },
   observe: (parts, { moves }: Arrivals, _, load) =>
     misreads(parts, moves) ? [] : play(createOf(load?.() ?? parts), createPast(), moves),
-  judge: ({ moves }, steps) =>
-    noList(moves, steps, orderText(moves)) ?? judgeDecisions(moves, steps),
+  judge: ({ moves }, steps) => withoutLocation(judgeArrivals(moves, steps)),
   // The node refuses a record with so many parents.
   probes: [
     {
