@@ -8,7 +8,7 @@ import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { remembers, sharedMemory, sideEffectOf, watch, type Sharing } from './side-effects.ts';
 
-const EARLIER = {
+export const EARLIER = {
   budget: 'the same entries, and a budget of 10 bytes',
   list: 'the same budget, and only the first entry',
   sizes: 'the same budget, and another list of as many entries',
@@ -43,7 +43,7 @@ export const drawSizes = (random: Random): Chain => ({
 });
 
 /** Entries from the front that fit; the first one always does. */
-const rightCount = ({ sizes, bytesMax }: Chain): number => {
+export const rightCount = ({ sizes, bytesMax }: Chain): number => {
   let bytes = 0;
   const over = sizes.findIndex((size, place) => {
     bytes += size;

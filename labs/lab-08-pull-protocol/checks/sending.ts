@@ -2,6 +2,7 @@
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { entryOf, saltOf, type Entry } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { functionsOf } from '../parts.ts';
@@ -31,7 +32,7 @@ import { remembers, sharedMemory, sideEffectOf, watch, type Watched } from './si
 type Sent = readonly [id: string, isIntact: boolean];
 
 /** `endless`: the call was stopped, because it read `links` too often. `inherited`: an earlier check charges the mistake. */
-type Seen = Watched<readonly Sent[]> | 'endless' | 'inherited';
+export type Seen = Watched<readonly Sent[]> | 'endless' | 'inherited';
 
 /** Many times what a slow way through a log of `COUNTED_MAX` entries takes. Longer logs have no such limit. */
 const LOOKS_MAX = 300_000;
@@ -209,13 +210,14 @@ const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly T
   });
 };
 
-const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Finding | undefined => {
+export const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Located | undefined => {
   const sent = answer.map(([id]) => id);
   const entry = wrongEntry(asked, sent);
   const [strange] = answer.find(([, isIntact]) => !isIntact) ?? [];
   if (!entry && strange !== undefined) {
     const item = asked.items.find(({ id }) => id === strange);
     return {
+      entry: item?.name,
       diagnosis: 'sends-something-else',
       headline: 'The answer has an entry that is not in the log',
       saw: item
@@ -228,7 +230,7 @@ const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Finding | undefined
   const mistake = entry ?? sentTwice(asked, sent) ?? tooEarly(asked, sent);
   if (!mistake) return undefined;
   const { item, ...finding } = mistake;
-  return { ...finding, trace: traceOf(asked, sent, item) };
+  return { ...finding, entry: item.name, trace: traceOf(asked, sent, item) };
 };
 
 const judge = (asked: Request, seen: Seen): Finding | undefined => {
@@ -246,7 +248,7 @@ const judge = (asked: Request, seen: Seen): Finding | undefined => {
     };
   }
   if (seen.sideEffect) return { ...sideEffectOf(call, seen.sideEffect, input), call };
-  const finding = wrongAnswer(asked, seen.result);
+  const finding = withoutLocation(wrongAnswer(asked, seen.result));
   return finding && { ...finding, ...(asked.earlier && remembers(call)), input, call };
 };
 
