@@ -1,4 +1,5 @@
 /** What the checks of `forks.ts` ask, and what it answers: also for ids that are hashes, as in a real node. */
+import type { Located } from '#labs/harness/checks/located.ts';
 import { createHash } from 'node:crypto';
 import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -99,10 +100,10 @@ export const escaped = (id: string): string =>
 
 /** Such histories were right with names as ids. So with other ids, these ids are the reason. */
 export const inHashes = (
-  finding: Finding,
+  finding: Located,
   { entries, isHashed, twins }: History,
   name = 'standing',
-): Finding => {
+): Located => {
   if (twins) {
     return {
       ...finding,

@@ -1,5 +1,6 @@
 /** 09.1: which entries conflict. */
 import { check, type Check, type Parts } from '#checkpoint';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { families, signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
@@ -17,7 +18,7 @@ import { drawHistory, linesOf, namesText } from './histories.ts';
 import { FORK, LARGE, SMALL_HISTORIES, WIDE } from './small-histories.ts';
 
 /** Each fork as a string, with the ids in order. */
-type Forks = readonly string[];
+export type Forks = readonly string[];
 
 const textOf = (ids: readonly string[]): string => ids.toSorted().join(' ');
 
@@ -67,6 +68,38 @@ export const hasOverlookedFork = (load: () => Parts, history: History): boolean 
   }
 };
 
+export const judgeForks = (history: History, found: Forks | null): Located | undefined => {
+  const { entries } = history;
+  const input = namesText(entries);
+  const right = forksOf(entries);
+  const missing = right.find((fork) => !found?.includes(fork));
+  const extra = found?.find(
+    (fork, index) => !right.includes(fork) || found.indexOf(fork) !== index,
+  );
+  if (found && missing === undefined && extra === undefined) return undefined;
+  const fork = missing ?? extra ?? '';
+  const marked = entries.findLast(({ id }) => fork.split(' ').includes(id))?.id ?? '';
+  const headline = right.includes(fork)
+    ? 'forksIn returns a fork twice'
+    : 'These entries are no fork';
+  const finding = {
+    ...(missing === undefined
+      ? { diagnosis: 'fork-invented', headline: `${headline}: (${shortened(fork)})` }
+      : {
+          diagnosis: 'fork-overlooked',
+          headline: `forksIn does not find the fork ${shortened(fork)}`,
+        }),
+    entry: marked,
+    input,
+    saw: found ? said(found) : 'no list',
+    expected: said(right),
+    because:
+      'a fork is one list of all entries with the same author and the same previous, which can be null',
+    trace: linesOf(entries, marked, 'look here'),
+  };
+  return inHashes(finding, history, 'forksIn');
+};
+
 export const forkCheck: Check = check({
   id: '09.1',
   law: 'Two entries of one author after the same entry are a fork',
@@ -88,36 +121,7 @@ export const forkCheck: Check = check({
     ...asHistories(...LARGE),
   ],
   observe: (parts, history: History, _, load) => foundIn(load?.() ?? parts, history),
-  judge(history, found) {
-    const { entries } = history;
-    const input = namesText(entries);
-    const right = forksOf(entries);
-    const missing = right.find((fork) => !found?.includes(fork));
-    const extra = found?.find(
-      (fork, index) => !right.includes(fork) || found.indexOf(fork) !== index,
-    );
-    if (found && missing === undefined && extra === undefined) return undefined;
-    const fork = missing ?? extra ?? '';
-    const marked = entries.findLast(({ id }) => fork.split(' ').includes(id))?.id ?? '';
-    const headline = right.includes(fork)
-      ? 'forksIn returns a fork twice'
-      : 'These entries are no fork';
-    const finding = {
-      ...(missing === undefined
-        ? { diagnosis: 'fork-invented', headline: `${headline}: (${shortened(fork)})` }
-        : {
-            diagnosis: 'fork-overlooked',
-            headline: `forksIn does not find the fork ${shortened(fork)}`,
-          }),
-      input,
-      saw: found ? said(found) : 'no list',
-      expected: said(right),
-      because:
-        'a fork is one list of all entries with the same author and the same previous, which can be null',
-      trace: linesOf(entries, marked, 'look here'),
-    };
-    return inHashes(finding, history, 'forksIn');
-  },
+  judge: (history, found) => withoutLocation(judgeForks(history, found)),
   inputText,
   smaller: smallerOf,
   proves: (count) => `${count} histories with forks of two and more branches, and without a fork`,

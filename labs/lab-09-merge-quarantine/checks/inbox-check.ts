@@ -58,7 +58,7 @@ const WITHOUT = {
 
 type Cause = keyof typeof WITHOUT;
 
-interface Seen {
+export interface Seen {
   readonly lists: Lists;
   /** Without this, the lists are right. */
   readonly cause?: Cause | undefined;

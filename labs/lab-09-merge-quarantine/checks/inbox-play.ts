@@ -147,8 +147,8 @@ const claimText = (claim: Json): string => {
   return text.length > 60 ? `${text.slice(0, 20)}... (${text.length} characters)` : text;
 };
 
-const stepText = (step: Step): string => {
-  const { adds, id, claim, restarts, saves } = step;
+/** What happens in a step, without its time. */
+export const eventText = ({ adds, id, claim, restarts, saves }: Step): string => {
   const withId = id === undefined ? '' : ` with the id ${JSON.stringify(id)}`;
   const withClaim = claim === undefined ? '' : `, its claim is ${claimText(claim)}`;
   const deeds = [
@@ -156,8 +156,10 @@ const stepText = (step: Step): string => {
     ...(restarts ? ['the node restarts'] : []),
     ...(adds === undefined ? [] : [`record ${adds} comes${withId}${withClaim}`]),
   ];
-  return `${timeText(step)}: ${deeds.join(', and ') || 'nothing comes'}`;
+  return deeds.join(', and ') || 'nothing comes';
 };
+
+const stepText = (step: Step): string => `${timeText(step)}: ${eventText(step)}`;
 
 export const listText = (list: readonly string[] | null | undefined): string => {
   if (!list) return 'no list';

@@ -1,6 +1,7 @@
 /** 09.5: the report about each batch of a delivery, however it is cut. */
-import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
+import { check, type Check, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { signs, type Entry, type Report, type Rule } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
@@ -17,13 +18,13 @@ import {
 import { LARGE, LONG } from './small-histories.ts';
 
 /** Rules that a learner might choose. They come with the check, so that it does not depend on the learner's own. */
-const RULES = {
+export const RULES = {
   'the smallest id counts': smallest,
   'no conflicting entry counts': untouched,
   'all conflicting entries count': notAfterRival,
 } as const;
 
-interface Delivery {
+export interface Delivery {
   readonly rule: keyof typeof RULES;
   readonly batches: readonly (readonly Entry[])[];
   readonly isHashed?: boolean;
@@ -31,11 +32,11 @@ interface Delivery {
   readonly isGrowing?: boolean;
 }
 
-const LISTS = ['accepted', 'quarantined', 'duplicates', 'displaced'] as const;
+export const LISTS = ['accepted', 'quarantined', 'duplicates', 'displaced'] as const;
 
 type Reported = { readonly [List in (typeof LISTS)[number]]: readonly string[] };
 
-interface Observed {
+export interface Observed {
   readonly report: Reported;
   /** An entry that the rule got twice in one call. */
   readonly twice: string | null;
@@ -43,7 +44,7 @@ interface Observed {
 }
 
 /** What the node has before this batch. */
-const heldBefore = ({ batches }: Delivery, place: number): readonly Entry[] => [
+export const heldBefore = ({ batches }: Delivery, place: number): readonly Entry[] => [
   ...new Map(
     batches
       .slice(0, place)
@@ -78,7 +79,7 @@ const wordsFor = (id: string, lists: readonly string[]): string =>
   `${id} is in ${lists.length === 0 ? 'no list' : lists.join(' and ')}`;
 
 /** What the report says of an entry of the batch. */
-const judgeFate = (id: string, right: Reported, found: Reported): Finding | undefined => {
+const judgeFate = (id: string, right: Reported, found: Reported): Located | undefined => {
   const fate = FATES.find((list) => right[list].includes(id))!;
   const lists = FATES.flatMap((list) => found[list].filter((each) => each === id).map(() => list));
   if (lists.length === 1 && lists[0] === fate) return undefined;
@@ -86,6 +87,7 @@ const judgeFate = (id: string, right: Reported, found: Reported): Finding | unde
     ['the report is silent about it', 'it is in the wrong list'][lists.length] ??
     'the report has it twice';
   return {
+    entry: id,
     diagnosis:
       lists.length === 0 ? 'in-no-list' : lists.length === 1 ? 'wrong-list' : 'in-two-lists',
     headline: `${id} came in this batch, and ${words}`,
@@ -96,12 +98,13 @@ const judgeFate = (id: string, right: Reported, found: Reported): Finding | unde
 };
 
 /** What the report says of an entry that was there before. */
-const judgeDisplaced = (id: string, right: Reported, found: Reported): Finding | undefined => {
+const judgeDisplaced = (id: string, right: Reported, found: Reported): Located | undefined => {
   const [isDisplaced, isSaid] = [right, found].map(({ displaced }) => displaced.includes(id));
   if (isDisplaced === isSaid) return undefined;
   const [saw, expected] = [`${id} is in displaced`, `${id} is not in displaced`];
   return isDisplaced
     ? {
+        entry: id,
         diagnosis: 'not-displaced',
         headline: `${id} does not count any more, and the report is silent about it`,
         saw: expected,
@@ -109,6 +112,7 @@ const judgeDisplaced = (id: string, right: Reported, found: Reported): Finding |
         because: 'it counted before this batch, and somebody was paid with it',
       }
     : {
+        entry: id,
         diagnosis: 'displaced-without-a-reason',
         headline: `The report says that ${id} does not count any more, and that is wrong`,
         saw,
@@ -119,13 +123,14 @@ const judgeDisplaced = (id: string, right: Reported, found: Reported): Finding |
 };
 
 /** An id that a list has twice, or that has no reason to be in it. */
-const judgeRest = (right: Reported, found: Reported): Finding | undefined => {
+const judgeRest = (right: Reported, found: Reported): Located | undefined => {
   for (const list of LISTS) {
     const id = found[list].find(
       (each, index) => !right[list].includes(each) || found[list].indexOf(each) < index,
     );
     if (id === undefined) continue;
     return {
+      entry: id,
       diagnosis: 'one-id-too-many',
       headline: right[list].includes(id)
         ? `${id} is in ${list} twice`
@@ -139,7 +144,8 @@ const judgeRest = (right: Reported, found: Reported): Finding | undefined => {
 };
 
 /** With two copies of an entry, a rule sees a fork where none is. That explains whatever is wrong in the report. */
-const judgeCopies = (id: string): Finding => ({
+const judgeCopies = (id: string): Located => ({
+  entry: id,
   diagnosis: 'entry-twice',
   headline: `merge gives ${id} to standing twice, so the copies look like a fork`,
   saw: `standing gets ${id} and ${id}`,
@@ -155,6 +161,36 @@ const linesUpTo = ({ batches }: Delivery, place: number): readonly TraceLine[] =
     text: `batch ${index + 1}: ${namesText(batch.map(({ id, previous }) => ({ id: previous === null ? id : `${id} after ${previous}` })))}`,
     ...(index === place && { bad: true, mark: 'its report is wrong' }),
   }));
+
+export const judgeReports = (
+  delivery: Delivery,
+  observed: readonly Observed[],
+): Located | undefined => {
+  for (const [place, batch] of delivery.batches.entries()) {
+    const held = heldBefore(delivery, place);
+    const right = rightReport(held, batch, RULES[delivery.rule]);
+    const { report, twice } = observed[place]!;
+    const findings = [
+      ...batch.map(({ id }) => judgeFate(id, right, report)),
+      ...[...held, ...batch].map(({ id }) => judgeDisplaced(id, right, report)),
+    ];
+    const wrong = findings.find((each) => each !== undefined) ?? judgeRest(right, report);
+    if (!wrong) continue;
+    const finding = twice === null ? wrong : judgeCopies(twice);
+    const shown = {
+      step: place,
+      input: `the rule that merge gets: ${delivery.rule}${delivery.isGrowing ? '; held is the same array in each call, and has grown in between' : ''}`,
+      trace: linesUpTo(delivery, place),
+      call: `batch ${place + 1}`,
+    };
+    return inHashes(
+      { ...finding, ...shown },
+      { ...delivery, entries: [...held, ...batch] },
+      'merge',
+    );
+  }
+  return undefined;
+};
 
 /** Cuts a history into batches. Some entries come a second time. */
 const drawDelivery = (random: Random, rule: keyof typeof RULES): Delivery => {
@@ -303,31 +339,7 @@ export const mergeCheck: Check = check({
       };
     });
   },
-  judge(delivery, observed) {
-    for (const [place, batch] of delivery.batches.entries()) {
-      const held = heldBefore(delivery, place);
-      const right = rightReport(held, batch, RULES[delivery.rule]);
-      const { report, twice } = observed[place]!;
-      const findings = [
-        ...batch.map(({ id }) => judgeFate(id, right, report)),
-        ...[...held, ...batch].map(({ id }) => judgeDisplaced(id, right, report)),
-      ];
-      const wrong = findings.find((each) => each !== undefined) ?? judgeRest(right, report);
-      if (!wrong) continue;
-      const finding = twice === null ? wrong : judgeCopies(twice);
-      const shown = {
-        input: `the rule that merge gets: ${delivery.rule}${delivery.isGrowing ? '; held is the same array in each call, and has grown in between' : ''}`,
-        trace: linesUpTo(delivery, place),
-        call: `batch ${place + 1}`,
-      };
-      return inHashes(
-        { ...finding, ...shown },
-        { ...delivery, entries: [...held, ...batch] },
-        'merge',
-      );
-    }
-    return undefined;
-  },
+  judge: (delivery, observed) => withoutLocation(judgeReports(delivery, observed)),
   inputText: textOf,
   smaller: smallerDeliveries,
   proves: () =>

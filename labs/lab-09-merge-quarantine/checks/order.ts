@@ -1,5 +1,6 @@
 /** 09.2: the entries that count depend on the set of entries, and not on the order in which they came. */
-import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { check, type Check, type Parts } from '#checkpoint';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
@@ -34,7 +35,7 @@ const ALL_ORDERS_MAX = 5;
 /** Up to so many entries, each order has a node of its own, which calls `standing` after each entry that comes. */
 const GROWING_MAX = 3;
 
-const triedOrders = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
+export const triedOrders = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
   if (entries.length <= ALL_ORDERS_MAX) return ordersOf(entries);
   const random = createRandom('orders');
   const shuffled = Array.from({ length: 3 }, () => random.shuffle(entries));
@@ -52,7 +53,7 @@ const isTopological = (order: readonly Entry[]): boolean =>
 
 const isAlike = (answers: readonly Counting[]): boolean => new Set(answers.map(String)).size <= 1;
 
-interface Seen {
+export interface Seen {
   /** One for each order, up to the first that differs; or a single one for all. */
   readonly answers: readonly Counting[];
   /** What the mistake needs to show itself: earlier calls, or an order that is not topological. */
@@ -60,7 +61,7 @@ interface Seen {
 }
 
 /** The orders of a history are the calls of ann, and of ben, who gets the entries in another order each time. */
-const callOf = (index: number): string => (index === 0 ? 'ann' : 'ben');
+export const callOf = (index: number): string => (index === 0 ? 'ann' : 'ben');
 
 const observe = (load: () => Parts, history: History): Seen => {
   const parts = load();
@@ -98,13 +99,14 @@ const REASONS = {
   other: 'entries come to each node in another order, and nobody can say which order is true',
 };
 
-const judge = (history: History, { answers, needs }: Seen): Finding | undefined => {
+export const judgeOrders = (history: History, { answers, needs }: Seen): Located | undefined => {
   const { entries } = history;
   const [first, last] = [answers[0], answers.at(-1)] as [readonly string[], readonly string[]];
   const input = historyText(entries);
   const missing = entries.find(({ id }) => !first.includes(id));
   if (missing && rivalsIn(entries).size === 0) {
     return {
+      entry: missing.id,
       diagnosis: 'lost-without-a-fork',
       headline: `${missing.id} does not count, and nobody has signed a fork`,
       input,
@@ -120,6 +122,7 @@ const judge = (history: History, { answers, needs }: Seen): Finding | undefined 
   const lineOf = (index: number): string =>
     `${callOf(index)} gets ${namesText(orders[index]!)}: ${id} ${answers[index]!.includes(id) ? 'counts' : 'does not count'}`;
   return {
+    entry: id,
     diagnosis: 'order-decides',
     headline: 'Two nodes have the same entries, and count different ones',
     input,
@@ -166,7 +169,7 @@ export const orderCheck: Check = check<History | Calls, Seen | Called>({
     'symbol' in input ? observeCalls(load, input) : observe(load, input),
   judge(input, seen) {
     if ('symbol' in input) return judgeCalls(input, seen as Called);
-    const finding = judge(input, seen as Seen);
+    const finding = withoutLocation(judgeOrders(input, seen as Seen));
     return finding && inHashes(finding, input);
   },
   probes: [

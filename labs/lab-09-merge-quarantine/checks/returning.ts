@@ -1,5 +1,5 @@
 /** 09.4: an entry that has stopped counting never counts again. Here conflicting entries take turns at being ahead. */
-import type { Finding } from '#checkpoint';
+import type { Located } from '#labs/harness/checks/located.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import { drawHistory, entryText, namesText, ordersOf, renamed } from './histories.ts';
@@ -55,7 +55,7 @@ const LINES_MAX = 8;
 export const judgeReturn = (
   entries: readonly Entry[],
   countings: readonly (readonly string[])[],
-): Finding | undefined => {
+): Located | undefined => {
   /** Where each entry stopped counting. */
   const stopped = new Map<string, number>();
   for (const [place, counting] of countings.entries()) {
@@ -66,6 +66,8 @@ export const judgeReturn = (
         [place, `${id} counts again`],
       ]);
       return {
+        step: place,
+        entry: id,
         diagnosis: 'counts-again',
         headline: `${id} had stopped counting, and counts again`,
         input: namesText(entries),

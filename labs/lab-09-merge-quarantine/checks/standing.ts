@@ -1,5 +1,6 @@
 /** 09.3 and 09.4: which entries count. Which of the conflicting entries do is the decision of the learner. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check } from '#checkpoint';
+import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { signs, type Entry, type Rule } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import {
@@ -29,7 +30,7 @@ const authorOf = (entries: readonly Entry[], id: string): string =>
 const BY_HAND = asHistories(...SMALL_HISTORIES);
 const BY_HAND_HASHED = asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed);
 
-const judgeCost = (history: History, counting: Counting): Finding | undefined => {
+export const judgeCost = (history: History, counting: Counting): Located | undefined => {
   const { entries } = history;
   const lost = [...untouched(entries)].find((id) => !counting.includes(id));
   if (lost === undefined) return undefined;
@@ -48,6 +49,7 @@ const judgeCost = (history: History, counting: Counting): Finding | undefined =>
           headline: `${author} has signed no fork, and loses ${lost}`,
         }),
     input: namesText(entries),
+    entry: lost,
     saw: `${lost} does not count`,
     expected: `${lost} counts`,
     because: isOwn
@@ -77,7 +79,7 @@ const costCheck: Check = check({
     ...BY_HAND_HASHED,
   ],
   observe: (parts, history: History, _, load) => countingIn(load?.() ?? parts, history),
-  judge: judgeCost,
+  judge: (history, counting) => withoutLocation(judgeCost(history, counting)),
   probes: [
     {
       name: 'similar-authors',
@@ -92,20 +94,22 @@ const costCheck: Check = check({
     `${HISTORIES} histories of ${ENTRIES} entries, in which others depend on conflicting entries`,
 });
 
-interface Asked extends History {
+export interface Asked extends History {
   /** `standing` is asked again after each entry that comes. */
   readonly isGrowing?: boolean;
   /** The price of the rule is measured, in place of all this. */
   readonly isPriced?: boolean;
 }
 
-interface Answered {
+export interface Answered {
   /** One answer about all entries; or one after each entry. */
   readonly countings: readonly Counting[];
+  /** 09.1 reports the mistake, so the answers are left out. */
+  readonly isInherited?: boolean;
   readonly price?: Price;
 }
 
-const judgeStop = (history: History, { countings }: Answered): Finding | undefined => {
+export const judgeStop = (history: History, { countings }: Answered): Located | undefined => {
   const { entries } = history;
   const counting = countings.at(-1)!;
   const after = afterRival(entries);
@@ -113,6 +117,7 @@ const judgeStop = (history: History, { countings }: Answered): Finding | undefin
   if (!late) return judgeReturn(entries, countings);
   const { id, author } = late;
   const finding = {
+    entry: id,
     diagnosis: 'goes-on-after-a-fork',
     headline: `${id} counts, and ${author} had signed a fork before it`,
     input: namesText(entries),
@@ -164,18 +169,20 @@ const stopCheck: Check = check({
       ),
     );
     const isInherited = judgeStop(history, { countings }) && hasOverlookedFork(load, history);
-    return { countings: isInherited ? [[]] : countings };
+    return isInherited ? { countings: [[]], isInherited } : { countings };
   },
-  judge: judgeStop,
+  judge: (history, answered) => withoutLocation(judgeStop(history, answered)),
   probes: [
     {
       name: 'long-history',
       inputs: () => asHistories(...LONG, ...LARGE),
       text: () => `standing is wrong or too slow for ${ENTRIES_MAX} entries`,
       judge: (history, answered) =>
-        rivalsIn(history.entries).size === 0
-          ? judgeCost(history, answered.countings[0]!)
-          : judgeStop(history, answered),
+        withoutLocation(
+          rivalsIn(history.entries).size === 0
+            ? judgeCost(history, answered.countings[0]!)
+            : judgeStop(history, answered),
+        ),
     },
   ],
   inputText,
