@@ -1,8 +1,8 @@
 /** What `html` draws in lab 12: the votes for each state against the quorum, and the order in which they came. */
 import type { Pictures } from '#labs/pictures.ts';
-import { decidingPicture, votingPicture } from './pictures/agent.ts';
-import { certificatePicture, quorumPicture } from './pictures/quorums.ts';
-import { attackPicture, crashPicture, equivocationPicture } from './pictures/swarm.ts';
+import { decidingPicture, votingPicture } from './agent.ts';
+import { certificatePicture, quorumPicture } from './quorums.ts';
+import { attackPicture, crashPicture, equivocationPicture } from './swarm.ts';
 
 export const pictures: Pictures = {
   checks: {
