@@ -14,6 +14,8 @@ export interface Picture<Input = unknown, Observation = unknown> {
   draw(input: Input, observation: Observation, finding: Finding | undefined): readonly Drawing[];
   /** The input to draw if the check does not fail. The default is the first one. */
   example?(inputs: readonly Input[]): Input;
+  /** The same input, with a flag that makes `observe` record what only the picture needs. The verdict stays the same. */
+  detailed?(input: Input): Input;
 }
 
 /** The pictures of a lab. */

@@ -17,8 +17,9 @@ export const illustrate = async (
   picture: Picture,
   pathOf: (file: string) => string,
 ): Promise<Pick<Illustration, 'finding' | 'problem' | 'drawings'>> => {
-  const { check, input } = scene;
-  const reply = await replyTo(runner, scene);
+  const { check } = scene;
+  const input = picture.detailed?.(scene.input) ?? scene.input;
+  const reply = await replyTo(runner, { ...scene, input });
   const judgement = judgeReply(code, check, input, reply);
   if (judgement.verdict === 'defect') throw new Error(judgement.reason);
   if (judgement.verdict === 'unfinished') return { drawings: [], problem: judgement.reason };
