@@ -109,7 +109,7 @@ export const absencesIn = (
       const absence = law(number, message, model, story);
       if (!absence) continue;
       const after = events.findIndex(({ atMs }) => atMs > absence.missing.atMs);
-      found.push({ ...absence, index: after === -1 ? events.length : after });
+      found.push({ ...absence, message: number, index: after === -1 ? events.length : after });
     }
   }
   return found;

@@ -44,20 +44,23 @@ export const playWithControls = (
   controls: quietly(() => controls(story).map((each) => play(createOf(load()), each))),
 });
 
-/** The first breach that belongs to this subject. Beside a second mailbox, that is any which does not show alone. */
-export const judgeSubject = (
+/** The breaches that belong to this subject. Beside a second mailbox, that is any which does not show alone. */
+export const chargedKinds = (
   { own, borrowed, controls }: Subject,
   story: Story,
   played: Played,
-): Finding | undefined => {
+): readonly BreachKind[] => {
   const shown = controls(story).map(
     (each, index) =>
       new Set(breachesIn(each, played.controls[index]!).map(({ diagnosis }) => diagnosis)),
   );
   const isNew = (kind: BreachKind): boolean => !shown.some((kinds) => kinds.has(kind));
   const isWrongAnyway = borrowed.some((kind) => shown[0]?.has(kind));
-  const kinds = story.beside
+  return story.beside
     ? Object.values(KINDS).flat().filter(isNew)
     : [...KINDS.fatal, ...own, ...(isWrongAnyway ? [] : borrowed.filter(isNew))];
-  return judgeBy(kinds)(story, played.events);
 };
+
+/** The first breach that belongs to this subject. */
+export const judgeSubject = (subject: Subject, story: Story, played: Played): Finding | undefined =>
+  judgeBy(chargedKinds(subject, story, played))(story, played.events);

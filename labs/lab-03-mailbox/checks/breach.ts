@@ -35,6 +35,8 @@ export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 
 export interface LocatedBreach extends Breach {
   /** The event that breaks the law. For something missing, it is the first event after the time when that was due. */
   readonly index: number;
+  /** The message for which something is missing. */
+  readonly message?: number;
 }
 
 export const ms = (time: number): string => `${time} ms`;

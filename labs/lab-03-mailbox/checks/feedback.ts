@@ -5,7 +5,7 @@ import { breachesIn } from './laws.ts';
 import { callText, type Event, type Story, type Work } from './play.ts';
 import { LONG_MS } from './stories.ts';
 
-const workText = ({ workMs, isFailing = false, asks }: Work): string => {
+export const workText = ({ workMs, isFailing = false, asks }: Work): string => {
   if (workMs === null) return 'the handler never comes back';
   if (asks) return `after ${workMs} ms the handler posts the next message and waits for its answer`;
   return `${workMs} ms of work${isFailing ? ', then the handler throws' : ''}`;
@@ -38,7 +38,7 @@ export const storyText = (story: Story): string => {
   ].join('; ');
 };
 
-const textOf = (event: Event): string => {
+export const eventText = (event: Event): string => {
   switch (event.on) {
     case 'post':
       return `post ${event.message}: ${event.answer}`;
@@ -59,7 +59,7 @@ const textOf = (event: Event): string => {
 
 /** Everything that happened, as a time line. */
 export const timeLine = (events: readonly Event[]): TraceLine[] =>
-  events.map((event) => ({ atMs: event.atMs, inMs: true, text: textOf(event) }));
+  events.map((event) => ({ atMs: event.atMs, inMs: true, text: eventText(event) }));
 
 const LINES_MAX = 8;
 

@@ -30,13 +30,15 @@ export interface Load {
   };
   /** What `now` is at 0 ms. */
   readonly startMs?: number;
+  /** For a picture: the result has all events. */
+  readonly isDetailed?: boolean;
 }
 
 /** The index of the slow message. Without one, it is beyond the last. */
 const slowIndexOf = ({ messages, slowMs }: Load): number =>
   slowMs === undefined ? messages : messages / 10;
 
-const storyOf = (load: Load): Story => {
+export const storyOf = (load: Load): Story => {
   const { messages, placesMax, patienceMs, everyMs, worksMs, seed } = load;
   const { slowMs, hasPause, opening, burst = 1, apartMs = 1, startMs = 0 } = load;
   const random = createRandom(seed);
@@ -90,6 +92,8 @@ export interface Served {
   readonly drop?: readonly Event[];
   /** What was in front of the first message that was begun too late. */
   readonly inFront?: string;
+  /** Only of a detailed load. */
+  readonly events?: readonly Event[];
 }
 
 export const serve = (create: CreateQueue, load: Load): Served => {
@@ -151,6 +155,7 @@ export const serve = (create: CreateQueue, load: Load): Served => {
     turnedAway,
     tooLate,
     dropped,
+    ...(load.isDetailed && { events }),
     ...(firstRefused !== undefined && { firstRefused }),
     ...(dropAt !== undefined && { drop: upTo(dropAt) }),
     ...(lastAt !== undefined && { last: upTo(lastAt) }),

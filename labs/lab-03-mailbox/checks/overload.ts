@@ -119,7 +119,7 @@ const POSTS: Subject = {
 type Input = Load | Story;
 type Observation = Served | Played;
 
-const isLoad = (input: Input): input is Load => 'messages' in input;
+export const isLoad = (input: Input): input is Load => 'messages' in input;
 const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
 
 /** The loads of the figure: twice too many messages, and a handler that hangs once. */

@@ -100,7 +100,7 @@ const traceCheck: Check = comparing<Asked>({
 
 // --- 03.9 ---------------------------------------------------------------------------------------------
 
-interface Shown {
+export interface Shown {
   readonly fault: Fault;
   /** The message that must be harmed. */
   readonly message: number;
@@ -112,7 +112,7 @@ const STEPS_MAX = 5;
 const PATIENCE_MS = 100;
 const STEP = /^(post|fail|wait) (\d{1,4})$/;
 
-const storyOf = (steps: readonly string[]): Story => {
+export const storyOf = (steps: readonly string[]): Story => {
   let atMs = 0;
   const calls: Call[] = [];
   for (const step of steps) {
@@ -135,7 +135,7 @@ const waitOf = (events: readonly Event[], message: number): number => {
   return atOf('end') - atOf('post');
 };
 
-const playWith = (fault: string | undefined, steps: readonly string[]): readonly Event[] =>
+export const playWith = (fault: string | undefined, steps: readonly string[]): readonly Event[] =>
   play(
     fault === undefined ? create : faulty(fault as Fault),
     storyOf(steps),
@@ -147,6 +147,15 @@ const harmText = ({ message, waitsMs }: Shown): string =>
   waitsMs === undefined
     ? `message ${message} begins while the handler has another message`
     : `the caller of message ${message} waits ${waitsMs} ms for its answer`;
+
+/** The steps in an answer, or why there are none. */
+export const readSchedule = ({ fault }: Shown, answer: unknown) =>
+  readSteps(answer, {
+    isStep: (step): step is string => typeof step === 'string' && STEP.test(step),
+    stepsMax: STEPS_MAX,
+    input: fault,
+    examples: '"post 30" or "wait 50"',
+  });
 
 const explainCheck: Check = witnessing<Shown, readonly string[]>({
   id: '03.9',
@@ -165,13 +174,7 @@ const explainCheck: Check = witnessing<Shown, readonly string[]>({
     })),
   argumentsOf: ({ fault, ...asked }) => [fault, asked],
   nameOf: ({ fault }) => fault,
-  read: ({ fault }, answer) =>
-    readSteps(answer, {
-      isStep: (step): step is string => typeof step === 'string' && STEP.test(step),
-      stepsMax: STEPS_MAX,
-      input: fault,
-      examples: '"post 30" or "wait 50"',
-    }),
+  read: readSchedule,
   faultsOf: ({ fault }) => ({
     shown: fault,
     hidden: Object.keys(FAULTS).filter((each) => each !== fault),

@@ -102,17 +102,20 @@ const storyCheck = ({ symbol, subject, stories, ...task }: Task): Check =>
     describe: (_, { events }) => timeLine(events),
   });
 
+/** The subject of 03.1, the only check with a second mailbox. */
+export const BEGINS: Subject = {
+  own: ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
+  borrowed: [],
+  controls: ({ beside, ...alone }) => (beside ? [alone] : []),
+};
+
 export const queueChecks: readonly Check[] = [
   storyCheck({
     id: '03.1',
     law: 'An accepted message is begun once, and mailboxes share nothing',
     points: 6,
     symbol: 'next',
-    subject: {
-      own: ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
-      borrowed: [],
-      controls: ({ beside, ...alone }) => (beside ? [alone] : []),
-    },
+    subject: BEGINS,
     probes: [
       {
         name: 'shared-until-next',
