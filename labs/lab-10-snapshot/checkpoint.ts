@@ -6,6 +6,7 @@ import { damageCheck } from './checks/damage.ts';
 import { explainCheck } from './checks/explain.ts';
 import { LATE_REFUSALS, LONG_LIVES, mixedFaults } from './checks/histories.ts';
 import { withHistories } from './checks/model.ts';
+import { withRecording } from './checks/recording.ts';
 import { refusalCheck } from './checks/refusals.ts';
 import { betweenCheck, durableCheck } from './checks/saves.ts';
 import { traceCheck } from './checks/trace.ts';
@@ -16,15 +17,13 @@ import * as store from './reference/store.ts';
 
 const onLoads: Check = withHistories(durableCheck, () => LONG_LIVES, { cuts: ['after'] });
 const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS, { onLoads });
+const onRestarts: Check = withHistories(restartCheck, mixedFaults, { onLoads, onRefusals });
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     roundCheck,
     damageCheck,
-    onLoads,
-    betweenCheck,
-    onRefusals,
-    withHistories(restartCheck, mixedFaults, { onLoads, onRefusals }),
+    ...[onLoads, betweenCheck, onRefusals, onRestarts].map(withRecording),
     traceCheck,
     explainCheck,
   ]),

@@ -32,6 +32,20 @@ export interface Disk {
   syncFolder(): void;
 }
 
+/** A step or a refused call of a disk, or something that happens around it. `settled`: everything is written back. */
+export type DiskEvent =
+  | { readonly on: 'call'; readonly text: string; readonly bytes?: Uint8Array | undefined }
+  | { readonly on: 'save'; readonly state: string }
+  | { readonly on: 'end'; readonly how: 'returns' | 'returns a promise' | 'throws' }
+  | { readonly on: 'load' | 'restart' | 'SIGKILL' | 'power cut' | 'settled' };
+
+/** An event, its disk, and the number of steps that this disk has done after it. */
+export interface LogEntry {
+  readonly event: DiskEvent;
+  readonly disk: SimulatedDisk;
+  readonly count: number;
+}
+
 export interface SimulatedDisk extends Disk {
   /** Everything that has changed the disk or made it durable, in words such as `rename new state`. */
   readonly steps: readonly string[];
@@ -48,6 +62,10 @@ export interface SimulatedDisk extends Disk {
    * Programs see every step, and nothing more is durable than before. The call `failing` fails for the next program.
    */
   handOver(count?: number, failing?: DiskOptions['failing']): SimulatedDisk;
+  /** Adds an event to the log, and returns this disk. */
+  note(event: DiskEvent): SimulatedDisk;
+  /** What has happened before step `count` + 1, also on the disks that this one continues; everything by default. */
+  log(count?: number): readonly LogEntry[];
 }
 
 export interface DiskOptions {
@@ -60,6 +78,8 @@ export interface DiskOptions {
   readonly failing?: number | ((call: string) => boolean);
   /** What other programs have done to the image. */
   readonly earlier?: readonly FileOperation[];
+  /** The log of the disk that this one continues. */
+  readonly past?: readonly LogEntry[];
 }
 
 /** So much waits for a sync. After that, the disk writes by itself what has waited longest, as real ones do. */
@@ -75,11 +95,12 @@ const pathOf = (name: string): string => {
 };
 
 export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
-  const { image: initial = EMPTY, failing, earlier = [] } = options;
+  const { image: initial = EMPTY, failing, earlier = [], past = [] } = options;
   const view = createView(initial);
   const operations: FileOperation[] = [];
   const steps: string[] = [];
   const calls: string[] = [];
+  const entries: LogEntry[] = [];
   let names = 0;
   const contents = new Set<number>();
 
@@ -97,9 +118,10 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
   for (const operation of earlier) apply(operation);
   /** The number of operations after each step: to create a file and to write it is one step. */
   const ends = [operations.length];
-  const done = (step: string): void => {
+  const done = (step: string, bytes?: Uint8Array): void => {
     steps.push(step);
     ends.push(operations.length);
+    disk.note({ on: 'call', text: step, bytes });
   };
   /** Notes a call; whether the disk refuses it. */
   const isRefused = (call: string): boolean => {
@@ -109,10 +131,15 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
   const refuse = (code: string, words: string): never => {
     throw Object.assign(new Error(words), { code });
   };
+  /** Refuses the newest call, which changes nothing and so is no step. */
+  const refuseWhole = (words: string): never => {
+    disk.note({ on: 'call', text: calls.at(-1)! + REFUSED });
+    return refuse('EIO', words);
+  };
   const fileAt = (name: string): number =>
     view.names.get(pathOf(name)) ?? refuse('ENOENT', `there is no file ${name}`);
 
-  return {
+  const disk: SimulatedDisk = {
     steps,
     calls,
     image(count = steps.length) {
@@ -128,12 +155,17 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
     },
     handOver(count = steps.length, failing) {
       const earlier = operations.slice(0, ends[count]);
-      return createDisk({ image: initial, earlier, ...(failing !== undefined && { failing }) });
+      return createDisk({ image: initial, earlier, past: disk.log(count), ...(failing !== undefined && { failing }) });
     },
+    note(event) {
+      entries.push({ event, disk, count: steps.length });
+      return disk;
+    },
+    log: (count = steps.length) => [...past, ...entries.filter((entry) => entry.count <= count)],
 
     read(name) {
       const file = view.names.get(pathOf(name));
-      if (isRefused(`read ${name}`)) refuse('EIO', `the disk cannot read ${name}`);
+      if (isRefused(`read ${name}`)) refuseWhole(`the disk cannot read ${name}`);
       return file === undefined ? undefined : new Uint8Array(view.contents.get(file)!);
     },
     write(name, bytes) {
@@ -147,7 +179,7 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
         apply({ operation: 'create', path, file, mode: 0o600 });
       }
       apply({ operation: 'write', file, position: 0, bytes: taken });
-      done(`write ${name}${isFull ? REFUSED : ''}`);
+      done(`write ${name}${isFull ? REFUSED : ''}`, isFull ? undefined : taken);
       if (isFull) refuse('ENOSPC', `the disk is full: half of ${name} is written`);
     },
     sync(name) {
@@ -159,14 +191,15 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
     },
     rename(from, to) {
       const file = fileAt(from);
-      if (isRefused(`rename ${from} ${to}`)) refuse('EIO', `the disk cannot rename ${from}`);
+      if (isRefused(`rename ${from} ${to}`)) refuseWhole(`the disk cannot rename ${from}`);
       apply({ operation: 'rename', from: pathOf(from), to: pathOf(to), file });
       done(`rename ${from} ${to}`);
     },
     syncFolder() {
-      if (isRefused('sync folder')) refuse('EIO', 'the disk cannot sync the folder');
+      if (isRefused('sync folder')) refuseWhole('the disk cannot sync the folder');
       apply({ operation: 'sync folder', folder: FOLDER });
       done('sync folder');
     },
   };
+  return disk;
 };

@@ -3,10 +3,11 @@ import type { Parts, TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { EMPTY } from '#reference/sim/power-cut.ts';
-import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
+import { createDisk, type DiskImage, type DiskOptions, type SimulatedDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { clueOn, type Clue } from './clues.ts';
 import { shown } from './states.ts';
+import { report } from './trials.ts';
 
 /** A copy of the learner's code that shares no variable with others: a program that was started again. */
 export type Start = () => Parts;
@@ -39,7 +40,7 @@ export interface Recovery {
 export const isOurs = (error: unknown): boolean =>
   error instanceof Error && (error.name === 'Unfinished' || error.name === 'Forbidden');
 
-type Loaded = Pick<Recovery, 'text' | 'other'>;
+export type Loaded = Pick<Recovery, 'text' | 'other'>;
 
 /** The result of a call, or what it throws. */
 export const tryLoad = (load: () => unknown): Loaded => {
@@ -73,7 +74,7 @@ const contentOf = ({ names, contents }: DiskImage, name: string): string | undef
 };
 
 /** As `loadFrom`. Most disks differ only in files that `load` does not read, and it runs on one of them. */
-const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
+export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
   const root = readsOf.get(reader) ?? { next: new Map() };
   readsOf.set(reader, root);
   let known: Reads | undefined = root;
@@ -107,7 +108,7 @@ export const isAmong = (
   return other === 'undefined' || (text === none.text && other === none.other);
 };
 
-const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
+export const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
   left.length === right.length && left.every((byte, index) => byte === right[index]);
 
 interface Past {
@@ -170,11 +171,16 @@ export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   const moments =
     when === 'after' ? [end] : Array.from({ length: end - from }, (_, index) => from + index);
   for (const moment of moments) {
-    const images = disk.cut(moment).filter(isWrong);
-    if (images.length === 0) continue;
+    const all = disk.cut(moment);
+    const images = all.filter(isWrong);
+    if (images.length === 0) {
+      report({ disk, cut: { moment, image: all[0]! }, allowed, isWrong: false });
+      continue;
+    }
     const lengthOf = (file: number) => disk.lengthOf(file, moment);
     const past: Past = { before: disk.image(from), written: disk.image(moment), lengthOf, damaged };
     const image = images.find((each) => !filesOf(each, past).isDamaged) ?? images[0]!;
+    report({ disk, cut: { moment, image }, allowed, isWrong: true });
     const isFirstSave = past.before.names.size === 0;
     const clue = quietly(() => clueOn(reader, image, allowed, lengthOf, isFirstSave));
     const steps = disk.steps.slice(from, moment);
@@ -195,13 +201,29 @@ export const saveAs = (
   disk: SimulatedDisk,
   state: string,
 ): { readonly isAsync: boolean } => {
-  const result = named(name, () => functionsOf(parts).save(disk, state));
-  if (result instanceof Promise) result.catch(() => {});
-  return { isAsync: result instanceof Promise };
+  disk.note({ on: 'save', state });
+  try {
+    const result = named(name, () => functionsOf(parts).save(disk, state));
+    const isAsync = result instanceof Promise;
+    if (isAsync) result.catch(() => {});
+    disk.note({ on: 'end', how: isAsync ? 'returns a promise' : 'returns' });
+    return { isAsync };
+  } catch (error) {
+    disk.note({ on: 'end', how: 'throws' });
+    throw error;
+  }
 };
 
 /** The disk as it is when it has had time to write everything. */
-export const settled = (disk: SimulatedDisk): SimulatedDisk => createDisk({ image: disk.image() });
+export const settled = (disk: SimulatedDisk, options?: DiskOptions): SimulatedDisk =>
+  createDisk({ ...options, image: disk.image(), past: disk.log() }).note({ on: 'settled' });
+
+/** The disk on which a power cut after `moment` steps has left `options.image`. */
+export const afterCut = (
+  disk: SimulatedDisk,
+  moment: number,
+  options: DiskOptions,
+): SimulatedDisk => createDisk({ ...options, past: disk.log(moment) }).note({ on: 'power cut' });
 
 const STEPS_SHOWN_MAX = 6;
 

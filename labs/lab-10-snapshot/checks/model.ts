@@ -13,6 +13,7 @@ import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { tailCause } from './clues.ts';
 import {
+  afterCut,
   findWrongRecovery,
   foundWords,
   isAmong,
@@ -35,6 +36,7 @@ import {
   type Refusal,
 } from './histories.ts';
 import { shown } from './states.ts';
+import { report } from './trials.ts';
 
 /** The first result of `load` that the model does not allow. */
 interface Violation {
@@ -96,15 +98,21 @@ const play = (
     ...seen,
   });
   const wrongLoad = (): Violation | undefined => {
+    const from = disk.calls.length;
     const found = tryLoad(() => named('load', () => functionsOf(program).load(disk)));
-    if (isAmong(allowed, found, reader)) return undefined;
+    const isWrong = !isAmong(allowed, found, reader);
+    disk.note({ on: 'load' });
+    report({ disk, load: { found, calls: disk.calls.slice(from) }, allowed, isWrong });
+    if (!isWrong) return undefined;
     const isRightAnew = isAmong(allowed, loadFrom(reader, disk.image()), reader);
     return violation({ loaded: { words: found.other ?? stateText(found.text), isRightAnew } });
   };
 
   while (count < plain && disk.calls.length < CALLS_MAX) {
     const state = plainState(++count);
+    disk.note({ on: 'save', state });
     quietly(() => functionsOf(program).save(disk, state));
+    disk.note({ on: 'end', how: 'returns' });
     allowed = [state];
     const wrong = isLoadedAfter(count) && quietly(wrongLoad);
     if (wrong) return wrong;
@@ -112,7 +120,8 @@ const play = (
 
   for (const save of saves) {
     const { state, crash } = save;
-    if (save.isRestarted) [program, disk] = [start(), disk.handOver(undefined, failing)];
+    if (save.isRestarted)
+      [program, disk] = [start(), disk.handOver(undefined, failing).note({ on: 'restart' })];
     const wrong = save.isLoaded && wrongLoad();
     const before = `${save.isRestarted ? 'restart, ' : ''}${save.isLoaded ? 'load, ' : ''}`;
     if (wrong)
@@ -152,11 +161,14 @@ const play = (
     events.push(`${begun}: ${[...disk.steps.slice(from, moment), crash.event].join(', ')}`);
     program = start();
     if (crash.event === 'SIGKILL') {
-      [disk, allowed] = [disk.handOver(moment, failing), meanwhile];
+      [disk, allowed] = [disk.handOver(moment, failing).note({ on: 'SIGKILL' }), meanwhile];
     } else {
       const images = disk.cut(moment).filter(hasOneNameEach);
       const image = images[Math.floor(crash.outcome * images.length)]!;
-      [disk, allowed] = [createDisk({ image, failing }), [loadFrom(reader, image).text]];
+      [disk, allowed] = [
+        afterCut(disk, moment, { image, failing }),
+        [loadFrom(reader, image).text],
+      ];
       events.push(`${events.pop()}; the disk has ${stateText(allowed[0])} then`);
     }
   }

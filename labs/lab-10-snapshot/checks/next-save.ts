@@ -10,6 +10,7 @@ import {
   traceOf,
   type Recovery,
 } from './cuts.ts';
+import { report } from './trials.ts';
 
 /** A next save that broke a property. */
 export interface NextSave {
@@ -52,6 +53,7 @@ export const saveNext = ({
     saveAs('next save', started, disk, state);
   } catch (error) {
     if (isOurs(error)) throw error;
+    report({ disk, allowed: [], isWrong: true });
     return { ...found, threw: String(error) };
   }
   const after = findWrongRecovery({ reader, disk, when: 'after', allowed: [state], damaged });

@@ -1,6 +1,6 @@
 /** 10.5: the disk refuses a call of one save, or of several in a row, and the state is saved again. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
+import { createDisk, type SimulatedDisk } from '../disk.ts';
 import { tailCause } from './clues.ts';
 import {
   foundWords,
@@ -8,6 +8,7 @@ import {
   findWrongRecovery,
   readerOf,
   saveAs,
+  settled,
   traceOf,
   type Recovery,
   type Start,
@@ -125,10 +126,12 @@ const saveOnceMore = (
   const calls = disks.map((disk) => disk.calls[failing]!);
   const damaged = new Set(disks.flatMap((disk, index) => [...halfWrittenBy(disk, calls[index]!)]));
   for (const isRestarted of [false, true]) {
+    const disk = disks.at(-1)!.handOver();
+    if (isRestarted) disk.note({ on: 'restart' });
     const next = saveNext({
       started: isRestarted ? start() : started,
       reader,
-      disk: disks.at(-1)!.handOver(),
+      disk,
       damaged,
       state: nextState,
       olders: [old, state],
@@ -139,10 +142,14 @@ const saveOnceMore = (
 };
 
 /** The caller tries again and again, and the disk refuses the same call each time. */
-const saveInVain = (image: DiskImage, failing: number, program: Program): NextTry | undefined => {
+const saveInVain = (
+  before: SimulatedDisk,
+  failing: number,
+  program: Program,
+): NextTry | undefined => {
   const disks: SimulatedDisk[] = [];
   while (disks.length < program.refusedMax) {
-    const disk = disks.at(-1)?.handOver(undefined, failing) ?? createDisk({ image, failing });
+    const disk = disks.at(-1)?.handOver(undefined, failing) ?? settled(before, { failing });
     if (hasSaved(program.started, disk, program.state)) return undefined;
     disks.push(disk);
   }
@@ -171,13 +178,13 @@ export const refusalCheck: Check = check({
     const afterOldSave = () => {
       const [started, disk] = [start(), createDisk()];
       if (old !== undefined) saveAs('old save', started, disk, old);
-      return { started, image: disk.image() };
+      return { started, disk };
     };
-    const { image } = afterOldSave();
+    const before = afterOldSave().disk;
     const states = { ...input, start, reader };
     const refusals: Refusal[] = [];
     for (let failing = 0; ; failing++) {
-      const disk = createDisk({ image, failing });
+      const disk = settled(before, { failing });
       // Only a program that has saved the old state itself can remember it.
       const started = input.next === undefined ? start() : afterOldSave().started;
       const hasReturned = hasSaved(started, disk, state);
@@ -193,7 +200,7 @@ export const refusalCheck: Check = check({
           ? undefined
           : (saveOnceMore([disk], failing, { ...states, started }) ??
             (refusedMax > 1
-              ? saveInVain(image, failing, { ...states, started: start() })
+              ? saveInVain(before, failing, { ...states, started: start() })
               : undefined));
       refusals.push({ call, hasReturned, ...(next && { next }) });
       if (next) return refusals;

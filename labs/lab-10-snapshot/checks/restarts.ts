@@ -2,7 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import { tailCause } from './clues.ts';
-import { readerOf, saveAs, settled } from './cuts.ts';
+import { afterCut, readerOf, saveAs, settled } from './cuts.ts';
 import {
   INTERRUPTED_MAX,
   NEXT_SAVE_THROWS,
@@ -105,7 +105,7 @@ export const restartCheck: Check = check({
       first = settled(first);
     }
     if (old !== undefined) saveAs('old save', start(), first, old);
-    const disk = createDisk({ image: first.image() });
+    const disk = settled(first);
     saveAs('interrupted save', start(), disk, cut);
     const seen = new Set<string>();
     for (let moment = 0; moment <= disk.steps.length; moment++) {
@@ -114,7 +114,7 @@ export const restartCheck: Check = check({
         if (seen.has(key)) continue;
         seen.add(key);
         const damaged = damagedOn(image, disk, moment);
-        const left = createDisk({ image });
+        const left = afterCut(disk, moment, { image });
         const bad = saveNext({ started: start(), reader, disk: left, state, damaged });
         const saves = [disk.steps.slice(0, moment)];
         if (bad) return { tried: seen.size, bad: { ...bad, saves, isKilled: false } };
@@ -127,7 +127,7 @@ export const restartCheck: Check = check({
       while (saves.length < killedMax) {
         if (saves.length > 0) saveAs('interrupted save', start(), killed, cut);
         saves.push(killed.steps.slice(0, moment));
-        killed = killed.handOver(moment);
+        killed = killed.handOver(moment).note({ on: 'SIGKILL' });
         tried += 1;
         const left = killed.handOver();
         const bad = saveNext({ started: start(), reader, disk: left, state, olders: [old, cut] });

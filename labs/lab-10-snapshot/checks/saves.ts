@@ -29,6 +29,7 @@ import {
   UNUSUAL_STATES,
   type State,
 } from './states.ts';
+import { report } from './trials.ts';
 
 /** States that are saved one after the other. The power is cut around the last save. */
 interface Saves {
@@ -97,6 +98,7 @@ const play = (start: Start, { states, isSlow, isRestarted }: Saves) => {
   let isAsync = false;
   for (const [index, state] of states.entries()) {
     if (isSlow) disk = settled(disk);
+    if (isRestarted && program) disk.note({ on: 'restart' });
     if (isRestarted || !program) program = start();
     from = disk.steps.length;
     isAsync ||= saveAs(`save ${index + 1}`, program, disk, textOf(state)).isAsync;
@@ -229,7 +231,9 @@ export const durableCheck: Check = check({
         files: [],
         isDamaged: false,
       };
-      return { isAsync, ...(wrong.other !== 'undefined' && { wrong }) };
+      const isWrong = wrong.other !== 'undefined';
+      report({ disk, load: { found: wrong }, allowed: [undefined], isWrong });
+      return { isAsync, ...(isWrong && { wrong }) };
     }
     const wrong = findWrongRecovery({ reader, disk, from, when: 'after', allowed: [state] });
     return {

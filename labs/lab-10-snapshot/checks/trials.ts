@@ -1,0 +1,34 @@
+/** A check tries many disks for one input, and reports each trial here. A picture shows one of them. */
+import type { DiskImage, SimulatedDisk } from '../disk.ts';
+
+/** A trial ends with a power cut, with a `load` while the power is on, or else with a save that throws. */
+export interface Trial {
+  readonly disk: SimulatedDisk;
+  /** The number of steps before the power cut, and what it leaves. */
+  readonly cut?: { readonly moment: number; readonly image: DiskImage };
+  readonly load?: {
+    readonly found: { readonly text?: string; readonly other?: string };
+    readonly calls?: readonly string[];
+  };
+  /** What `load` may give; `undefined` stands for no state. */
+  readonly allowed: readonly (string | undefined)[];
+  readonly isWrong: boolean;
+}
+
+let listener: ((trial: Trial) => void) | undefined;
+
+/** Does nothing outside of `watchTrials`. */
+export const report = (trial: Trial): void => listener?.(trial);
+
+/** The result of `observe`, and its first wrong trial; the last one if none is wrong. */
+export const watchTrials = (observe: () => unknown): readonly [unknown, Trial | undefined] => {
+  let kept: Trial | undefined;
+  listener = (trial) => {
+    if (!kept?.isWrong) kept = trial;
+  };
+  try {
+    return [observe(), kept];
+  } finally {
+    listener = undefined;
+  }
+};
