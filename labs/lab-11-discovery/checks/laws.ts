@@ -21,6 +21,8 @@ import {
 interface Mistake extends Omit<Finding, 'input' | 'trace' | 'place'> {
   /** What is said of the step at which it happened. */
   readonly mark: string;
+  /** The claim that is wrong or missing, if it can be another one than that of the packet. */
+  readonly claim?: Claim;
 }
 
 /** Looks at one step: the packet, its result, and the result of this step in the control play, if there is one. */
@@ -81,6 +83,7 @@ export const once: Law = (_, { table, hidden }) => {
     because:
       'announcements are repeated all the time, and a table with duplicates grows without limit',
     mark: 'a duplicate',
+    claim: copy,
   };
 };
 
@@ -112,6 +115,7 @@ export const ended: Law = ({ sighting }, { before, table, expired }) => {
       ? `the goodbye says nothing about ${gone.did}`
       : `anybody can write ${did} into a goodbye, so it ends only ${address}`,
     mark: `${gone.did} is gone`,
+    claim: gone,
   };
 };
 
@@ -129,6 +133,7 @@ export const others: Law = (step, { before, table, expired }) => {
     because:
       'the packet says nothing about this peer, and an attacker could remove every peer in this way',
     mark: `${gone.did} is gone`,
+    claim: gone,
   };
 };
 
@@ -149,6 +154,7 @@ export const unchanged: Law = ({ sighting }, { before, table, expired }) => {
       expected: old ? `until ${old.untilMs} ms, as before` : 'no such claim',
       because: 'only an announcement of this very address and DID sets its TTL',
       mark: `it is not about ${claim.address}`,
+      claim,
     };
   }
   return undefined;
@@ -232,6 +238,7 @@ export const asInControl: Law = (step, seen, control) => {
       because:
         'a peer in the table has slots of its own, which neither other peers nor expired addresses take',
       mark: `${lost.address} is missing`,
+      claim: lost,
     }
   );
 };
@@ -244,6 +251,7 @@ export const swept: Law = ({ atMs }, { expired: [claim] }) =>
     expected: 'no expired address, whatever the packet is',
     because: 'a caller that does not call current first would dial it',
     mark: 'an expired one stays',
+    claim,
   };
 
 export const fewSlots: Law = ({ sighting: { did } }, { table }) =>

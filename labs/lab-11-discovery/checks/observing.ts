@@ -68,7 +68,7 @@ const sortedText = (table: Table): string =>
     .sort()
     .join();
 
-const hasSameClaims = (one: Table, other: Table): boolean =>
+export const hasSameClaims = (one: Table, other: Table): boolean =>
   isEqual(one, other) || sortedText(one) === sortedText(other);
 
 /** The table with only the claims of `truth`, each once and with its end there. Other fields and the order stay. */
@@ -148,7 +148,8 @@ const startOf = (parts: Parts, play: Play): Table => {
 
 const NAMES = new Map(Object.values(QUOTED).map((name) => [JSON.parse(name) as string, name]));
 
-const shown = (claims: Table): Table =>
+/** Copies of these claims, without any fields that the learner has added. */
+export const shown = (claims: Table): Table =>
   claims.map(({ did, address, untilMs }) => ({ did: NAMES.get(did) ?? did, address, untilMs }));
 
 const unquoted = ({ atMs, sighting }: Step): Step => {

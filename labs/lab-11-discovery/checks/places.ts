@@ -8,7 +8,7 @@ import type { Claim, Table } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { chosen, fewSlots } from './laws.ts';
 import { ANNOUNCEMENTS, SPOOFED } from './mixed.ts';
-import { copyOf, liveIn, possibleAfter, repaired } from './observing.ts';
+import { copyOf, liveIn, possibleAfter, repaired, shown } from './observing.ts';
 import { playing, withPlays } from './playing.ts';
 import { claimOf, DAY_SECONDS, isSame } from './plays.ts';
 import {
@@ -20,20 +20,25 @@ import {
   TTL_SECONDS,
   WORLD_SECONDS,
   type Lies,
+  type Moment,
   type Outcome,
   type Take,
   type World,
 } from './worlds.ts';
 
-interface Asked extends World {
+export interface Asked extends World {
   /** Without a limit, only the price is shown. */
   readonly isJudged: boolean;
+  /** For a picture: the result has all moments. */
+  readonly isDetailed?: boolean;
 }
 
-interface Answered extends Outcome {
+export interface Answered extends Outcome {
   /** The seconds for which ann is lost if a correct `take` uses the learner's `places`. */
   readonly lostByPlaces: number;
   readonly trace: readonly TraceLine[];
+  /** Empty unless the world is detailed. */
+  readonly moments: readonly Moment[];
 }
 
 const liesText = (lies: Lies): string => {
@@ -203,11 +208,13 @@ const worldCheck: Check = check({
   ],
   observe(parts, world: Asked): Answered {
     const { places, take } = functionsOf(parts);
-    const outcome = playWorld(sound(take), world);
+    const moments: Moment[] = [];
+    const look = (moment: Moment) => moments.push({ ...moment, live: shown(moment.live) });
+    const outcome = playWorld(sound(take), world, world.isDetailed ? { look } : undefined);
     const isLost = world.isJudged && outcome.lostSeconds > TTL_SECONDS;
     const lostByPlaces = isLost ? playWorld(sound(takeWith(places)), world).lostSeconds : 0;
     const trace = isLost ? traceOf(sound(take), world) : [];
-    return { lostByPlaces, trace, ...outcome };
+    return { lostByPlaces, trace, moments, ...outcome };
   },
   judge(world: Asked, { lostSeconds, lostByPlaces, trace }) {
     if (!world.isJudged || lostSeconds <= TTL_SECONDS) return undefined;

@@ -77,7 +77,7 @@ const judgePlay = (
     const step = play.steps[index]!;
     const mistake = laws.map((law) => law(step, result, control?.[index])).find((each) => each);
     if (!mistake) continue;
-    const { mark, ...finding } = mistake;
+    const { mark, claim: _, ...finding } = mistake;
     const isInPlaces = result.kept && !isChoice(result.kept, [...result.before, claimOf(step)]);
     return {
       ...finding,
@@ -108,7 +108,7 @@ export const playing = ({ own = [], also = [], controlOf }: Terms) => ({
   inputText: playText,
 });
 
-const isPlay = (input: unknown): input is Play => 'steps' in Object(input);
+export const isPlay = (input: unknown): input is Play => 'steps' in Object(input);
 
 /** The same check, with these plays behind its own inputs. */
 export const withPlays = (base: Check, plays: readonly Play[], terms: Terms): Check => {

@@ -9,7 +9,7 @@ import { DAY_SECONDS } from './plays.ts';
 export const WORLD_SECONDS = 600;
 export const EVERY_SECONDS = 40;
 export const TTL_SECONDS = 120;
-const HOMES = ['10.0.0.7:7001', '10.0.0.8:7001'] as const;
+export const HOMES = ['10.0.0.7:7001', '10.0.0.8:7001'] as const;
 
 export interface Lies {
   readonly fromSecond: number;
@@ -42,6 +42,20 @@ export interface Outcome {
 }
 
 export type Take = (table: Table, now: number, sighting: Sighting) => Table;
+
+/** The table after an event of a world. */
+export interface Moment {
+  readonly second: number;
+  /** The event, in words. */
+  readonly cause: string;
+  /** ann's true address. */
+  readonly home: string;
+  readonly live: Table;
+  /** ann has been announced, and her true address is not in the table. */
+  readonly isLost: boolean;
+  /** The announcement, if the event is one. */
+  readonly sighting: Sighting | undefined;
+}
 
 const LINES_MAX = 7;
 /** The longest pause between two dials to one address. */
@@ -87,9 +101,9 @@ const createNotes = () => {
   let bad: number | undefined;
   return {
     lines: () => lines.slice(-LINES_MAX),
-    look(second: number, cause: string, addresses: readonly string[], isLost: boolean): void {
+    look({ second, cause, live, isLost }: Moment): void {
       if (bad !== undefined && lines.length > bad + 1) return;
-      const text = addresses.join(', ');
+      const text = live.map(({ address }) => address).join(', ');
       const isBad = isLost && bad === undefined;
       if (text === shown && !isBad) return;
       shown = text;
@@ -107,17 +121,23 @@ const createNotes = () => {
 export const playWorld = (
   take: Take,
   world: World,
-  notes?: ReturnType<typeof createNotes>,
+  notes?: { look(moment: Moment): void },
 ): Outcome => {
   const { fromSecond, movesAtSecond = Infinity, homes = HOMES, lies } = world;
   let table: Table = [];
   let [lostSeconds, wastedDials] = [0, 0];
   /** Whether ann's address is missing, how many others there are, and the moment at which the next one expires. */
-  const look = (second: number, home: string, cause: string, isAnnounced: boolean) => {
+  const look = (
+    second: number,
+    home: string,
+    cause: string,
+    isAnnounced: boolean,
+    sighting?: Sighting,
+  ) => {
     const live = table.filter(({ untilMs }) => second * 1_000 < untilMs);
     const addresses = live.map(({ address }) => address);
     const isLost = isAnnounced && !addresses.includes(home);
-    notes?.look(second, cause, addresses, isLost);
+    notes?.look({ second, cause, home, live, isLost, sighting });
     const wrong = addresses.filter((address) => address !== home).length;
     return { isLost, wrong, untilMs: Math.min(...live.map(({ untilMs }) => untilMs)) };
   };
@@ -130,12 +150,12 @@ export const playWorld = (
     const lie = lies && lieAt(second, lies);
     if (lie) {
       table = take(table, now, lie);
-      seen = look(second, home, `spoofed at ${lie.address}`, wasAnnounced);
+      seen = look(second, home, `spoofed at ${lie.address}`, wasAnnounced, lie);
     }
     const truth = truthAt(second, world, home);
     if (truth) {
       table = take(table, now, truth);
-      seen = look(second, home, `ann is announced at ${home}`, true);
+      seen = look(second, home, `ann is announced at ${home}`, true, truth);
     }
     if (seen.isLost) lostSeconds += 1;
     if (second % DIAL_SECONDS === 0) wastedDials += seen.wrong;
