@@ -223,7 +223,7 @@ const crashPicture: Picture<number, { readonly design: Design; readonly levels: 
             : [
                 superPeers > 6
                   ? 'almost no risk'
-                  : `risk 1 in ${grouped(SILENT_SHARE ** -superPeers).replaceAll(' ', '\u00A0')}`,
+                  : `risk 1 in ${grouped(SILENT_SHARE ** -superPeers)}`,
               ],
         }),
         mark: finding && { ...weakest, text: 'cut off too often' },

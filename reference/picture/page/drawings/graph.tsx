@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Box, Chip, Graph } from '../../drawing.ts';
 import { useSize } from '../window.ts';
 import { layersOf, type Vertex } from './layering.ts';
+import { withBreaks } from './line-breaks.ts';
 
 interface BoxProps {
   readonly box: Box;
@@ -39,7 +40,7 @@ const BoxView = ({ id, box, legend }: BoxProps & { readonly id: number }) => {
         {tone && legend[tone]} {parents.length > 0 && `with arrows to ${parents.join(', ')}`}
       </span>
       {lines.map((line, index) => (
-        <p key={index}>{line}</p>
+        <p key={index}>{withBreaks(line)}</p>
       ))}
       {members && <Members box={box} legend={legend} />}
       {wrong !== undefined && <p class="mistake">{wrong}</p>}

@@ -1,5 +1,6 @@
 /** A timeline: a row for each event, and in each lane a bar for as long as a state lasts. */
 import type { Chip, Timeline } from '../../drawing.ts';
+import { withBreaks } from './line-breaks.ts';
 
 type State = Chip | null | undefined;
 
@@ -8,9 +9,6 @@ const isOneBar = (above: State, below: State): boolean =>
   above!.text === below!.text &&
   above!.tone === below!.tone &&
   !above!.isWrong === !below!.isWrong;
-
-/** A narrow lane may break a word after `_` and before the port of an address. */
-const breakable = (text: string): string => text.replaceAll(/(?<=_)|(?=:\d)/g, '\u200B');
 
 interface TimelineProps {
   readonly timeline: Timeline;
@@ -22,7 +20,7 @@ const Event = ({ timeline, index }: TimelineProps & { readonly index: number }) 
   return (
     <li data-break={isBreak || undefined} data-wrong={wrong !== undefined || undefined}>
       <p class="event">
-        <small>{time}</small> <span>{text}</span>
+        <small>{time}</small> <span>{withBreaks(text)}</span>
       </p>
       {states.map((state, lane) => {
         if (!state) return null;
@@ -38,7 +36,7 @@ const Event = ({ timeline, index }: TimelineProps & { readonly index: number }) 
             data-continues={isOneBar(state, rows[index + 1]?.states[lane]) || undefined}
           >
             {!isContinued && <span class="spoken">{lanes[lane]}: </span>}
-            <span>{breakable(state.text)}</span>
+            <span>{withBreaks(state.text)}</span>
           </span>
         );
       })}
@@ -56,7 +54,7 @@ export const TimelineView = ({ timeline }: TimelineProps) => (
     <div class="lane-names" aria-hidden="true">
       {timeline.lanes.map((name, lane) => (
         <b key={lane} style={{ '--place': lane + 2 }}>
-          {breakable(name)}
+          {withBreaks(name)}
         </b>
       ))}
     </div>
