@@ -27,6 +27,7 @@ import {
   tellOfDeliveries,
 } from '#reference/commands/local-cluster.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
+import { fitted } from '#reference/terminal/fitted.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -40,11 +41,18 @@ import type { CallCounts } from './calls.ts';
 import type { Graft } from './guarding.ts';
 import { isOfNode } from './layer-labs.ts';
 import { NODE } from './limits.ts';
-import { story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
+import { LayerFault, story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
 import { survey } from './survey.ts';
 import { tellSwarm } from './swarm.ts';
-import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
-import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
+import {
+  definitionOf,
+  readTrouble,
+  troubleOfEnd,
+  troubleWords,
+  type Grafted,
+  type Trouble,
+} from './trouble.ts';
+import { fail, placed, print, unfinishedWords, whereText, type Naming } from '../naming.ts';
 
 const optionSpec: OptionSpec = { help: { summary: 'these lines' } };
 
@@ -133,7 +141,10 @@ const rehearse = async (
   const shared = grafts.filter(({ lab }) =>
     typeof everywhere === 'boolean' ? everywhere : everywhere.includes(lab.layer),
   );
-  const member = await memberWith('grafts', grafts, tally ? ['counts'] : []);
+  const member = await memberWith('grafts', grafts, [
+    ...(tally ? ['counts'] : []),
+    ...(story.createTap ? ['tap'] : []),
+  ]);
   // Without a program of its own, an actor finds others by mDNS on loopback.
   const reference = multicast ? undefined : NODE_ALONE;
   const other = shared.length > 0 ? await memberWith('shared', shared) : reference;
@@ -173,6 +184,12 @@ export type StoryEnding =
   | { readonly how: 'trouble'; readonly trouble: Trouble }
   | { readonly how: 'failed'; readonly error: unknown };
 
+const faultLines = ({ message, expected, symbol }: LayerFault, graft: Grafted): string[] => {
+  const found = definitionOf(symbol, [graft]);
+  const place = found ? whereText(found.where, graft.pathOf) : symbol;
+  return [...fitted([chalk.red(message), `expected: ${expected}`]), `look at ${place}`];
+};
+
 /** What is said of the end, and the exit code. */
 const conclude = async (
   ending: StoryEnding,
@@ -207,6 +224,8 @@ const conclude = async (
     case 'failed': {
       const { error } = ending;
       if (!(error instanceof Fault)) throw error;
+      if (error instanceof LayerFault)
+        return fail(naming, faultLines(error, grafts.at(-1)!), EXIT.failed);
       const ended = grafted.flatMap((actor) =>
         actor.ended === undefined ? [] : [`${actor.name} has ended by itself: ${actor.ended}`],
       );
@@ -310,7 +329,7 @@ const perform = async (
   say: Cast['say'],
 ): Promise<number> => {
   const story = (await naming.lab.story?.()) ?? commonStory;
-  const transport = await chooseTransport(printLine);
+  const transport = await chooseTransport(printLine, story.transport);
   return playNodes({ story, grafts, transport, say }, (ending, cast) =>
     conclude(ending, cast, naming, grafts),
   );

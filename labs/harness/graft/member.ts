@@ -17,18 +17,24 @@ import { startCoverage } from './coverage.ts';
 import { guardedLayers, type Watch } from './guard.ts';
 import { failed, guardProcess, leave, partsOf, type Graft } from './guarding.ts';
 import { NODE } from './limits.ts';
+import type { Tap } from './tap.ts';
 
 const optionSpec: OptionSpec = {
   grafts: { value: 'FILE', summary: "the learner's labs, bundled, as JSON" },
   multicast: { summary: 'finds others by mDNS on loopback' },
   counts: { summary: 'logs how often functions of the learner are called' },
+  tap: { summary: "runs the tap of the last lab's story" },
   data: { value: 'DIR', summary: "the node's home" },
   host: { value: 'ADDRESS', summary: 'where it listens, at a port of the system' },
   transport: { value: 'KIND', summary: 'the transport of its links, if that is not QUIC' },
 };
 
 /** The reference's layers with the learner's in the place of its own. */
-const graftedLayers = async (grafts: readonly Graft[], isCounted: boolean): Promise<NodeLayers> => {
+const graftedLayers = async (
+  grafts: readonly Graft[],
+  isCounted: boolean,
+  tap: Tap | undefined,
+): Promise<NodeLayers> => {
   const guard: Watch = { ...(await guardProcess(NODE)), failed };
   const counter = isCounted ? createCounter() : undefined;
   const layers = { ...referenceLayers };
@@ -36,24 +42,33 @@ const graftedLayers = async (grafts: readonly Graft[], isCounted: boolean): Prom
     const lab = findLab(graft.lab)!;
     const watch = counter?.counting(lab.layer, guard) ?? guard;
     const adapter = await lab.adapter!();
-    Object.assign(layers, guardedLayers(adapter(partsOf(graft, watch), { ...layers }), watch));
+    const own = partsOf(graft, watch);
+    const parts = graft === grafts.at(-1) && tap?.parts ? tap.parts(own) : own;
+    Object.assign(layers, guardedLayers(adapter(parts, { ...layers }), watch));
   }
-  return layers;
+  return { ...layers, ...guardedLayers(tap?.layers?.(layers) ?? {}, guard) };
+};
+
+/** Answers each message of the parent process. */
+const answerParent = (answer: (message: string) => unknown): void => {
+  process.on('message', (message: string) => {
+    void Promise.resolve(answer(message)).then((value) => process.send!(value));
+  });
+  // The listener must not keep the process alive after its node has stopped.
+  process.channel?.unref();
 };
 
 const run = async (): Promise<void> => {
   const { values } = readWords(process.argv.slice(2), optionSpec, 0);
   const word = (name: string): string => values.get(name)!;
   const grafts = JSON.parse(readFileSync(word('grafts'), 'utf8')) as readonly Graft[];
-  if (values.has('counts')) {
-    const takeCounts = await startCoverage(grafts);
-    process.on('message', () => void takeCounts().then((counts) => process.send!(counts)));
-    // The listener must not keep the process alive after its node has stopped.
-    process.channel?.unref();
-  }
+  if (values.has('counts')) answerParent(await startCoverage(grafts));
+  const story = values.has('tap') ? await findLab(grafts.at(-1)!.lab)!.story!() : undefined;
+  const tap = story?.createTap?.();
+  if (tap) answerParent(tap.answer);
   const daemon = await startDaemon({
     home: homeAt(word('data')),
-    layers: await graftedLayers(grafts, values.has('counts')),
+    layers: await graftedLayers(grafts, values.has('counts'), tap),
     layerReport: () => reportOn(grafts.map(({ lab }) => findLab(lab)!.layer)),
     settings: readSettings(),
     transport: (values.get('transport') ?? 'quic') as TransportKind,

@@ -3,6 +3,7 @@
  * cut heals; it is killed and comes back from its store. And what each holds, if they do not agree.
  */
 import chalk from 'chalk';
+import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { withinTime, type Actor } from '#reference/commands/node-process.ts';
 import type { Parts } from '#checkpoint';
@@ -15,6 +16,8 @@ import {
   pay,
   type LocalCluster,
 } from '#reference/commands/local-cluster.ts';
+import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import type { Tap } from './tap.ts';
 
 export interface Cast extends LocalCluster {
   readonly yours: Actor;
@@ -36,10 +39,27 @@ export interface Story {
   readonly absent?: readonly string[];
   /** The nodes find each other by mDNS on loopback: nobody needs to tell them an address. */
   readonly multicast?: boolean;
-  /** Entries come by the hundred: nobody reads a line for each. */
+  /** No line is printed when a node takes a record. */
   readonly quiet?: boolean;
-  /** Tells all of it. Rejects with the Fault of whatever did not happen in time. */
+  /** By default QUIC, if this computer has it. */
+  readonly transport?: TransportKind;
+  /** Called in the process of yours, before its node starts. */
+  readonly createTap?: () => Tap;
+  /** Tells all of it. Rejects with a `LayerFault`, or with the Fault of whatever did not happen in time. */
   tell(cast: Cast): Promise<void>;
+}
+
+/** A story has seen the learner's code give a wrong result. */
+export class LayerFault extends Fault {
+  readonly expected: string;
+  /** The learner's function to look at. */
+  readonly symbol: string;
+
+  constructor(saw: string, expected: string, symbol: string) {
+    super('usage', saw);
+    this.expected = expected;
+    this.symbol = symbol;
+  }
 }
 
 /**
@@ -55,6 +75,21 @@ export interface SwarmStory {
 const AGREE_MS = 6_000;
 /** To say what it holds; who has not answered by then does not. */
 const ANSWER_MS = 1_000;
+
+/** All nodes start, and none knows the address of another. */
+export const starting = async ({ actors, grafted, say }: Cast): Promise<void> => {
+  await Promise.all(actors.map((actor) => actor.start()));
+  for (const actor of actors) {
+    const whose = grafted.includes(actor) ? 'your layer' : 'reference';
+    say(`${pad(actor.name)} runs as process ${actor.pid} (${whose})`);
+  }
+};
+
+/** Each node connects to the two others. */
+export const connecting = async ({ yours, actors, say }: Cast): Promise<void> => {
+  await introduce(actors);
+  say(`the three nodes connect over ${yours.transport}`);
+};
 
 /** All nodes start and link; the first payments. Other stories may begin with it. */
 export const finding = async (cast: Cast): Promise<void> => {
