@@ -1,0 +1,71 @@
+/**
+ * The story of the graft: two nodes hold one record with its keys in different orders, and must compute one id.
+ *
+ * The nodes connect only afterwards. A node with a wrong canonical form cannot connect, and that would explain nothing.
+ */
+import chalk from 'chalk';
+import type { SignedRecord } from '#contracts/records.ts';
+import { agree, pad, pay } from '#reference/commands/local-cluster.ts';
+import { create as createContent } from '#reference/layers/content/content.ts';
+import { createChain, offer, payment } from '../harness/graft/entries.ts';
+import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
+import { askTap } from '../harness/graft/tap.ts';
+import { createTap, type Report } from './tap.ts';
+
+const TEXT_CHARACTERS = 44;
+const ID_CHARACTERS = 16;
+
+const excerpt = (text: string, from = 0): string => `${from > 0 ? '...' : ''}${text.slice(from, from + TEXT_CHARACTERS)}...`;
+
+const short = (id: string): string => id.slice(0, ID_CHARACTERS);
+
+/** An equal value whose keys stand in descending order, at every depth. */
+const reordered = (value: unknown): unknown => {
+  if (Array.isArray(value)) return value.map(reordered);
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).sort(([left], [right]) => (left < right ? 1 : -1));
+  return Object.fromEntries(entries.map(([key, each]) => [key, reordered(each)]));
+};
+
+/** Why yours has computed another id: the first difference in the canonical form, if there is one. */
+const faultOf = ({ id: _id, signature: _signature, ...content }: SignedRecord, form: string): LayerFault => {
+  const right = createContent().canonicalize(content);
+  if (!right.ok || right.value === form) {
+    const expected = 'the hash of the canonical form of the record, without its id and signature';
+    return new LayerFault('one record has two ids, although your canonical form is right', expected, 'nameOf');
+  }
+  const differsAt = right.value.split('').findIndex((character, index) => character !== form[index]);
+  const from = Math.max(0, differsAt - TEXT_CHARACTERS / 4);
+  return new LayerFault(`one record has two ids: yours writes ${excerpt(form, from)}`, excerpt(right.value, from), 'canonical');
+};
+
+const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<void> => {
+  say(chalk.bold(`${pad('dora')} pays ben 5 h; two nodes get the record, written in two ways`));
+  for (const [actor, value] of [[ann, record], [yours, reordered(record)]] as const) {
+    say(`${pad(actor.name)} reads  ${excerpt(JSON.stringify(value))}`);
+    await offer(actor, value);
+  }
+  const [ofAnn = ''] = (await ann.ask('ledger.head', {})).heads;
+  const { text = '', id = '', form = '' } = await askTap<Report>(yours);
+  if (text) say(`${pad('yours')} hashes ${excerpt(text)}`);
+  say(`${pad('ann')} computes the id ${short(ofAnn)}`);
+  say(`${pad('yours')} computes the id ${short(id)}`);
+  if (id !== ofAnn) throw faultOf(record, form);
+};
+
+export const story: Story = {
+  absent: ['dora'],
+  quiet: true,
+  createTap,
+  async tell(cast) {
+    const { yours, ben, say } = cast;
+    const dora = cast.absent[0]!;
+    await starting(cast);
+    const sign = await createChain(cast, dora);
+    await naming(cast, sign({ accounts: payment(dora, ben, 5), memo: 'roof of the "Café"' }));
+    say(chalk.bold('one id is one payment: dora must owe 5 h, not 10 h'));
+    await connecting(cast);
+    await pay(cast, yours, ben, '1');
+    await agree(cast, { yours: '-1.00', ben: '+6.00', dora: '-5.00', sum: '0.00' });
+  },
+};

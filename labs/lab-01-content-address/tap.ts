@@ -1,0 +1,31 @@
+/** The tap of the graft: what the learner's `nameOf` makes of the records that yours opens. */
+import type { Tap } from '../harness/graft/tap.ts';
+import { contentOf } from './parts.ts';
+
+/** The last call of `nameOf` for a signed record. */
+export interface Report {
+  /** The string that it hashed. */
+  readonly text?: string;
+  readonly id?: string;
+  /** What `canonical` gives for the content of that record. */
+  readonly form?: string;
+}
+
+export const createTap = (): Tap<Report> => {
+  let last: Report = {};
+  return {
+    parts(parts) {
+      const own = contentOf(parts);
+      const nameOf: typeof own.nameOf = (record, sha256) => {
+        if (!('id' in record && 'signature' in record)) return own.nameOf(record, sha256);
+        const { id: _id, signature: _signature, ...content } = record;
+        let text = '';
+        const id = own.nameOf(record, (given) => sha256((text = given)));
+        last = { text, id: String(id), form: String(own.canonical(content)) };
+        return id;
+      };
+      return { ...parts, content: { ...own, nameOf } };
+    },
+    answer: () => last,
+  };
+};
