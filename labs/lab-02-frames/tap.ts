@@ -1,0 +1,32 @@
+/** The tap of the graft: the chunks that the learner's decoder gets on the first connection of yours. */
+import type { Tap } from '../harness/graft/tap.ts';
+import type { Decoder } from './given.ts';
+
+/** For each call of `push`, the size of the chunk, and the number of bodies that came back. */
+export type Report = readonly { readonly bytes: number; readonly bodies: number }[];
+
+export const createTap = (): Tap<Report> => {
+  const pushes: Report[number][] = [];
+  let isFirst = true;
+  return {
+    parts(parts) {
+      const create = parts['frames']!['createDecoder'] as (bodyBytesMax: number) => Decoder;
+      const createDecoder: typeof create = (bodyBytesMax) => {
+        const decoder = create(bodyBytesMax);
+        if (!isFirst) return decoder;
+        isFirst = false;
+        return {
+          push(chunk) {
+            const bytes = chunk.length;
+            const found = decoder.push(chunk);
+            pushes.push({ bytes, bodies: Array.isArray(found) ? found.length : 0 });
+            return found;
+          },
+          end: () => decoder.end(),
+        };
+      };
+      return { ...parts, frames: { ...parts['frames'], createDecoder } };
+    },
+    answer: () => pushes,
+  };
+};
