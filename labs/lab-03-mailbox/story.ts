@@ -1,0 +1,85 @@
+/**
+ * The story of the graft: the handler of yours stalls, and more callers come than the learner's mailbox has slots.
+ *
+ * Which load it sheds is the learner's decision. So the story demands only a bounded queue, an answer for each caller,
+ * and one payment in the ledger for each caller who was told that it is done.
+ */
+import chalk from 'chalk';
+import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
+import { CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
+import { counted } from '#reference/terminal/text.ts';
+import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
+import { askTap, waitForTap } from '../harness/graft/tap.ts';
+import { createTap, type Report } from './tap.ts';
+
+const CALLERS = 50;
+
+const postsIn = ({ posts }: Report): number => Object.values(posts).reduce((sum, count) => sum + count, 0);
+
+/** Waits for requests to yours. Rejects as soon as the mailbox has lost one, whose caller would wait for a minute. */
+const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promise<Value> => {
+  let isSettled = false;
+  void Promise.allSettled([requests]).then(() => (isSettled = true));
+  await waitForTap<Report>(yours, 'an answer for each caller', ({ posts, open, running }) => {
+    const odd = Object.keys(posts).find((status) => status !== 'accepted' && status !== 'full');
+    if (odd) throw new LayerFault(`your open mailbox answers a post with ${odd}`, "'accepted' or 'full'", 'post');
+    // The shell calls `next` at once after each event, so an idle handler will get nothing more.
+    if (open > 0 && running === 0) {
+      const saw = `the handler is idle, and ${counted(open, 'accepted message has', 'accepted messages have')} no answer`;
+      throw new LayerFault(saw, 'what post has accepted, next begins and ends', 'next');
+    }
+    return isSettled;
+  });
+  return requests;
+};
+
+/** Returns the number of payments that were made. */
+const overloading = async (cast: Cast): Promise<number> => {
+  const { yours, say } = cast;
+  const call = (): Promise<boolean> => yours.ask('ledger.pay', { to: 'ann', amount: '1' }).then(() => true, () => false);
+  say(chalk.bold(`the handler of yours stalls; ${CALLERS} callers each ask it to pay ann 1 h`));
+  await askTap(yours, 'stall');
+  const calls = Promise.all(Array.from({ length: CALLERS }, call));
+  const { posts, open, running } = await waitForTap<Report>(yours, `${CALLERS} posts`, (report) => postsIn(report) >= CALLERS);
+  const { accepted = 0, full = 0 } = posts;
+  const waiting = open - running;
+  say(`${pad('yours')} accepts ${accepted}: ${running} in the handler, ${waiting} in ${CHANGES_WAITING_MAX} slots`);
+  say(`${pad('yours')} answers full to ${full} callers, at once`);
+  if (waiting > CHANGES_WAITING_MAX) {
+    const saw = `${waiting} messages wait in a mailbox with a capacity of ${CHANGES_WAITING_MAX}`;
+    throw new LayerFault(saw, "'full' for each caller who finds no free slot", 'post');
+  }
+
+  say(chalk.bold('the handler goes on'));
+  await askTap(yours, 'resume');
+  const served = (await answered(cast, calls)).filter((isServed) => isServed).length;
+  const paid = Number((await balancesOf(yours))['ann'] ?? 0);
+  say(`${pad('yours')} answers all ${accepted}: ${served} handled, ${accepted - served} shed; ann has got ${paid} h`);
+  if (paid !== served || served === 0) {
+    const saw = `${served} callers were told that they have paid, and the ledger has ${paid} payments`;
+    throw new LayerFault(saw, "a message is begun once, and ends as 'handled' when the handler is done", 'next');
+  }
+  return paid;
+};
+
+const recovering = async (cast: Cast): Promise<void> => {
+  const { yours, ann, say } = cast;
+  say(chalk.bold('the overload is over; a caller tries again'));
+  const before = await askTap<Report>(yours);
+  await answered(cast, pay(cast, yours, ann, '1')).catch(async (error: unknown) => {
+    if ((await askTap<Report>(yours)).posts['full'] === before.posts['full']) throw error;
+    throw new LayerFault('your mailbox is empty, and still answers full', 'an idle mailbox always accepts', 'post');
+  });
+};
+
+export const story: Story = {
+  quiet: true,
+  createTap,
+  async tell(cast) {
+    await starting(cast);
+    await answered(cast, connecting(cast));
+    const hours = (await overloading(cast)) + 1;
+    await recovering(cast);
+    await agree(cast, { yours: `-${hours}.00`, ann: `+${hours}.00`, sum: '0.00' });
+  },
+};

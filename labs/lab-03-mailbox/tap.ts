@@ -1,0 +1,71 @@
+/**
+ * The tap of the graft: it counts what happens in the mailbox for the requests of the node's owner. Between the commands
+ * `stall` and `resume` the handler waits, so the mailbox fills up on a computer of any speed.
+ */
+import type { CreateMailbox } from '#contracts/mailbox.ts';
+import type { Tap } from '../harness/graft/tap.ts';
+
+/** Numbers of messages. */
+export interface Report {
+  /** How often `post` gave each answer, since the last `stall`. */
+  readonly posts: { readonly [status: string]: number };
+  /** Accepted, and without an answer. */
+  readonly open: number;
+  /** In the handler. */
+  readonly running: number;
+}
+
+export const createTap = (): Tap<Report> => {
+  let posts: { [status: string]: number } = {};
+  let open = 0;
+  let running = 0;
+  let stall: Promise<void> | undefined;
+  let resume = (): void => {};
+
+  const tapped =
+    (create: CreateMailbox): CreateMailbox =>
+    (options) => {
+      // The node's other mailboxes, for streams of events, have no timeout.
+      if (!options.deadline) return create(options);
+      const mailbox = create<Parameters<typeof options.handle>[0]>({
+        ...options,
+        async handle(message, handling) {
+          running += 1;
+          try {
+            await stall;
+            await options.handle(message, handling);
+          } finally {
+            running -= 1;
+          }
+        },
+        ended(message, ending, error) {
+          open -= 1;
+          options.ended(message, ending, error);
+        },
+      });
+      return {
+        ...mailbox,
+        get length() {
+          return mailbox.length;
+        },
+        post(message) {
+          const status = mailbox.post(message);
+          posts[status] = (posts[status] ?? 0) + 1;
+          if (status === 'accepted') open += 1;
+          return status;
+        },
+      };
+    };
+
+  return {
+    layers: ({ mailbox }) => ({ mailbox: tapped(mailbox) }),
+    answer(command) {
+      if (command === 'resume') resume();
+      if (command === 'stall') {
+        posts = {};
+        stall = new Promise((resolve) => (resume = resolve));
+      }
+      return { posts, open, running };
+    },
+  };
+};
