@@ -1,136 +1,74 @@
-/**
- * The story of the graft: ann floods the node with the learner's gate, and ben's payments arrive all the same.
- *
- * A real node sends what its owner asks for. So ann's owner publishes notes as fast as her node takes them. Her
- * connection to ben is cut, so all that she sends goes to yours.
- */
+/** The story of the graft: Zoe, a stranger, floods the node with the learner's gate, and ben's payment gets through. */
 import chalk from 'chalk';
-import { Fault } from '#contracts/faults.ts';
+import type { RecordId } from '#contracts/identifiers.ts';
 import { RATES } from '#given/lab-04-trust-gate';
-import { within } from '#reference/commands/node-process.ts';
-import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
+import { agree, pad, pay } from '#reference/commands/local-cluster.ts';
+import { counted } from '#reference/terminal/text.ts';
+import { LEDGER_TOPIC } from '../harness/graft/entries.ts';
+import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
+import { askTap, waitForTap } from '../harness/graft/tap.ts';
+import { withVisitor, type Visitor } from '../harness/graft/visitor.ts';
+import { createTap, type Count, type Report } from './tap.ts';
 
-const TOPIC = 'garden:notes';
-const FLOOD_MS = 4_000;
-/** Notes that are under way at a time. */
-const LANES = 16;
-const PAYMENTS = 5;
-const ARRIVAL_MS = 6_000;
-/** On a busy machine the flood goes on after the payments, but not longer than this. */
-const FLOOD_MS_MAX = 20_000;
+const WAVE_MESSAGES = 500;
+/** Long enough to fill every bucket. */
+const LONG_PAUSE_MS = 5_000;
+/** Refills one token and a half, so rounding decides nothing. */
+const SHORT_PAUSE_MS = 150;
+const UNKNOWN_ID = '0'.repeat(64) as RecordId;
 
-/** Nobody trusts ann any more, so she is Isolated: the gate admits ten messages of hers in a second. */
-const distrusting = async ({ yours, ben, say }: Cast): Promise<void> => {
-  for (const actor of [yours, ben]) await actor.ask('trust.attest', { who: 'ann', score: 0 });
-  await within('yours to see ann as Isolated', ARRIVAL_MS, async () => {
-    const [ann] = await yours.ask('trust.list', { who: 'ann' });
-    return ann?.class === 'Isolated' ? true : undefined;
-  });
-  say('yours and ben say that they do not trust ann: she is Isolated now');
+/** Waits until the limiter has decided on so many messages of a peer, and says how. */
+const decided = async ({ yours, say }: Cast, name: string, did: string, messages: number): Promise<Count> => {
+  const isComplete = ({ [did]: count }: Report): boolean => count !== undefined && count.admitted + count.dropped >= messages;
+  const count = (await waitForTap(yours, `the messages of ${name} to reach your gate`, isComplete))[did]!;
+  say(`${pad('yours')} admits ${count.admitted} and drops ${count.dropped}: ${name} is ${count.trust}`);
+  return count;
 };
 
-/** Notes of ann until it is over. */
-const flooding = async ({ ann }: Cast, isOver: () => boolean): Promise<void> => {
-  const lane = async (): Promise<void> => {
-    for (let note = 1; !isOver(); note++) {
-      await ann.ask('gossip.publish', { topic: TOPIC, text: `note ${note}` });
-    }
+const checkWave = ({ trust, admitted }: Count, pauseMs: number): void => {
+  if (trust !== 'Isolated') {
+    throw new LayerFault(`nobody trusts Zoe, and her class is ${trust}`, 'Isolated for a score of 0', 'classOf');
+  }
+  const { burst, perSecond } = RATES.Isolated;
+  const tokens = Math.min(burst, Math.floor((perSecond * pauseMs) / 1_000));
+  if (admitted === tokens) return;
+  throw new LayerFault(
+    `your gate admits ${admitted} of Zoe's ${WAVE_MESSAGES} messages`,
+    `${tokens}, because her bucket holds ${burst} tokens and refills at ${perSecond} a second`,
+    'createLimiter',
+  );
+};
+
+const flooding = async (cast: Cast, zoe: Visitor): Promise<void> => {
+  const { yours, ben, say } = cast;
+  const { send } = await zoe.greet(yours);
+  const wave = async (pauseMs: number, deed: string): Promise<void> => {
+    await askTap(yours, `step ${pauseMs}`);
+    say(chalk.bold(`${pad('Zoe')} ${deed}`));
+    for (let sent = 0; sent < WAVE_MESSAGES; sent++) send({ type: 'request', topic: LEDGER_TOPIC, ids: [UNKNOWN_ID] });
+    checkWave(await decided(cast, 'Zoe', zoe.did, WAVE_MESSAGES), pauseMs);
   };
-  await Promise.all(Array.from({ length: LANES }, lane));
-};
 
-/** Payments of ben to yours, one after the other; gives the longest time until one arrived. */
-const paying = async (cast: Cast): Promise<number> => {
-  const { yours, ben } = cast;
-  let slowestMs = 0;
-  for (let paid = 1; paid <= PAYMENTS; paid++) {
-    const before = (await balancesOf(yours))['yours'];
-    const beganAt = performance.now();
-    await pay(cast, ben, yours, '1');
-    await within(`payment ${paid} of ben to arrive at yours`, ARRIVAL_MS, async () =>
-      (await balancesOf(yours))['yours'] === before ? undefined : true,
-    );
-    slowestMs = Math.max(slowestMs, performance.now() - beganAt);
-    await new Promise((resolve) => setTimeout(resolve, FLOOD_MS / PAYMENTS));
+  say('the kit holds the clock of your gate: a wave arrives at one moment');
+  await wave(LONG_PAUSE_MS, `connects with a new key, and sends ${WAVE_MESSAGES} messages`);
+  await wave(SHORT_PAUSE_MS, `sends ${WAVE_MESSAGES} more, ${SHORT_PAUSE_MS} ms later by that clock`);
+  await wave(LONG_PAUSE_MS, `saves up for ${LONG_PAUSE_MS / 1_000} s, and sends ${WAVE_MESSAGES} more`);
+  await pay({ ...cast, say: (line) => say(chalk.bold(`${line}, at the same moment`)) }, ben, yours, '4');
+  const { admitted, dropped } = await decided(cast, 'ben', ben.did, 1);
+  if (admitted === 0) {
+    const saw = `in Zoe's flood, your gate drops ${counted(dropped, 'message', 'messages')} of ben, and admits none`;
+    throw new LayerFault(saw, 'ben gets through, because each peer has its own token bucket', 'createLimiter');
   }
-  return slowestMs;
-};
-
-/** Messages that cost their sender something: the gate is asked about each. */
-const KINDS = ['announces', 'requests', 'responses', 'pull_requests'];
-
-const sentBy = async ({ ann }: Cast): Promise<number> => {
-  const { counters } = await ann.ask('network.stats');
-  return KINDS.reduce((sum, kind) => sum + (counters[`icn_gossip_${kind}_sent_total`] ?? 0), 0);
-};
-
-const refusedBy = async ({ yours }: Cast): Promise<number> =>
-  (await yours.ask('network.status')).counters['rate_exceeded'] ?? 0;
-
-/** How many messages of a stranger may be admitted in this time. */
-const allowedIn = (ms: number): number =>
-  Math.floor(RATES.Isolated.burst + (ms * RATES.Isolated.perSecond) / 1_000);
-
-/**
- * Waits until ann has sent so much that a gate without a limit must show, also after the wait for her last
- * messages. Rejects if she does not, because then the run says nothing about the gate.
- */
-const waitForFlood = async (cast: Cast, sentBefore: number, beganAt: number): Promise<void> => {
-  for (;;) {
-    const sent = (await sentBy(cast)) - sentBefore;
-    const passedMs = performance.now() - beganAt;
-    if (sent > allowedIn(passedMs + 2 * ARRIVAL_MS)) return;
-    if (passedMs > FLOOD_MS_MAX) {
-      throw new Fault(
-        'usage',
-        `there was no flood, so your gate was not tested: ann sent only ${sent} messages in ${FLOOD_MS_MAX / 1_000} s`,
-      );
-    }
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+  await askTap(yours, 'run');
 };
 
 export const story: Story = {
+  quiet: true,
+  createTap,
   async tell(cast) {
-    const { yours, ann, say } = cast;
-    await finding(cast);
-    await distrusting(cast);
-    await ann.ask('network.fault', { cut: ['ben'] });
-    for (const actor of [yours, ann]) await actor.ask('gossip.open', { topic: TOPIC });
-    say(chalk.bold(`${pad('ann')} sends notes to yours without a pause; ben pays`));
-    const [sent, refused] = [await sentBy(cast), await refusedBy(cast)];
-    const beganAt = performance.now();
-    let isOver = false;
-    const flood = flooding(cast, () => isOver);
-    let slowestMs: number;
-    try {
-      slowestMs = await paying(cast);
-      await waitForFlood(cast, sent, beganAt);
-    } finally {
-      isOver = true;
-    }
-    await flood;
-    const all = (await sentBy(cast)) - sent;
-    const look = async () => {
-      const lost = (await refusedBy(cast)) - refused;
-      const seconds = (performance.now() - beganAt) / 1_000;
-      return { lost, seconds, allowed: allowedIn(1_000 * seconds) };
-    };
-    // Some messages are still under way to the gate.
-    const isDone = ({ lost, allowed }: Awaited<ReturnType<typeof look>>) => all - lost <= allowed;
-    let seen = await look();
-    for (const untilMs = performance.now() + ARRIVAL_MS; !isDone(seen); seen = await look()) {
-      if (performance.now() > untilMs) break;
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    const { lost, seconds, allowed } = seen;
-    say(`${pad('ann')} sent ${all} messages in ${seconds.toFixed(1)} s, and ${allowed} are allowed`);
-    say(`${pad('yours')} admitted ${all - lost} of them, and dropped ${lost}`);
-    if (!isDone(seen)) {
-      throw new Fault('usage', 'your gate admits more messages of ann than her class allows');
-    }
-    say(`each of ben's ${PAYMENTS} payments arrived within ${Math.ceil(slowestMs)} ms`);
-    await agree(cast, { yours: '+12.00', ann: '-5.00', ben: '-7.00', sum: '0.00' }, ARRIVAL_MS);
+    await starting(cast);
+    await connecting(cast);
+    await withVisitor(cast, (zoe) => flooding(cast, zoe));
+    await agree(cast, { yours: '+4.00', ben: '-4.00', sum: '0.00' });
   },
 };
