@@ -17,7 +17,8 @@ import type { Adapter } from '../checkpoint.ts';
 /** Verdicts that the learner's code gives. */
 const RULED = ['unbalanced', 'unauthorised', 'over_limit', 'accepted'];
 
-const entryOf = (record: SignedRecord): Entry => ({
+/** A record as the learner's code gets it. */
+export const entryOf = (record: SignedRecord): Entry => ({
   id: record.id,
   author: record.author,
   links: linksOf(record),

@@ -1,69 +1,111 @@
 /**
- * The story of the graft: dora signs entries that a correct node would never sign, and the learner's ledger must give
- * them the verdicts that the reference gives. She has a key and no node, so each entry is imported into all three.
+ * The story of the graft: dora signs entries that a correct node would never sign, and one of hers arrives before its
+ * parent. She and cleo have keys and no nodes. The nodes connect only at the end, so the story decides the order.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
-import type { RecordId } from '#contracts/identifiers.ts';
-import type { EntryLine, SignedRecord } from '#contracts/records.ts';
-import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { agree, balancesOf, pad } from '#reference/commands/local-cluster.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
-import { create as createContent } from '#reference/layers/content/content.ts';
-import { create as createRecords } from '#reference/layers/records/records.ts';
-import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
+import { createChain, offer, payment } from '../harness/graft/entries.ts';
+import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
+import { askTap } from '../harness/graft/tap.ts';
+import { createTap, type Report } from './tap.ts';
 
-/** Amounts are in hundredths of an hour. */
-const debit = ({ did }: Actor, hours: number): EntryLine => ({ account: did, debit: String(100 * hours) });
-const credit = ({ did }: Actor, hours: number): EntryLine => ({ account: did, credit: String(100 * hours) });
+interface Scene {
+  readonly record: SignedRecord;
+  readonly deed: string;
+  /** What `add` must decide, in the words of the story. */
+  readonly expected: string;
+  readonly because: string;
+  /** The function to look at if it decides something else. */
+  readonly symbol: string;
+}
 
-const lastEntryOf = async (actor: Actor): Promise<SignedRecord> => {
-  const records = (await actor.ask('ledger.export', {})).map((line) => JSON.parse(line) as SignedRecord);
-  return records.findLast(({ kind, author }) => kind === 'icn/entry/1' && author === actor.did)!;
+const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
+  const [cleo, dora] = cast.absent as [Actor, Actor];
+  const [byCleo, byDora] = [await createChain(cast, cleo), await createChain(cast, dora)];
+  const first = byCleo({ accounts: payment(cleo, dora, 5) });
+  const second = byCleo({ accounts: payment(cleo, dora, 3) });
+  return [
+    {
+      record: first,
+      deed: 'pays dora 5 h',
+      expected: 'cleo#1 accepted',
+      because: 'cleo may owe 100 h',
+      symbol: 'verdictOf',
+    },
+    {
+      record: byDora({ accounts: payment(dora, cleo, 101) }),
+      deed: 'pays cleo 101 h, without parents; the credit limit is 100 h',
+      expected: 'dora#1 over_limit',
+      because: 'the 5 h of cleo#1 are not in its causal history',
+      symbol: 'verdictOf',
+    },
+    {
+      record: byDora({ accounts: payment(cleo, dora, 9) }),
+      deed: 'takes 9 h from cleo',
+      expected: 'dora#2 unauthorised',
+      because: 'only the author can lose by an entry',
+      symbol: 'objection',
+    },
+    {
+      record: byDora({ accounts: [payment(dora, cleo, 9)[0], payment(dora, cleo, 1)[1]] }),
+      deed: 'gives cleo 9 h, and costs dora only 1 h',
+      expected: 'dora#3 unbalanced',
+      because: 'its debits and credits differ',
+      symbol: 'objection',
+    },
+    {
+      record: byDora({ accounts: payment(dora, cleo, 108) }, [second.id]),
+      deed: 'pays cleo 108 h, and arrives before its parent cleo#2',
+      expected: 'nothing',
+      because: 'an entry waits until all its parents have a verdict',
+      symbol: 'add',
+    },
+    {
+      record: second,
+      deed: 'arrives: it pays dora 3 h more',
+      expected: 'cleo#2 accepted, dora#4 accepted',
+      because: 'dora#4 has waited for this parent, and 5 + 3 - 108 is within the limit',
+      symbol: 'add',
+    },
+  ];
 };
 
-/** Returns a function that signs the next entry of `author`, in the ledger of `other`. */
-const createChain = async (author: Actor, other: SignedRecord) => {
-  const { signer } = await readIdentity(author.home);
-  const { network, topic, timestamp } = other;
-  const { sign } = createRecords({ content: createContent(), network });
-  let last: SignedRecord | undefined;
-  return (accounts: readonly EntryLine[], parents: readonly RecordId[] = []): SignedRecord => {
-    const chain = { author: author.did, sequence: (last?.sequence ?? 0) + 1, previous: last?.id ?? null };
-    last = sign({ kind: 'icn/entry/1', network, topic, ...chain, parents, timestamp, body: { accounts } }, signer);
-    return last;
-  };
-};
-
-/** Gives an entry to all nodes. It must move hours on yours exactly if it does so on the reference. */
-const offer = async ({ yours, ann, actors, say }: Cast, deed: string, record: SignedRecord): Promise<void> => {
-  say(chalk.bold(`${pad('dora')} ${deed}`));
-  const sums = () => Promise.all([yours, ann].map(async (actor) => JSON.stringify(await balancesOf(actor))));
-  const before = await sums();
-  for (const actor of actors) await actor.ask('ledger.import', { lines: [JSON.stringify(record)] });
-  const [own, reference] = (await sums()).map((after, index) => (after === before[index] ? 'moves no hours' : 'moves hours'));
-  if (own !== reference) {
-    throw new Fault('usage', `entry ${record.sequence} of dora ${own} in your ledger, and ${reference} in the reference`);
-  }
-  say(`${pad('yours')} ${own}, like the reference`);
+/** Throws unless yours shows the balances of ann, who has the same entries. */
+const compareBalances = async ({ yours, ann, absent }: Cast): Promise<void> => {
+  const [own, right] = [await balancesOf(yours), await balancesOf(ann)];
+  const name = absent.find((each) => own[each.name] !== right[each.name])?.name;
+  if (name === undefined) return;
+  const expected = `${right[name]}, the sum of the accepted entries`;
+  throw new LayerFault(`in your ledger, ${name} has ${own[name]}`, expected, 'balances');
 };
 
 export const story: Story = {
-  absent: ['dora'],
+  absent: ['cleo', 'dora'],
+  quiet: true,
+  createTap,
   async tell(cast) {
-    const { ann, ben } = cast;
-    const dora = cast.absent[0]!;
-    await finding(cast);
-    await pay(cast, ben, dora, '5');
-    await agree(cast, { yours: '+7.00', ann: '-5.00', ben: '-7.00', dora: '+5.00', sum: '0.00' });
-    const ofBen = await lastEntryOf(ben);
-    const next = await createChain(dora, ofBen);
-    const payment = [debit(ann, 5), credit(dora, 5)];
-    await offer(cast, 'pays ben 100 h, exactly her credit limit', next([debit(ben, 100), credit(dora, 100)]));
-    await offer(cast, "pays ann 5 h, without ben's payment in her causal history", next(payment));
-    await offer(cast, 'takes 5 h from ann', next([debit(dora, 5), credit(ann, 5)]));
-    await offer(cast, 'gives ann 9 h, and loses only 1 h', next([debit(ann, 9), credit(dora, 1)], [ofBen.id]));
-    await offer(cast, "pays ann 5 h again, with ben's payment in her causal history", next(payment));
-    await agree(cast, { yours: '+7.00', ann: '0.00', ben: '+93.00', dora: '-100.00', sum: '0.00' });
+    const { yours, actors, absent, say } = cast;
+    await starting(cast);
+    const names = new Map<string, string>();
+    for (const { record, deed, expected, because, symbol } of await scenesOf(cast)) {
+      const name = `${absent.find(({ did }) => did === record.author)!.name}#${record.sequence}`;
+      names.set(record.id, name);
+      say(chalk.bold(`${pad(name)} ${deed}`));
+      for (const actor of actors) await offer(actor, record);
+      const decisions = (await askTap<Report>(yours))[record.id];
+      if (!decisions) throw new Fault('usage', `${name} has not reached your ledger: another layer has refused it`);
+      const saw = decisions.map(({ id, verdict }) => `${names.get(id) ?? id} ${verdict}`).sort().join(', ') || 'nothing';
+      say(`${pad('yours')} decides ${saw}`);
+      if (saw !== expected) {
+        const place = decisions.length === 1 ? symbol : 'add';
+        throw new LayerFault(`when ${name} arrives, your ledger decides ${saw}`, `${expected}, because ${because}`, place);
+      }
+      await compareBalances(cast);
+    }
+    await connecting(cast);
+    await agree(cast, { cleo: '+100.00', dora: '-100.00', sum: '0.00' });
   },
 };
