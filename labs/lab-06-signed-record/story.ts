@@ -1,51 +1,99 @@
 /**
- * The story of the graft: ben forges records of ann, and the learner's code must refuse each of them.
+ * The story of the graft: cleo forges a record of dora, and then poses as ann with signatures that ann has really made.
  *
- * All three nodes run the learner's layer, because a Hello convinces only nodes that build the same message.
+ * All three nodes run the learner's layer, because a Hello convinces only nodes that build the same message. They use
+ * WebTransport, where only the Hello proves who has dialled. QUIC would stop cleo before the learner's code is asked.
  */
 import chalk from 'chalk';
-import { Fault } from '#contracts/faults.ts';
-import type { Draft, SignedRecord } from '#contracts/records.ts';
+import type { Hello } from '#contracts/messages.ts';
+import type { Draft } from '#contracts/records.ts';
 import { agree, pad } from '#reference/commands/local-cluster.ts';
+import type { Actor } from '#reference/commands/node-process.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
-import { idOf, sealed } from './people.ts';
+import { createChain, offer, payment } from '../harness/graft/entries.ts';
+import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
+import { waitForTap } from '../harness/graft/tap.ts';
+import { newNonce, withVisitor, type Visitor } from '../harness/graft/visitor.ts';
+import { sealed } from './people.ts';
+import { createTap, type Report } from './tap.ts';
 
-/** The next entry of ann, in which she pays ben. Amounts are in hundredths of an hour. */
-const nextOfAnn = async ({ ann, ben }: Cast, hours: number): Promise<Draft<'icn/entry/1'>> => {
-  const records = (await ann.ask('ledger.export', {})).map((line) => JSON.parse(line) as SignedRecord<'icn/entry/1'>);
-  const { id, signature: _, ...last } = records.findLast(({ kind, author }) => kind === 'icn/entry/1' && author === ann.did)!;
-  const amount = String(100 * hours);
-  const accounts = [
-    { account: ben.did, debit: amount },
-    { account: ann.did, credit: amount },
-  ];
-  return { ...last, sequence: last.sequence + 1, previous: id, body: { accounts } };
+const forging = async (cast: Cast): Promise<void> => {
+  const { yours, say } = cast;
+  const [cleo, dora] = cast.absent as [Actor, Actor];
+  const isAccepted = async (deed: string, record: object): Promise<boolean> => {
+    say(chalk.bold(`${pad('cleo')} ${deed}`));
+    const { taken, reasons } = await offer(yours, record);
+    say(`${pad('yours')} ${taken > 0 ? 'accepts it' : `refuses it: ${reasons.join(', ').replaceAll('record_', '')}`}`);
+    return taken > 0;
+  };
+  const genuine = (await createChain(cast, dora))({ accounts: payment(dora, cleo, 1) });
+  const { id, signature, ...content } = genuine;
+  const forged = { ...content, body: { accounts: payment(dora, cleo, 50) } } as Draft;
+  const { signer } = await readIdentity(cleo.home);
+  const saw = 'yours accepts a forgery: dora pays 50 h, and has signed for 1 h';
+  if (await isAccepted("changes dora's payment from 1 h to 50 h", { ...forged, id, signature })) {
+    throw new LayerFault(saw, 'id_mismatch, because the id is not the hash of this content', 'open');
+  }
+  if (await isAccepted('computes the new id, and signs it with her own key', sealed(forged, signer))) {
+    throw new LayerFault(saw, 'signature_invalid, because the author has not signed this id', 'open');
+  }
+  if (!(await isAccepted('passes on the record as dora signed it', genuine))) {
+    throw new LayerFault('yours refuses a genuine record of dora', 'accepted, whatever records came before', 'open');
+  }
 };
 
-/** Gives a record to yours, which must store it exactly if it is genuine. */
-const offer = async ({ yours, say }: Cast, deed: string, record: SignedRecord, isGenuine = false): Promise<void> => {
-  say(chalk.bold(`${pad('ben')} ${deed}`));
-  const { taken, reasons } = await yours.ask('ledger.import', { lines: [JSON.stringify(record)] });
-  if (taken > 0 !== isGenuine) {
-    throw new Fault('usage', `your open ${isGenuine ? 'refuses a genuine' : 'accepts a forged'} record of ann`);
+/** A Hello of ann, and her signature. */
+interface Recording {
+  readonly hello: Hello;
+  readonly signature: string;
+}
+
+const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> => {
+  /** cleo greets ann in the name of yours. ann signs before she finds out that this is a lie. */
+  const recordAnn = async (nonce: string): Promise<Recording> => {
+    const { link, send, receive } = await cleo.dial(ann);
+    const hello = await receive('hello');
+    send({ ...hello, did: yours.did, nonce });
+    const { signature } = await receive('hello-proof');
+    link.close();
+    return { hello, signature };
+  };
+  /** cleo greets yours in the name of ann, with what `answer` gives for the nonce of yours. */
+  const isBelieved = async (deed: string, answer: (nonce: string) => Recording | Promise<Recording>): Promise<boolean> => {
+    say(chalk.bold(`${pad('cleo')} ${deed}`));
+    const { link, send, receive } = await cleo.dial(yours);
+    const { nonce } = await receive('hello');
+    const { hello, signature } = await answer(nonce);
+    send(hello);
+    send({ type: 'hello-proof', nonce, signature });
+    const verdicts = await waitForTap<Report>(yours, 'yours to verify the Hello', (report) => link.binding in report);
+    const isConvinced = verdicts[link.binding]!;
+    say(`${pad('yours')} ${isConvinced ? 'believes that cleo is ann' : 'refuses the Hello'}`);
+    return isConvinced;
+  };
+
+  const old = await recordAnn(newNonce());
+  if (await isBelieved('has recorded a signed Hello of ann, and replays it to yours', () => old)) {
+    const saw = 'a replay attack succeeds: an old signature of ann convinces yours';
+    throw new LayerFault(saw, 'a refusal, because ann signed before yours chose its challenge', 'helloText');
   }
-  say(`${pad('yours')} ${isGenuine ? 'accepts it' : `refuses it: ${reasons.join(', ')}`}`);
+  if (await isBelieved("passes the nonce of yours to ann, and ann's signature back", recordAnn)) {
+    const saw = 'a man in the middle succeeds: a relayed signature of ann convinces yours';
+    throw new LayerFault(saw, 'a refusal, because ann signed on another connection', 'helloText');
+  }
 };
 
 export const story: Story = {
   everywhere: true,
+  absent: ['cleo', 'dora'],
+  quiet: true,
+  transport: 'webtransport',
+  createTap,
   async tell(cast) {
-    const { ann, ben, say } = cast;
-    await finding(cast);
-    const genuine = sealed(await nextOfAnn(cast, 1), (await readIdentity(ann.home)).signer);
-    const forged = await nextOfAnn(cast, 50);
-    say(`${pad('ann')} signs that ben provided 1 h, and gives the record to ben`);
-    await offer(cast, 'changes it to 50 h', { ...genuine, ...forged });
-    await offer(cast, 'computes the id again', { ...genuine, ...forged, id: idOf(forged) });
-    await offer(cast, 'signs the new id with his own key', sealed(forged, (await readIdentity(ben.home)).signer));
-    await offer(cast, 'passes on the record as ann signed it', genuine, true);
-    await agree(cast, { yours: '+7.00', ann: '-6.00', ben: '-1.00', sum: '0.00' });
-    say('nobody attacked a Hello: that is the subject of 06.7');
+    await starting(cast);
+    await forging(cast);
+    await withVisitor(cast, (cleo) => posing(cast, cleo));
+    await connecting(cast);
+    await agree(cast, { cleo: '+1.00', dora: '-1.00', sum: '0.00' });
   },
 };
