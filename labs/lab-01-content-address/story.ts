@@ -4,6 +4,7 @@
  * The nodes connect only afterwards. A node with a wrong canonical form cannot connect, and that would explain nothing.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import { agree, pad, pay } from '#reference/commands/local-cluster.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
@@ -12,10 +13,15 @@ import { connecting, LayerFault, starting, type Cast, type Story } from '../harn
 import { askTap } from '../harness/graft/tap.ts';
 import { createTap, type Report } from './tap.ts';
 
+const NAME_OF: Place = { file: 'content.ts', symbol: 'nameOf' };
+const CANONICAL: Place = { file: 'content.ts', symbol: 'canonical' };
+const READ: Place = { file: 'content.ts', symbol: 'read' };
+
 const TEXT_CHARACTERS = 44;
 const ID_CHARACTERS = 16;
 
-const excerpt = (text: string, from = 0): string => `${from > 0 ? '...' : ''}${text.slice(from, from + TEXT_CHARACTERS)}...`;
+const excerpt = (text: string, from = 0): string =>
+  `${from > 0 ? '...' : ''}${text.slice(from, from + TEXT_CHARACTERS)}...`;
 
 const short = (id: string): string => id.slice(0, ID_CHARACTERS);
 
@@ -32,25 +38,35 @@ const faultOf = ({ id: _id, signature: _signature, ...content }: SignedRecord, f
   const right = createContent().canonicalize(content);
   if (!right.ok || right.value === form) {
     const expected = 'the hash of the canonical form of the record, without its id and signature';
-    return new LayerFault('one record has two ids, although your canonical form is right', expected, 'nameOf');
+    return new LayerFault('one record has two ids, although your canonical form is right', expected, NAME_OF);
   }
   const differsAt = right.value.split('').findIndex((character, index) => character !== form[index]);
   const from = Math.max(0, differsAt - TEXT_CHARACTERS / 4);
-  return new LayerFault(`one record has two ids: yours writes ${excerpt(form, from)}`, excerpt(right.value, from), 'canonical');
+  return new LayerFault(
+    `one record has two ids: yours writes ${excerpt(form, from)}`,
+    excerpt(right.value, from),
+    CANONICAL,
+  );
 };
 
 const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<void> => {
   say(chalk.bold(`${pad('dora')} pays ben 5 h; two nodes get the record, written in two ways`));
-  for (const [actor, value] of [[ann, record], [yours, reordered(record)]] as const) {
+  for (const [actor, value] of [
+    [ann, record],
+    [yours, reordered(record)],
+  ] as const) {
     say(`${pad(actor.name)} reads  ${excerpt(JSON.stringify(value))}`);
     await offer(actor, value);
   }
   const [ofAnn = ''] = (await ann.ask('ledger.head', {})).heads;
-  const { text = '', id = '', form = '' } = await askTap<Report>(yours);
+  const { text = '', id = '', form = '', isRead } = await askTap<Report>(yours);
   if (text) say(`${pad('yours')} hashes ${excerpt(text)}`);
   say(`${pad('ann')} computes the id ${short(ofAnn)}`);
   say(`${pad('yours')} computes the id ${short(id)}`);
   if (id !== ofAnn) throw faultOf(record, form);
+  if (!isRead) {
+    throw new LayerFault('yours refuses the string that it has hashed', 'a canonical form is always accepted', READ);
+  }
 };
 
 export const story: Story = {

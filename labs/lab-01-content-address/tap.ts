@@ -9,6 +9,8 @@ export interface Report {
   readonly id?: string;
   /** What `canonical` gives for the content of that record. */
   readonly form?: string;
+  /** Whether `read` accepts that form. */
+  readonly isRead?: boolean;
 }
 
 export const createTap = (): Tap<Report> => {
@@ -21,7 +23,8 @@ export const createTap = (): Tap<Report> => {
         const { id: _id, signature: _signature, ...content } = record;
         let text = '';
         const id = own.nameOf(record, (given) => sha256((text = given)));
-        last = { text, id: String(id), form: String(own.canonical(content)) };
+        const form = String(own.canonical(content));
+        last = { text, id: String(id), form, isRead: own.read(form) !== undefined };
         return id;
       };
       return { ...parts, content: { ...own, nameOf } };

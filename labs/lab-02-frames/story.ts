@@ -23,11 +23,14 @@ const newPing = (): Uint8Array => frameOf({ type: 'ping', nonce: newNonce() });
 /** Sends one chunk, and says what the learner's `push` made of it. */
 const sendChunk = async ({ yours, say }: Cast, { link }: Connection, chunk: Uint8Array): Promise<void> => {
   const before = (await askTap<Report>(yours)).length;
-  const hasArrived = (all: Report): boolean => all.slice(before).reduce((sum, { bytes }) => sum + bytes, 0) >= chunk.length;
+  const hasArrived = (all: Report): boolean =>
+    all.slice(before).reduce((sum, { bytes }) => sum + bytes, 0) >= chunk.length;
   link.send(chunk);
   const pushes = await waitForTap(yours, 'the chunk to reach your decoder', hasArrived);
   for (const { bytes, bodies } of pushes.slice(before)) {
-    say(`${pad('yours')} push gets ${counted(bytes, 'byte', 'bytes')}, and returns ${counted(bodies, 'body', 'bodies')}`);
+    say(
+      `${pad('yours')} push gets ${counted(bytes, 'byte', 'bytes')}, and returns ${counted(bodies, 'body', 'bodies')}`,
+    );
   }
 };
 

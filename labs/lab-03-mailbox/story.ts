@@ -5,12 +5,16 @@
  * and one payment in the ledger for each caller who was told that it is done.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
 import { CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
 import { askTap, waitForTap } from '../harness/graft/tap.ts';
 import { createTap, type Report } from './tap.ts';
+
+const POST: Place = { file: 'mailbox.ts', symbol: 'post' };
+const NEXT: Place = { file: 'mailbox.ts', symbol: 'next' };
 
 const CALLERS = 50;
 
@@ -22,11 +26,11 @@ const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promi
   void Promise.allSettled([requests]).then(() => (isSettled = true));
   await waitForTap<Report>(yours, 'an answer for each caller', ({ posts, open, running }) => {
     const odd = Object.keys(posts).find((status) => status !== 'accepted' && status !== 'full');
-    if (odd) throw new LayerFault(`your open mailbox answers a post with ${odd}`, "'accepted' or 'full'", 'post');
+    if (odd) throw new LayerFault(`your open mailbox answers a post with ${odd}`, "'accepted' or 'full'", POST);
     // The shell calls `next` at once after each event, so an idle handler will get nothing more.
     if (open > 0 && running === 0) {
       const saw = `the handler is idle, and ${counted(open, 'accepted message has', 'accepted messages have')} no answer`;
-      throw new LayerFault(saw, 'what post has accepted, next begins and ends', 'next');
+      throw new LayerFault(saw, 'what post has accepted, next begins and ends', NEXT);
     }
     return isSettled;
   });
@@ -36,18 +40,27 @@ const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promi
 /** Returns the number of payments that were made. */
 const overloading = async (cast: Cast): Promise<number> => {
   const { yours, say } = cast;
-  const call = (): Promise<boolean> => yours.ask('ledger.pay', { to: 'ann', amount: '1' }).then(() => true, () => false);
+  const call = (): Promise<boolean> =>
+    yours.ask('ledger.pay', { to: 'ann', amount: '1' }).then(
+      () => true,
+      () => false,
+    );
   say(chalk.bold(`the handler of yours stalls; ${CALLERS} callers each ask it to pay ann 1 h`));
   await askTap(yours, 'stall');
   const calls = Promise.all(Array.from({ length: CALLERS }, call));
-  const { posts, open, running } = await waitForTap<Report>(yours, `${CALLERS} posts`, (report) => postsIn(report) >= CALLERS);
+  const { posts, open, waiting } = await waitForTap<Report>(
+    yours,
+    `${CALLERS} posts`,
+    (report) => postsIn(report) >= CALLERS,
+  );
   const { accepted = 0, full = 0 } = posts;
-  const waiting = open - running;
-  say(`${pad('yours')} accepts ${accepted}: ${running} in the handler, ${waiting} in ${CHANGES_WAITING_MAX} slots`);
+  const begun = open - waiting;
+  if (begun > 1) throw new LayerFault(`your mailbox has begun ${begun} messages at once`, 'one at a time', NEXT);
+  say(`${pad('yours')} accepts ${accepted}: ${begun} in the handler, ${waiting} in ${CHANGES_WAITING_MAX} slots`);
   say(`${pad('yours')} answers full to ${full} callers, at once`);
-  if (waiting > CHANGES_WAITING_MAX) {
-    const saw = `${waiting} messages wait in a mailbox with a capacity of ${CHANGES_WAITING_MAX}`;
-    throw new LayerFault(saw, "'full' for each caller who finds no free slot", 'post');
+  if (waiting > CHANGES_WAITING_MAX || (waiting === CHANGES_WAITING_MAX && full === 0)) {
+    const saw = `your mailbox has ${CHANGES_WAITING_MAX} slots, and accepts ${accepted} messages while the handler stalls`;
+    throw new LayerFault(saw, "'full' for each caller who finds no free slot", POST);
   }
 
   say(chalk.bold('the handler goes on'));
@@ -57,7 +70,7 @@ const overloading = async (cast: Cast): Promise<number> => {
   say(`${pad('yours')} answers all ${accepted}: ${served} handled, ${accepted - served} shed; ann has got ${paid} h`);
   if (paid !== served || served === 0) {
     const saw = `${served} callers were told that they have paid, and the ledger has ${paid} payments`;
-    throw new LayerFault(saw, "a message is begun once, and ends as 'handled' when the handler is done", 'next');
+    throw new LayerFault(saw, "a message is begun once, and ends as 'handled' when the handler is done", NEXT);
   }
   return paid;
 };
@@ -68,7 +81,7 @@ const recovering = async (cast: Cast): Promise<void> => {
   const before = await askTap<Report>(yours);
   await answered(cast, pay(cast, yours, ann, '1')).catch(async (error: unknown) => {
     if ((await askTap<Report>(yours)).posts['full'] === before.posts['full']) throw error;
-    throw new LayerFault('your mailbox is empty, and still answers full', 'an idle mailbox always accepts', 'post');
+    throw new LayerFault('your mailbox is empty, and still answers full', 'an idle mailbox always accepts', POST);
   });
 };
 

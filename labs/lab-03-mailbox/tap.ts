@@ -3,6 +3,7 @@
  * `stall` and `resume` the handler waits, so the mailbox fills up on a computer of any speed.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
+import { CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
 import type { Tap } from '../harness/graft/tap.ts';
 
 /** Numbers of messages. */
@@ -11,6 +12,8 @@ export interface Report {
   readonly posts: { readonly [status: string]: number };
   /** Accepted, and without an answer. */
   readonly open: number;
+  /** Accepted, and not begun. */
+  readonly waiting: number;
   /** In the handler. */
   readonly running: number;
 }
@@ -19,14 +22,15 @@ export const createTap = (): Tap<Report> => {
   let posts: { [status: string]: number } = {};
   let open = 0;
   let running = 0;
+  let waiting = (): number => 0;
   let stall: Promise<void> | undefined;
   let resume = (): void => {};
 
   const tapped =
     (create: CreateMailbox): CreateMailbox =>
     (options) => {
-      // The node's other mailboxes, for streams of events, have no timeout.
-      if (!options.deadline) return create(options);
+      // The node's other mailboxes, for streams of events, are larger.
+      if (options.lengthMax !== CHANGES_WAITING_MAX) return create(options);
       const mailbox = create<Parameters<typeof options.handle>[0]>({
         ...options,
         async handle(message, handling) {
@@ -43,6 +47,7 @@ export const createTap = (): Tap<Report> => {
           options.ended(message, ending, error);
         },
       });
+      waiting = () => mailbox.length;
       return {
         ...mailbox,
         get length() {
@@ -65,7 +70,7 @@ export const createTap = (): Tap<Report> => {
         posts = {};
         stall = new Promise((resolve) => (resume = resolve));
       }
-      return { posts, open, running };
+      return { posts, open, waiting: waiting(), running };
     },
   };
 };

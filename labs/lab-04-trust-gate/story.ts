@@ -1,5 +1,6 @@
 /** The story of the graft: Zoe, a stranger, floods the node with the learner's gate, and ben's payment gets through. */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { RATES } from '#given/lab-04-trust-gate';
 import { agree, pad, pay } from '#reference/commands/local-cluster.ts';
@@ -10,6 +11,9 @@ import { askTap, waitForTap } from '../harness/graft/tap.ts';
 import { withVisitor, type Visitor } from '../harness/graft/visitor.ts';
 import { createTap, type Count, type Report } from './tap.ts';
 
+const CLASS_OF: Place = { file: 'trust.ts', symbol: 'classOf' };
+const CREATE_LIMITER: Place = { file: 'trust.ts', symbol: 'createLimiter' };
+
 const WAVE_MESSAGES = 500;
 /** Long enough to fill every bucket. */
 const LONG_PAUSE_MS = 5_000;
@@ -19,7 +23,8 @@ const UNKNOWN_ID = '0'.repeat(64) as RecordId;
 
 /** Waits until the limiter has decided on so many messages of a peer, and says how. */
 const decided = async ({ yours, say }: Cast, name: string, did: string, messages: number): Promise<Count> => {
-  const isComplete = ({ [did]: count }: Report): boolean => count !== undefined && count.admitted + count.dropped >= messages;
+  const isComplete = ({ [did]: count }: Report): boolean =>
+    count !== undefined && count.admitted + count.dropped >= messages;
   const count = (await waitForTap(yours, `the messages of ${name} to reach your gate`, isComplete))[did]!;
   say(`${pad('yours')} admits ${count.admitted} and drops ${count.dropped}: ${name} is ${count.trust}`);
   return count;
@@ -27,7 +32,7 @@ const decided = async ({ yours, say }: Cast, name: string, did: string, messages
 
 const checkWave = ({ trust, admitted }: Count, pauseMs: number): void => {
   if (trust !== 'Isolated') {
-    throw new LayerFault(`nobody trusts Zoe, and her class is ${trust}`, 'Isolated for a score of 0', 'classOf');
+    throw new LayerFault(`nobody trusts Zoe, and her class is ${trust}`, 'Isolated for a score of 0', CLASS_OF);
   }
   const { burst, perSecond } = RATES.Isolated;
   const tokens = Math.min(burst, Math.floor((perSecond * pauseMs) / 1_000));
@@ -35,7 +40,7 @@ const checkWave = ({ trust, admitted }: Count, pauseMs: number): void => {
   throw new LayerFault(
     `your gate admits ${admitted} of Zoe's ${WAVE_MESSAGES} messages`,
     `${tokens}, because her bucket holds ${burst} tokens and refills at ${perSecond} a second`,
-    'createLimiter',
+    CREATE_LIMITER,
   );
 };
 
@@ -57,7 +62,7 @@ const flooding = async (cast: Cast, zoe: Visitor): Promise<void> => {
   const { admitted, dropped } = await decided(cast, 'ben', ben.did, 1);
   if (admitted === 0) {
     const saw = `in Zoe's flood, your gate drops ${counted(dropped, 'message', 'messages')} of ben, and admits none`;
-    throw new LayerFault(saw, 'ben gets through, because each peer has its own token bucket', 'createLimiter');
+    throw new LayerFault(saw, 'ben gets through, because each peer has its own token bucket', CREATE_LIMITER);
   }
   await askTap(yours, 'run');
 };

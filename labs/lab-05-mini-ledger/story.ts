@@ -3,6 +3,7 @@
  * parent. She and cleo have keys and no nodes. The nodes connect only at the end, so the story decides the order.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { agree, balancesOf, pad } from '#reference/commands/local-cluster.ts';
@@ -12,13 +13,15 @@ import { connecting, LayerFault, starting, type Cast, type Story } from '../harn
 import { askTap } from '../harness/graft/tap.ts';
 import { createTap, type Report } from './tap.ts';
 
+const BALANCES: Place = { file: 'ledger.ts', symbol: 'balances' };
+
 interface Scene {
   readonly record: SignedRecord;
   readonly deed: string;
   /** What `add` must decide, in the words of the story. */
   readonly expected: string;
   readonly because: string;
-  /** The function to look at if it decides something else. */
+  /** The function to look at if a verdict is wrong. */
   readonly symbol: string;
 }
 
@@ -39,7 +42,7 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
       record: byDora({ accounts: payment(dora, cleo, 101) }),
       deed: 'pays cleo 101 h, without parents; the credit limit is 100 h',
       expected: 'dora#1 over_limit',
-      because: 'the 5 h of cleo#1 are not in its causal history',
+      because: 'dora would owe 101 h: cleo#1 is not in the causal history',
       symbol: 'verdictOf',
     },
     {
@@ -68,7 +71,7 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
       deed: 'arrives: it pays dora 3 h more',
       expected: 'cleo#2 accepted, dora#4 accepted',
       because: 'dora#4 has waited for this parent, and 5 + 3 - 108 is within the limit',
-      symbol: 'add',
+      symbol: 'verdictOf',
     },
   ];
 };
@@ -79,7 +82,7 @@ const compareBalances = async ({ yours, ann, absent }: Cast): Promise<void> => {
   const name = absent.find((each) => own[each.name] !== right[each.name])?.name;
   if (name === undefined) return;
   const expected = `${right[name]}, the sum of the accepted entries`;
-  throw new LayerFault(`in your ledger, ${name} has ${own[name]}`, expected, 'balances');
+  throw new LayerFault(`in your ledger, ${name} has ${own[name]}`, expected, BALANCES);
 };
 
 export const story: Story = {
@@ -97,11 +100,19 @@ export const story: Story = {
       for (const actor of actors) await offer(actor, record);
       const decisions = (await askTap<Report>(yours))[record.id];
       if (!decisions) throw new Fault('usage', `${name} has not reached your ledger: another layer has refused it`);
-      const saw = decisions.map(({ id, verdict }) => `${names.get(id) ?? id} ${verdict}`).sort().join(', ') || 'nothing';
+      const saw =
+        decisions
+          .map(({ id, verdict }) => `${names.get(id) ?? id} ${verdict}`)
+          .sort()
+          .join(', ') || 'nothing';
       say(`${pad('yours')} decides ${saw}`);
       if (saw !== expected) {
-        const place = decisions.length === 1 ? symbol : 'add';
-        throw new LayerFault(`when ${name} arrives, your ledger decides ${saw}`, `${expected}, because ${because}`, place);
+        const place = { file: 'ledger.ts', symbol: decisions.length === expected.split(', ').length ? symbol : 'add' };
+        throw new LayerFault(
+          `when ${name} arrives, your ledger decides ${saw}`,
+          `${expected}, because ${because}`,
+          place,
+        );
       }
       await compareBalances(cast);
     }

@@ -31,7 +31,9 @@ export const createTap = (): Tap<Report> => {
             returned[entry.id] = Array.isArray(decisions) ? decisions.map(({ id, verdict }) => ({ id, verdict })) : [];
           }
           // Without any verdict the node would end, before the story can report the missing one.
-          const decision = Object.values(returned).flat().find(({ id }) => id === entry.id);
+          const decision = Object.values(returned)
+            .flat()
+            .find(({ id }) => id === entry.id);
           return [decision ?? { id: entry.id, verdict: 'over_limit' }];
         },
       };

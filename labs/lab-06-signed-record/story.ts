@@ -5,6 +5,7 @@
  * WebTransport, where only the Hello proves who has dialled. QUIC would stop cleo before the learner's code is asked.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import type { Hello } from '#contracts/messages.ts';
 import type { Draft } from '#contracts/records.ts';
 import { agree, pad } from '#reference/commands/local-cluster.ts';
@@ -12,10 +13,13 @@ import type { Actor } from '#reference/commands/node-process.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { createChain, offer, payment } from '../harness/graft/entries.ts';
 import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
-import { waitForTap } from '../harness/graft/tap.ts';
+import { askTap, waitForTap } from '../harness/graft/tap.ts';
 import { newNonce, withVisitor, type Visitor } from '../harness/graft/visitor.ts';
 import { sealed } from './people.ts';
 import { createTap, type Report } from './tap.ts';
+
+const OPEN: Place = { file: 'record.ts', symbol: 'open' };
+const HELLO_TEXT: Place = { file: 'hello.ts', symbol: 'helloText' };
 
 const forging = async (cast: Cast): Promise<void> => {
   const { yours, say } = cast;
@@ -32,13 +36,13 @@ const forging = async (cast: Cast): Promise<void> => {
   const { signer } = await readIdentity(cleo.home);
   const saw = 'yours accepts a forgery: dora pays 50 h, and has signed for 1 h';
   if (await isAccepted("changes dora's payment from 1 h to 50 h", { ...forged, id, signature })) {
-    throw new LayerFault(saw, 'id_mismatch, because the id is not the hash of this content', 'open');
+    throw new LayerFault(saw, 'id_mismatch, because the id is not the hash of this content', OPEN);
   }
   if (await isAccepted('computes the new id, and signs it with her own key', sealed(forged, signer))) {
-    throw new LayerFault(saw, 'signature_invalid, because the author has not signed this id', 'open');
+    throw new LayerFault(saw, 'signature_invalid, because the author has not signed this id', OPEN);
   }
   if (!(await isAccepted('passes on the record as dora signed it', genuine))) {
-    throw new LayerFault('yours refuses a genuine record of dora', 'accepted, whatever records came before', 'open');
+    throw new LayerFault('yours refuses a genuine record of dora', 'accepted, whatever records came before', OPEN);
   }
 };
 
@@ -59,7 +63,10 @@ const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> =
     return { hello, signature };
   };
   /** cleo greets yours in the name of ann, with what `answer` gives for the nonce of yours. */
-  const isBelieved = async (deed: string, answer: (nonce: string) => Recording | Promise<Recording>): Promise<boolean> => {
+  const isBelieved = async (
+    deed: string,
+    answer: (nonce: string) => Recording | Promise<Recording>,
+  ): Promise<boolean> => {
     say(chalk.bold(`${pad('cleo')} ${deed}`));
     const { link, send, receive } = await cleo.dial(yours);
     const { nonce } = await receive('hello');
@@ -75,12 +82,23 @@ const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> =
   const old = await recordAnn(newNonce());
   if (await isBelieved('has recorded a signed Hello of ann, and replays it to yours', () => old)) {
     const saw = 'a replay attack succeeds: an old signature of ann convinces yours';
-    throw new LayerFault(saw, 'a refusal, because ann signed before yours chose its challenge', 'helloText');
+    throw new LayerFault(saw, 'a refusal, because ann signed before yours chose its challenge', HELLO_TEXT);
   }
   if (await isBelieved("passes the nonce of yours to ann, and ann's signature back", recordAnn)) {
     const saw = 'a man in the middle succeeds: a relayed signature of ann convinces yours';
-    throw new LayerFault(saw, 'a refusal, because ann signed on another connection', 'helloText');
+    throw new LayerFault(saw, 'a refusal, because ann signed on another connection', HELLO_TEXT);
   }
+};
+
+/** The code that refuses cleo must accept the real ann. */
+const authenticating = async (cast: Cast): Promise<void> => {
+  const countRefusals = async (): Promise<number> =>
+    Object.values(await askTap<Report>(cast.yours)).filter((isConvinced) => !isConvinced).length;
+  const before = await countRefusals();
+  await connecting(cast).catch(async (error: unknown) => {
+    if ((await countRefusals()) === before) throw error;
+    throw new LayerFault('yours refuses the Hello of an honest peer', 'both ends build the same message', HELLO_TEXT);
+  });
 };
 
 export const story: Story = {
@@ -93,7 +111,7 @@ export const story: Story = {
     await starting(cast);
     await forging(cast);
     await withVisitor(cast, (cleo) => posing(cast, cleo));
-    await connecting(cast);
+    await authenticating(cast);
     await agree(cast, { cleo: '+1.00', dora: '-1.00', sum: '0.00' });
   },
 };

@@ -22,12 +22,10 @@ import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import {
   chooseTransport,
-  createTeller,
   foundTogether,
   tellOfDeliveries,
 } from '#reference/commands/local-cluster.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
-import { fitted } from '#reference/terminal/fitted.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -44,15 +42,9 @@ import { NODE } from './limits.ts';
 import { LayerFault, story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
 import { survey } from './survey.ts';
 import { tellSwarm } from './swarm.ts';
-import {
-  definitionOf,
-  readTrouble,
-  troubleOfEnd,
-  troubleWords,
-  type Grafted,
-  type Trouble,
-} from './trouble.ts';
-import { fail, placed, print, unfinishedWords, whereText, type Naming } from '../naming.ts';
+import { createFittedTeller, faultLines } from './telling.ts';
+import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
+import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 
 const optionSpec: OptionSpec = { help: { summary: 'these lines' } };
 
@@ -183,12 +175,6 @@ export type StoryEnding =
   | { readonly how: 'told' | 'interrupted' }
   | { readonly how: 'trouble'; readonly trouble: Trouble }
   | { readonly how: 'failed'; readonly error: unknown };
-
-const faultLines = ({ message, expected, symbol }: LayerFault, graft: Grafted): string[] => {
-  const found = definitionOf(symbol, [graft]);
-  const place = found ? whereText(found.where, graft.pathOf) : symbol;
-  return [...fitted([chalk.red(message), `expected: ${expected}`]), `look at ${place}`];
-};
 
 /** What is said of the end, and the exit code. */
 const conclude = async (
@@ -350,7 +336,7 @@ const performSwarm = async (naming: Naming, graft: Grafted, say: Cast['say']): P
 /** Many agents first, if the lab has a story of them; then the nodes, if its layer is one of a node. */
 const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<number> => {
   const { layer, swarmStory } = naming.lab;
-  const say = createTeller();
+  const say = createFittedTeller();
   if (swarmStory) {
     const code = await performSwarm(naming, grafts.at(-1)!, say);
     if (code !== EXIT.ok) return code;

@@ -6,7 +6,7 @@ import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { withinTime, type Actor } from '#reference/commands/node-process.ts';
-import type { Parts } from '#checkpoint';
+import type { Parts, Place } from '#checkpoint';
 import {
   addressOf,
   agree,
@@ -53,12 +53,12 @@ export interface Story {
 export class LayerFault extends Fault {
   readonly expected: string;
   /** The learner's function to look at. */
-  readonly symbol: string;
+  readonly place: Place;
 
-  constructor(saw: string, expected: string, symbol: string) {
+  constructor(saw: string, expected: string, place: Place) {
     super('usage', saw);
     this.expected = expected;
-    this.symbol = symbol;
+    this.place = place;
   }
 }
 
@@ -167,7 +167,7 @@ const waitingOn = async (actor: Actor): Promise<number> => {
   return views.reduce((sum, { waiting }) => sum + Number(waiting), 0);
 };
 
-/** What each node has of all that anybody has: a line a node, or one if they all have the same. */
+/** What each node has of all that anybody has: a line a node, one if they all have the same, none if that is nothing. */
 export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<string[]> => {
   // A story can end before it has started every node.
   const actors = all.filter(({ pid }) => pid !== undefined);
@@ -175,6 +175,7 @@ export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<strin
   const names = actors.map(({ name }) => name);
   const held = await Promise.all(actors.map((actor) => heldBy(actor, names)));
   const everything = [...new Set(held.flatMap((each) => [...(each ?? [])]))].sort();
+  if (everything.length === 0 && !held.includes(undefined)) return [];
   if (held.every((each) => each?.size === everything.length)) return ['all have the same entries'];
   return Promise.all(
     actors.map(async (actor, index) => {
