@@ -1,12 +1,10 @@
-/** `npm run lab NN graft`: the solution of each lab runs in real nodes. Lab 07 is in graft.system.test.ts. */
+/** `npm run lab NN graft`: the solution of each lab runs in real nodes. Labs 01 to 07 are in graft*.system.test.ts. */
 import { expect, it } from 'vitest';
 import { LABS } from '#labs/catalog.ts';
 import { launch, temporary, within } from '#test/support/command.ts';
 
 /** What a story must have shown besides its exit code. */
 const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
-  '05': [/yours takes record 2 by dora: over_limit[^]*yours takes record 5 by dora: accepted/],
-  '06': [/refuses it: \S*id_mismatch[^]*refuses it: \S*signature_invalid[^]*yours accepts it/],
   '11': [/yours +dials dora[^]*are connected again/],
   '12': [
     /1000 agents, 333 crash: all 667 others decide/,
@@ -16,7 +14,7 @@ const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
   ],
 };
 
-it.each(LABS.filter(({ number }) => number !== '07'))('$name', async ({ number, name }) => {
+it.each(LABS.filter(({ number }) => number > '07'))('$name', async ({ number, name }) => {
   const words = `reference/start/start.mjs labs/cli.ts ${number} graft of solutions/${name}`;
   const env = { MURMURATION_STATE: temporary() };
   const ran = await within(words, launch(process.execPath, words.split(' '), { env }).ended);
