@@ -51,8 +51,8 @@ it.each([
 const EDITS: { readonly [name: string]: readonly Edit[] } = {
   unbounded: inFile('mailbox.ts')("if (waiting.length >= placesMax) return 'full';", ''),
   'loses-the-oldest': inFile('mailbox.ts')(
-    "placesMax) return 'full';",
-    "placesMax) return waiting.shift(), 'full';",
+    'workMs = now - begunAt;',
+    'if (waiting.length === placesMax) waiting.shift();',
   ),
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
 };
@@ -72,7 +72,7 @@ it.each([
   [
     '03',
     'loses-the-oldest',
-    /goes on the handler is idle, and \d+ accepted messages have no answer .*mailbox.ts:\d+ next$/,
+    /goes on the handler is idle, and 1 accepted message has no answer .*mailbox.ts:\d+ next$/,
   ],
   [
     '04',
