@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Box, Chip, Graph } from '../../drawing.ts';
 import { useSize } from '../window.ts';
 import { layersOf, type Vertex } from './layering.ts';
-import { withBreaks } from './line-breaks.ts';
+import { withBreaks } from './line-breaks.tsx';
 
 interface BoxProps {
   readonly box: Box;

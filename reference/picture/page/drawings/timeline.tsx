@@ -1,6 +1,6 @@
 /** A timeline: a row for each event, and in each lane a bar for as long as a state lasts. */
 import type { Chip, Timeline } from '../../drawing.ts';
-import { withBreaks } from './line-breaks.ts';
+import { withBreaks } from './line-breaks.tsx';
 
 type State = Chip | null | undefined;
 
