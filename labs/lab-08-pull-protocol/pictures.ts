@@ -32,7 +32,7 @@ const MARKS: { readonly [diagnosis: string]: string } = {
   'sends-something-else': 'sent with other links or bytes',
 };
 
-const NO_ANSWER = { inherited: SKIPPED, endless: 'unseen was stopped before it returned.' };
+const NO_ANSWER = { inherited: SKIPPED, endless: 'unseen() was stopped before it returned.' };
 
 const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
   const { items, earlier } = request;
@@ -46,6 +46,9 @@ const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
     parents: links.map((link) => names.get(link)!),
     lines: [
       isHeld ? 'the peer has it' : hidden.has(id) ? 'false positive' : 'not in the filter',
+      ...(links.length > 1 && located?.entry === name
+        ? [truncated(`links: ${links.map((link) => names.get(link)).join(', ')}`)]
+        : []),
       ...(sent ? [sentText(sent, id)] : []),
     ],
     tone: isHeld ? 'good' : hidden.has(id) ? 'pending' : 'active',
@@ -55,7 +58,7 @@ const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
   const result =
     typeof seen === 'string'
       ? NO_ANSWER[seen]
-      : `unseen returned ${counted(seen.result.length, 'entry', 'entries')}.`;
+      : `unseen() returned ${counted(seen.result.length, 'entry', 'entries')}.`;
   const undetected = [...hidden].some((id) => !missing.has(id))
     ? ' A false positive whose ancestors are all in the filter cannot be found in this round.'
     : '';

@@ -11,7 +11,9 @@ const LISTED_MAX = 4;
 const OF_SAVE: readonly string[] = ['saves-later', 'returns-after-a-refusal', 'next-save-throws'];
 
 const listText = (items: readonly string[], separator: string): string =>
-  (items.length > LISTED_MAX ? [...items.slice(0, LISTED_MAX - 1), 'others'] : items).join(separator);
+  (items.length > LISTED_MAX ? [...items.slice(0, LISTED_MAX - 1), 'others'] : items).join(
+    separator,
+  );
 
 const chipOf = (file?: FileState): Chip | null => {
   if (!file) return null;
@@ -23,29 +25,42 @@ const chipOf = (file?: FileState): Chip | null => {
 
 /** The names of all files. Those that have changed last come last. */
 const filesIn = (frames: readonly Frame[]): readonly string[] => {
-  const versions = new Map(frames.flatMap(({ files }) => files.map((file) => [JSON.stringify(file), file.name])));
+  const versions = new Map(
+    frames.flatMap(({ files }) => files.map((file) => [JSON.stringify(file), file.name])),
+  );
   return [...new Set([...versions.values()].reverse())].reverse();
 };
 
 const loadText = ({ found, calls }: NonNullable<Recording['load']>): string => {
   if (!calls) return `load gives ${found}`;
-  const reads = calls.filter((call) => call.startsWith('read ')).map((call) => call.slice('read '.length));
-  return `load reads ${listText([...new Set(reads)], ', ') || 'no file'}, and gives ${found}`;
+  const reads = calls
+    .filter((call) => call.startsWith('read '))
+    .map((call) => call.slice('read '.length));
+  return `load reads ${listText([...new Set(reads)], ' and ') || 'no file'}, and gives ${found}`;
 };
 
-const rowsOf = ({ frames, load, allowed }: Recording, names: readonly string[], finding?: Finding): readonly TimelineRow[] => {
-  const chipsOf = (frame?: Frame) => names.map((name) => chipOf(frame?.files.find((file) => file.name === name)));
+const rowsOf = (
+  { frames, load, allowed }: Recording,
+  names: readonly string[],
+  finding?: Finding,
+): readonly TimelineRow[] => {
+  const chipsOf = (frame?: Frame) =>
+    names.map((name) => chipOf(frame?.files.find((file) => file.name === name)));
   const isOfSave = finding && OF_SAVE.includes(finding.diagnosis);
   const end = frames.findLast(({ on }) => on === 'end');
   const rows = frames.map((frame): TimelineRow => ({
     text: frame.text,
     states: [...chipsOf(frame), { text: listText(frame.recoveries, ' or ') }],
     isBreak: ['power cut', 'SIGKILL', 'restart'].includes(frame.on),
-    wrong: isOfSave && frame === end ? `${load ? '' : `${finding.saw}; `}expected: ${finding.expected}` : undefined,
+    wrong:
+      isOfSave && frame === end
+        ? `${load ? '' : `${finding.saw}; `}expected: ${finding.expected}`
+        : undefined,
   }));
   if (!load) return rows;
   const wrong = finding && !isOfSave ? `expected: ${allowed.join(' or ')}` : undefined;
-  return [...rows, { text: loadText(load), states: [...chipsOf(frames.at(-1)), null], wrong }];
+  const files = chipsOf(frames.at(-1)).map((chip) => chip ?? { text: 'no file' });
+  return [...rows, { text: loadText(load), states: [...files, null], wrong }];
 };
 
 const drawDisk = ({ recording }: Recorded, finding?: Finding): Timeline => {
@@ -55,11 +70,13 @@ const drawDisk = ({ recording }: Recorded, finding?: Finding): Timeline => {
     kind: 'timeline',
     title: 'The disk',
     caption: [
-      'A lane shows the file that has this name. S1 is the first state, and in a file it stands for the bytes that its save wrote.',
+      'S1, S2 and so on are the saved states. What is only cached may survive a power cut, or not.',
       'The last lane shows what load can give if the power is cut at that moment.',
       ...(finding ? [] : ['Of the runs that the check tries for this input, this is the last.']),
       ...(recording?.isPart ? ['Earlier calls are left out.'] : []),
-      ...(all.length > names.length ? [`Only ${names.length} of ${all.length} files are drawn.`] : []),
+      ...(all.length > names.length
+        ? [`Only ${names.length} of ${all.length} files are drawn.`]
+        : []),
     ].join(' '),
     legend: {
       good: 'content and name are durable',

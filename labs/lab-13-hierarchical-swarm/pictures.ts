@@ -32,8 +32,13 @@ const chipsOf = (
   superPeers = new Set<number>(),
   linked = new Set<number>(),
 ): Chip[] => {
-  const priority = (agent: number): number =>
-    agent === wrong ? 4 : 2 * Number(superPeers.has(agent)) + Number(linked.has(agent));
+  // Many super-peers leave room for other members.
+  const preferred = group.filter((agent) => superPeers.has(agent)).slice(0, MEMBERS_MAX / 2);
+  const priority = (agent: number): number => {
+    if (agent === wrong) return 3;
+    if (superPeers.has(agent)) return preferred.includes(agent) ? 2 : -1;
+    return Number(linked.has(agent));
+  };
   const chips = someOf(group, MEMBERS_MAX, priority).map((agent): Chip => ({
     text: String(agent),
     tone: superPeers.has(agent) ? 'active' : undefined,
@@ -50,7 +55,7 @@ const groupsPicture: Picture<groups.Asked, groups.Seen> = {
     const isSuspect = (group: Group): boolean =>
       agent === undefined ? group.length > size || group.length === 0 : group.includes(agent);
     const wrong = finding && `expected ${finding.expected}`;
-    const marked = found.findLastIndex(isSuspect);
+    const marked = found.indexOf(someOf(found.filter(isSuspect), 1, ({ length }) => length)[0]!);
     const shown = someOf(
       [...found.entries()],
       12,
@@ -74,7 +79,7 @@ const groupsPicture: Picture<groups.Asked, groups.Seen> = {
         title: 'The groups',
         caption: `Each number is an agent. A group may have up to ${size} members.${part}`,
         legend: {},
-        rowNames: ['groups gets', `and returns ${counted(found.length, 'group')}`],
+        rowNames: ['groups() gets', `and returns ${counted(found.length, 'group')}`],
         boxes: [given, ...boxes],
       },
     ];
@@ -147,7 +152,9 @@ const overlayGraph = (levels: Levels | null | undefined, view: View): Graph => {
     });
     const isMarked = mark && !mark.group && Math.min(mark.level, shown.length - 1) === level;
     const lines = [counted(membersIn(levels[level]!).length, 'member')];
-    return isMarked ? [...own, { name: `level ${level}`, row, lines, wrong: mark.text }] : own;
+    return isMarked
+      ? [...own, { name: `all of level ${level}`, row, lines, wrong: mark.text }]
+      : own;
   });
   const parts = shown.flatMap(({ length }, level) =>
     length < levels[level]!.length
@@ -237,11 +244,16 @@ const sitesPicture: Picture<null, { readonly own: Built }> = {
     const { levels } = own;
     const level = someOf([...levels.keys()], 1, (each) => farIn(levels[each]!))[0]!;
     const [group] = someOf(levels[level]!, 1, (each) => farIn([each]));
-    const text = `this level makes ${grouped(farIn(levels[level]!))} cross-site contacts a round`;
+    const text = `this level makes ${Math.round((100 * farIn(levels[level]!)) / farIn(levels.flat()))} % of the cross-site contacts`;
     return [
       overlayGraph(levels, {
         caption: `${askedText({ ...own, agents: AGENTS })}. A site has 100 consecutive agents. In each round, an agent contacts one member of each of its groups`,
-        details: (each) => ({ lines: [`in ${counted(new Set(each.map(siteOf)).size, 'site')}`] }),
+        details: (each, superPeers) => ({
+          lines: [
+            `in ${counted(new Set(each.map(siteOf)).size, 'site')}`,
+            ...(superPeers > 0 ? [counted(superPeers, 'super-peer')] : []),
+          ],
+        }),
         mark: finding && { text, level, group },
       }),
     ];

@@ -80,7 +80,7 @@ export const verdictGraph = (
     const move = moves[place]!;
     const { asked, returned } = steps.findLast((step) => step.place === place) ?? {};
     const state = isDraft && asked !== undefined ? verdictChip(asked) : stateOf(moves, steps, id);
-    const keep = kept.has(id) ? `keep got ${truncated(kept.get(id)!)}` : 'not kept in time';
+    const keep = kept.has(id) ? `keep() got ${truncated(kept.get(id)!)}` : 'not kept in time';
     const isCause = id === located?.cause;
     const mark = isCause
       ? `expected: keep(${id}, ${verdicts[place] === 'accepted'})`

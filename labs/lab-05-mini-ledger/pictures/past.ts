@@ -1,5 +1,6 @@
 /** 05.4 and 05.5: one call of `balance`, below the entries that `keep` has got until then. */
 import { entryGraph, expectedBy, truncated } from '#labs/harness/checks/entry-graph.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
 import type { Box } from '#reference/picture/drawing.ts';
 import type { Asked, Observed, Question } from '../checks/asking.ts';
@@ -7,6 +8,9 @@ import { lineText, pastOf, shownEntriesOf } from '../checks/history.ts';
 import { judgePast } from '../checks/past-reasons.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { conditionsText } from './conditions.ts';
+
+/** Of a longer entry, only the lines of the asked account are drawn. */
+const LINES_MAX = 6;
 
 /** The mark of an entry, by diagnosis. */
 const MARKS: { readonly [diagnosis: string]: string } = {
@@ -29,15 +33,19 @@ export const pastPicture: Picture<Asked, Observed> = {
     const accounts = [question.account, wrong?.earlier?.question.account];
     const located = finding && judgePast(asked, observed);
     const kept = entries.slice(0, question.kept).map(({ id, links, lines }, place): Box => {
-      const own = lines.filter(({ account }) => accounts.includes(account)).map(lineText);
+      const isWhole = lines.length <= LINES_MAX;
+      const shown = lines.filter(({ account }) => isWhole || accounts.includes(account));
       const { isRefused } = moves[place]!;
       return {
         name: id,
         parents: links,
         lines: [
-          ...(own.length > 0 ? own : [`no line of ${question.account}`]),
+          ...shown.map(lineText),
+          ...(shown.length < lines.length
+            ? [counted(lines.length - shown.length, 'other line')]
+            : []),
           ...(isRefused ? ['refused'] : []),
-          ...(past.has(place) ? [] : ['no ancestor']),
+          ...(past.has(place) ? [] : ['not an ancestor']),
         ],
         tone: !past.has(place) ? undefined : isRefused ? 'off' : 'good',
         wrong: located?.entry === id ? MARKS[located.diagnosis] : undefined,
@@ -59,11 +67,11 @@ export const pastPicture: Picture<Asked, Observed> = {
       ? [callBox('earlier balance', wrong.earlier.question, `returned ${wrong.earlier.answer}`)]
       : [];
     const { id } = entries[question.place]!;
-    const before = wrong?.wasRight ? ` The same call was right before keep got ${id}.` : '';
+    const before = wrong?.wasRight ? ` The same call was right before keep() got ${id}.` : '';
     return [
       entryGraph({
         title: `The causal history of ${id}`,
-        caption: `keep has got these entries, and balance gets the parents of ${id}. Only accepted ancestors count.${before}${conditionsText(asked, 'past', emptiedBy)}`,
+        caption: `keep() has got these entries, and balance() gets the parents of ${id}. Only accepted ancestors count.${before}${conditionsText(asked, 'past', emptiedBy)}`,
         legend: { good: 'accepted ancestor', off: 'refused ancestor', active: 'call' },
         boxes: [...kept, ...earlier, { ...call, wrong: expectedBy(finding) }],
         focus: earlier.map(({ name }) => name),

@@ -50,7 +50,7 @@ const countingGraph = (
   entryGraph({
     title,
     arrows: ARROWS,
-    caption: `standing got the list ${namesText(history.entries)}.${idsText(history)}`,
+    caption: `standing() got the list ${namesText(history.entries)}.${idsText(history)}`,
     legend: LEGEND,
     boxes: boxesOf(history.entries, located, ({ id }, index) => {
       const { text, tone } = stateOf(counting, id);
@@ -100,7 +100,7 @@ const growingTimeline = (
   return {
     kind: 'timeline',
     title: 'While the entries come',
-    caption: `standing is called after each entry. The lanes show ${lanes.length} of ${counted(ids.length, 'entry', 'entries')}.${isLong ? ' Steps that change no lane are left out.' : ''}`,
+    caption: `standing() is called after each entry. The lanes show ${lanes.length} of ${counted(ids.length, 'entry', 'entries')}.${isLong ? ' Steps that change no lane are left out.' : ''}`,
     legend: LEGEND,
     lanes,
     rows: isLong ? changes : rows,

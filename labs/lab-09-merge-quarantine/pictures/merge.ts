@@ -30,7 +30,7 @@ export const mergePicture: Picture<Delivery, readonly Observed[]> = {
         lines: [
           !isHeld ? 'new in the batch' : isInBatch ? 'held, and in the batch' : 'held',
           ...(isHeld ? [before.has(id) ? 'counted before' : 'did not count before'] : []),
-          ...(id === twice ? ['standing got it twice'] : []),
+          ...(id === twice ? ['standing() got it twice'] : []),
           truncated(`report: ${lists.join(', ') || 'in no list'}`, 60),
         ],
         tone: after.has(id) ? 'good' : 'off',
@@ -40,8 +40,8 @@ export const mergePicture: Picture<Delivery, readonly Observed[]> = {
       entryGraph({
         title: `The merge report of batch ${step + 1}`,
         arrows: ARROWS,
-        caption: `merge gets the rule that ${rule}.${idsText(delivery)}`,
-        legend: { good: 'counts after the batch', off: 'does not count after the batch' },
+        caption: `merge() gets the rule that ${rule}. "held" entries came in earlier batches.${idsText(delivery)}`,
+        legend: { good: 'counts after the batch by that rule', off: 'does not count by that rule' },
         boxes,
         focus: forkAt(entries, located?.entry),
         finding,

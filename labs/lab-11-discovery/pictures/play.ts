@@ -53,11 +53,11 @@ const framesOf = ({ steps, keepsExpired }: Play, seen: Played['seen']): readonly
     if (!hasSameClaims(real(liveIn(last.table, atMs)), real(before))) {
       frames.push({ atMs, text: 'the check corrects the table', claims: before, hidden });
     } else if (liveIn(last.table, atMs).length < last.table.length) {
-      const text = `a TTL has run out; take gets the table ${keepsExpired ? 'with' : 'without'} expired addresses`;
+      const text = `a TTL has run out; take() gets the table ${keepsExpired ? 'with' : 'without'} expired addresses`;
       const ended = last.table.filter(({ untilMs }) => untilMs <= atMs);
       frames.push({ atMs, text, claims: [...before, ...ended], hidden });
     } else if (index === 0 && hidden + before.length > 0) {
-      frames.push({ atMs, text: 'take gets this table', claims: before, hidden });
+      frames.push({ atMs, text: 'take() gets this table', claims: before, hidden });
     }
     const claims = [...table, ...expired];
     return [...frames, { atMs, text: sightingText(sighting), claims, hidden, sighting }];
@@ -100,15 +100,21 @@ export const drawPlay = (play: Play, played: Played, finding?: Finding): Timelin
         ? { text: 'not in table', ...chipOf(frame, lane), isWrong: true }
         : chipOf(hidden > 0 ? { ...frame, claims: [...claims, ...sybils] } : frame, lane),
     );
-    if (play.sybils)
-      states.push({ text: `${hidden + peersIn(liveIn(claims, atMs))} of ${PEERS_MAX}` });
+    if (play.sybils) {
+      const peers = hidden + peersIn(liveIn(claims, atMs));
+      states.push({
+        text: `${peers} of ${PEERS_MAX}`,
+        tone: peers < PEERS_MAX ? undefined : 'pending',
+        isWrong: marked && peers > PEERS_MAX,
+      });
+    }
     return { time: `${atMs} ms`, text, states, wrong: marked?.wrong };
   });
   return {
     kind: 'timeline',
     title: 'The table',
     caption: [
-      'A lane is one address of one peer. The row of a packet shows the table that take returns.',
+      'A lane is one address of one peer. The row of a packet shows the table that take() returns.',
       ...(play.sybils
         ? [
             `The run begins with ${playText({ ...play, steps: [] })}. The last lane counts the peers that have an unexpired address.`,
@@ -121,9 +127,9 @@ export const drawPlay = (play: Play, played: Played, finding?: Finding): Timelin
         ? ['The run ends early, at a mistake that another check reports.']
         : []),
     ].join(' '),
-    legend: { active: 'in the table', off: 'expired' },
+    legend: { active: 'in the table', off: 'expired', pending: 'the table is full' },
     lanes: [
-      ...lanes.map(({ did, address }) => `${did} ${address.replace(':', ' :')}`.slice(0, 60)),
+      ...lanes.map(({ did, address }) => `${did} ${address}`.slice(0, 60)),
       ...(play.sybils ? ['peers'] : []),
     ],
     rows,

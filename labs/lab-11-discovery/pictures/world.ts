@@ -84,7 +84,7 @@ export const drawWorld = (
   const attackerLanes = spoofed
     .at(-1)!
     .slice(0, SLOTS_MAX)
-    .map(() => 'attacker');
+    .map((_, lane) => `spoofed ${lane + 1}`);
 
   const rows = shown.map((moment, index): TimelineRow => {
     const { second, cause, sighting } = moment;
@@ -112,7 +112,7 @@ export const drawWorld = (
         ? ['Three dots stand for events that are left out.']
         : []),
       ...(attackerLanes.length > 0
-        ? ['A lane of the attacker holds one spoofed address at a time, shown by its port.']
+        ? ['A spoofed lane holds one address of the attacker at a time, shown by its port.']
         : []),
       ...(spoofed.at(-1)!.length > SLOTS_MAX
         ? [`Only ${SLOTS_MAX} spoofed addresses are drawn.`]

@@ -4,7 +4,7 @@ import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Box, Chip, Drawing, TimelineRow, Tone } from '#reference/picture/drawing.ts';
-import { callOf, countOf, countText, memoriesOf, type Count } from '../checks/accepting.ts';
+import { callOf, countOf, memoriesOf, type Count } from '../checks/accepting.ts';
 import type { Answers } from '../checks/equivocation.ts';
 import { short, votesByState } from '../checks/states.ts';
 import * as vouching from '../checks/vouching.ts';
@@ -45,9 +45,9 @@ export const votingPicture: Picture<readonly vouching.News[], readonly (StateId 
       {
         kind: 'timeline',
         title: 'One agent votes',
-        caption: 'Time runs downwards. After each step, vouch gets the memory of the agent.',
+        caption: 'Time runs downwards. After each step, vouch() gets the memory of the agent.',
         legend: { active: 'with the vote of this agent', good: 'a vote' },
-        lanes: [...states.map((id) => `state ${short(id)}`), 'vouch returns'],
+        lanes: [...states.map((id) => `state ${short(id)}`), 'vouch() returns'],
         rows,
       },
     ];
@@ -79,7 +79,7 @@ export const countDrawings = (
   });
   const wrong = finding && `expected ${finding.expected}`;
   const result: Box = {
-    name: `accepts returns ${answerChip(decided[last]).text}`,
+    name: `accepts() returns ${answerChip(decided[last]).text}`,
     lines:
       finding && symbol === 'tells'
         ? [
@@ -108,16 +108,16 @@ export const countDrawings = (
     {
       kind: 'graph',
       title: `The memory of agent ${count.self}`,
-      caption: `${countText(count)}. Each number is a voter.`,
+      caption: `With ${counted(count.members, 'member')}, votesMin is ${votesMin}. The states stand in the order of arrival, and each small frame has the number of a voter.`,
       legend: { active: 'its own vote', pending: 'equivocates: votes for both states' },
       boxes: [...tallies, result],
     },
     {
       kind: 'timeline',
       title: 'The order of the votes',
-      caption: `accepts is called after each vote.${votes.length >= ROWS_MAX ? ' Only the last votes are drawn.' : ''}`,
+      caption: `accepts() is called after each vote.${votes.length >= ROWS_MAX ? ' Only the last votes are drawn.' : ''}`,
       legend: { active: 'a quorum', good: 'a decision' },
-      lanes: [...states.map((id) => `votes for ${short(id)}`), 'accepts returns'],
+      lanes: [...states.map((id) => `votes for ${short(id)}`), 'accepts() returns'],
       rows: rows.slice(-ROWS_MAX),
     },
   ];

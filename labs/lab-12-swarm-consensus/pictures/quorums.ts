@@ -60,7 +60,7 @@ export const quorumPicture: Picture<number, number> = {
             range(0, correct).map((agent) => chip(agent, 'active')),
             quorum,
           ),
-          wrong: finding && 'they never reach the quorum',
+          wrong: finding && `expected ${finding.expected}`,
         },
         boxOf(
           'faulty members',
@@ -104,7 +104,7 @@ export const certificatePicture: Picture<certificates.Certificate, certificates.
             row: 1,
           })),
           {
-            name: `convinces returns ${answers[index]}`,
+            name: `convinces() returns ${answers[index]}`,
             row: 2,
             wrong: finding && `expected ${finding.expected}`,
           },

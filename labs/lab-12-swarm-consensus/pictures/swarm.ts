@@ -35,20 +35,23 @@ export const crashPicture: Picture<Setting, Silence> = {
         quorumOf(agents).votesMin,
       ),
       row: 1,
-      wrong: `no quorum; tells relays ${best.voters.length - best.omitted.length} of these votes`,
+      wrong: `it has only ${best.voters.length}, and relays ${best.voters.length - best.omitted.length} of them`,
     };
     return [
       {
         kind: 'graph',
         title: `The swarm after ${counted(cost.rounds, 'round')}`,
-        caption: `${settingText(setting)}.${best ? ` Of the undecided agents, agent ${best.agent} has the most votes.` : ''}`,
+        caption: `${settingText(setting)}.${best ? ` Of the undecided agents, agent ${best.agent} has the most votes. Its box lists their voters in the order of arrival.` : ''}`,
         legend: {
           good: 'has decided',
           pending: 'is undecided',
           off: 'has crashed',
-          active: 'a vote that tells relays',
+          active: 'returned by tells()',
         },
-        boxes: memory ? [swarm, memory] : [swarm],
+        boxes: [
+          { ...swarm, lines: [`${agents - liars - undecided.length} of ${agents} have decided`] },
+          ...(memory ? [memory] : []),
+        ],
       },
     ];
   },

@@ -114,7 +114,7 @@ const lineOf = (groups: readonly Group[], level: number): TraceLine => {
 
 type Mistake = Omit<Finding, 'input' | 'trace'> & {
   /** What a picture marks. */
-  readonly spot?: { readonly level: number; readonly group?: Group };
+  readonly spot?: { readonly level: number; readonly group?: Group | undefined };
 };
 
 const LOWEST: Pick<Mistake, 'spot' | 'expected' | 'because'> = {
@@ -180,7 +180,7 @@ export const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => 
   if (levels.length > LEVELS_MAX) {
     return {
       diagnosis: 'too-many-levels',
-      spot: { level: LEVELS_MAX },
+      spot: { level: LEVELS_MAX, group: levels[LEVELS_MAX]![0] },
       headline: `There are ${levels.length} levels, and at most ${LEVELS_MAX} are allowed`,
       saw: levelsText(levels),
       expected: `at most ${LEVELS_MAX} levels`,

@@ -8,7 +8,7 @@ afterAll(drawn.close);
 
 it('shows content and name become durable, one after the other', async () => {
   expect(barsIn(timelinesIn(await drawn.showcase())[0]!)).toEqual({
-    'file new': ['S2, content and name cached', 'S2, name cached'],
+    'file new': ['S2, content and name cached', 'S2, name cached', 'no file'],
     'file state': ['S1', 'S2, name cached', 'S2'],
     'load after a power cut': ['S1', 'S1 or S2', 'S2'],
   });
@@ -36,7 +36,7 @@ it('keeps the page cache over SIGKILL, and leaves out the rest of a killed save'
   expect(events.join(', ')).toBe(
     'save S2, write three, SIGKILL, save S2, write one, SIGKILL, save S3, write two, power cut',
   );
-  expect(barsIn(timeline!)['file three']).toEqual(['S2, content and name cached']);
+  expect(barsIn(timeline!)['file three']).toEqual(['S2, content and name cached', 'no file']);
 });
 
 it('calls the copy of a torn file torn', async () => {

@@ -8,22 +8,22 @@ afterAll(drawn.close);
 
 it('marks the address that is gone, and not that of the goodbye', async () => {
   expect(barsIn(timelinesIn(await drawn.mutant('goodbye-by-the-name'))[0]!)).toEqual({
-    'ann 10.0.0.1 :7001': ['until 4500100 ms', 'not in table!'],
-    'ann 10.0.0.66 :7001': ['not in table'],
+    'ann 10.0.0.1:7001': ['until 4500100 ms', 'not in table!'],
+    'ann 10.0.0.66:7001': ['not in table'],
   });
 });
 
 it('shows the room that an expired address has made', async () => {
   expect(barsIn(timelinesIn(await drawn.mutant('somebody-cleans-up'))[0]!)).toEqual({
-    'ann 10.0.0.1 :7001': ['until 10000 ms', 'expired at 10000 ms'],
-    'ben 10.0.0.9 :7001': ['not in table!'],
+    'ann 10.0.0.1:7001': ['until 10000 ms', 'expired at 10000 ms'],
+    'ben 10.0.0.9:7001': ['not in table!'],
     peers: ['255 of 256', '256 of 256', '255 of 256'],
   });
 });
 
 it('shows an evicted peer from the beginning', async () => {
   const { lanes, rows } = timelinesIn(await drawn.mutant('new-is-better-than-old'))[0]!;
-  const lane = lanes.indexOf('sybil 001 10.0.66.0 :7001');
+  const lane = lanes.indexOf('sybil 001 10.0.66.0:7001');
   expect(rows.map(({ states }) => states[lane]?.text)).toEqual([
     'until 4500000 ms',
     'until 4500000 ms',

@@ -26,14 +26,17 @@ it('shows the equivocating voter in the quorum that the agent misses', async () 
     quorum: 3,
     members: [{ text: '1' }, { text: '0', tone: 'pending' }, { text: '2' }],
   });
-  expect(result).toMatchObject({ name: 'accepts returns undefined', wrong: 'expected "81c05e6d"' });
+  expect(result).toMatchObject({
+    name: 'accepts() returns undefined',
+    wrong: 'expected "81c05e6d"',
+  });
 });
 
 it('sets a duplicate apart from the valid votes', async () => {
   const failure = await drawn.mutant('a-list-is-a-set');
   const [, valid, invalid] = graphsIn(failure)[0]!.boxes;
   expect([valid!.members!.length, valid!.quorum, invalid!.name]).toEqual([2, 3, 'a duplicate']);
-  expect(marksIn(failure)).toEqual(['convinces returns true: expected false']);
+  expect(marksIn(failure)).toEqual(['convinces() returns true: expected false']);
 });
 
 it('shows that the vote of agent 0 does not arrive', async () => {

@@ -28,7 +28,7 @@ it.each([
   ['one-ambassador', 'risk 1 in 10'],
   ['nearly-a-site', 'in 2 sites'],
 ])('gives the marked group of %s its figure', async (mutant, line) => {
-  expect(await markedIn(mutant)).toMatchObject([{ lines: [line] }]);
+  expect(await markedIn(mutant)).toMatchObject([{ lines: expect.arrayContaining([line]) }]);
 });
 
 it('says what it leaves out of 10 000 agents', async () => {

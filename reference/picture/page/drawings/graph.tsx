@@ -43,7 +43,7 @@ const BoxView = ({ id, box, legend }: BoxProps & { readonly id: number }) => {
         <p key={index}>{withBreaks(line)}</p>
       ))}
       {members && <Members box={box} legend={legend} />}
-      {wrong !== undefined && <p class="mistake">{wrong}</p>}
+      {wrong !== undefined && <p class="mistake">{withBreaks(wrong)}</p>}
     </div>
   );
 };

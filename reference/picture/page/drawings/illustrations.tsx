@@ -17,6 +17,7 @@ const tonesIn = (drawing: Drawing): ReadonlySet<Tone | undefined> => {
 const Figure = ({ drawing }: { readonly drawing: Drawing }) => {
   const used = tonesIn(drawing);
   const legend = Object.entries(drawing.legend).filter(([tone]) => used.has(tone as Tone));
+  const parts = drawing.kind === 'timeline' ? drawing.rows : drawing.boxes;
   return (
     <figure>
       <figcaption>
@@ -28,6 +29,11 @@ const Figure = ({ drawing }: { readonly drawing: Drawing }) => {
               <i class="chip" data-tone={tone} /> {meaning}
             </span>
           ))}
+          {parts.some(({ wrong }) => wrong !== undefined) && (
+            <span>
+              <i class="chip" data-wrong /> the first mistake that the check finds
+            </span>
+          )}
         </p>
       </figcaption>
       {drawing.kind === 'timeline' ? (
@@ -71,7 +77,7 @@ export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }
           />
         )}
         <h1 data-tone={holds ? 'good' : undefined}>{finding?.headline ?? law}</h1>
-        {holds && <p>This holds in the case that is drawn.</p>}
+        {holds && <p>The check finds no mistake in this case.</p>}
       </header>
       <main key={chosen}>
         {drawings.length === 0 && (
