@@ -1,6 +1,6 @@
 /**
  * How a lab draws its checks for `npm run lab NN html`. The lab's row in the catalog loads its pictures, and its
- * checkpoint does not, so a verdict does not wait for them.
+ * checkpoint does not, so grading does not wait for them.
  */
 import type { Drawing } from '#reference/picture/drawing.ts';
 import type { Finding } from './checkpoint.ts';

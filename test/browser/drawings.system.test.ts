@@ -73,7 +73,7 @@ describe.skipIf(browserMissing)('the page of a timeline and a graph', () => {
   it('joins equal states, shows the votes that a quorum lacks, and explains only tones that appear', async () => {
     expect(await count('[data-continued]')).toBe(lanes.length);
     expect(await count('[data-empty]')).toBe(2);
-    expect(await count('.legend span')).toBe(1);
+    expect(await count('.legend [data-tone]')).toBe(1);
   });
 
   it('shows markup as text', async () => {

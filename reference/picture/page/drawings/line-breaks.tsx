@@ -7,6 +7,6 @@ import type { ComponentChildren } from 'preact';
  */
 export const withBreaks = (text: string): ComponentChildren =>
   text
-    .replaceAll(/(?<=\d) (?=(?:\d{3}|m?s)\b)/g, '\u00A0')
+    .replaceAll(/(?<=\d) (?=%|(?:\d{3}|m?s)\b)/g, '\u00A0')
     .split(/(?<=_)|(?=:\d)/)
     .flatMap((part, index) => (index === 0 ? [part] : [<wbr key={index} />, part]));
