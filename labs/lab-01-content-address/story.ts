@@ -69,6 +69,17 @@ const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<
   }
 };
 
+/** A `nameOf` that believes the id in a record also gets the id of ann. Only a changed record shows the difference. */
+const tampering = async ({ yours, ben, absent, say }: Cast, record: SignedRecord): Promise<void> => {
+  say(chalk.bold(`${pad('ben')} changes dora's next payment from 1 h to 50 h, and keeps its id`));
+  await offer(yours, { ...record, body: { ...record.body, accounts: payment(absent[0]!, ben, 50) } });
+  const { id = '' } = await askTap<Report>(yours);
+  if (id === record.id) {
+    throw new LayerFault('two different records have one id', 'another id, because it is the hash of the content', NAME_OF);
+  }
+  say(`${pad('yours')} computes ${short(id)}, not ${short(record.id)}: refused`);
+};
+
 export const story: Story = {
   absent: ['dora'],
   quiet: true,
@@ -79,6 +90,8 @@ export const story: Story = {
     await starting(cast);
     const sign = await createChain(cast, dora);
     await naming(cast, sign({ accounts: payment(dora, ben, 5), memo: 'roof of the "Café"' }));
+    // A new record, because a node does not open one whose id it already has.
+    await tampering(cast, sign({ accounts: payment(dora, ben, 1) }));
     say(chalk.bold('one id is one payment: dora must owe 5 h, not 10 h'));
     await connecting(cast);
     await pay(cast, yours, ben, '1');

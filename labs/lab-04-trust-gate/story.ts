@@ -59,10 +59,13 @@ const flooding = async (cast: Cast, zoe: Visitor): Promise<void> => {
   await wave(SHORT_PAUSE_MS, `sends ${WAVE_MESSAGES} more, ${SHORT_PAUSE_MS} ms later by that clock`);
   await wave(LONG_PAUSE_MS, `saves up for ${LONG_PAUSE_MS / 1_000} s, and sends ${WAVE_MESSAGES} more`);
   await pay({ ...cast, say: (line) => say(chalk.bold(`${line}, at the same moment`)) }, ben, yours, '4');
-  const { admitted, dropped } = await decided(cast, 'ben', ben.did, 1);
+  const { trust, admitted, dropped } = await decided(cast, 'ben', ben.did, 1);
   if (admitted === 0) {
     const saw = `in Zoe's flood, your gate drops ${counted(dropped, 'message', 'messages')} of ben, and admits none`;
     throw new LayerFault(saw, 'ben gets through, because each peer has its own token bucket', CREATE_LIMITER);
+  }
+  if (trust === 'Isolated') {
+    throw new LayerFault('ben is a member, and his class is Isolated, like that of Zoe', 'Partner for his score', CLASS_OF);
   }
   await askTap(yours, 'run');
 };

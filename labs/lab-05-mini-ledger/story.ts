@@ -42,7 +42,7 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
       record: byDora({ accounts: payment(dora, cleo, 101) }),
       deed: 'pays cleo 101 h, without parents; the credit limit is 100 h',
       expected: 'dora#1 over_limit',
-      because: 'dora would owe 101 h: cleo#1 is not in the causal history',
+      because: 'dora would owe 101 h: cleo#1 is not in the causal history, so balance in past.ts must give 0',
       symbol: 'verdictOf',
     },
     {
@@ -70,7 +70,7 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
       record: second,
       deed: 'arrives: it pays dora 3 h more',
       expected: 'cleo#2 accepted, dora#4 accepted',
-      because: 'dora#4 has waited for this parent, and 5 + 3 - 108 is within the limit',
+      because: 'dora#4 has waited for this parent, balance in past.ts must give 5 + 3 h, and 8 - 108 is within the limit',
       symbol: 'verdictOf',
     },
   ];

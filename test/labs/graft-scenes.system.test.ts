@@ -49,6 +49,15 @@ it.each([
 
 /** Wrong layers that are no mutants of their labs. */
 const EDITS: { readonly [name: string]: readonly Edit[] } = {
+  'believes-the-id': inFile('content.ts')(
+    'const text = canonical(named);',
+    'if (_id) return _id; const text = canonical(named);',
+  ),
+  'trusts-nobody': inFile('trust.ts')(
+    "if (score >= 0.7) return 'Federated';",
+    "return 'Isolated';",
+  ),
+  'forgets-the-past': inFile('past.ts')('if (counts) counting.push(entry);', ''),
   unbounded: inFile('mailbox.ts')("if (waiting.length >= placesMax) return 'full';", ''),
   'loses-the-oldest': inFile('mailbox.ts')(
     'workMs = now - begunAt;',
@@ -63,6 +72,7 @@ it.each([
     'sorts-the-top',
     /two ids: yours writes \S+"memo".* expected: \S+"accounts".*content.ts:\d+ canonical$/,
   ],
+  ['01', 'believes-the-id', /two different records have one id .*content.ts:\d+ nameOf$/],
   [
     '02',
     'length-in-one-piece',
@@ -80,6 +90,12 @@ it.each([
     /admits 10 of Zoe's 500 messages expected: 2, .*trust.ts:\d+ createLimiter$/,
   ],
   ['04', 'one-for-all', /of ben, and admits none .*trust.ts:\d+ createLimiter$/],
+  ['04', 'trusts-nobody', /his class is Isolated.*trust.ts:\d+ classOf$/],
+  [
+    '05',
+    'forgets-the-past',
+    /dora#4 over_limit expected: .* balance in past.ts must give 5 \+ 3 h/,
+  ],
   [
     '05',
     'accepts-everything',
