@@ -88,6 +88,7 @@ describe.skipIf(browserMissing)('the page of a timeline and a graph', () => {
       'the other program',
       async () => (await text()).includes('not written') || undefined,
     );
-    expect(await count('figure, [data-tone]')).toBe(0);
+    expect(await count('figure')).toBe(0);
+    expect(await text()).not.toContain('no mistake');
   });
 });

@@ -1,8 +1,8 @@
 /** Which input of which check is drawn: that of a token, the first that fails, or an example that passes. */
 import { Fault } from '#contracts/faults.ts';
-import { listed } from '#reference/picture/sentences.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
+import { listed } from '../context/layout.ts';
 import { checkOf } from '../grading/known.ts';
 import { inputOf, type ReplayTerms, type Scene } from '../grading/replay.ts';
 import type { Result } from '../grading/result.ts';

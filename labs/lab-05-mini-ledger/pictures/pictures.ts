@@ -23,12 +23,12 @@ import { arrivalTimeline, verdictGraph } from './ledger.ts';
 import { pastPicture } from './past.ts';
 import { createPast } from '../reference/past.ts';
 
-/** ann pays 5 hours twice. Only the second time does her causal history have the hours from ben. */
-const EARNED_UNSEEN = [
+/** The example of the lab's page. A history in which ann has not seen her income would answer 05.10. */
+const EXAMPLE = [
   pays('ann', 'cleo', 10),
   pays('ben', 'ann', 5),
-  pays('ann', 'cleo', 5),
   pays('ann', 'cleo', 5, [1]),
+  pays('ann', 'cleo', 1),
 ];
 
 const drawRun = (
@@ -78,13 +78,13 @@ const verdicts: Picture<History, Observed> = {
   draw: (history, observed, finding) => [
     verdictGraph(history, observed.steps, finding && judgeVerdicts(history, observed), finding),
   ],
-  example: () => ({ moves: EARNED_UNSEEN }),
+  example: () => ({ moves: EXAMPLE }),
 };
 
 const waiting: Picture<Arrivals, readonly Step[]> = {
   draw: ({ moves }, steps, finding) =>
     drawRun({ moves }, steps, finding && judgeArrivals(moves, steps), finding),
-  example: () => ({ moves: inOrder(EARNED_UNSEEN, [4, 2, 1, 3]) }),
+  example: () => ({ moves: inOrder(EXAMPLE, [1, 3, 2, 4]) }),
 };
 
 const same: Picture<Node | Sample, NodeObserved | SampleObserved> = {

@@ -49,6 +49,6 @@ it('keeps the part of a long history around the mistake', async () => {
 
 it('shows an entry that waits until its last parent comes', async () => {
   const { lanes, rows } = timelinesIn(await drawn.showcase())[0]!;
-  const states = rows.map((row) => row.states[lanes.indexOf('ann#3')]?.text);
-  expect(states).toEqual(['no verdict', 'no verdict', 'no verdict', 'accepted']);
+  const states = rows.map((row) => row.states[lanes.indexOf('ann#2')]?.text);
+  expect(states).toEqual([undefined, 'no verdict', 'accepted', 'accepted']);
 });

@@ -63,7 +63,9 @@ export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }
   const [chosen, choose] = useState(0);
   useKeys({ c: () => choose((chosen + 1) % all.length) });
   const { label, title, law, finding, drawings, problem } = all[chosen]!;
-  const holds = !finding && drawings.length > 0;
+  // The page does not claim that the law holds, because a check skips a mistake that another one reports.
+  const outcome =
+    problem === undefined ? 'This check reports no mistake here' : 'The code did not run';
   return (
     <div class="illustration">
       <header>
@@ -76,8 +78,8 @@ export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }
             choose={choose}
           />
         )}
-        <h1 data-tone={holds ? 'good' : undefined}>{finding?.headline ?? law}</h1>
-        {holds && <p>The check finds no mistake in this case.</p>}
+        <h1>{finding?.headline ?? outcome}</h1>
+        {!finding && <p>It checks this property: {law}.</p>}
       </header>
       <main key={chosen}>
         {drawings.length === 0 && (
