@@ -71,6 +71,7 @@ export interface Graph extends Captioned {
   readonly rowNames?: readonly string[] | undefined;
 }
 
+/** One figure of a page. */
 export type Drawing = Timeline | Graph;
 
 /** What one program did with one input of a check. */
