@@ -155,6 +155,12 @@ const linesOf = async (lab: Lab, mutant: Mutant) => {
   return lines.slice(at('remark'), at('where') + 1);
 };
 
+/** The line at which a stack overflows depends on what the compiler has optimised by then. */
+const repeatable = (lines: readonly string[]): readonly string[] =>
+  lines.some((line) => line.includes('Maximum call stack size'))
+    ? lines.map((line) => line.replace(/\.ts:\d+/, '.ts:LINE'))
+    : lines;
+
 /** A file of the solution with the edits of a mutant. */
 const edited = (lab: Lab, { edits }: Mutant, file: string): string =>
   edits
@@ -224,13 +230,15 @@ describe.for(fields.map((field) => [field.lab.name, field] as const))(
           untilFirst: true,
         },
       );
-      expect(await linesOf(lab, mutant)).toEqual(printed(lab, alone!.checks[0]!));
+      expect(repeatable(await linesOf(lab, mutant))).toEqual(
+        repeatable(printed(lab, alone!.checks[0]!)),
+      );
     });
 
     it('gives the recorded feedback', async () => {
       const byName = mutants.toSorted((left, right) => (left.name < right.name ? -1 : 1));
       const texts = byName.map(async (mutant) =>
-        [`== ${mutant.name}`, ...(await linesOf(lab, mutant)), ''].join('\n'),
+        [`== ${mutant.name}`, ...repeatable(await linesOf(lab, mutant)), ''].join('\n'),
       );
       const text = (await Promise.all(texts)).join('\n');
       await expect(text).toMatchFileSnapshot(`feedback/${lab.number}.txt`);
