@@ -1,0 +1,169 @@
+/**
+ * Raft: a log that several servers keep in one order. Names are those of figure 2 in Ongaro and Ousterhout, "In Search
+ * of an Understandable Consensus Algorithm" (extended version). Lab 15 builds it; the node does not use it.
+ *
+ * A server has two parts. `Raft` orders commands without reading them. `Service` takes them from clients, and executes
+ * them on a state machine. Neither does I/O or reads a clock: each function returns effects, which a host performs.
+ */
+
+/** The name of a server: `s1`. */
+export type ServerId = string;
+
+/** What a member of the village asks for: a payment, or the balance of an account. */
+export type Operation =
+  | { readonly type: 'pay'; readonly from: string; readonly to: string; readonly amount: number }
+  | { readonly type: 'read'; readonly account: string };
+
+/** What an operation returns. */
+export interface Result {
+  /** False if a payment was refused. */
+  readonly ok: boolean;
+  /** The balance of the payer afterwards, or of the account that was read. */
+  readonly balance: number;
+}
+
+/** A client's request. A client has one open command at a time, and sends it again until it gets an answer. */
+export interface Command {
+  readonly client: string;
+  /** Counts this client's commands from 1. A retry has the same number. */
+  readonly serial: number;
+  readonly operation: Operation;
+}
+
+/** One entry of a log. */
+export interface LogEntry {
+  /** The term of the leader that created it. */
+  readonly term: number;
+  /** null: a no-op, which a leader may append (§8). */
+  readonly command: Command | null;
+}
+
+/** What survives a restart. */
+export interface PersistentState {
+  readonly currentTerm: number;
+  readonly votedFor: ServerId | null;
+  /** Indexes begin at 1, as in the paper: the entry with index `i` is `log[i - 1]`. */
+  readonly log: readonly LogEntry[];
+}
+
+/** A candidate asks for a vote. For an empty log, `lastLogIndex` and `lastLogTerm` are 0. */
+export interface RequestVote {
+  readonly type: 'RequestVote';
+  readonly term: number;
+  readonly candidateId: ServerId;
+  readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
+}
+
+/** The reply to `RequestVote`. */
+export interface RequestVoteReply {
+  readonly type: 'RequestVoteReply';
+  readonly term: number;
+  readonly voteGranted: boolean;
+}
+
+/** A leader sends the entries after `prevLogIndex`, or none. Index 0 stands before the first entry, and has term 0. */
+export interface AppendEntries {
+  readonly type: 'AppendEntries';
+  readonly term: number;
+  readonly leaderId: ServerId;
+  readonly prevLogIndex: number;
+  readonly prevLogTerm: number;
+  readonly entries: readonly LogEntry[];
+  readonly leaderCommit: number;
+}
+
+/** The reply to `AppendEntries`. It does not say which request it answers, so it has more fields than in figure 2. */
+export interface AppendEntriesReply {
+  readonly type: 'AppendEntriesReply';
+  readonly term: number;
+  readonly success: boolean;
+  /** With success: the follower's log is known to equal the leader's up to this index. Otherwise 0. */
+  readonly matchIndex: number;
+  /** In a refusal, these two can help the leader to find where the logs differ (§5.3). Only your own code reads them. */
+  readonly conflictIndex?: number;
+  readonly conflictTerm?: number;
+}
+
+/** A message between servers. It travels as JSON, with any fields that you add. It can be lost, late or duplicated. */
+export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
+
+/** One action for the host. Within one list, it performs `store` before anything leaves the server. */
+export type Effect =
+  /** Replace the stored state with a copy of this one, durably. */
+  | { readonly effect: 'store'; readonly state: PersistentState }
+  | { readonly effect: 'send'; readonly peer: ServerId; readonly message: Message }
+  /** Call `elapsed(timer)` once, after `delayMs`. This replaces a timer of the same name. No timer can be cancelled. */
+  | { readonly effect: 'schedule'; readonly timer: string; readonly delayMs: number }
+  /** Hand a committed command to the service: in order, each index once, and from index 1 again after a restart. */
+  | { readonly effect: 'apply'; readonly index: number; readonly command: Command | null }
+  /** Answer a command. The host drops the answer if that client has not asked this server. */
+  | {
+      readonly effect: 'answer';
+      readonly client: string;
+      readonly serial: number;
+      readonly result: Result;
+    };
+
+/** What a server does in its current term. */
+export type Role = 'follower' | 'candidate' | 'leader';
+
+/** A server's variables as they are in memory. */
+export interface Status extends PersistentState {
+  readonly role: Role;
+  readonly commitIndex: number;
+}
+
+/** The consensus module of one server. */
+export interface Raft {
+  /** The first call. On the first boot, `stored` has term 0, no vote and an empty log. */
+  start(stored: PersistentState): readonly Effect[];
+  /** A timer has run out. */
+  elapsed(timer: string): readonly Effect[];
+  receive(from: ServerId, message: Message): readonly Effect[];
+  /** A leader appends the command to its log and replicates it. Any other server ignores it. */
+  propose(command: Command): readonly Effect[];
+  /** Changes nothing. */
+  status(): Status;
+}
+
+/** The times of a cluster. */
+export interface RaftSettings {
+  /** A leader sends to each follower at least this often. */
+  readonly heartbeatMs: number;
+  /** An election timeout lies between these two. */
+  readonly electionTimeoutMinMs: number;
+  readonly electionTimeoutMaxMs: number;
+}
+
+/** What a server knows before it starts. */
+export interface RaftOptions {
+  readonly self: ServerId;
+  /** The other servers. They never change. */
+  readonly peers: readonly ServerId[];
+  /** Uniform in [0, 1). */
+  readonly random: () => number;
+  readonly settings: RaftSettings;
+}
+
+/** Makes the consensus module, anew after each restart. */
+export type CreateRaft = (options: RaftOptions) => Raft;
+
+/** The part of a server that clients talk to. It stores nothing: after a restart, the log is applied again. */
+export interface Service {
+  /** A command arrives, perhaps late or more than once. A client that gets no answer tries the other servers. */
+  request(command: Command): readonly Effect[];
+  /** The next command of the log is committed. The host leaves out no-ops. */
+  apply(command: Command): readonly Effect[];
+}
+
+/** What a service builds on. */
+export interface ServiceOptions {
+  /** This server's Raft. The service returns the effects of `propose` among its own. */
+  readonly raft: Pick<Raft, 'propose' | 'status'>;
+  /** Executes an operation on this server's state machine, the accounts of the village. */
+  readonly execute: (operation: Operation) => Result;
+}
+
+/** Makes the service, anew after each restart. */
+export type CreateService = (options: ServiceOptions) => Service;
