@@ -6,7 +6,7 @@ import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import { textOf, whileHearing } from '../grading/child/printed.ts';
-import { valueText } from './malformed.ts';
+import { valueText } from '../world/value-text.ts';
 
 /** What the world is told about calls. */
 export interface Notes {

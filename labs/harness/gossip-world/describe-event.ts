@@ -1,5 +1,6 @@
 /** Describes the events of a run as the lines of a trace. */
 import type { TraceLine } from '#checkpoint';
+import { printText } from '../world/timeline.ts';
 import { clockText, listText } from '#reference/picture/words.ts';
 import type { Event, Said } from './run.ts';
 
@@ -53,7 +54,7 @@ export const eventText = (event: Event): string | undefined => {
     case 'unusable':
       return `\`${event.call}\` of ${event.node} returns what no node can perform`;
     case 'print':
-      return `${event.node} prints: ${event.text}`;
+      return printText(event);
     case 'state': {
       const { clock, waiting, balances, aside = [] } = event.state;
       const waits = waiting > 0 ? `, ${waiting} waiting` : '';

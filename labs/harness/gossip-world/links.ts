@@ -1,10 +1,8 @@
 /** Who is linked with whom, read off the beginning of a play and its steps. */
+import { pairName } from '../world/network.ts';
 import type { Play } from './run.ts';
 import type { Name } from './step.ts';
 import { pairsOf } from './draw.ts';
-
-/** A name for two nodes, whichever is named first. */
-export const pairName = (left: string, right: string): string => [left, right].sort().join(' ');
 
 /** The pairs that have met at the beginning. */
 export const initialLinks = ({

@@ -1,6 +1,7 @@
 /** Why no frame can carry a message: the kind of message, the field, and the value that is wrong there. */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { schemas } from '#reference/layers/frames/schemas.ts';
+import { valueText } from '../world/value-text.ts';
 import { TOPIC } from './entries.ts';
 
 type Kind = TopicMessage['type'];
@@ -21,19 +22,6 @@ export interface Malformed {
   /** One sentence: "the request lacks `topic`". */
   readonly reason: string;
 }
-
-/** A value in two or three words: `a Set`, `a list of 300`, `0`. */
-export const valueText = (value: unknown): string => {
-  if (Array.isArray(value)) return `a list of ${value.length}`;
-  if (typeof value === 'function') return 'a function';
-  if (typeof value !== 'object' || value === null) {
-    const text = typeof value === 'string' ? JSON.stringify(value) : String(value);
-    return text.length <= 24 ? text : `${text.slice(0, 20)}..."`;
-  }
-  const name = Object.prototype.toString.call(value).slice('[object '.length, -1);
-  if (name === 'Object') return 'a plain object';
-  return `${/^[AEIOU]/.test(name) ? 'an' : 'a'} ${name}`;
-};
 
 type Path = readonly PropertyKey[];
 

@@ -19,11 +19,12 @@ import { watchCalls } from './calls.ts';
 import { TOPIC, content, nameOf, records, signerOf } from './entries.ts';
 import type { WorldNetwork } from './network.ts';
 import type { Registry } from './registry.ts';
-import type { Play, NodeState } from './run.ts';
+import type { Play, NodeState, WorldHappening } from './run.ts';
 import { countersOf } from './describe-message.ts';
 import { SETTINGS } from './settings.ts';
 import type { Name } from './step.ts';
-import type { Timeline } from './timeline.ts';
+import type { Process } from '../world/loop.ts';
+import type { Timeline } from '../world/timeline.ts';
 
 const PULL_BYTES_MAX = 1_048_576;
 
@@ -41,13 +42,7 @@ export const MEMBER_LAYERS = ['gossip', 'reconciliation', 'ledger', 'quarantine'
 /** Those that are given; the reference fills the others. */
 export type MemberLayers = Partial<Pick<NodeLayers, (typeof MEMBER_LAYERS)[number]>>;
 
-/** A timer that is set. */
-export interface Timer {
-  readonly name: string;
-  readonly atMs: number;
-}
-
-export interface Member {
+export interface Member extends Process {
   readonly name: Name;
   readonly did: Did;
   /** Entries that its core has delivered, in this order. */
@@ -60,10 +55,6 @@ export interface Member {
   joined(peer: string): void;
   left(peer: string): void;
   receive(peer: string, message: TopicMessage): void;
-  /** The timer that runs out next. */
-  nextTimer(): Timer | undefined;
-  /** This timer runs out. */
-  elapse(timer: string): void;
   /** What the member answers when it is asked. */
   state(): NodeState;
   /** Notes the state, if it changed since it was last noted. */
@@ -75,7 +66,7 @@ export interface MemberOptions {
   readonly layers: MemberLayers;
   /** What the member takes part in. */
   readonly play: Omit<Play, 'steps'>;
-  readonly timeline: Timeline;
+  readonly timeline: Timeline<WorldHappening>;
   readonly registry: Registry;
   readonly network: Pick<WorldNetwork, 'send'>;
   /** Called whenever the core has returned effects: the state may have changed. */
@@ -161,13 +152,7 @@ export const createMember = (options: MemberOptions): Member => {
           : message;
       perform(gossip.receive(timeline.nowMs, signerOf(peer).did, bounded));
     },
-    nextTimer() {
-      let next: Timer | undefined;
-      for (const [timer, atMs] of timers) {
-        if (!next || atMs < next.atMs) next = { name: timer, atMs };
-      }
-      return next;
-    },
+    timers,
     elapse(timer) {
       timers.delete(timer);
       timeline.note({ on: 'timer', node: name, timer });

@@ -1,166 +1,30 @@
-/**
- * The network of a world: which nodes are linked, and what becomes of a message between two of them.
- *
- *   linked    both can send to each other
- *   cut       a link on which every message is lost, and nobody notices
- *   fate      what a schedule has decided about a message in one direction: lost, twice, late
- *   holding   messages wait until a step decides about them
- *
- * Every message is noted when it is sent, together with its fate.
- */
+/** The network of a world, for the messages of gossip. */
 import type { TopicMessage } from '#contracts/messages.ts';
-import { pairName } from './links.ts';
+import { createNetwork as createAny, type InFlight, type Network } from '../world/network.ts';
+import type { Timeline } from '../world/timeline.ts';
+import { describeMessage, piecesOf } from './describe-message.ts';
 import { whyMalformed } from './malformed.ts';
 import type { Registry } from './registry.ts';
-import type { Fate } from './run.ts';
-import { piecesOf, describeMessage } from './describe-message.ts';
-import type { Timeline } from './timeline.ts';
+import type { Said, WorldHappening } from './run.ts';
 
-const LATE_MS = 500;
+export type InFlightMessage = InFlight<TopicMessage>;
 
-/** A message under way. */
-export interface InFlightMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly message: TopicMessage;
-  /** The place of the `say` among the events. */
-  readonly of: number;
-}
-
-export interface LateMessage extends InFlightMessage {
-  readonly atMs: number;
-}
-
-export interface WorldNetwork {
-  link(left: string, right: string): void;
-  /** The link ends; messages that wait on it are lost. */
-  unlink(left: string, right: string): void;
-  isLinked(left: string, right: string): boolean;
-  /** From now on every message between the two is lost, and so are those that wait. */
-  cut(left: string, right: string): void;
-  /** The cut ends, and messages that were still to be lost, doubled or late are not. */
-  mend(left: string, right: string): void;
-  /**
-   * Decides about a message in this direction: the first, second, ... of those that nothing has decided
-   * about, messages that wait before those that will be sent. One that arrives need not be waited for.
-   */
-  decide(from: string, to: string, fate: Exclude<Fate, 'waits'>, place: number): void;
-  /** From now on messages wait. */
-  hold(): void;
-  /** Every message that waits arrives, and none waits any more. */
-  release(): void;
+export interface WorldNetwork extends Network<TopicMessage, Said> {
   /** Sends a message. If no frame can carry it, that is noted instead. */
   send(from: string, to: string, message: TopicMessage): void;
-  /** Notes a message that the caller delivers itself: it arrives, whatever was decided, and may be forged. */
+  /** The message may be forged. */
   inject(from: string, to: string, message: TopicMessage): InFlightMessage;
-  /** Takes out the next message that arrives at once. */
-  next(): InFlightMessage | undefined;
-  /** The next message that comes late. */
-  nextLate(): LateMessage | undefined;
-  /** Takes out what `nextLate` returns. */
-  takeLate(): void;
 }
 
 /** `pieceMax`: an answer to a pull with more entries than this is sent in pieces. */
 export const createNetwork = (
-  timeline: Timeline,
+  timeline: Timeline<WorldHappening>,
   { entryOf, recordOf }: Registry,
   pieceMax: number,
 ): WorldNetwork => {
-  const linked = new Set<string>();
-  const cuts = new Set<string>();
-  /** By direction, `ann ben`: about the next messages. Nothing is decided where a place is empty. */
-  const fates = new Map<string, (Fate | undefined)[]>();
-  /** What arrives at once. */
-  const queue: InFlightMessage[] = [];
-  /** Everything is late by the same time, so the first to be sent is the first to arrive. */
-  const late: LateMessage[] = [];
-  /** What waits, in the order in which it was sent. */
-  let waiting: InFlightMessage[] = [];
-  let isHolding = false;
-
-  const note = (
-    from: string,
-    to: string,
-    message: TopicMessage,
-    fate: Fate,
-    said = describeMessage(message, entryOf),
-  ): InFlightMessage => {
-    const held = fate === 'waits' && { held: true as const };
-    const of = timeline.note({ on: 'say', node: from, to, said, fate, ...held });
-    return { from, to, message, of };
-  };
-
-  const fateOf = (from: string, to: string): Fate => {
-    const pair = pairName(from, to);
-    if (!linked.has(pair) || cuts.has(pair)) return 'is lost';
-    return fates.get(`${from} ${to}`)?.shift() ?? (isHolding ? 'waits' : 'arrives');
-  };
-
-  /** Sends a message on its way, as was decided about it. */
-  const carry = (inFlight: InFlightMessage, fate: Fate): void => {
-    if (fate === 'arrives') queue.push(inFlight);
-    if (fate === 'arrives twice') queue.push(inFlight, inFlight);
-    if (fate === 'comes late') late.push({ ...inFlight, atMs: timeline.nowMs + LATE_MS });
-    if (fate === 'waits') waiting.push(inFlight);
-  };
-
-  /** These have waited; now this becomes of them. */
-  const settle = (isMeant: (inFlight: InFlightMessage) => boolean, fate: Fate): void => {
-    const meant = waiting.filter(isMeant);
-    waiting = waiting.filter((inFlight) => !isMeant(inFlight));
-    for (const inFlight of meant) {
-      timeline.decide(inFlight.of, fate);
-      if (fate === 'is lost') timeline.note({ on: 'miss', node: inFlight.to, of: inFlight.of });
-      carry(inFlight, fate);
-    }
-  };
-
-  const loseWaiting = (left: string, right: string): void => {
-    const pair = pairName(left, right);
-    settle(({ from, to }) => pairName(from, to) === pair, 'is lost');
-  };
-
+  const network = createAny<TopicMessage, Said>(timeline);
   return {
-    link: (left, right) => void linked.add(pairName(left, right)),
-    unlink(left, right) {
-      linked.delete(pairName(left, right));
-      loseWaiting(left, right);
-    },
-    isLinked: (left, right) => linked.has(pairName(left, right)),
-    cut(left, right) {
-      cuts.add(pairName(left, right));
-      loseWaiting(left, right);
-    },
-    mend(left, right) {
-      cuts.delete(pairName(left, right));
-      fates.delete(`${left} ${right}`);
-      fates.delete(`${right} ${left}`);
-    },
-    decide(from, to, fate, place) {
-      const open = waiting.filter((inFlight) => inFlight.from === from && inFlight.to === to);
-      const decided = open[place - 1];
-      if (decided) {
-        settle((inFlight) => inFlight === decided, fate);
-        return;
-      }
-      // Nobody can tell which message will be sent, so none is passed before it waits.
-      if (fate === 'arrives') return;
-      const way = `${from} ${to}`;
-      const next = [...(fates.get(way) ?? [])];
-      let at = -1;
-      for (let left = place - open.length; left > 0; left--) {
-        do at += 1;
-        while (next[at] !== undefined);
-      }
-      next[at] = fate;
-      fates.set(way, Array.from(next));
-    },
-    hold: () => void (isHolding = true),
-    release() {
-      isHolding = false;
-      settle(() => true, 'arrives');
-    },
+    ...network,
     send(from, to, message) {
       const malformed = whyMalformed(message);
       if (malformed) {
@@ -168,14 +32,10 @@ export const createNetwork = (
         return;
       }
       for (const piece of piecesOf(message, pieceMax)) {
-        const fate = fateOf(from, to);
-        carry(note(from, to, piece, fate), fate);
+        network.send(from, to, piece, describeMessage(piece, entryOf));
       }
     },
     inject: (from, to, message) =>
-      note(from, to, message, 'arrives', describeMessage(message, entryOf, recordOf)),
-    next: () => queue.shift(),
-    nextLate: () => late[0],
-    takeLate: () => void late.shift(),
+      network.inject(from, to, message, describeMessage(message, entryOf, recordOf)),
   };
 };

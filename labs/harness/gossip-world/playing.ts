@@ -9,7 +9,7 @@ import { judgeRun, playText, type Demands } from './laws.ts';
 import { recordingOf } from './recording.ts';
 import { remembering } from '../checks/remembering.ts';
 import type { WorldRun } from './run.ts';
-import { noteSharing, whySharing } from './shared-state.ts';
+import { noteSharing, whySharing } from '../world/shared-state.ts';
 import { linesWithDrops } from './drops.ts';
 import { play } from './world.ts';
 

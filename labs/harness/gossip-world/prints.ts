@@ -1,25 +1,7 @@
-/** What nodes print: among the events of a run, and between the lines of a trace. */
+/** What nodes print, between the lines of a trace. */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Event, WorldRun } from './run.ts';
-import { eventText, linesOf } from './describe-event.ts';
-
-/** Kept of what the nodes of one run print. */
-const CHARACTERS_MAX = 100_000;
-
-type Print = Extract<Event, { readonly on: 'print' }>;
-
-/** Notes what is printed among the events, until it is too much; gives it in words. */
-export const createPrints = (events: Event[]): ((event: Print) => string) => {
-  let characters = 0;
-  return (event) => {
-    const wasRoom = characters <= CHARACTERS_MAX;
-    characters += event.text.length;
-    const isRoom = characters <= CHARACTERS_MAX;
-    if (isRoom) events.push(event);
-    else if (wasRoom) events.push({ ...event, text: '(what is printed from here on is not kept)' });
-    return eventText(event)!;
-  };
-};
+import { linesOf } from './describe-event.ts';
 
 /** Printed lines in one trace. A replay has all of them. */
 const PRINTS_MAX = 4;

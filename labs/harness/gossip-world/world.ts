@@ -2,28 +2,28 @@
  * A world: a few gossip cores in one process, with everything around them played by steps.
  *
  *   member.ts    a gossip core, and its host: store, timers, books
- *   network.ts   links between members, and what becomes of each message
+ *   network.ts   the messages of gossip on the links between members
  *   presence.ts  who runs, and who is linked with whom
- *   loop.ts      what happens next: messages under way, then whatever time brings
- *   timeline.ts  the virtual clock, and the events of the run
  *   registry.ts  every entry that exists, by name
+ *   ../world/    the virtual clock, the fate of each message, and what happens next
  *
  * A message arrives at once and in order unless a step says otherwise, so a schedule and a seed give the
  * same run every time. Everything that happens is noted; nothing is judged here.
  */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
+import { createLoop } from '../world/loop.ts';
+import { FATES } from '../world/network.ts';
+import { createTimeline } from '../world/timeline.ts';
 import { paying } from './books.ts';
 import { TOPIC, signerOf } from './entries.ts';
 import { initialLinks } from './links.ts';
-import { createLoop } from './loop.ts';
 import { createMember, type Member, type MemberLayers } from './member.ts';
 import { createNetwork, type InFlightMessage } from './network.ts';
 import { createPresence } from './presence.ts';
 import { createRegistry, type Registry } from './registry.ts';
-import type { Play, WorldRun } from './run.ts';
+import type { Play, WorldHappening, WorldRun } from './run.ts';
 import { readStep, type Name, type ReadStep } from './step.ts';
-import { createTimeline } from './timeline.ts';
 import { forkOfLast, nextEntryOf } from './next-entry.ts';
 
 export { SETTINGS } from './settings.ts';
@@ -51,14 +51,6 @@ export interface World {
   run(): WorldRun;
 }
 
-/** What a step decides about one message. */
-const FATES = {
-  pass: 'arrives',
-  lose: 'is lost',
-  twice: 'arrives twice',
-  late: 'comes late',
-} as const;
-
 /** The layers that a node runs on; the reference fills the others. */
 export type LayersOf = (name: Name) => MemberLayers;
 
@@ -76,7 +68,7 @@ export const play = (given: Play, layersOf?: LayersOf): WorldRun => {
 /** A world in which all members have met, except those who are `apart`. */
 export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions): World => {
   const { names, lostGreetings = false, pieceMax = Infinity } = options;
-  const timeline = createTimeline();
+  const timeline = createTimeline<WorldHappening>();
   const registry = createRegistry();
   const network = createNetwork(timeline, registry, pieceMax);
   const members = new Map<string, Member>();
@@ -104,6 +96,7 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
     network,
     running: () => [...members.values()].filter(isRunning),
     deliver,
+    limit: { acts: 2_000, withinMs: 10_000 },
   });
 
   const noteStates = (): void => {

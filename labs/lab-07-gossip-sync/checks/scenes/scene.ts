@@ -18,7 +18,7 @@ import {
   type Play,
   type WorldRun,
 } from '#labs/harness/gossip-world/run.ts';
-import { noteSharing, whySharing } from '#labs/harness/gossip-world/shared-state.ts';
+import { noteSharing, whySharing } from '#labs/harness/world/shared-state.ts';
 import { TRACE_MAX } from '#labs/harness/gossip-world/trace.ts';
 import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../../adapter.ts';

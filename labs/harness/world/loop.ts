@@ -2,13 +2,27 @@
  * The loop of a world: messages under way arrive first, in the order in which they were sent. Then the clock
  * goes on to what is due next: a message that comes late, or a timer.
  */
-import type { Member } from './member.ts';
-import type { InFlightMessage, WorldNetwork } from './network.ts';
-import type { Timeline } from './timeline.ts';
+import type { InFlight, Network } from './network.ts';
 
-/** With more messages and timers than this within ten seconds, the members never stop sending. */
-const ACTS_MAX = 2_000;
-const ACTS_MS = 10_000;
+/** What the loop needs of a member. */
+export interface Process {
+  /** When each timer runs out, by its name. */
+  readonly timers: ReadonlyMap<string, number>;
+  /** This timer runs out. */
+  elapse(timer: string): void;
+}
+
+interface Timer {
+  readonly name: string;
+  readonly atMs: number;
+}
+
+/** The timer that runs out next. */
+export const nextTimer = ({ timers }: Process): Timer | undefined => {
+  let next: Timer | undefined;
+  for (const [name, atMs] of timers) if (!next || atMs < next.atMs) next = { name, atMs };
+  return next;
+};
 
 export interface Loop {
   /** Delivers messages until none is under way; false if that has no end. */
@@ -19,12 +33,14 @@ export interface Loop {
   readonly endless: boolean;
 }
 
-export interface LoopOptions {
-  readonly timeline: Timeline;
-  readonly network: Pick<WorldNetwork, 'next' | 'nextLate' | 'takeLate'>;
+export interface LoopOptions<Message> {
+  readonly timeline: { nowMs: number };
+  readonly network: Pick<Network<Message, unknown>, 'next' | 'nextLate' | 'takeLate'>;
   /** Members that run: the timers of a stopped one do not. */
-  readonly running: () => readonly Member[];
-  readonly deliver: (inFlight: InFlightMessage) => void;
+  readonly running: () => readonly Process[];
+  readonly deliver: (inFlight: InFlight<Message>) => void;
+  /** With more messages and timers than this, the members never stop sending. */
+  readonly limit: { readonly acts: number; readonly withinMs: number };
 }
 
 interface Due {
@@ -32,14 +48,21 @@ interface Due {
   readonly happen: () => void;
 }
 
-export const createLoop = ({ timeline, network, running, deliver }: LoopOptions): Loop => {
+export const createLoop = <Message>({
+  timeline,
+  network,
+  running,
+  deliver,
+  limit,
+}: LoopOptions<Message>): Loop => {
   let acts = { sinceMs: 0, count: 0 };
   let endless = false;
 
   const countAct = (): void => {
-    if (timeline.nowMs - acts.sinceMs > ACTS_MS) acts = { sinceMs: timeline.nowMs, count: 0 };
+    if (timeline.nowMs - acts.sinceMs > limit.withinMs)
+      acts = { sinceMs: timeline.nowMs, count: 0 };
     acts.count += 1;
-    endless ||= acts.count > ACTS_MAX;
+    endless ||= acts.count > limit.acts;
   };
 
   const settle = (): boolean => {
@@ -62,7 +85,7 @@ export const createLoop = ({ timeline, network, running, deliver }: LoopOptions)
       },
     };
     for (const member of running()) {
-      const timer = member.nextTimer();
+      const timer = nextTimer(member);
       if (!timer || (next && next.atMs <= timer.atMs)) continue;
       next = {
         atMs: timer.atMs,

@@ -5,14 +5,13 @@
  */
 import { TOP, type Finding } from '#checkpoint';
 import { quietly } from '../grading/child/printed.ts';
-import type { WorldRun } from './run.ts';
 
 /** The run; if it breaks a law that it keeps with a copy of the code for each node, it says so. */
-export const noteSharing = (
-  run: WorldRun,
-  playCopies: () => WorldRun,
-  judge: (run: WorldRun) => Finding | undefined,
-): WorldRun => {
+export const noteSharing = <Run extends { readonly shares?: boolean }>(
+  run: Run,
+  playCopies: () => Run,
+  judge: (run: Run) => Finding | undefined,
+): Run => {
   const finding = judge(run);
   if (!finding) return run;
   const sharing = quietly(playCopies);
