@@ -1,0 +1,117 @@
+/** Plays a schedule. If it has a goal, the network then heals, and time passes until the cluster has reached it. */
+import {
+  commandOf,
+  NO_OP,
+  SETTINGS,
+  sharedLength,
+  termAt,
+  type Goal,
+  type RaftRun,
+  type Schedule,
+} from './run.ts';
+import { Unusable, type Program, type Server } from './server.ts';
+import { createWorld, type World } from './world.ts';
+
+/** The time for each part of a goal. */
+export const DEADLINE_MS = 20_000;
+/** A leader has lasted when every election timer has had time to run out twice. */
+export const LASTING_MS = 2_500;
+const POLL_MS = SETTINGS.heartbeatMs;
+const RETRY_MS = 500;
+
+type Missed = RaftRun['missed'];
+
+/** Lets time pass until nothing is missing. Returns what is still missing at the deadline. */
+const until = (world: World, missing: () => Missed, intervalMs = POLL_MS): Missed => {
+  for (let waitedMs = 0; ; waitedMs += intervalMs) {
+    const missed = missing();
+    if (!missed || waitedMs >= DEADLINE_MS || world.run().endless) return missed;
+    world.wait(intervalMs);
+  }
+};
+
+/** The leader in whose term all running servers are. */
+const leaderOf = (world: World): Server | undefined => {
+  const servers = world.running();
+  const isOneTerm = new Set(servers.map((server) => server.state().term)).size === 1;
+  return servers.find((server) => isOneTerm && server.state().role === 'leader');
+};
+
+const awaitLeader = (world: World): Missed => {
+  let term: number | undefined;
+  let lastedMs = 0;
+  return until(world, () => {
+    const now = leaderOf(world)?.state().term;
+    lastedMs = now !== undefined && now === term ? lastedMs + POLL_MS : 0;
+    term = now;
+    return lastedMs >= LASTING_MS ? undefined : { goal: 'leader' };
+  });
+};
+
+/** A server that lacks a part of the leader's log, or has not applied what the leader can commit. */
+const lagging = (world: World, leader: Server, goal: Goal): Missed => {
+  const { log, term } = leader.state();
+  const behind = world
+    .running()
+    .find((server) => sharedLength(log, server.state().log) < log.length);
+  if (behind) return { goal: 'logs', node: behind.name };
+  if (goal !== 'applied' || termAt(log, log.length) !== term) return undefined;
+  const commands = log.map(commandOf).filter((command) => command !== NO_OP);
+  const idle = [leader, ...world.running()].find(
+    ({ applied }) => !commands.every((each) => applied.has(each)),
+  );
+  return idle && { goal, node: idle.name };
+};
+
+/** First all catch up without a new command. Then the leader gets one, and it must reach them too. */
+const awaitLogs = (world: World, goal: Goal): Missed => {
+  let proposed = { term: 0, after: 0 };
+  return until(world, () => {
+    const leader = leaderOf(world);
+    if (!leader) return { goal: 'leader' };
+    const missed = lagging(world, leader, goal);
+    if (missed) return missed;
+    const { term, log } = leader.state();
+    if (proposed.term !== term) {
+      proposed = { term, after: log.length };
+      world.play(`propose ${leader.name}`);
+    }
+    const isAppended = log.slice(proposed.after).some((entry) => commandOf(entry) !== NO_OP);
+    return isAppended ? undefined : { goal: 'appended', node: leader.name };
+  });
+};
+
+/** Clients retry until they have their answers. Then each reads its balance, which shows a lost or doubled payment. */
+const awaitAnswers = (world: World): Missed => {
+  const unanswered = (): Missed => {
+    for (const client of world.clients) if (client.isWaiting()) world.play(`retry ${client.name}`);
+    const waiting = world.clients.find((client) => client.isWaiting());
+    return waiting && { goal: leaderOf(world) ? 'answers' : 'leader', node: waiting.name };
+  };
+  const missed = until(world, unanswered, RETRY_MS);
+  if (missed) return missed;
+  for (const { name } of world.clients) world.play(`read ${name}`);
+  return until(world, unanswered, RETRY_MS);
+};
+
+const reach = (world: World, goal: Goal): Missed => {
+  // Without a majority, Raft promises no progress.
+  if (2 * world.running().length <= world.run().servers.length) return undefined;
+  world.play('heal');
+  if (goal === 'leader') return awaitLeader(world);
+  return goal === 'answers' ? awaitAnswers(world) : awaitLogs(world, goal);
+};
+
+/** What the programs throw is passed on. */
+export const play = (schedule: Schedule, programOf: (server: string) => Program): RaftRun => {
+  const world = createWorld(schedule, programOf);
+  try {
+    world.start();
+    for (const step of schedule.steps) world.play(step);
+    const missed = schedule.goal && reach(world, schedule.goal);
+    return { ...world.run(), ...(missed && { missed }) };
+  } catch (error) {
+    if (error instanceof Unusable) return world.run();
+    throw error;
+  }
+};

@@ -1,0 +1,123 @@
+/** What is played in a world of Raft, and what is observed of it. Both are JSON, and cross a process boundary. */
+import type {
+  AppendEntries,
+  Command,
+  LogEntry,
+  Message,
+  Operation,
+  RaftSettings,
+  Result,
+  Role,
+} from '#contracts/raft.ts';
+import type { Traffic } from '../world/network.ts';
+import type { Print, Timed } from '../world/timeline.ts';
+
+export const SETTINGS: RaftSettings = Object.freeze({
+  heartbeatMs: 100,
+  electionTimeoutMinMs: 500,
+  electionTimeoutMaxMs: 1_000,
+});
+
+export const CREDIT_LIMIT = 10;
+
+/** What the cluster must reach once the network has healed. */
+export type Goal = 'leader' | 'logs' | 'applied' | 'answers';
+
+export interface Schedule {
+  /** The number of servers. */
+  readonly size: number;
+  /** For each server, the terms of the entries that it has stored at the beginning. All begin in the highest term. */
+  readonly logs?: readonly (readonly number[])[];
+  readonly steps: readonly string[];
+  readonly goal?: Goal | undefined;
+  /** Of the servers' timeouts. */
+  readonly seed: string;
+}
+
+/** A log entry as its term and the name of its command: `2:ann#1`. */
+export type Entry = string;
+
+export const NO_OP = 'no-op';
+export const nameOf = (command: Pick<Command, 'client' | 'serial'> | null): string =>
+  command ? `${command.client}#${command.serial}` : NO_OP;
+export const entryOf = ({ term, command }: LogEntry): Entry => `${term}:${nameOf(command)}`;
+export const commandOf = (entry: Entry): string => entry.slice(entry.indexOf(':') + 1);
+
+/** 0 where the log has no entry. */
+export const termAt = (log: readonly Entry[], index: number): number =>
+  Number.parseInt(log[index - 1] ?? '0');
+
+/** The number of entries with which both logs begin. */
+export const sharedLength = (left: readonly Entry[], right: readonly Entry[]): number => {
+  const first = left.findIndex((entry, place) => entry !== right[place]);
+  return first < 0 ? left.length : first;
+};
+
+export interface Stored {
+  readonly term: number;
+  readonly votedFor: string | null;
+  readonly log: readonly Entry[];
+}
+
+export interface State extends Stored {
+  readonly role: Role;
+  readonly commitIndex: number;
+}
+
+export const FIRST_STATE: State = {
+  term: 0,
+  votedFor: null,
+  log: [],
+  role: 'follower',
+  commitIndex: 0,
+};
+
+/** What the timeline keeps of a message. */
+export type Said =
+  | Exclude<Message, AppendEntries>
+  | (Omit<AppendEntries, 'entries'> & { readonly entries: readonly Entry[] })
+  /** Between a client and a server, or of a type that the learner has added. No law reads it. */
+  | { readonly type: 'other'; readonly text: string };
+
+/** What makes a server act. `of` is the place of the message's `say` among the events. */
+export type Cause = { readonly node: string } & (
+  | { readonly on: 'start'; readonly stored: Stored }
+  | { readonly on: 'timer'; readonly timer: string }
+  | { readonly on: 'hear'; readonly of: number; readonly isCopy?: true }
+  | { readonly on: 'propose'; readonly command: string }
+);
+
+/** What a server or a client does. */
+type Act = { readonly node: string } & (
+  | { readonly on: 'store'; readonly stored: Stored }
+  | { readonly on: 'state'; readonly state: State }
+  | { readonly on: 'apply'; readonly index: number; readonly command: string }
+  /** The service executes a payment: while it applies this command, or else in `request`. */
+  | { readonly on: 'execute'; readonly command: string | null }
+  /** No timer of this server is set. */
+  | { readonly on: 'idle' }
+  /** It returned something that a host cannot use. The run ends here. */
+  | {
+      readonly on: 'unusable';
+      readonly call: string;
+      readonly saw: string;
+      readonly expected: string;
+    }
+  | { readonly on: 'invoke'; readonly operation: Operation }
+  | { readonly on: 'return'; readonly result: Result; readonly from: string }
+);
+
+export type Happening =
+  { readonly on: 'step'; readonly step: string } | Traffic<Said> | Cause | Act | Print;
+export type Event = Timed<Happening>;
+
+export interface RaftRun {
+  readonly servers: readonly string[];
+  readonly events: readonly Event[];
+  /** The servers never stopped sending: the run was ended in the middle. */
+  readonly endless: boolean;
+  /** The part of the goal that was not reached in time, and a server or client that shows it. */
+  readonly missed?: { readonly goal: Goal | 'appended'; readonly node?: string };
+  /** What is wrong with it comes of a variable that the servers share. */
+  readonly shares?: boolean;
+}

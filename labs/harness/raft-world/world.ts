@@ -1,0 +1,212 @@
+/**
+ * A world of Raft: servers and clients on the timeline, network and loop of `../world/`, played by steps.
+ *
+ * A message arrives at once and in order unless a step says otherwise, so a schedule gives the same run every time.
+ * Everything that happens is noted; nothing is judged here.
+ */
+import type { AppendEntries, Command, Message, PersistentState } from '#contracts/raft.ts';
+import { createRandom } from '#reference/sim/random.ts';
+import { createLoop } from '../world/loop.ts';
+import { createNetwork, FATES, type InFlight } from '../world/network.ts';
+import { createTimeline } from '../world/timeline.ts';
+import { createClient, type Answer, type Client } from './client.ts';
+import type { Happening, RaftRun, Said, Schedule } from './run.ts';
+import { createServer, saidOf, type Program, type Send, type Server } from './server.ts';
+import { CLIENTS, readStep, SERVERS, type ReadStep } from './step.ts';
+
+/** How long a message takes at most, after the step `slow`. */
+const LATENCY_MS = 10;
+
+/** More messages and timers than this end a run. */
+export const ACTS_LIMIT = { acts: 4_000, withinMs: 1_000 };
+
+export interface World {
+  readonly clients: readonly Client[];
+  /** The servers that are not stopped. */
+  running(): readonly Server[];
+  /** Starts all servers. */
+  start(): void;
+  /** @throws Error if the text is no step. */
+  play(step: string): void;
+  /** As the step `wait`, which the timeline does not note. */
+  wait(durationMs: number): void;
+  run(): RaftRun;
+}
+
+/** A command of no client. */
+const filler = (client: string, serial: number): Command => ({
+  client,
+  serial,
+  operation: { type: 'read', account: 'ann' },
+});
+
+const firstStored = (logs: NonNullable<Schedule['logs']>, place: number): PersistentState => ({
+  currentTerm: Math.max(0, ...logs.flat()),
+  votedFor: null,
+  log: (logs[place] ?? []).map((term, offset) => ({
+    term,
+    command: filler(`term${term}`, offset + 1),
+  })),
+});
+
+export const createWorld = (
+  { size, logs = [], seed }: Omit<Schedule, 'steps'>,
+  programOf: (server: string) => Program,
+): World => {
+  const cluster: readonly string[] = SERVERS.slice(0, size);
+  const timeline = createTimeline<Happening>();
+  const network = createNetwork<string, Said>(timeline);
+  /** By direction, `s1 s2`: each different message that was ever sent, and the place of its first `say`. */
+  const sent = new Map<string, Map<string, number>>();
+  const stopped = new Set<string>();
+  let proposals = 0;
+  let isSlow = false;
+
+  const sentBy = (from: string, to: string): Map<string, number> => {
+    const way = `${from} ${to}`;
+    if (!sent.has(way)) sent.set(way, new Map());
+    return sent.get(way)!;
+  };
+
+  const send: Send = (from, to, value, said) => {
+    const message = JSON.stringify(value);
+    const earlier = sentBy(from, to);
+    if (!earlier.has(message)) earlier.set(message, timeline.events.length);
+    network.send(from, to, message, said);
+  };
+
+  const clients = CLIENTS.map((name) => createClient(name, timeline, send));
+  const servers = cluster.map((name, place) => {
+    const { next: random } = createRandom(`${seed} ${name}`);
+    const stored = firstStored(logs, place);
+    return createServer({
+      name,
+      cluster,
+      program: programOf(name),
+      stored,
+      random,
+      timeline,
+      send,
+    });
+  });
+  const running = (names = cluster): readonly Server[] =>
+    servers.filter(({ name }) => names.includes(name) && !stopped.has(name));
+  for (const left of cluster)
+    for (const right of [...cluster, ...CLIENTS]) network.link(left, right);
+
+  const deliver = ({ from, to, message, of }: InFlight<string>, isCopy?: true): void => {
+    const value: unknown = JSON.parse(message);
+    const cause = { on: 'hear', node: to, of, ...(isCopy && { isCopy }) } as const;
+    const [server] = running([to]);
+    if (!server) clients.find(({ name }) => name === to)?.receive(from, value as Answer);
+    else if (cluster.includes(from)) server.receive(cause, from, value as Message);
+    else server.request(cause, value as Command);
+  };
+
+  const loop = createLoop({ timeline, network, running, deliver, limit: ACTS_LIMIT });
+
+  const wait = (durationMs: number): void => {
+    if (!isSlow) return loop.wait(durationMs);
+    for (let leftMs = durationMs; leftMs > 0 && !loop.endless; leftMs -= LATENCY_MS) {
+      loop.wait(LATENCY_MS);
+      network.release();
+      network.hold();
+      loop.settle();
+    }
+  };
+
+  const split = (side: readonly string[]): void => {
+    for (const left of cluster) {
+      for (const right of cluster) {
+        if (side.includes(left) === side.includes(right)) network.mend(left, right);
+        else network.cut(left, right);
+      }
+    }
+  };
+
+  /** The newest request of a leader arrives as a heartbeat from the beginning of the log. */
+  const deliverEmpty = (from: string, to: string): void => {
+    const last = [...sentBy(from, to).keys()]
+      .map((message) => JSON.parse(message) as Message)
+      .findLast((message) => message.type === 'AppendEntries');
+    if (!last) return;
+    const empty: AppendEntries = { ...last, prevLogIndex: 0, prevLogTerm: 0, entries: [] };
+    deliver(network.inject(from, to, JSON.stringify(empty), saidOf(empty)));
+  };
+
+  /** What a step does before the messages that follow from it arrive. */
+  const take = (step: ReadStep): void => {
+    switch (step.verb) {
+      case 'timeout':
+        for (const server of running(step.servers)) server.timeOut();
+        break;
+      case 'heartbeat':
+        for (const server of running(step.servers)) server.beat();
+        break;
+      case 'propose':
+        proposals += 1;
+        for (const server of running(step.servers)) server.propose(filler('x', proposals));
+        break;
+      case 'stop':
+        stopped.add(step.servers[0]!);
+        break;
+      case 'restart':
+        stopped.delete(step.servers[0]!);
+        for (const server of running(step.servers)) server.start();
+        break;
+      case 'split':
+        split(step.servers);
+        break;
+      case 'heal':
+        split([]);
+        if (!isSlow) network.release();
+        break;
+      case 'hold':
+      case 'slow':
+        isSlow = step.verb === 'slow';
+        network.hold();
+        break;
+      case 'release':
+        isSlow = false;
+        network.release();
+        break;
+      case 'pass':
+      case 'lose':
+      case 'twice':
+        network.decide(step.from, step.to, FATES[step.verb], 1);
+        break;
+      case 'copy':
+        for (const [message, of] of new Map(sentBy(step.from, step.to)))
+          deliver({ ...step, message, of }, true);
+        break;
+      case 'empty':
+        deliverEmpty(step.from, step.to);
+        break;
+      case 'wait':
+        wait(step.durationMs);
+        break;
+      case 'request':
+        clients.find(({ name }) => name === step.client)!.request(step.servers, step.operation);
+        break;
+    }
+  };
+
+  return {
+    clients,
+    running,
+    start() {
+      for (const server of servers) server.start();
+      loop.settle();
+    },
+    play(text) {
+      const step = readStep(text, cluster);
+      if (!step) throw new Error(`no step of a schedule: ${text}`);
+      if (loop.endless) return;
+      timeline.note({ on: 'step', step: text });
+      take(step);
+      loop.settle();
+    },
+    wait,
+    run: () => ({ servers: cluster, events: timeline.events, endless: loop.endless }),
+  };
+};

@@ -1,0 +1,14 @@
+/** The checkpoint of lab 15, replicated log: election, replication, commitment, clients, and three questions. */
+import { withHints, type Checkpoint } from '#checkpoint';
+import { create as createRaft } from '#reference/layers/raft/raft.ts';
+import { create as createService } from '#reference/layers/raft/service.ts';
+import { raftChecks } from './checks/playing.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
+
+export const checkpoint: Checkpoint = {
+  checks: withHints(hints, [...raftChecks]),
+  hintsByDiagnosis,
+  notCovered:
+    'snapshots, changes of membership, sessions that expire, torn writes (lab 10), servers that lie (lab 12)',
+  reference: { raft: { create: createRaft }, service: { create: createService } },
+};

@@ -1,0 +1,87 @@
+/** From a run and some laws to one finding, with the few turns that show it. */
+import type { Finding, TraceLine } from '#checkpoint';
+import { changesLog, turnText } from '#labs/harness/raft-world/describe.ts';
+import type { RaftRun } from '#labs/harness/raft-world/run.ts';
+import { eventsIn, isElected, turnsOf, type Turn } from '#labs/harness/raft-world/turns.ts';
+import { printText } from '#labs/harness/world/timeline.ts';
+import { whyNotLinearizable } from './laws/clients.ts';
+import { eachTurn, handlerOf, inRaft, inService, type Law, type Violation } from './laws/law.ts';
+import { whyNoProgress } from './laws/progress.ts';
+
+const TURNS_MAX = 7;
+const PRINTS_MAX = 4;
+
+const returnsEffects: Law = eachTurn((turn) => {
+  const [event] = eventsIn(turn, 'unusable');
+  if (!event) return undefined;
+  const { node, call, saw, expected } = event;
+  return {
+    diagnosis: 'unusable',
+    headline: `${node} returns something that its host cannot use`,
+    saw,
+    expected,
+    because: 'the host needs each field in the form that lookup.md lists',
+    ...(call === 'status' && { place: inRaft(call) }),
+    ...((call === 'request' || call === 'apply') && { place: inService(call) }),
+  };
+});
+
+const linesOf = (
+  turns: readonly (Turn | undefined)[],
+  { turn: bad }: Partial<Violation> = {},
+): readonly TraceLine[] => {
+  const shown = [...new Set(turns)]
+    .filter((turn) => turn !== undefined)
+    .slice(0, TURNS_MAX)
+    .sort((left, right) => left.place - right.place);
+  const prints = new Set(shown.flatMap((turn) => eventsIn(turn, 'print')).slice(-PRINTS_MAX));
+  return shown.flatMap((turn) => [
+    { atMs: turn.atMs, text: turnText(turn), ...(turn === bad && { bad: true }) },
+    ...eventsIn(turn, 'print')
+      .filter((print) => prints.has(print))
+      .map((print) => ({ atMs: turn.atMs, text: printText(print), printed: true })),
+  ]);
+};
+
+/** What the law names comes first. The rest of the trace is the last changes before it. */
+const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
+  const { turn, related = [], harm, ...finding } = violation;
+  const hasLogs = Object.values(turn.cluster).some(({ log }) => log.length > 0);
+  const matters = (each: Turn): boolean => {
+    if (each.cause.on === 'start') return turns.indexOf(each) >= Object.keys(each.cluster).length;
+    return hasLogs ? isElected(each) || changesLog(each) : each.before !== each.after;
+  };
+  const before = turns.slice(0, turns.indexOf(harm ?? turn)).filter(matters);
+  const trace = linesOf([turn, harm, ...related, ...before.toReversed()], violation);
+  return { place: handlerOf(turn), ...finding, trace };
+};
+
+/** Of two laws that break in one turn, the first in the list. */
+const earliest = (laws: readonly Law[], turns: readonly Turn[]): Violation | undefined =>
+  laws
+    .flatMap((law) => law(turns) ?? [])
+    .sort((left, right) => left.turn.place - right.turn.place)[0];
+
+/**
+ * A run fails if it breaks one of `laws`, misses its goal, or has a history that is not linearizable.
+ * The finding is then about the first broken law, also among `causes`, because later damage may follow from it.
+ */
+export const judgeRun = (
+  run: RaftRun,
+  laws: readonly Law[],
+  causes: readonly Law[] = [],
+): Finding | undefined => {
+  const turns = turnsOf(run);
+  const unusable = returnsEffects(turns);
+  // The last turn of such a run is incomplete.
+  if (unusable)
+    return findingOf(earliest([...causes, ...laws], turns.slice(0, -1)) ?? unusable, turns);
+  const unordered = whyNotLinearizable(run, turns);
+  const stall = whyNoProgress(run, turns);
+  if (!unordered && !stall && !earliest(laws, turns)) return undefined;
+  const violation = earliest([...causes, ...laws], turns);
+  if (violation) return findingOf(violation, turns);
+  if (unordered || !stall) return unordered;
+  const { related = [], ...finding } = stall;
+  return { ...finding, trace: linesOf(related) };
+};

@@ -1,0 +1,108 @@
+/** What clients may expect (§8): a payment takes effect once, and their history is linearizable. */
+import type { Finding } from '#checkpoint';
+import type { Operation, Result } from '#contracts/raft.ts';
+import { operationText, resultText } from '#labs/harness/raft-world/describe.ts';
+import { commandOf, CREDIT_LIMIT, type RaftRun } from '#labs/harness/raft-world/run.ts';
+import { eventsIn, type Turn } from '#labs/harness/raft-world/turns.ts';
+import { transition, type Balances } from '#reference/layers/raft/accounts.ts';
+import { timeBars } from '#reference/sim/linearizability/bars.ts';
+import {
+  checkLinearizability,
+  type Model,
+  type Operation as Call,
+} from '#reference/sim/linearizability/check.ts';
+import { firstOf, inService, type Law } from './law.ts';
+
+export const executesOnce: Law = (turns) => {
+  const executed = new Map<string, Map<string, Turn>>();
+  return firstOf(turns, (turn) => {
+    const { node, cause } = turn;
+    if (cause.on === 'start') executed.set(node, new Map());
+    for (const { command } of eventsIn(turn, 'execute')) {
+      if (command === null) {
+        return {
+          diagnosis: 'executes-outside-log',
+          headline: `${node} executes a payment when the request arrives`,
+          saw: '`request` calls `execute` with a payment',
+          expected: 'only `apply` changes the accounts',
+          because: 'the command may never be committed, and the other servers see only the log',
+          place: inService('request'),
+        };
+      }
+      const first = executed.get(node)!.get(command);
+      executed.get(node)!.set(command, turn);
+      if (!first) continue;
+      return {
+        diagnosis: 'executes-twice',
+        headline: `${node} executes the payment ${command} twice`,
+        saw: `the log has ${turn.after.log.map(commandOf).join(', ')}`,
+        expected: `only the first ${command} is executed`,
+        because: 'a retry or a late request can put one command into the log several times',
+        related: [first],
+        place: inService('apply'),
+      };
+    }
+    return undefined;
+  });
+};
+
+const VILLAGE: Model<Balances, Operation, Result> = {
+  initial: new Map(),
+  step(before, operation) {
+    const { balances, result } = transition(before, operation, CREDIT_LIMIT);
+    return { state: balances, output: result };
+  },
+};
+
+/** Time is the place among the events, because much happens in one virtual millisecond. */
+const historyOf = ({ events }: RaftRun): readonly Call<Operation, Result>[] =>
+  events.flatMap((event, invokedAt) => {
+    if (event.on !== 'invoke') return [];
+    const at = events.findIndex(
+      (each, place) => place > invokedAt && each.on === 'return' && each.node === event.node,
+    );
+    const end = events[at];
+    const response = end?.on === 'return' && { response: { output: end.result, at } };
+    return { client: event.node, input: event.operation, invokedAt, ...response };
+  });
+
+const callText = ({ client, input, response }: Call<Operation, Result>): string =>
+  `${client}: ${operationText(input)} -> ${response ? resultText(response.output) : '?'}`;
+
+const BARS_MAX = 6;
+const BAR_COLUMNS = 50;
+
+export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Finding | undefined => {
+  const checked = checkLinearizability(VILLAGE, historyOf(run));
+  if (checked.verdict === 'linearizable') return undefined;
+  if (checked.verdict === 'undecided') throw new Error('the history is too long for the checker');
+  const { witness, culprit } = checked;
+  const { at } = culprit.response!;
+  const { from } = run.events[at] as { readonly from: string };
+  const answering = turns.findLast(
+    (turn) =>
+      turn.node === from &&
+      turn.place < at &&
+      eventsIn(turn, 'say').some(({ to }) => to === culprit.client),
+  )!;
+  const isFromLog = eventsIn(answering, 'apply').length > 0;
+  const shown = [...witness.filter((call) => call !== culprit), culprit].slice(-BARS_MAX);
+  const bars = timeBars(shown, callText, BAR_COLUMNS);
+  return {
+    diagnosis: isFromLog ? 'wrong-result' : 'stale-answer',
+    headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
+    saw: `${callText(culprit)}, from ${from}, ${answering.after.role} of term ${answering.after.term}`,
+    expected: 'the result that the operation has at one moment within its bar',
+    because: isFromLog
+      ? 'a command takes effect once, at its first place in the log, and keeps that result'
+      : `${from} answered without the log, so it cannot know what the others have committed`,
+    trace: [
+      ...(witness.length > BARS_MAX ? [{ text: '...' }] : []),
+      ...bars.map((text, row) => ({
+        text,
+        ...(shown[row] === culprit && { bad: true, mark: 'no order' }),
+      })),
+    ],
+    place: inService(isFromLog ? 'apply' : 'request'),
+  };
+};

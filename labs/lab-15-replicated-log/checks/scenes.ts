@@ -1,0 +1,214 @@
+/**
+ * Schedules that lead a cluster to the known hard cases, the same under every seed.
+ *
+ * No scene expects an outcome: a Raft that takes another course is judged by the same laws. A `heartbeat` follows
+ * `propose`, because a leader may wait for it to send.
+ */
+import type { Goal, Schedule } from '#labs/harness/raft-world/run.ts';
+
+type Logs = NonNullable<Schedule['logs']>;
+
+/** `begin` is the number of servers, or their logs. */
+export const scene = (begin: number | Logs, steps: string, goal?: Goal): Schedule => ({
+  ...(typeof begin === 'number' ? { size: begin } : { size: begin.length, logs: begin }),
+  steps: steps.split(/,\s*/).filter(Boolean),
+  ...(goal && { goal }),
+  seed: 'scene',
+});
+
+const times = (count: number, steps: string): string => Array(count).fill(steps).join(', ');
+export const ofTerm = (term: number, length: number): number[] =>
+  Array.from({ length }, () => term);
+
+/** s1 leads, and all know it. */
+const LED = 'timeout s1, heartbeat';
+const ENTRY = 'propose, heartbeat';
+/** Time for a leader that takes one small step in each heartbeat. */
+const SYNC = times(4, 'heartbeat');
+
+export const CALM = [scene(3, '', 'leader'), scene(5, '', 'leader'), scene(3, 'slow', 'leader')];
+
+export const RIVALS = [
+  scene(3, 'timeout s1', 'leader'),
+  // Two candidates in one term, before and after the winner's heartbeat.
+  scene(3, 'hold, timeout s1, timeout s2, release, heartbeat, copy s2 s3'),
+  scene(5, 'hold, timeout s1, timeout s2, timeout s3, release, heartbeat, copy s3 s2, copy s2 s3'),
+  // Votes that are too few, doubled, or of an earlier term.
+  scene(4, 'split s1 s2, timeout s1'),
+  scene(5, 'split s1 s2, twice s2 s1, timeout s1, split s1 s3, timeout s1, copy s2 s1'),
+  scene(3, 'hold, timeout s1, pass s1 s2, timeout s1, pass s2 s1'),
+  // A leader learns of its successor by a reply, by a heartbeat, or by a request for its vote.
+  scene(3, 'timeout s1, split s1, timeout s2, heal, heartbeat s1, wait 0.3, copy s3 s1'),
+  scene(3, 'timeout s1, split s1, timeout s2, heal, heartbeat s2, copy s1 s2, copy s1 s3'),
+  scene(3, `${LED}, timeout s2, timeout s3, timeout s1, copy s1 s2, wait 0.3`),
+  // An old request finds a server that has not voted in its term.
+  scene(3, 'split s3, timeout s1, timeout s2, heal, heartbeat, copy s1 s3'),
+  scene(3, 'split s3, timeout s3, timeout s3, split s2, timeout s1'),
+];
+
+export const FAULTS = [
+  scene(3, `${LED}, stop s1`, 'leader'),
+  scene(5, `${LED}, stop s1, stop s2, slow`, 'leader'),
+  scene(4, 'split s1 s2, wait 3, stop s4', 'leader'),
+  // A deposed leader whose election timer has long run out, and one that is elected again.
+  scene(3, 'timeout s1, wait 1.1, split s1, timeout s2, heal, heartbeat s1, split s1, wait 1.1'),
+  scene(3, 'timeout s1, timeout s2, wait 0.3, timeout s1, split s1, wait 1.1', 'leader'),
+  // A server gets only messages that it refuses.
+  scene(3, `${LED}, timeout s2, stop s1, stop s2, ${times(9, 'wait 0.4, copy s1 s3')}`),
+  scene(
+    3,
+    `split s1, timeout s1, timeout s2, stop s1, stop s2, ${times(9, 'wait 0.4, copy s1 s3')}`,
+  ),
+];
+
+export const RESTARTS = [
+  scene(3, 'split s3, timeout s1, restart s2, split s1, timeout s3, restart s1', 'leader'),
+  // A term without a vote, and a vote without a new term.
+  scene(3, 'split s3, timeout s1, heal, heartbeat, restart s3, copy s1 s3, restart s3'),
+  scene(3, 'timeout s1, split s1, timeout s2, heal, heartbeat s1, heartbeat s2, restart s1'),
+];
+
+/** The leader and followers of figure 7 of the paper. */
+const FIGURE_7 = [
+  [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+  [1, 1, 1, 4],
+  [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+  [1, 1, 1, 4, 4, 4, 4],
+  [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+];
+
+export const REPAIRS = [
+  scene(3, 'timeout s1, propose s1, propose s2', 'logs'),
+  scene(3, `${LED}, split s3, ${ENTRY}`, 'logs'),
+  scene(3, `${LED}, split s3, ${ENTRY}, timeout s2`, 'logs'),
+  scene([[2], [2], [1]], 'timeout s1', 'logs'),
+  scene(
+    [
+      [1, 2],
+      [1, 2],
+      [1, 1, 1, 1],
+    ],
+    'timeout s1',
+    'logs',
+  ),
+  scene([[1], [1], [1, 1, 1]], 'timeout s1', 'logs'),
+  scene(FIGURE_7, 'timeout s1', 'logs'),
+  scene([ofTerm(1, 35), ofTerm(1, 35), []], 'timeout s1', 'logs'),
+];
+
+/** s1 got three entries to s2 in term 1, lost them to s3, and leads again. Only s2 does not know. */
+const LEADS_AGAIN = `${LED}, split s1 s2, ${times(3, ENTRY)}, timeout s3, propose s3, split s2,
+  ${times(4, 'heartbeat s3')}, timeout s1, heartbeat`;
+
+export const ECHOES = [
+  scene(3, `${LED}, ${ENTRY}, ${ENTRY}, copy s1 s2, copy s2 s1`, 'logs'),
+  scene(3, `${LED}, twice s1 s2, twice s3 s1, ${ENTRY}, restart s2`, 'logs'),
+  scene(3, `${LED}, hold, ${times(3, ENTRY)}, lose s1 s2, release`, 'logs'),
+  scene(
+    [[2], [2], [1]],
+    `timeout s1, ${SYNC}, restart s3, split s3, ${times(3, 'copy s3 s1')}`,
+    'logs',
+  ),
+  scene(3, `${LED}, ${ENTRY}, timeout s2, ${ENTRY}, copy s3 s1, timeout s1, copy s1 s3`, 'logs'),
+  scene(5, `${LEADS_AGAIN}, copy s2 s1`, 'logs'),
+];
+
+export const CANDIDATES = [
+  scene(3, `${LED}, split s3, ${ENTRY}, heal, timeout s3`, 'logs'),
+  ...[
+    [[1], [1, 1], [1, 1]],
+    [
+      [1, 1, 1],
+      [1, 2],
+      [1, 2],
+    ],
+    [[1], [2], [2]],
+  ].flatMap((logs) => [
+    scene(logs, 'timeout s1, timeout s1, stop s3', 'logs'),
+    scene(logs, 'timeout s2'),
+  ]),
+];
+
+/** s3 cannot win, and asks more often than the others time out. */
+export const HOPELESS_CANDIDATE = scene([[1], [1], []], times(9, 'timeout s3, wait 0.4'));
+
+/** s3 has a wrong tail, and s1 has committed beyond it. */
+const wrongTail = (shared: number, steps = ''): Schedule => {
+  const log = [...ofTerm(1, shared), 2];
+  return scene(
+    [log, log, ofTerm(1, shared + 3)],
+    `split s3, timeout s1, ${ENTRY}, ${SYNC}, ${steps}`,
+    'applied',
+  );
+};
+
+export const SHORT_REQUEST = wrongTail(0, 'empty s1 s3');
+
+export const COMMITS = [
+  scene(3, 'timeout s1, propose s1, propose s1', 'applied'),
+  scene(5, 'stop s4, stop s5, timeout s1', 'applied'),
+  scene(3, `${LED}, split s1, ${ENTRY}, copy s2 s1, restart s1`),
+  scene(4, `${LED}, split s1 s2, ${ENTRY}, heartbeat`),
+  scene(5, `${LED}, split s1 s2, twice s2 s1, ${ENTRY}, heartbeat`),
+  // A reply arrives when the log has grown.
+  scene(3, `${LED}, hold, ${ENTRY}, pass s1 s2, ${ENTRY}, pass s2 s1, heartbeat`),
+  scene(5, `${LEADS_AGAIN}, split s1 s3, ${ENTRY}, heartbeat, copy s2 s1, ${ENTRY}`),
+  scene(3, `${LED}, ${ENTRY}, ${ENTRY}, heartbeat, copy s1 s2, restart s2, restart s1`, 'applied'),
+  // An entry of an earlier term is committed together with a new one.
+  scene([[1, 1], [1], []], 'timeout s1', 'applied'),
+  scene(3, `${LED}, split s1, ${ENTRY}, timeout s2, propose s2, heartbeat s2`, 'applied'),
+  wrongTail(0),
+  wrongTail(35),
+];
+
+export const FIGURE_8 = [
+  scene(
+    3,
+    `timeout s1, split s1, propose s1, timeout s3, split s3, propose s3,
+    heartbeat s1, timeout s1, ${SYNC}, split s1, heartbeat s3, timeout s3`,
+    'applied',
+  ),
+  // Part (b) of the figure. With a no-op, an old entry travels alone only if it does not fit into the same message.
+  scene(
+    [[1, 2], [1, 2], [1], [1], [1, 3]],
+    `stop s5, timeout s1, ${SYNC}, stop s1, restart s5, timeout s5, timeout s5`,
+    'applied',
+  ),
+  scene([ofTerm(1, 35), [], [2]], 'stop s3, timeout s1, propose s1', 'applied'),
+];
+
+export const RETRIES = [
+  'timeout s1, pay ann ben 3 at s1, pay ann ben 3 at s1, pay ben cleo 2 at s2',
+  'timeout s1, lose s1 ann, pay ann ben 3 at s1, pay ben ann 1 at s1, retry ann at s1',
+  'timeout s1, hold, pay ann ben 3 at s1, retry ann at s1',
+  'timeout s1, lose s1 ann, pay ann ben 3 at s1, restart s1, timeout s2, retry ann at s2',
+  'timeout s1, pay ann ben 3 at s1, pay ann ben 4 at s1, read ann at s1, copy ann s1, copy ann s1',
+  // A late request reaches a new leader that has applied nothing.
+  'timeout s1, pay ann ben 3 at s1, pay ann ben 4 at s1, restart s1, timeout s1, copy ann s1',
+  // A refused payment stays refused, although the money has come.
+  'timeout s1, pay ann ben 12 at s1, pay ben ann 5 at s1, copy ann s1',
+  // The entry is in the log, but of an earlier term.
+  'timeout s1, split s1, pay ann ben 3 at s1, restart s1, heal, timeout s1',
+  // The entry is overwritten, and the retry comes to the same server.
+  'timeout s1, split s1, pay ann ben 3 at s1, timeout s2, pay ben cleo 1 at s2, heal, heartbeat s2, timeout s1',
+].map((steps) => scene(3, steps.replaceAll(/ at s\d/g, '$&, heartbeat'), 'answers'));
+
+export const READS = [
+  scene(
+    3,
+    `${LED}, pay cleo ben 1 at s1, ${SYNC}, split s1, restart s3, timeout s2, pay ann ben 5 at s2, ${SYNC}, read ben at s1`,
+    'answers',
+  ),
+  scene(3, `${LED}, split s3, pay ann ben 5 at s1, ${SYNC}, read ben at s3`, 'answers'),
+  scene(
+    3,
+    `${LED}, pay ann ben 5 at s1, ${SYNC}, restart s1, timeout s1, read ben at s1`,
+    'answers',
+  ),
+  // The old leader does not know that ann can afford this.
+  scene(
+    3,
+    `${LED}, split s1, timeout s2, pay ben ann 5 at s2, ${SYNC}, pay ann cleo 12 at s1`,
+    'answers',
+  ),
+];
