@@ -4,7 +4,7 @@ import path from 'node:path';
 import { decode, encode, type SourceMapLine } from '@jridgewell/sourcemap-codec';
 import { build, type Plugin } from 'esbuild';
 import { programOf, ROOT, scriptOptions } from '#start/bundle.mjs';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { hashOfChecks } from '#labs/harness/class/checks.ts';
 import { editionOf } from '#labs/harness/context/edition.ts';
 import { KITS, LIBRARY, PROGRAMS } from './programs.ts';
@@ -52,7 +52,7 @@ const grading: Plugin = {
       contents: 'export const TEACHERS = {};',
     }));
     onLoad({ filter: /[/\\]harness[/\\]context[/\\]edition\.ts$/ }, () => {
-      const folders = [...LABS.map(({ name }) => name), 'harness/gates', 'harness/capstone'];
+      const folders = [...allLabs().map(({ name }) => name), 'harness/gates', 'harness/capstone'];
       const table = Object.fromEntries(folders.map((folder) => [folder, editionOf(folder)]));
       return {
         contents: `export const editionOf = (folder) => (${JSON.stringify(table)})[folder];`,

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 
 export interface Page {
   /** Its file, from the root of the kit. Its links are relative to this path. */
@@ -74,7 +74,7 @@ export const readContents = (root: string): readonly Part[] => {
     partOf('Course', [
       ...withItsTable('modules/README.md'),
       // A teacher's own lab need not be in the plan.
-      ...LABS.flatMap(({ chapter, name }) => [chapter, `labs/${name}/README.md`]),
+      ...allLabs().flatMap(({ chapter, name }) => [chapter, `labs/${name}/README.md`]),
       'labs/marks.md',
       'reference/README.md',
       'modules/gossip-without-consensus.md',

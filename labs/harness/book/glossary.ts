@@ -1,5 +1,5 @@
 /** Reads the glossary, and finds its terms in the text of a page. */
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { linksOf, type Page } from './contents.ts';
 import { idOf } from './markdown.ts';
 
@@ -87,7 +87,7 @@ export const createTermMarker = (terms: readonly Term[]): TermMarker => {
   const pattern = new RegExp(`(?<![\\w-])(?:${choice})(?![\\w-])`, 'g');
 
   return ({ path, html }, mark) => {
-    const chapter = LABS.find(({ name }) => path.startsWith(`labs/${name}/`))?.chapter;
+    const chapter = allLabs().find(({ name }) => path.startsWith(`labs/${name}/`))?.chapter;
     const isMeant = (term: Term, before: string): boolean =>
       !isAmbiguous(term) || ([path, chapter].includes(term.path) && ARTICLE.test(before));
     let marked: Term[] = [];

@@ -1,9 +1,21 @@
 /** Which labs a command is about: those that were typed, or those that count in a class. */
 import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
-import { LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import { labOf } from '../commands/request.ts';
 import type { ClassFile } from '../context/class-file.ts';
+
+/** Reports and platforms tell checks apart by their ids alone. */
+const refuseSharedIds = (labs: readonly Lab[]): void => {
+  for (const lab of labs) {
+    const other = labs.find((each) => each !== lab && each.number === ownNumberOf(lab));
+    if (!other) continue;
+    throw new Fault(
+      'usage',
+      `${other.name} and ${lab.name} both number their checks from ${other.number}.1, so one report cannot hold both: name one of them at a time`,
+    );
+  }
+};
 
 /** The labs that were typed, such as `07 gossip` or `07,08`, in the order of the course. Throws Fault `usage`. */
 export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
@@ -12,10 +24,14 @@ export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
     .map((name) => {
       const lab = labOf(name);
       if (lab) return lab;
-      const known = LABS.map(({ number }) => number).join(', ');
+      const known = allLabs()
+        .map(({ number }) => number)
+        .join(', ');
       throw new Fault('usage', `this kit has no lab "${name}"; it has ${known}`);
     });
-  return LABS.filter((lab) => named.includes(lab));
+  const labs = allLabs().filter((lab) => named.includes(lab));
+  refuseSharedIds(labs);
+  return labs;
 };
 
 /** The labs that count in a class; undefined if its teacher named none. Throws Fault `usage` if the kit lacks one. */

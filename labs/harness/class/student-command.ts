@@ -14,7 +14,7 @@ import {
   type Word,
 } from '#reference/terminal/words.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs, LABS } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
@@ -179,6 +179,6 @@ export const student: Command = {
   usage: '[LABS] [WORDS]',
   summary: `grades your labs, or those you name, such as 07 gossip. The report is ${REPORTS}/${FORMATS.html.file}`,
   words: optionSpec,
-  restMax: LABS.length,
+  restMax: allLabs().length,
   run,
 };

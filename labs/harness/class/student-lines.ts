@@ -1,6 +1,6 @@
 /** What a learner reads at the terminal after all labs were graded. */
 import { quoted } from '#reference/terminal/text.ts';
-import { findLab, LABS } from '#labs/catalog.ts';
+import { allLabs, findLab } from '#labs/catalog.ts';
 import {
   COLUMNS_MAX,
   field,
@@ -17,7 +17,7 @@ import { isPass, isUnbegun, stateOf } from './formats/told.ts';
 
 const sum = ({ points, pointsMax }: Totals): string => `${points} of ${pointsMax}`;
 
-const TITLE_WIDTH = Math.max(...LABS.map(({ title }) => title.length));
+const TITLE_WIDTH = Math.max(...allLabs().map(({ title }) => title.length));
 const POINTS_WIDTH = '100 of 100'.length;
 
 const rowOf = (result: Result, { good, bad, open }: Paint): readonly string[] => {

@@ -5,7 +5,7 @@ import { join, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, type Lab } from '#labs/catalog.ts';
 import { readText } from '../grading/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -24,7 +24,7 @@ const isOpen = (lab: Lab, { state }: CommandContext): boolean => {
 /** Throws Fault `usage` for a folder with the solution of a lab that the learner has neither passed nor given up. */
 const refuseSolutions = (lab: Lab, folder: string, context: CommandContext): void => {
   const real = realpathSync(folder) + sep;
-  const owner = [lab, ...LABS].find((each) => {
+  const owner = [lab, ...allLabs()].find((each) => {
     const solution = context.places.solution(each);
     return existsSync(solution) && real.startsWith(realpathSync(solution) + sep);
   });

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import type { Lab } from '#labs/catalog.ts';
+import { ELECTIVES, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { editionOf } from '../context/edition.ts';
+import { checkCommand } from '../naming.ts';
 import { bestOf, keepBest } from './best.ts';
 import { feedback, firstOpen } from './verdict/feedback.ts';
 import { restoreMissing } from './files.ts';
@@ -86,9 +87,13 @@ const OTHERS = `questions are drawn for each learner; without ${SEED_FILE} these
 /** Names the lab's row on the page that leads into the reference. A teacher's lab may have none. */
 const readingLines = (lab: Lab, places: Places): string[] => {
   const page = join(places.root, 'reference/README.md');
-  const hasRow = existsSync(page) && readFileSync(page, 'utf8').includes(`## Lab ${lab.number}`);
+  const number = ownNumberOf(lab);
+  const elective = ELECTIVES.find((each) => ownNumberOf(each) === number);
+  if (elective && elective !== lab) return [];
+  const hasRow = existsSync(page) && readFileSync(page, 'utf8').includes(`## Lab ${number}`);
+  const home = elective ? 'reference' : 'node';
   return hasRow
-    ? field('read', `your functions in the node: ${shown(places, page)}#lab-${lab.number}`)
+    ? field('read', `your functions in the ${home}: ${shown(places, page)}#lab-${number}`)
     : [];
 };
 
@@ -113,6 +118,7 @@ export const linesOf = (
   const { places, state, paint, noted = [] } = context;
   const { lab, subject, check, all = false, runWords = '' } = grading;
   const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : 'npm run lab';
+  const again = check === undefined ? `npm run lab ${lab.number}` : checkCommand(lab.number, check);
   return feedback(result, {
     lab,
     ofWords: subject.words,
@@ -121,7 +127,7 @@ export const linesOf = (
     watching,
     isCopy: subject.isCopy === true,
     all,
-    allCommand: `npm run lab ${check ?? lab.number} all${runWords}${subject.words}`,
+    allCommand: `${again} all${runWords}${subject.words}`,
     takenRows: rowsOf(noted) + (wantsTypes(result) ? TYPE_ROWS : 0),
     page: shown(places, join(places.root, 'labs', lab.name, 'README.md')),
     notes: notesOf(grading, result, context),
@@ -143,7 +149,7 @@ const pictureLines = async (
   if (!open?.finding || open.token === undefined) return [];
   const { drawnChecks } = await import('./scene.ts');
   const isDrawn = (await drawnChecks(lab, 'html')).some(({ id }) => id === open.id);
-  const command = `npm run lab ${open.id} html${runWords}${subject.words}`;
+  const command = `${checkCommand(lab.number, open.id)} html${runWords}${subject.words}`;
   return isDrawn ? [fieldLine('picture', commandsHere(command))] : [];
 };
 

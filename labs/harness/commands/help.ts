@@ -1,17 +1,20 @@
-/** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out the pictures that lab 01 lacks. */
+/** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out what lab 01 lacks. */
 import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
+import { hasGraft } from '../graft/layer-labs.ts';
 import { optionSpec } from './grammar.ts';
 
 const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
-  const { checks, own } = await lab.checkpoint();
+  const { checks, own, versus } = await lab.checkpoint();
   const hasRuns = checks.some(({ recording }) => recording);
   const lacking = new Set([
     ...(hasRuns || lab.pictures ? [] : ['html', 'to']),
     ...(hasRuns ? [] : ['text', 'mermaid']),
     ...(own ? [] : ['play']),
+    ...(versus ? [] : ['versus']),
+    ...(hasGraft(lab) ? [] : ['graft']),
   ]);
   return Object.fromEntries(Object.entries(optionSpec).filter(([word]) => !lacking.has(word)));
 };

@@ -1,7 +1,7 @@
 /** The map: what this machine has, the course by phases, which layers are the learner's, and one next command. */
 import { basename, join } from 'node:path';
 import { printJson } from '#reference/terminal/envelope.ts';
-import { LABS, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
+import { allLabs, ELECTIVES, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
 import type { ClassFile } from '../context/class-file.ts';
 import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
@@ -49,6 +49,7 @@ export const CAPSTONE = 'capstone';
 /** What is known of the learner. */
 interface Known {
   readonly labs: readonly Lab[];
+  readonly electives: readonly Lab[];
   /** The labs to lead through: in a class, those that count. */
   readonly assigned: readonly Lab[];
   readonly progressOf: (lab: Lab) => LabProgress;
@@ -68,12 +69,15 @@ const starred = (text: string, byEarlierChecks: boolean): string =>
 const STAR = 'given by earlier checks, before an upgrade of the kit';
 
 /** A line for each lab that has lost points to an upgrade. */
-const lostLines = ({ labs, progressOf }: Known): string[] =>
-  labs.flatMap((lab) => {
+const lostLines = ({ labs, electives, progressOf }: Known): string[] =>
+  [...labs, ...electives].flatMap((lab) => {
     const { earlier: { points: before = 0 } = {}, points = 0 } = progressOf(lab);
     const text = `lab ${lab.number} had ${before} points by earlier checks, and gets ${points} now`;
     return before > points ? field('upgrade', text) : [];
   });
+
+const chapterOf = ({ chapter, number }: Lab): string =>
+  `chapter ${/\d+/.exec(basename(chapter))?.[0] ?? number}`;
 
 /** The phases of which there are labs: each with a line a lab, in columns; a narrow terminal has no room for them. */
 const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
@@ -86,7 +90,7 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
     const kept = keptOf(lab, progressOf(lab));
     const lead = `     ${lab.number}  `;
     const status = starred(describe(kept, lab.minutes), kept.byEarlierChecks);
-    const chapter = `chapter ${/\d+/.exec(basename(lab.chapter))?.[0] ?? lab.number}`;
+    const chapter = chapterOf(lab);
     const columns = `${lab.title.padEnd(widths.title)}  ${chapter}  ${lab.layer.padEnd(widths.layer)}  `;
     const isYours = statusOf(kept) === 'yours';
     return {
@@ -121,6 +125,14 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
     ];
   });
 };
+
+const electiveLines = ({ electives, progressOf }: Known, { good }: Paint): string[] =>
+  electives.flatMap((lab) => {
+    const kept = keptOf(lab, progressOf(lab));
+    const status = starred(describe(kept, lab.minutes), kept.byEarlierChecks);
+    const lines = hanging('elective  ', `${lab.number} ${lab.title}, ${chapterOf(lab)}: ${status}`);
+    return statusOf(kept) === 'yours' ? lines.map(good) : lines;
+  });
 
 /** The gate to try now: the last one whose labs have all passed, unless that one or the capstone is passed too. */
 const openGate = (known: Known): Phase | undefined => {
@@ -182,7 +194,7 @@ const stepOf = (known: Known, places: Places): Step => {
   const [givenUp] = having('gave up');
   if (givenUp) return { next: `npm run lab ${givenUp.number} diff` };
   const next = `npm run lab ${assigned.at(-1)!.number} diff`;
-  if (assigned.length < labs.length) {
+  if (labs.some((lab) => !assigned.includes(lab))) {
     return {
       next,
       note: ['done', 'every lab of your class has passed; the others are open to you too'],
@@ -190,8 +202,9 @@ const stepOf = (known: Known, places: Places): Step => {
   }
   if (!hasCapstone) return { next: 'npm run lab capstone' };
   const further = `To go on: the last part of ${pageOf('modules/15-capstone.md')}`;
+  const elective = openLab({ ...known, assigned: known.electives });
   return {
-    next,
+    next: elective ? `npm run lab ${elective.number}` : next,
     note: ['done', `every layer here is yours, and all of them ran in one real node. ${further}`],
   };
 };
@@ -220,7 +233,11 @@ const classLines = (context: CommandContext, { class: name, due }: ClassFile): s
 };
 
 /** Prints doctor, map and next command; as JSON if asked. */
-export const map = async (context: CommandContext, json: boolean, labs = LABS): Promise<number> => {
+export const map = async (
+  context: CommandContext,
+  json: boolean,
+  all = allLabs(),
+): Promise<number> => {
   const { places, state, say, paint } = context;
   const classFile = classOf(context);
   const { examine } = await import('./doctor.ts');
@@ -232,13 +249,25 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
   const hasPassedEarlier = (phase: Phase): boolean =>
     hasPassed(phase) && isEarlierPass(remembered[gateName(phase)]!, editionOfGate(phase));
   const hasEarlierCapstone = isEarlierPass(remembered[CAPSTONE] ?? {}, editionOfCapstone());
-  const counting = labs.filter(({ number }) => classFile?.labs?.includes(number));
+  const electives = all.filter((lab) => ELECTIVES.includes(lab));
+  const labs = all.filter((lab) => !electives.includes(lab));
+  const counting = all.filter(({ number, name }) =>
+    classFile?.labs?.some((each) => each === number || each === name),
+  );
   const assigned = counting.length > 0 ? counting : labs;
-  const known: Known = { labs, assigned, progressOf, hasPassed, hasPassedEarlier, hasCapstone };
+  const known: Known = {
+    labs,
+    electives,
+    assigned,
+    progressOf,
+    hasPassed,
+    hasPassedEarlier,
+    hasCapstone,
+  };
   const { next, note: above, book } = stepOf(known, places);
   if (json) {
     const mark = (byEarlierChecks: boolean): object => (byEarlierChecks ? { byEarlierChecks } : {});
-    const rows = labs.map((lab) => {
+    const rowOf = (lab: Lab): object => {
       const kept = keptOf(lab, progressOf(lab));
       const { points = 0, pointsMax } = kept;
       const standing = statusOf(kept);
@@ -254,7 +283,7 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
         chapter,
         ...mark(kept.byEarlierChecks),
       };
-    });
+    };
     const gates = PHASES.filter(({ gate }) => gate).map((phase) => ({
       gate: phase.number,
       passed: hasPassed(phase),
@@ -266,7 +295,8 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
       ...(classFile.due !== undefined && { due: classFile.due }),
     };
     const more = { ...member, ...(student !== undefined && { student }) };
-    printJson({ ok: true, doctor: findings, labs: rows, gates, capstone, next, ...more }, say);
+    const course = { labs: labs.map(rowOf), gates, capstone, electives: electives.map(rowOf) };
+    printJson({ ok: true, doctor: findings, ...course, next, ...more }, say);
     return 0;
   }
   const fine = findings.filter(({ problem }) => problem === undefined);
@@ -285,11 +315,16 @@ export const map = async (context: CommandContext, json: boolean, labs = LABS): 
     'capstone  ',
     hasCapstone ? starred('passed', hasEarlierCapstone) : 'all of your layers in one real node',
   );
-  say('', ...rowsOf(known, paint), ...(hasCapstone ? capstone.map(paint.good) : capstone));
+  say(
+    '',
+    ...rowsOf(known, paint),
+    ...(hasCapstone ? capstone.map(paint.good) : capstone),
+    ...electiveLines(known, paint),
+  );
   const hasStar =
     hasEarlierCapstone ||
     PHASES.some(hasPassedEarlier) ||
-    labs.some((lab) => keptOf(lab, progressOf(lab)).byEarlierChecks);
+    all.some((lab) => keptOf(lab, progressOf(lab)).byEarlierChecks);
   say('', ...(hasStar ? field('*', STAR) : []), ...lostLines(known));
   say(...(above ? field(...above) : []), ...(book ? field('book', book) : []), nextLine(next));
   return 0;

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, isAbsolute } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs, LABS } from '#labs/catalog.ts';
 import { isBelow, shown, type Places } from '../context/places.ts';
 
 /** An editor may reach the file through a symbolic link. */
@@ -16,12 +16,12 @@ const realPath = (path: string): string => (existsSync(path) ? realpathSync(path
 export const withLabOfFile = (typed: readonly string[], places: Places): readonly string[] => {
   const [action, file = ''] = typed;
   if (action !== 'debug' || !isAbsolute(file)) return typed;
-  const lab = LABS.find((each) => isBelow(realPath(places.learners(each)), realPath(file)));
+  const lab = allLabs().find((each) => isBelow(realPath(places.learners(each)), realPath(file)));
   if (lab) return typed.with(1, lab.number);
   // The path of a stub or of a lab's page tells which lab was meant.
   const meant =
-    LABS.find(({ name }) => file.includes(name)) ??
-    LABS.findLast((each) => existsSync(places.learners(each))) ??
+    allLabs().find(({ name }) => file.includes(name)) ??
+    allLabs().findLast((each) => existsSync(places.learners(each))) ??
     LABS[0]!;
   const folder = places.learners(meant);
   const open = existsSync(folder) ? 'Open' : `Type "npm run lab ${meant.number}", open`;

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { findLab, type Lab, type Phase } from '#labs/catalog.ts';
+import { ELECTIVES, LABS, ownNumberOf, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, openGrading, refuseOthersToken, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -69,12 +69,21 @@ const replay = async (request: LabRequest, context: CommandContext): Promise<num
   const { sourceOf } = await import('./verdict/open-grader.ts');
   const { holds, printReplay } = await import('./replay.ts');
   const token = request.token ?? '';
-  const { check, seed } = readToken(token);
-  const lab = findLab(check.slice(0, 2));
-  if (!lab || (request.lab && request.lab !== lab)) {
+  const { check, seed, isElective } = readToken(token);
+  const lab = (isElective ? ELECTIVES : LABS).find(
+    (each) => ownNumberOf(each) === check.slice(0, 2),
+  );
+  if (!lab) {
     throw new Fault(
       'usage',
-      `this token belongs to check ${check}, which is not in the lab that you named`,
+      `this token belongs to check ${check} of a lab that this kit does not have`,
+    );
+  }
+  if (request.lab && request.lab !== lab) {
+    const whose = ownNumberOf(request.lab) === ownNumberOf(lab) ? ` of ${lab.name}` : '';
+    throw new Fault(
+      'usage',
+      `this token belongs to check ${check}${whose}, which is not in the lab that you named`,
     );
   }
   const grading = await openGrading(lab, request, context);
@@ -233,6 +242,10 @@ export const perform = async (request: LabRequest, context: CommandContext): Pro
   if (action === 'name') return (await import('./name.ts')).name(request.name!, context);
   if (ASKING.includes(action) && of === undefined && as === undefined) {
     for (const line of classNotes(context).flatMap((note) => hanging('', note))) context.note(line);
+  }
+  if (lab && lab.number !== ownNumberOf(lab)) {
+    const note = `Lab ${ownNumberOf(lab)} is another lab in this kit. In commands from pages and hints, name this one: ${lab.name}`;
+    for (const line of hanging('', note)) context.note(line);
   }
   if (action === 'read') return (await import('./read.ts')).read(lab, context);
   if (action === 'replay') return replay(request, context);

@@ -19,6 +19,7 @@ import type { CommandContext } from '../context/context.ts';
 import { field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 import { whereText } from '../naming.ts';
+import { checkCommand } from '../naming.ts';
 import type { Grading } from './verdict/grader.ts';
 import { openGrader } from './verdict/open-grader.ts';
 import { gradeOnce, linesOf } from './grade-lab.ts';
@@ -109,7 +110,10 @@ const illustrationsOf = (
   const own = grading.subject.folder === undefined ? [] : [illustrationOf()];
   if (!question) return Promise.all([...own, illustrationOf(REFERENCE)]);
   if (own.length > 0) return Promise.all(own);
-  throw new Fault('usage', `${id} draws your own answer. Type: npm run lab ${id} html`);
+  throw new Fault(
+    'usage',
+    `${id} draws your own answer. Type: ${checkCommand(grading.lab.number, id)} html`,
+  );
 };
 
 const faultOnly = (error: unknown): Fault => {

@@ -18,7 +18,7 @@ export const play = async (
 ): Promise<number> => {
   const { lab } = grading;
   const { own } = await lab.checkpoint();
-  if (!own) throw new Fault('usage', `lab ${lab.number} has no nodes to play with; lab 07 has`);
+  if (!own) throw new Fault('usage', `lab ${lab.number} cannot be played by hand; lab 07 can`);
   const subject = withFolder(grading.subject, 'play');
   if (subject.isCopy) context.note('this is a copy: edits are not loaded, and no schedule is kept');
   const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;

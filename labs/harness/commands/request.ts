@@ -9,7 +9,15 @@ import {
   wordsBesides,
   type ParsedArgs,
 } from '#reference/terminal/words.ts';
-import { LABS, PHASES, findLab, type Lab, type Phase } from '#labs/catalog.ts';
+import {
+  allLabs,
+  findLab,
+  LABS,
+  ownNumberOf,
+  PHASES,
+  type Lab,
+  type Phase,
+} from '#labs/catalog.ts';
 import { ACTIONS, FORMS, optionSpec, type LabAction, type PictureForm } from './grammar.ts';
 
 export interface LabRequest {
@@ -61,13 +69,15 @@ const usage = (message: string): Fault => new Fault('usage', message);
 
 /** By its number, its name, or the layer that it builds. */
 export const labOf = (name: string): Lab | undefined =>
-  findLab(name) ?? LABS.find(({ layer }) => layer === name);
+  findLab(name) ?? allLabs().find(({ layer }) => layer === name);
 
 const labNamed = (name: string): Lab => {
   const lab = labOf(name);
   if (lab) return lab;
-  const meant = nearest(name, [...Object.keys(optionSpec), ...LABS.map((lab) => lab.name)]);
-  const known = LABS.map(({ number }) => number).join(', ');
+  const meant = nearest(name, [...Object.keys(optionSpec), ...allLabs().map((lab) => lab.name)]);
+  const known = allLabs()
+    .map(({ number }) => number)
+    .join(', ');
   throw usage(
     meant !== undefined && !/^\d+$/.test(name)
       ? `"${name}" means nothing here; did you mean "${meant}"?`
@@ -79,7 +89,7 @@ const labNamed = (name: string): Lab => {
 const labsNamed = (word: string, names: string): readonly Lab[] =>
   listed(names).map((name) => {
     const lab = labOf(name);
-    if (lab) return lab;
+    if (lab && LABS.includes(lab)) return lab;
     throw usage(`${word}: "${name}" is not one of ${LABS.map(({ layer }) => layer).join(', ')}`);
   });
 
@@ -157,11 +167,11 @@ const labIn = (
   if (name === undefined) return check === undefined ? undefined : labNamed(check.slice(0, 2));
   if (extra !== undefined) {
     if (isCheck(extra)) throw usage(`"${action}" is not about one check: leave out ${extra}`);
-    const { number } = findLab(name) ?? LABS[0]!;
+    const number = ownNumberOf(findLab(name) ?? LABS[0]!);
     throw usage(`"${extra}" is not a check: a check looks like ${number}.4`);
   }
   const lab = labNamed(name);
-  if (check !== undefined && !check.startsWith(`${lab.number}.`)) {
+  if (check !== undefined && !check.startsWith(`${ownNumberOf(lab)}.`)) {
     throw usage(`check ${check} does not belong to lab ${lab.number}`);
   }
   return lab;

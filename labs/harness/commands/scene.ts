@@ -8,6 +8,7 @@ import { inputOf, type ReplayTerms, type Scene } from '../grading/replay.ts';
 import type { Result } from '../grading/result.ts';
 import { drawFor, type Source } from '../grading/target.ts';
 import { readToken } from '../grading/token.ts';
+import { checkCommand } from '../naming.ts';
 import { DRAWN_LABS, type PictureForm } from './grammar.ts';
 import type { Grading } from './verdict/grader.ts';
 import { sourceOf } from './verdict/open-grader.ts';
@@ -34,8 +35,10 @@ export const refuseUndrawn = async (
   if (pages.length === 0) {
     throw new Fault('usage', `lab ${lab.number} has no picture; labs ${DRAWN_LABS} have one`);
   }
+  const again =
+    wanted === undefined ? `npm run lab ${lab.number}` : checkCommand(lab.number, wanted);
   const reason = hasWanted(pages)
-    ? `"${form}" prints only a run of several nodes. For the picture: npm run lab ${wanted ?? lab.number} html${subject.words}`
+    ? `"${form}" prints only a run of several nodes. For the picture: ${again} html${subject.words}`
     : `check ${wanted} has no picture; these checks have one: ${listed(pages.map(({ id }) => id))}`;
   throw new Fault('usage', reason);
 };

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { LABS, type Lab } from '../../catalog.ts';
+import { allLabs, type Lab } from '../../catalog.ts';
 import {
   CLASS_FILE,
   classFileIn,
@@ -95,7 +95,7 @@ export const classNotes = ({ places, state }: CommandContext): string[] => {
     const classFile = classIn(places);
     if (!classFile || state.read().student !== undefined) return [];
     // The files come from another computer, where the name is known.
-    if (LABS.some((lab) => isOfClass(seedIn(places.learners(lab)) ?? ''))) return [];
+    if (allLabs().some((lab) => isOfClass(seedIn(places.learners(lab)) ?? ''))) return [];
     return [`To get your questions in ${classFile.class}: npm run lab name YOUR.NAME`];
   } catch (error) {
     if (error instanceof Fault) return [`${error.message}. Until then your questions stay`];

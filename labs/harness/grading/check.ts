@@ -1,10 +1,11 @@
 /** One check of a result: tried on its inputs, explained by the smallest that fails. */
+import { ELECTIVES } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 import { type Failure, judgeReply } from './judge.ts';
 import type { CheckResult } from './result.ts';
 import { findEarlier, findSmallest, type Found } from './smallest.ts';
 import { drawFor, type Loaded, type Seeds } from './target.ts';
-import { writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
+import { type Token, writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
 import { type Printed, printedIn } from './wire.ts';
 
 /** Seeds, and what is graded. */
@@ -64,33 +65,42 @@ const remembered = (failure: Failure, earlier: string | undefined): Failure => {
   return { ...failure, finding };
 };
 
+/** What a token says of the code that failed. */
+const originOf = ({ code, bundle }: Loaded): Pick<Token, 'code' | 'isElective'> => ({
+  code: bundle.code,
+  isElective: ELECTIVES.some(({ name }) => name === code.subject.labName),
+});
+
 /** A token that holds the whole input; undefined if the input has no numbers, or too many. */
 export const writtenToken = (
   { id, written }: Check,
   seed: string,
   input: unknown,
-  code: string,
+  loaded: Loaded,
 ): string | undefined => {
   const choices = written?.write(input);
-  return choices && writeToken({ check: id, seed, choices, code }, WRITTEN_CHARACTERS_MAX);
+  return (
+    choices && writeToken({ check: id, seed, choices, ...originOf(loaded) }, WRITTEN_CHARACTERS_MAX)
+  );
 };
 
 /** The rest of a failure's result: about the smallest input, with a token that names it. */
 const explain = async (
-  { code, bundle, runner }: Loaded,
+  loaded: Loaded,
   check: Check,
   seed: string,
   found: Found,
   inputs: readonly unknown[],
   kept: readonly number[] = [],
 ) => {
+  const { code, runner } = loaded;
   const tokenOf = (choices: readonly number[]) =>
-    writeToken({ check: check.id, seed, choices: [...choices, ...kept], code: bundle.code });
+    writeToken({ check: check.id, seed, choices: [...choices, ...kept], ...originOf(loaded) });
   const isShort = (choices: readonly number[]) =>
     check.written !== undefined || tokenOf(choices) !== undefined;
   const smallest = await findSmallest(code, runner, check, found, isShort);
   const token = check.written
-    ? writtenToken(check, seed, (smallest ?? found).input, bundle.code)
+    ? writtenToken(check, seed, (smallest ?? found).input, loaded)
     : tokenOf(smallest?.choices ?? [found.index]);
   const named = token !== undefined && { token };
   if (smallest) {
@@ -124,7 +134,7 @@ export const gradeCheck = async (
   check: Check,
   terms: Terms,
 ): Promise<CheckResult> => {
-  const { runner, bundle } = loaded;
+  const { runner } = loaded;
   if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
     return notPassed(check, 'answers.ts is not there', 'unfinished');
   }
@@ -151,10 +161,9 @@ export const gradeCheck = async (
       return { ...head, ...(await explain(loaded, check, terms.seed, found, inputs, kept)) };
     }
     const { seed } = terms;
-    const { code } = bundle;
     const token = check.written
-      ? writtenToken(check, seed, input, code)
-      : writeToken({ check: check.id, seed, choices: [found.index], code });
+      ? writtenToken(check, seed, input, loaded)
+      : writeToken({ check: check.id, seed, choices: [found.index], ...originOf(loaded) });
     return { ...head, ...judgement, ...(token !== undefined && { token }) };
   }
   if (tried < inputs.length) return notPassed(check, 'the run ended early');

@@ -16,6 +16,8 @@ export interface Token {
   readonly choices: readonly number[];
   /** The first six digits of the hash of the code that failed. */
   readonly code: string;
+  /** A teacher's own lab may have a check with the same id, so the token of an elective ends with one more letter. */
+  readonly isElective?: boolean;
 }
 
 const CHARACTERS_MAX = 64;
@@ -51,9 +53,10 @@ const readNumbers = (text: string): readonly number[] | undefined => {
   return weight === 1 && numbers.length > 0 ? numbers : undefined;
 };
 
-const sumOf = (text: string): string => {
-  const [first, second] = createHash('sha256').update(text).digest();
-  return LETTERS[first! % 32]! + LETTERS[second! % 32]!;
+const sumOf = (text: string, isElective: boolean): string => {
+  const mark = isElective ? 'e' : '';
+  const [first, second] = createHash('sha256').update(`${text}${mark}`).digest();
+  return LETTERS[first! % 32]! + LETTERS[second! % 32]! + mark;
 };
 
 const usage = (message: string) => new Fault('usage', message);
@@ -66,12 +69,12 @@ export const checkSeed = (seed: string): void => {
 
 /** @returns undefined if it would be too long. */
 export const writeToken = (
-  { check, seed, choices, code }: Token,
+  { check, seed, choices, code, isElective = false }: Token,
   charactersMax = CHARACTERS_MAX,
 ): string | undefined => {
   const parts = [check, seed, choices.map(writeNumber).join(''), code.slice(0, CODE_DIGITS)];
   const text = parts.join('-');
-  const token = `${text}-${sumOf(text)}`;
+  const token = `${text}-${sumOf(text, isElective)}`;
   return token.length > charactersMax ? undefined : token;
 };
 
@@ -85,9 +88,12 @@ export const readToken = (token: string): Token => {
   const pieces = token.split('-');
   if (pieces.length !== 5) throw refuse('one has five pieces, like 07.4-42-3a0-9f3c1b-k7');
   const [check, seed, choices, code, sum] = pieces as [string, string, string, string, string];
-  if (sum !== sumOf(pieces.slice(0, -1).join('-'))) throw refuse('a letter is wrong or missing');
+  const isElective = sum.length > 2;
+  if (sum !== sumOf(pieces.slice(0, -1).join('-'), isElective)) {
+    throw refuse('a letter is wrong or missing');
+  }
   const numbers = readNumbers(choices);
   const isWhole = CHECK.test(check) && SEED.test(seed) && /^[0-9a-f]{6}$/.test(code);
   if (!isWhole || !numbers) throw refuse('a piece of it is not what it should be');
-  return { check, seed, choices: numbers, code };
+  return { check, seed, choices: numbers, code, ...(isElective && { isElective }) };
 };

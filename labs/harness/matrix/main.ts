@@ -19,7 +19,7 @@ import {
   type ParsedArgs,
   type OptionSpec,
 } from '#reference/terminal/words.ts';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { counted } from '../context/layout.ts';
 import {
   isClean,
@@ -55,7 +55,7 @@ interface Request {
 const labsNamed = (name: string | undefined): readonly Lab[] => {
   const lab = name === undefined ? undefined : findLab(name);
   if (name !== undefined && !lab) throw new Fault('usage', `lab: this kit has no lab ${name}`);
-  return lab ? [lab] : LABS;
+  return lab ? [lab] : allLabs();
 };
 
 const readRequest = async (args: ParsedArgs): Promise<Request> => {

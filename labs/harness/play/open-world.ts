@@ -149,9 +149,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
       const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
       const recording = { ...recorded(reply.observation as WorldRun), finding: found };
       const token =
-        whose === 'mine'
-          ? writtenToken(lastingCheck, SEED, schedule, loaded.bundle.code)
-          : undefined;
+        whose === 'mine' ? writtenToken(lastingCheck, SEED, schedule, loaded) : undefined;
       return {
         ...(schedule.ending.length === 0 ? { recording } : { outlook: found, ending: recording }),
         ...(ending === withoutDigests && { isBeforeDigests: true }),

@@ -132,11 +132,10 @@ describe('the map', () => {
     ['a lab given up', { '01': { ...BEGUN, gaveUp: true, turn: 1 } }, '02'],
     ['a gate left out', upTo(5), 'gate 2'],
     ['a later gate', { ...upTo(5), 'gate-2': { passed: true } }, '06'],
-    [
-      'the capstone, without gates and grafts',
-      { ...upTo(13), capstone: { passed: true } },
-      '13 diff',
-    ],
+    ['the capstone, without gates and grafts', { ...upTo(13), capstone: { passed: true } }, '15'],
+    ['the elective too', { ...upTo(13), capstone: { passed: true }, 15: YOURS }, '13 diff'],
+    ['an elective begun early', { 15: { ...BEGUN, turn: 1 } }, '01'],
+    ['all labs, and an elective begun', { ...upTo(13), 15: { ...BEGUN, turn: 1 } }, 'gate 4'],
   ])('has the right next command after %s', async (_, known, next) => {
     for (const [name, progress] of Object.entries(known)) {
       context.state.update(findLab(name)?.name ?? name, progress);
@@ -155,6 +154,17 @@ describe('the map', () => {
     context.state.update(LAB.name, { ...YOURS, grafted: true });
     await map(context, false);
     expect(context.said()).toMatch(/done {6}every lab of your class has passed/);
+  });
+
+  it('leads to an elective that the class names', async () => {
+    const file = { schema: 'murmuration/class/1', class: 'c', seed: 'a'.repeat(32), labs: ['15'] };
+    const [folder] = context.places.classFolders;
+    mkdirSync(folder!, { recursive: true });
+    writeFileSync(join(folder!, 'class.json'), JSON.stringify(file));
+    await map(context, false);
+    expect(context.said()).toMatch(
+      /\ncapstone .*\nelective {2}15 Replicated log[^]* npm run lab 15$/,
+    );
   });
 
   it('spends no hint while the files do not load', async () => {

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { printWarning } from '#reference/terminal/print.ts';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { keepSeed, SEED_FILE } from '../../context/seed.ts';
 import type { Grade } from '../document.ts';
 import { stubText } from '../submissions/sources.ts';
@@ -18,7 +18,7 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
  * @param earlier the result of that run
  */
 export const removeKept = (folder: string, earlier: Grade | undefined, terms: Terms): void => {
-  const labs = LABS.filter(({ name }) => existsSync(path.join(folder, name)));
+  const labs = allLabs().filter(({ name }) => existsSync(path.join(folder, name)));
   for (const lab of labs) {
     const copy = path.join(folder, lab.name);
     const known = new Set([

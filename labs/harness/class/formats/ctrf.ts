@@ -16,7 +16,10 @@ export const ctrf = (grade: Grade): string => {
         duration: 0,
         suite: [`lab-${lab}`],
         rawStatus: check.verdict,
-        ...(!isPass(check) && { message: headlineOf(check), trace: linesOf(check).join('\n') }),
+        ...(!isPass(check) && {
+          message: headlineOf(check),
+          trace: linesOf(check, lab).join('\n'),
+        }),
         ...(where && { filePath: where.file, line: where.line }),
         extra: { points, pointsMax },
       };

@@ -3,32 +3,37 @@
  * document.
  */
 import type { CheckResult } from '../../grading/result.ts';
+import { checkCommand } from '../../naming.ts';
 import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { isPass, isUntried, linesOf, nameOf } from './told.ts';
+import { checksOf, isPass, isUntried, linesOf, nameOf } from './told.ts';
 
 const MAX = { message: 65_535, output: 500 };
 
 const cut = (text: string, max: number): string =>
   text.length <= max ? text : `${text.slice(0, max - 4).replace(/[\uD800-\uDBFF]$/, '')} ...`;
 
-const testOf = (check: CheckResult): object => {
-  const head = { name: nameOf(check), test_code: `npm run lab ${check.id}` };
+const testOf = (check: CheckResult, lab: string): object => {
+  const head = { name: nameOf(check), test_code: checkCommand(lab, check.id) };
   const { printed = '' } = check;
   const output = printed !== '' && { output: cut(printed, MAX.output) };
   if (isPass(check)) return { ...head, status: 'pass', ...output };
   const status = isUntried(check) ? 'error' : 'fail';
-  return { ...head, status, message: cut(linesOf(check).join('\n'), MAX.message), ...output };
+  return { ...head, status, message: cut(linesOf(check, lab).join('\n'), MAX.message), ...output };
 };
 
 /** Only if no test ran at all, the whole is an error. */
 export const exercism = (grade: Grade): string => {
   const { labs } = plain(grade);
   const problems = labs.flatMap(({ problem }) => (problem ? [problem.reason] : []));
-  const tests = labs.flatMap(({ checks }) => checks);
+  const tests = checksOf(labs);
   const results =
     problems.length === labs.length
       ? { version: 3, status: 'error', message: cut(problems.join('\n'), MAX.message) }
-      : { version: 3, status: tests.every(isPass) ? 'pass' : 'fail', tests: tests.map(testOf) };
+      : {
+          version: 3,
+          status: tests.every(isPass) ? 'pass' : 'fail',
+          tests: tests.map((check) => testOf(check, check.lab)),
+        };
   return `${JSON.stringify(results, undefined, 2)}\n`;
 };

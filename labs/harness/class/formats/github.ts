@@ -5,15 +5,16 @@
  * each check is a runner of its own. `MURMURATION_RUNNERS` names them all, so a workflow needs no list.
  */
 import type { CheckResult } from '../../grading/result.ts';
+import { checkCommand } from '../../naming.ts';
 import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { adviceFor, headlineOf, isPass, isUntried, nameOf } from './told.ts';
+import { adviceFor, checksOf, headlineOf, isPass, isUntried, nameOf } from './told.ts';
 
 /** The reporter accepts no hyphen and no dot: `lab0704`. */
 const runnerOf = ({ id }: CheckResult): string => `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`; // prettier-ignore
 
 /** The reporter prints `test_code`, and a message only of errors. */
-const reportOf = (check: CheckResult): object => {
+const reportOf = (check: CheckResult, lab: string): object => {
   const failed = isUntried(check) ? 'error' : 'fail';
   const status = isPass(check) ? 'pass' : failed;
   const { points, pointsMax, where } = check;
@@ -22,7 +23,7 @@ const reportOf = (check: CheckResult): object => {
     status,
     score: points,
     message: isPass(check) ? null : headlineOf(check),
-    test_code: adviceFor(check)[0]?.command ?? `npm run lab ${check.id}`,
+    test_code: adviceFor(check, lab)[0]?.command ?? checkCommand(lab, check.id),
     filename: where?.file ?? '',
     line_no: where?.line ?? 0,
     duration: 0,
@@ -31,9 +32,9 @@ const reportOf = (check: CheckResult): object => {
 };
 
 export const github = (grade: Grade): string => {
-  const checks = plain(grade).labs.flatMap((lab) => lab.checks);
+  const checks = checksOf(plain(grade).labs);
   const lines = checks.map((check) => {
-    const report = Buffer.from(JSON.stringify(reportOf(check))).toString('base64');
+    const report = Buffer.from(JSON.stringify(reportOf(check, check.lab))).toString('base64');
     return `${runnerOf(check).toUpperCase()}_RESULTS=${report}`;
   });
   return [...lines, `MURMURATION_RUNNERS=${checks.map(runnerOf).join(',')}`, ''].join('\n');

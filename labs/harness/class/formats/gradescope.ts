@@ -31,14 +31,14 @@ export const gradescope = (grade: Grade): string => {
     test_output_format: 'text',
     test_name_format: 'text',
     visibility: 'visible',
-    tests: labs.flatMap(({ checks }) =>
+    tests: labs.flatMap(({ lab, checks }) =>
       checks.map((check) => ({
         number: check.id,
         name: check.law,
         score: check.points,
         max_score: check.pointsMax,
         status: isPass(check) ? 'passed' : 'failed',
-        output: linesOf(check).join('\n'),
+        output: linesOf(check, lab).join('\n'),
         visibility: 'visible',
       })),
     ),

@@ -33,11 +33,11 @@ const sum = ({ points, pointsMax }: Totals): string => `${points} of ${pointsMax
 
 const titleOf = (lab: string): string => escaped(`${lab} ${findLab(lab)?.title ?? ''}`.trim());
 
-const wrongOf = (check: CheckResult): string => {
+const wrongOf = (check: CheckResult, lab: string): string => {
   const facts = factsOf(check).map(
     ({ name, text }) => `<dt>${name}</dt><dd><pre>${escaped(text)}</pre></dd>`,
   );
-  const advice = adviceFor(check).map(
+  const advice = adviceFor(check, lab).map(
     ({ what, command }) => `<dt>${what}</dt><dd><code>${escaped(command)}</code></dd>`,
   );
   const rows = [...facts, ...advice];
@@ -58,13 +58,13 @@ const firstLike = (check: CheckResult, checks: readonly CheckResult[]): CheckRes
       headlineOf(other) === headlineOf(check),
   ) ?? check;
 
-const checkOf = (check: CheckResult, checks: readonly CheckResult[]): string => {
+const checkOf = (check: CheckResult, { lab, checks }: Result): string => {
   const { id, law, verdict } = check;
   const [style, sign] = LOOKS[verdict];
   const first = firstLike(check, checks).id;
   const wrong =
     first === id
-      ? wrongOf(check)
+      ? wrongOf(check, lab)
       : `<p class="faint">The same as <a href="#check-${escaped(first)}">${escaped(first)}</a></p>\n`;
   return `<div class="check" id="check-${escaped(id)}">
 <p class="law"><span class="${style}" role="img" aria-label="${WORDS[verdict]}">${sign}</span><span>${escaped(id)}</span><span>${escaped(law)}</span><span class="number">${sum(check)}</span></p>
@@ -79,7 +79,7 @@ const labOf = (result: Result): string => {
   const { lab, checks, problem, remarks = [] } = result;
   const body = problem
     ? `<p class="bad">${escaped(problem.reason)}</p>`
-    : checks.map((check) => checkOf(check, checks)).join('\n');
+    : checks.map((check) => checkOf(check, result)).join('\n');
   const notes = remarks.map((remark) => `<p class="faint">${escaped(remarkText(remark))}</p>\n`);
   return `<section id="lab-${escaped(lab)}">
 <h2>${titleOf(lab)}: ${sum(result)} points</h2>

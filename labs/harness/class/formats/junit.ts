@@ -24,12 +24,12 @@ const tag = (
 };
 
 const testcase = (lab: string, check: CheckResult): string => {
-  const attributes = { name: nameOf(check), classname: lab, time: 0 };
+  const attributes = { name: nameOf(check), classname: `lab-${lab}`, time: 0 };
   if (isPass(check)) return tag('testcase', attributes);
   const { finding, verdict } = check;
   const what = { message: headlineOf(check), type: finding?.diagnosis ?? verdict };
   const kind = isUntried(check) ? 'error' : 'failure';
-  return tag('testcase', attributes, tag(kind, what, escaped(linesOf(check).join('\n'))));
+  return tag('testcase', attributes, tag(kind, what, escaped(linesOf(check, lab).join('\n'))));
 };
 
 const testsuite = (
@@ -62,7 +62,7 @@ const testsuite = (
           .map(([name, value]) => tag('property', { name, value }))
           .join(''),
       ),
-      ...checks.map((check) => testcase(name, check)),
+      ...checks.map((check) => testcase(lab, check)),
       tag('system-out', {}),
       tag('system-err', {}),
     ].join(''),

@@ -42,12 +42,12 @@ const table = (rows: readonly (readonly string[])[]): readonly string[] => {
 
 const titleOf = (lab: string): string => words(`${lab} ${findLab(lab)?.title ?? ''}`.trim());
 
-const detailsOf = (check: CheckResult): readonly string[] => [
+const detailsOf = (check: CheckResult, lab: string): readonly string[] => [
   `**${words(nameOf(check))}**`,
   '',
   `- ${code(headlineOf(check))}`,
   ...factsOf(check).map(({ name, text }) => `- ${name}: ${code(text)}`),
-  ...adviceFor(check).map(({ what, command }) => `- ${what}: ${code(command)}`),
+  ...adviceFor(check, lab).map(({ what, command }) => `- ${what}: ${code(command)}`),
   '',
 ];
 
@@ -70,7 +70,7 @@ const labLines = (result: Result): readonly string[] => {
     ...head,
     ...table([['Check', 'Result', 'Points'], ...rows]),
     ...remarks.flatMap((remark) => [words(remarkText(remark)), '']),
-    ...wrong.flatMap(detailsOf),
+    ...wrong.flatMap((check) => detailsOf(check, lab)),
   ];
 };
 

@@ -4,7 +4,7 @@
  */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { isPass, linesOf, nameOf } from './told.ts';
+import { checksOf, isPass, linesOf, nameOf } from './told.ts';
 
 /** A description is one line, in which `#` would begin a directive. */
 const description = (text: string): string =>
@@ -12,11 +12,11 @@ const description = (text: string): string =>
 
 export const tap = (grade: Grade): string => {
   const { labs } = plain(grade);
-  const checks = labs.flatMap((lab) => lab.checks);
+  const checks = checksOf(labs);
   const tests = checks.flatMap((check, index) => {
-    const { verdict, points, pointsMax } = check;
+    const { lab, verdict, points, pointsMax } = check;
     // JSON is YAML.
-    const facts = { verdict, points, pointsMax, message: linesOf(check).join('\n') };
+    const facts = { verdict, points, pointsMax, message: linesOf(check, lab).join('\n') };
     const lines = Object.entries(facts).map(
       ([name, value]) => `  ${name}: ${JSON.stringify(value)}`,
     );

@@ -8,6 +8,10 @@ import type { CheckResult, Remark, Result, CheckVerdict, Where } from '../../gra
 /** `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
 
+/** The checks of all these labs, each with the number of its lab. */
+export const checksOf = (labs: readonly Result[]): readonly (CheckResult & Pick<Result, 'lab'>)[] =>
+  labs.flatMap(({ lab, checks }) => checks.map((check) => ({ ...check, lab })));
+
 export const isPass = ({ verdict }: CheckResult): boolean => verdict === 'pass';
 
 /** The check could not be tried. Nothing is wrong with the code. */
@@ -66,18 +70,18 @@ export interface Advice {
 }
 
 /** Commands that help a student with a check that did not pass. */
-export const adviceFor = (check: CheckResult): readonly Advice[] => {
+export const adviceFor = (check: CheckResult, lab: string): readonly Advice[] => {
   const { id, verb, token, pointsMax, tried, where } = check;
   if (isPass(check) || isUntried(check)) return [];
-  const lab = `npm run lab ${id.slice(0, 2)}`;
+  const again = `npm run lab ${lab}`;
   // The code does not load, or nothing is written: a hint about one check is for later.
   const isForLater = tried === 0 && where === undefined;
-  if (isForLater) return [{ what: 'go on', command: commandsHere(lab) }];
+  if (isForLater) return [{ what: 'go on', command: commandsHere(again) }];
   const advice = [
-    { what: 'see the question', command: verb === 'implement' ? '' : `${lab} case ${id}` },
+    { what: 'see the question', command: verb === 'implement' ? '' : `${again} case ${id}` },
     { what: 'see it again', command: token === undefined ? '' : `npm run lab replay ${token}` },
     // A learner's own schedules have neither points nor hints.
-    { what: 'get a hint', command: pointsMax === 0 ? '' : `${lab} hint ${id}` },
+    { what: 'get a hint', command: pointsMax === 0 ? '' : `${again} hint ${id}` },
   ];
   return advice
     .filter(({ command }) => command !== '')
@@ -110,7 +114,7 @@ export const factsOf = (check: CheckResult): readonly Fact[] => {
 };
 
 /** All of it in lines: for formats that hold one text for each check. */
-export const linesOf = (check: CheckResult): readonly string[] =>
+export const linesOf = (check: CheckResult, lab: string): readonly string[] =>
   isPass(check)
     ? [check.proved ?? '']
     : [
@@ -118,5 +122,5 @@ export const linesOf = (check: CheckResult): readonly string[] =>
         ...factsOf(check).map(
           ({ name, text }) => `${name}: ${text.includes('\n') ? `\n${text}` : text}`,
         ),
-        ...adviceFor(check).map(({ what, command }) => `${what}: ${command}`),
+        ...adviceFor(check, lab).map(({ what, command }) => `${what}: ${command}`),
       ];

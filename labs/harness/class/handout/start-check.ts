@@ -136,13 +136,13 @@ import { built } from './reference/start/built.mjs';
 const end = (found) => process.stdout.write('\\n' + JSON.stringify(found), () => process.exit());
 let loading = 'labs/catalog.ts';
 try {
-  const script = await built('catalog', "export { LABS } from './labs/catalog.ts';");
-  const { LABS } = await import(pathToFileURL(script).href);
-  for (const lab of LABS) {
+  const script = await built('catalog', "export { allLabs } from './labs/catalog.ts';");
+  const { allLabs } = await import(pathToFileURL(script).href);
+  for (const lab of allLabs()) {
     loading = 'the checkpoint of lab ' + lab.number;
     if (!(await lab.checkpoint())) throw new Error('its file does not export it');
   }
-  end({ rows: LABS });
+  end({ rows: allLabs() });
 } catch (error) {
   const file = error?.code === 'ENOENT' ? error.path : undefined;
   end({ loading, reason: String(error?.message ?? error), file });

@@ -1,6 +1,6 @@
 /** What the name and the text of a file show: whether it came with the kit, and which lab it belongs to. */
 import { unmarked } from '#reference/host/plain-text.ts';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, LABS, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import type { File } from './contents.ts';
 
 export const ARCHIVE = /\.(?:zipx?|tar|tgz|gz|7z|rar|xz|bz2|zst)$/i;
@@ -58,10 +58,18 @@ export const namesBefore = (name: string): readonly string[] => {
 export const isCalled = (file: File, name: string): boolean =>
   namesBefore(nameOf(file)).some((each) => isSameName(each, name));
 
+/** The labs that a file's name alone can point to: `service.ts` means an elective only if that one counts. */
+export const expectedLabs = (counting: readonly Lab[]): readonly Lab[] =>
+  allLabs().filter((lab) => LABS.includes(lab) || counting.includes(lab));
+
+/** An elective may share its number with a teacher's own lab. The number means the elective only if that is likely. */
+const labByNumber = (number: string, likely: readonly Lab[]): Lab | undefined =>
+  findLab(likely.find((lab) => ownNumberOf(lab) === number)?.name ?? number);
+
 /** The labs that ask for a file of this name. */
-export const labsByName = (file: File): readonly Lab[] => {
+export const labsByName = (file: File, labs = allLabs()): readonly Lab[] => {
   const names = namesBefore(nameOf(file).toLowerCase());
-  return LABS.filter((lab) => lab.files.some((name) => names.includes(name.toLowerCase())));
+  return labs.filter((lab) => lab.files.some((name) => names.includes(name.toLowerCase())));
 };
 
 /** Whether a folder has the name that the kit gives it. */
@@ -69,10 +77,12 @@ export const isFolderOf = (lab: Lab, folder: string): boolean =>
   isSameName(folder.split('/').at(-2) ?? '', lab.name);
 
 /** The lab in the innermost name such as `lab 2` or `lab02.7z`. A name such as `lab 1-3` tells nothing. */
-export const labByPath = ({ path }: File): Lab | undefined => {
+export const labByPath = ({ path }: File, counting: readonly Lab[]): Lab | undefined => {
   const name = path.split('/').findLast((part) => /lab[-_ ]?\d/i.test(part));
   const [number, other] = name?.replace(ARCHIVE, '').match(/(?<!\d)\d\d?(?!\d)/g) ?? [];
-  return number !== undefined && other === undefined ? findLab(number) : undefined;
+  if (number === undefined || other !== undefined) return undefined;
+  const named = allLabs().filter((lab) => name?.toLowerCase().includes(lab.name));
+  return labByNumber(number, [...named, ...counting]);
 };
 
 /** For comparing files; undefined if it cannot be read. */
@@ -83,10 +93,12 @@ export const textOf = (file: File): Promise<string | undefined> =>
     .catch(() => undefined);
 
 /** The one lab that a file names as its stub does, in an import or in a command. */
-export const labByText = async (file: File): Promise<Lab | undefined> => {
+export const labByText = async (file: File, counting: readonly Lab[]): Promise<Lab | undefined> => {
   const text = (await textOf(file)) ?? '';
-  const [lab, other] = LABS.filter(
-    ({ name, number }) => text.includes(`#given/${name}`) || text.includes(`run lab ${number}`),
+  const imported = allLabs().filter(({ name }) => text.includes(`#given/${name}`));
+  const typed = [...text.matchAll(/(?<=run lab )\d\d/g)].flatMap(
+    ([number]) => labByNumber(number, [...imported, ...counting]) ?? [],
   );
+  const [lab, other] = new Set([...imported, ...typed]);
   return other ? undefined : lab;
 };

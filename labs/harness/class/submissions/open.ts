@@ -1,6 +1,6 @@
 /** Opens what was handed in: folders, archives and loose files. Nothing is unpacked to the disk. */
 import { lstatSync, statSync } from 'node:fs';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { type Entry, type File, FILE_BYTES_MAX, quota, reasonOf, refused } from './contents.ts';
 import { fileEntry, folderEntries } from './folder.ts';
 import { ARCHIVE, isSameName, kitFilter } from './layout.ts';
@@ -88,7 +88,7 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
       // A teacher may link to an archive.
       const kind = ARCHIVE.test(name) ? statSync(path) : lstatSync(path);
       if (!kind.isDirectory()) return [fileEntry(path, name, kind)];
-      const isRoot = uploads.length === 1 && !LABS.some((lab) => isSameName(lab.name, name));
+      const isRoot = uploads.length === 1 && !allLabs().some((lab) => isSameName(lab.name, name));
       return below(isRoot ? '' : name, folderEntries(path, files));
     } catch (error) {
       return [refused(name, reasonOf(error))];

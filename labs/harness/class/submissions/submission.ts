@@ -125,8 +125,8 @@ export const takeSubmission = async (
     const isOfKit = kitFilter(all.map((file) => file.path));
     const own = all.filter((file) => !isOfKit(file.path));
     const ofKit = all.filter((file) => isOfKit(file.path));
-    const versions = await versionsIn(own, all);
-    const unplaced = await unplacedIn(own, versions);
+    const versions = await versionsIn(own, all, labs);
+    const unplaced = await unplacedIn(own, versions, labs);
     const refusals = own.flatMap((file) => (file.refusal ? unreadable(file, file.refusal) : []));
     const isFound = versions.some(({ lab }) => labs.some(({ name }) => name === lab.name));
     const whyNothing = refusals.length > 0 ? refusals : [nothingIn(own, labs, first)];

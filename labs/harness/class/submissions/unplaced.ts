@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
-import { LABS, type Lab } from '#labs/catalog.ts';
+import type { Lab } from '#labs/catalog.ts';
 import { type File, shown, unreadable } from './contents.ts';
-import { labByPath, labByText, nameOf, namesBefore, textOf } from './layout.ts';
+import { expectedLabs, labByPath, labByText, nameOf, namesBefore, textOf } from './layout.ts';
 import { hashOf, isStub } from './stubs.ts';
 import type { Version } from './versions.ts';
 
@@ -36,6 +36,7 @@ export interface Unplaced {
 export const unplacedIn = async (
   own: readonly File[],
   versions: readonly Version[],
+  counting: readonly Lab[],
 ): Promise<readonly Unplaced[]> => {
   const placed = new Set(versions.flatMap(({ files, helpers }) => [...files, ...helpers]));
   const unplaced: Unplaced[] = [];
@@ -43,11 +44,13 @@ export const unplacedIn = async (
   for (const file of own) {
     if (placed.has(file) || NO_WORK.test(nameOf(file))) continue;
     const isRead = CODE.test(file.path) && ++read <= READ_MAX;
-    const alike = LABS.filter((lab) => isRead && lab.files.some((name) => resembles(file, name)));
-    const byText = isRead ? await labByText(file) : undefined;
+    const alike = expectedLabs(counting).filter(
+      (lab) => isRead && lab.files.some((name) => resembles(file, name)),
+    );
+    const byText = isRead ? await labByText(file, counting) : undefined;
     unplaced.push({
       file,
-      lab: byText ?? labByPath(file) ?? (alike.length === 1 ? alike[0] : undefined),
+      lab: byText ?? labByPath(file, counting) ?? (alike.length === 1 ? alike[0] : undefined),
     });
   }
   return unplaced;
@@ -80,7 +83,8 @@ export const doubtsAbout = (
     const isBeside = graded && file.path === graded.folder + nameOf(file);
     const isAlike = unwritten.some((name) => resembles(file, name));
     // A teacher's "lab 1" may be the kit's lab 02.
-    if (meant && !isMeant && !(isBeside && meant === labByPath(graded.files[0]!))) return false;
+    if (meant && !isMeant && !(isBeside && meant === labByPath(graded.files[0]!, [lab])))
+      return false;
     if (isAlike) return true;
     if (file.refusal !== undefined) return isPartial || isUntouched;
     if (isCode) return isPartial || (isUntouched && (isMeant || isBeside === true));
@@ -101,7 +105,10 @@ export const doubtsInKit = async (lab: Lab, ofKit: readonly File[]): Promise<rea
   for (const file of ofKit.filter((each) => lab.files.includes(nameOf(each))).slice(0, READ_MAX)) {
     const inKit = NEAR_STUB.exec(file.path)?.[0];
     if (inKit === undefined || file.refusal !== undefined) continue;
-    if (((await labByText(file)) ?? labByPath({ ...file, path: inKit }))?.name !== lab.name)
+    if (
+      ((await labByText(file, [lab])) ?? labByPath({ ...file, path: inKit }, [lab]))?.name !==
+      lab.name
+    )
       continue;
     const text = await textOf(file);
     const original = path.join(ROOT, inKit);

@@ -1,7 +1,8 @@
 /** The versions of the labs in a submission: each folder that has files of a lab is one. */
-import { LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, type Lab } from '#labs/catalog.ts';
 import { type File, reasonOf, shown, unreadable } from './contents.ts';
 import {
+  expectedLabs,
   folderOf,
   isCalled,
   isFolderOf,
@@ -34,15 +35,26 @@ const LAB_FILES_MAX = 500;
 const NO_CODE = /^(?:\s*$|\0|%PDF|\{\\rtf)/;
 
 /** The lab of a file. Every lab has `answers.ts`, so its folder, its text or its neighbours must tell. */
-const labOf = async (file: File, all: readonly File[]): Promise<Lab | undefined> => {
+const labOf = async (
+  file: File,
+  all: readonly File[],
+  counting: readonly Lab[],
+): Promise<Lab | undefined> => {
   const labs = labsByName(file);
-  if (labs.length === 1) return labs[0];
+  const onlyLabOf = (each: File): Lab | undefined => {
+    const [lab, other] = labsByName(each, expectedLabs(counting));
+    return other ? undefined : lab;
+  };
+  if (labs.length === 1 && onlyLabOf(file)) return labs[0];
   const folder = folderOf(file);
-  const named = labs.find((lab) => isFolderOf(lab, folder)) ?? (await labByText(file));
-  if (named) return named;
-  const beside = all.filter((each) => folderOf(each) === folder).map(labsByName);
-  const [lab, other] = new Set(beside.filter((each) => each.length === 1).flat());
-  return lab && !other ? lab : labByPath(file);
+  const inFolder = labs.find((lab) => isFolderOf(lab, folder));
+  if (inFolder) return inFolder;
+  const beside = all.filter((each) => folderOf(each) === folder);
+  const [neighbour, other] = new Set(beside.flatMap((each) => onlyLabOf(each) ?? []));
+  const byPlace = neighbour && !other ? neighbour : labByPath(file, counting);
+  return [await labByText(file, counting), onlyLabOf(file), byPlace].find(
+    (lab) => lab && labs.includes(lab),
+  );
 };
 
 /** The files that each name in a folder can mean, best first. */
@@ -127,7 +139,7 @@ const isHelper = async (version: Version, all: readonly Version[]): Promise<bool
   if (isFolderOf(lab, folder)) return false;
   for (const file of files) {
     const user = all.find((other) => other !== version && other.helpers.includes(file));
-    if (!user || (user.lab !== lab && (await labByText(file)) === lab)) return false;
+    if (!user || (user.lab !== lab && (await labByText(file, [lab])) === lab)) return false;
   }
   return true;
 };
@@ -140,13 +152,14 @@ const isHelper = async (version: Version, all: readonly Version[]): Promise<bool
 export const versionsIn = async (
   own: readonly File[],
   all: readonly File[],
+  counting: readonly Lab[],
 ): Promise<readonly Version[]> => {
   const named = own.filter((file) => labsByName(file).length > 0);
   const looked = named.slice(0, LAB_FILES_MAX);
   const labs = new Map<File, Lab | undefined>();
-  for (const file of looked) labs.set(file, await labOf(file, looked));
+  for (const file of looked) labs.set(file, await labOf(file, looked, counting));
   const versions: Version[] = [];
-  for (const lab of LABS) {
+  for (const lab of allLabs()) {
     const ofLab = looked.filter((file) => labs.get(file) === lab);
     for (const folder of new Set(ofLab.map(folderOf))) {
       const files = ofLab.filter((file) => folderOf(file) === folder);

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { vitestProblem } from '#start/vitest-problem.mjs';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import type { CommandContext } from '../../context/context.ts';
 import { filesIn } from '../../context/folder.ts';
 import { field, fieldLine, hanging, listed, nextLine } from '../../context/layout.ts';
@@ -107,7 +107,7 @@ const labsToTest = ({ lab, of }: LabRequest, context: CommandContext): readonly 
   const { places } = context;
   if (lab && of !== undefined)
     return [{ lab, subject: withFolder(subjectOf(places, lab, of), 'test') }];
-  const labs = lab ? [lab] : LABS.filter((each) => existsSync(places.learners(each)));
+  const labs = lab ? [lab] : allLabs().filter((each) => existsSync(places.learners(each)));
   for (const each of labs) {
     const restored = restoreMissing(places, each);
     if (restored !== undefined) context.note(restored);

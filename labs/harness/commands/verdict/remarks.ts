@@ -1,6 +1,7 @@
 /** The remarks of a result as lines. */
 import { counted, field } from '#labs/harness/context/layout.ts';
 import type { Remark, Result } from '../../grading/result.ts';
+import { checkCommand } from '../../naming.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';
 import type { Room } from './room.ts';
@@ -28,7 +29,9 @@ export const remarkLines = (
     ...eventLines(traceIn(finding?.trace ?? [], { ...room, prints: 0 }), context.paint, 2),
     whereLine(where, context.pathOf),
   ];
-  const more = isAlone ? '' : `; details: npm run lab ${remarks[0]!.check}${context.ofWords}`;
+  const more = isAlone
+    ? ''
+    : `; details: ${checkCommand(context.lab.number, remarks[0]!.check)}${context.ofWords}`;
   return [
     ...remarks.flatMap((remark, index) => [
       ...field('remark', `${remark.check} ${remark.text}`),

@@ -1,7 +1,7 @@
 /** The submissions in the folder that a teacher downloaded: which files belong together, and who sent them. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { grouped } from '../../report/grouped.ts';
 import type { Upload } from '../../submissions/open.ts';
 import { type FileName, LATE_IN_ILIAS, readFileName, type Sender } from './file-names.ts';
@@ -51,7 +51,7 @@ const entriesIn = (folder: string): readonly Entry[] => {
 };
 
 const isOfLab = (name: string): boolean =>
-  /^lab\W?\d+$/i.test(name) || LABS.some((lab) => [lab.name, ...lab.files].includes(name));
+  /^lab\W?\d+$/i.test(name) || allLabs().some((lab) => [lab.name, ...lab.files].includes(name));
 
 /** Whether a folder holds the submissions of a class, and not the work of one student. */
 const holdsClass = (entry: Entry, depth = 2): boolean => {

@@ -1,5 +1,5 @@
 /** What the name of a downloaded file or folder says about its sender. Each platform has its own pattern. */
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { SEED_FILE } from '#labs/harness/context/seed.ts';
 
 /** A person, as a download knows them. */
@@ -107,7 +107,7 @@ const COPY = / ?\(\d+\)$/;
 const drive: Reader = (file, isFolder) => {
   const [, left, right = '', ending] = /^(.+) - (.+)(\.ts|\.txt)$/.exec(file) ?? [];
   if (isFolder || left === undefined) return undefined;
-  const isKnown = [SEED_FILE, ...LABS.flatMap(({ files }) => files)].includes(right + ending);
+  const isKnown = [SEED_FILE, ...allLabs().flatMap(({ files }) => files)].includes(right + ending);
   const [stem, person] = !isKnown && /^[a-z][\w-]*$/.test(left) ? [left, right] : [right, left];
   const label = person.replace(COPY, '');
   const account = label + (COPY.exec(right)?.[0] ?? '');
