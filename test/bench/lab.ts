@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
 import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
 import { ROOT } from '#start/built.mjs';
@@ -138,7 +138,7 @@ const figuresOf = async (lab: Lab, repetitions: number, isBrief: boolean): Promi
 export const lab: Bench = {
   summary: 'a verdict of lab 07: the whole command, and from a save in watch',
   async run({ full }) {
-    const labs = full ? LABS : [findLab('07')!];
+    const labs = full ? allLabs() : [findLab('07')!];
     const repetitions = full ? REPETITIONS_OF_EACH_LAB : REPETITIONS;
     try {
       mkdirSync(EMPTY, { recursive: true });

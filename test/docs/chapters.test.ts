@@ -1,6 +1,6 @@
 /** Each chapter teaches the terms of the field before its lab, answers its questions, and says where to read on. */
 import { describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { ELECTIVES, LABS } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
 import { PAGES } from './pages.ts';
 
@@ -42,7 +42,7 @@ it.each(Object.entries(TERMS))('chapter %s and the glossary have its terms', (na
   expect(terms.filter((term) => !headings.includes(`## ${term}`))).toEqual([]);
 });
 
-it.each(LABS.slice(0, 13))(
+it.each([...LABS.slice(0, 13), ...ELECTIVES])(
   '$chapter says how long its part before the lab takes',
   ({ chapter }) => {
     const text = beforeLab(chapter).replace(/^```mermaid$.*?^```$/gms, '');

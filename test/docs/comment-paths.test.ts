@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { ROOT } from '#start/bundle.mjs';
 import { textOf } from '#test/support/text.ts';
 
@@ -11,7 +11,7 @@ const COMMENT = /^\s*(?:\/\*|\*|\/\/).*$/gm;
 const PATH = /(?<![\w./#*-])(?!labs\/mine\/)(?:[\w-]+\/)*[a-z][a-z\d-]*\.(?:tsx?|mjs)\b/g;
 
 /** Labs and their harness also speak of the files that a learner writes. */
-const OF_LEARNERS = new Set([...LABS.flatMap(({ files }) => files), 'questions.ts']);
+const OF_LEARNERS = new Set([...allLabs().flatMap(({ files }) => files), 'questions.ts']);
 
 const foldersAround = (path: string): readonly string[] =>
   path === '.' ? [] : [posix.dirname(path), ...foldersAround(posix.dirname(path))];

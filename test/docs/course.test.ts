@@ -16,7 +16,7 @@ import { readdirSync } from 'node:fs';
 import { readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path/posix';
 import { describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
 import { FORMATS } from '#labs/harness/class/formats/formats.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
@@ -36,7 +36,7 @@ const pagesOf = (lab: string) =>
   readdirSync(new URL(`labs/${lab}`, ROOT))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `labs/${lab}/${name}`);
-const labPages = LABS.flatMap(({ name }) => pagesOf(name));
+const labPages = allLabs().flatMap(({ name }) => pagesOf(name));
 const pages = [
   'README.md',
   'manual.md',
@@ -204,7 +204,8 @@ describe('the plan of the course', () => {
       const name = /^\[(.+)\]\(\.\.\/labs\/\1\/README\.md\)$/.exec(lab)?.[1];
       return name === undefined ? [] : [{ name, tier }];
     });
-    expect(linked).toEqual(LABS.map(({ name, tier }) => ({ name, tier })));
+    // The row of a teacher's lab may stand above or below the electives.
+    expect(new Set(linked)).toEqual(new Set(allLabs().map(({ name, tier }) => ({ name, tier }))));
   });
 });
 
@@ -269,7 +270,7 @@ describe.each(pages)('%s', async (page) => {
   });
 });
 
-describe.each(LABS)('the pages of $name', async (lab) => {
+describe.each(allLabs())('the pages of $name', async (lab) => {
   const { checks } = await lab.checkpoint();
   const chapter = textOf(lab.chapter);
   const page = pagesOf(lab.name).map(textOf).join('\n');

@@ -1,6 +1,6 @@
 /** The pages of the kit, by their paths from its root. */
 import { readdirSync } from 'node:fs';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 
 const pagesIn = (folder: string): readonly string[] =>
   readdirSync(new URL(`../../${folder}`, import.meta.url))
@@ -18,5 +18,5 @@ export const PAGES = [
   'reference/library/README.md',
   ...pagesIn('modules'),
   ...MANUAL_PAGES,
-  ...LABS.flatMap(({ name }) => pagesIn(`labs/${name}`)),
+  ...allLabs().flatMap(({ name }) => pagesIn(`labs/${name}`)),
 ];

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { LABS, type Lab } from '#labs/catalog.ts';
+import { ELECTIVES, LABS, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import { ROOT } from '#start/bundle.mjs';
 import { textOf } from '#test/support/text.ts';
 import { codesIn, rowsUnder, sectionOf } from './manual/page.ts';
@@ -38,8 +38,8 @@ const tasksOf = ({ name, files }: Lab): readonly string[] =>
     .map((before) => [...before.matchAll(FUNCTION)].at(-1)![1]!);
 
 // A teacher's lab needs no row.
-describe.each(LABS.slice(0, 13))('the row of lab $number', (lab) => {
-  const heading = `Lab ${lab.number}`;
+describe.each([...LABS.slice(0, 13), ...ELECTIVES])('the row of lab $number', (lab) => {
+  const heading = `Lab ${ownNumberOf(lab)}`;
   const paragraphOf = (lead: string): string =>
     sectionOf(PAGE, heading)
       .split('\n\n')
@@ -47,7 +47,7 @@ describe.each(LABS.slice(0, 13))('the row of lab $number', (lab) => {
 
   it('is linked from the lab page and from the chapter', () => {
     for (const page of [`labs/${lab.name}/README.md`, lab.chapter]) {
-      expect(textOf(page)).toContain(`/${PAGE}#lab-${lab.number})`);
+      expect(textOf(page)).toContain(`/${PAGE}#lab-${ownNumberOf(lab)})`);
     }
   });
 

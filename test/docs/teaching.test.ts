@@ -1,6 +1,6 @@
 /** All pages give the times of the catalogue, and the page for teachers has the sittings of the lab pages. */
 import { expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs, ELECTIVES, LABS, ownNumberOf } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
 
 const page = textOf('modules/teaching.md');
@@ -16,16 +16,16 @@ it('has the time and the sittings of each lab', () => {
     minutes: 60 * Number(hours),
     sittings: Number(sittings),
   }));
-  const known = LABS.map(({ name, chapter, number, minutes, steps }) => {
+  const known = allLabs().map(({ name, chapter, number, minutes, steps }) => {
     const heading = /^## (\w+) sittings$/m.exec(textOf(`labs/${name}/README.md`));
     return {
       chapter,
-      number,
+      number: ownNumberOf({ number }),
       minutes,
       sittings: steps?.length ?? NUMBERS.indexOf(heading?.[1] ?? '') + 1,
     };
   });
-  expect(told).toEqual(known);
+  expect(new Set(told)).toEqual(new Set(known));
 });
 
 it('has the sum of the hours', () => {
@@ -41,11 +41,15 @@ it.each(['README.md', 'modules/README.md'])('%s has the hours of the thirteen la
   expect(textOf(path)).toContain(`about ${Math.round(minutes / 60)} hours`);
 });
 
-it.each(OF_KIT)('the plan and the page of $name have its time', ({ name, minutes }) => {
-  const [, planned] =
-    new RegExp(`\\[${name}\\].*\\| (\\S+) +\\|`).exec(textOf('modules/README.md')) ?? [];
-  const [, from, to = from] =
-    /\*\*Time:\*\* \D*([\d.]+)(?: to ([\d.]+))? hours/.exec(textOf(`labs/${name}/README.md`)) ?? [];
-  expect(60 * Number(planned)).toBe(minutes);
-  expect(30 * (Number(from) + Number(to))).toBe(minutes);
-});
+it.each([...OF_KIT, ...ELECTIVES])(
+  'the plan and the page of $name have its time',
+  ({ name, minutes }) => {
+    const [, planned] =
+      new RegExp(`\\[${name}\\].*\\| (\\S+) +\\|`).exec(textOf('modules/README.md')) ?? [];
+    const [, from, to = from] =
+      /\*\*Time:\*\* \D*([\d.]+)(?: to ([\d.]+))? hours/.exec(textOf(`labs/${name}/README.md`)) ??
+      [];
+    expect(60 * Number(planned)).toBe(minutes);
+    expect(30 * (Number(from) + Number(to))).toBe(minutes);
+  },
+);

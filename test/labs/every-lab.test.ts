@@ -3,7 +3,7 @@
  * The matrix does the same in the sandbox, with every wheat and mutant.
  */
 import { describe, expect, it } from 'vitest';
-import { LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, type Lab } from '#labs/catalog.ts';
 import type { Check, Parts } from '#labs/checkpoint.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 
@@ -31,7 +31,7 @@ const findingOf = async (check: Check, parts: Parts) => {
   return undefined;
 };
 
-describe.each(LABS)('$name', async (lab) => {
+describe.each(allLabs())('$name', async (lab) => {
   const { checks } = await lab.checkpoint();
   const solution = await partsIn(`solutions/${lab.name}`, lab);
   const stub = await partsIn(`labs/${lab.name}/stub`, lab);

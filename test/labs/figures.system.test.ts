@@ -1,6 +1,6 @@
 /** The number to beat of each lab: it is no luck, and the reference's number is the one that the reference gets. */
 import { afterAll, expect, it } from 'vitest';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { sourceOf } from '#labs/harness/commands/verdict/open-grader.ts';
 import { placesFor, subjectOf } from '#labs/harness/context/places.ts';
 import { grade, stop } from '#labs/harness/grading/grade.ts';
@@ -17,11 +17,14 @@ const figureOf = async (lab: Lab, of: string, seed = 'a', withProgress = true) =
   return (await grade({ lab, subject: of, ...source, ...terms })).checks[0]!.figure;
 };
 
-it.for(LABS)('$name: the reference gets its number under another seed', async (lab, { skip }) => {
-  skip((await checksOf(lab)).length === 0, 'a figure is optional');
-  const figure = await figureOf(lab, 'solution');
-  expect((await figureOf(lab, 'reference', 'b'))!.value).toBe(figure!.reference);
-});
+it.for(allLabs())(
+  '$name: the reference gets its number under another seed',
+  async (lab, { skip }) => {
+    skip((await checksOf(lab)).length === 0, 'a figure is optional');
+    const figure = await figureOf(lab, 'solution');
+    expect((await figureOf(lab, 'reference', 'b'))!.value).toBe(figure!.reference);
+  },
+);
 
 it.each(['01', '12'])('lab %s has none in JSON and reports', async (number) => {
   expect(await figureOf(findLab(number)!, 'solution', 'a', false)).toBeUndefined();

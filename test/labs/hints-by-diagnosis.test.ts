@@ -1,11 +1,11 @@
 /** Each hint for a diagnosis is one that some mutant gets. The matrix shows that mutants fail as they declare. */
 import { describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { hintsForFailure } from '#labs/harness/commands/failure-hints.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { mutantsOf } from '#labs/harness/matrix/subjects.ts';
 
-describe.each(LABS)('$name', async (lab) => {
+describe.each(allLabs())('$name', async (lab) => {
   const checkpoint = await lab.checkpoint();
   const ladders = Object.entries(checkpoint.hintsByDiagnosis ?? {});
   const mutants = (await mutantsOf(lab)).filter(({ remark }) => remark === undefined);

@@ -9,7 +9,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { TYPE_ROWS } from '#labs/harness/commands/verdict/types.ts';
 import { plain } from '#labs/harness/context/layout.ts';
@@ -27,7 +27,7 @@ const PROGRAM = await wordsToRun('labs/harness/matrix/main.ts');
 const TERMS = { seeds: 1, mutantSeeds: 1, atOnce: 2 };
 
 const fields = await Promise.all(
-  LABS.map(async (lab) => {
+  allLabs().map(async (lab) => {
     const { checks } = await lab.checkpoint();
     return { lab, checks, mutants: await mutantsOf(lab) };
   }),
@@ -186,7 +186,7 @@ const runsOf = (text: string): readonly string[] => {
 };
 
 const layers = new Set([
-  ...LABS.map(({ layer }) => `reference/layers/${layer}`),
+  ...allLabs().map(({ layer }) => `reference/layers/${layer}`),
   'reference/layers/reconciliation',
 ]);
 const sources = [...layers].flatMap((layer) =>
@@ -321,7 +321,7 @@ it('some mutant reaches each diagnosis that the labs share', () => {
 });
 
 it('the function that is wrong is shown for nine of ten mutants', async () => {
-  const rows = (await Promise.all(LABS.map(matrixOf))).flatMap((matrix) => matrix.rows);
+  const rows = (await Promise.all(allLabs().map(matrixOf))).flatMap((matrix) => matrix.rows);
   const killed = rows.filter(({ kind }) => kind === 'mutant');
   expect(killed).toHaveLength(fields.flatMap(({ mutants }) => mutants).length);
   const astray = killed.filter((row) => !isWellPlaced(row));

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs, ELECTIVES, LABS } from '#labs/catalog.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { wheatsOf } from '#labs/harness/matrix/subjects.ts';
 
@@ -25,10 +25,10 @@ const rowsOf = (chapter: string) =>
   });
 
 /** A teacher's lab takes part from the moment at which it has that wheat. */
-const labs = LABS.filter((lab) => wheatsOf(lab).includes('by-hints'));
+const labs = allLabs().filter((lab) => wheatsOf(lab).includes('by-hints'));
 
 it('looks at all thirteen labs of the kit', () => {
-  expect(labs).toEqual(expect.arrayContaining(LABS.slice(0, 13)));
+  expect(labs).toEqual(expect.arrayContaining([...LABS.slice(0, 13), ...ELECTIVES]));
 });
 
 describe.each(labs)('$name', async (lab) => {

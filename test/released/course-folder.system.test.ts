@@ -96,6 +96,13 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     expect([code, out]).toEqual([4, expect.stringContaining('npm install --save-dev')]);
   });
 
+  it('begins an elective, and grades its solution and its reference', async () => {
+    expect(await type('lab', '15')).toMatchObject({ code: 3 });
+    for (const subject of ['solution', 'reference']) {
+      expect(await type('lab', '15.1', 'of', subject)).toMatchObject({ code: 0 });
+    }
+  });
+
   it('resolves the imports of every program of the chapters, and the imports of those', async () => {
     const { errors } = await build({
       absWorkingDir: course,

@@ -12,7 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { listed } from '#labs/harness/class/handout/git.ts';
 import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
 import { createMatcher, fingerprintsOf } from '#labs/harness/class/report/overlap.ts';
@@ -76,10 +76,10 @@ it('has no program of solutions/ in any file: as written, compiled, or on a page
   // No archive, source map or other kind of file that this test cannot read.
   const readable = /\.(?:tsx?|mjs|md|json|css|ya?ml|txt|webp)$|^\.\w+$|^LICENSE$/;
   expect(files.filter((file) => !readable.test(file))).toEqual([]);
-  const programs = (await Promise.all(LABS.map(kitPrograms))).flat();
+  const programs = (await Promise.all(allLabs().map(kitPrograms))).flat();
   const matchOf = createMatcher(
     programs.filter(({ name }) => name !== 'reference'),
-    fingerprintsOf((await Promise.all(LABS.map(stubPieces))).flat()),
+    fingerprintsOf((await Promise.all(allLabs().map(stubPieces))).flat()),
   );
   const isCopy = (file: string): boolean => {
     const text = readFileSync(file, 'utf8');

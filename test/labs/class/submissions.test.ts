@@ -71,14 +71,14 @@ const bomb = async (): Promise<Buffer> => {
   return bytes;
 };
 
-const take = async (files: Uploads): Promise<Taken> => {
+const take = async (files: Uploads, labs = [FIRST, LAB, TENTH]): Promise<Taken> => {
   const folder = temporary();
   const uploads = Object.entries(files).map(async ([name, content], index) => {
     const path = join(folder, String(index));
     writeFileSync(path, await content);
     return { path, name: name.trimStart() };
   });
-  return takeSubmission(await Promise.all(uploads), join(folder, 'clean'), [FIRST, LAB, TENTH]);
+  return takeSubmission(await Promise.all(uploads), join(folder, 'clean'), labs);
 };
 
 test.each<[string, Uploads]>([
@@ -213,4 +213,37 @@ test.each<[string, Uploads]>([
 test('a missing answers.ts is no doubt', async () => {
   const { doubtsOf, submission } = await take({ 'frames.ts': CODE, 'report.pdf': '%PDF' });
   expect([doubtsOf(LAB), isWritten(submission, LAB)]).toEqual([[], true]);
+});
+
+const ELECTIVE = findLab('lab-15-replicated-log')!;
+const RAFT = { 'raft.ts': '// my log\n', 'service.ts': '// mine\n', 'answers.ts': '// terms\n' };
+
+test.each<[string, Uploads]>([
+  ['its folder', inZip(below(ELECTIVE.name, RAFT))],
+  ['a folder with its number', inZip(below('lab 15', RAFT))],
+  [
+    'loose files',
+    Object.fromEntries(
+      ELECTIVE.files.map((name) => [name, `${stubText(ELECTIVE, name)}// mine\n`]),
+    ),
+  ],
+])('an elective in %s is taken if it is named, and otherwise changes nothing', async (_, files) => {
+  const handedIn = { 'frames.ts': CODE, ...files };
+  const named = await take(handedIn, [ELECTIVE]);
+  expect(Object.keys(named.submission.files)).toHaveLength(3);
+  expect(named.submission.notes).toEqual([]);
+  const alone = await take({ 'frames.ts': CODE });
+  expect((await take(handedIn)).submission).toEqual(alone.submission);
+});
+
+test('a helper may have the name of a file of an elective', async () => {
+  const { submission } = await take({
+    ...WORK,
+    'frames.ts': "import './service.ts';\n",
+    'service.ts': CODE,
+  });
+  expect(Object.keys(submission.files).sort()).toEqual(
+    ['answers.ts', 'frames.ts', 'service.ts'].map((name) => `${LAB.name}/${name}`),
+  );
+  expect(submission.notes).toEqual([]);
 });

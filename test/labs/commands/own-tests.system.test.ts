@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { JsonTestResults } from 'vitest/reporters';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { EXAMPLE_TEST } from '#labs/harness/context/own-tests.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { cleanUp, launch, ROOT, temporary, within, type Started } from '#test/support/command.ts';
@@ -12,7 +12,7 @@ afterAll(cleanUp);
 
 it('has examples that each solution passes, and each stub fails', async () => {
   const labs = [
-    ...LABS.map(({ name }) => ({ name, kit: ROOT })),
+    ...allLabs().map(({ name }) => ({ name, kit: ROOT })),
     { name: 'lab-90-who-lacks', kit: join(ROOT, 'test/labs/small-lab') },
   ];
   const home = temporary();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Illustration } from '#reference/picture/drawing.ts';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { DRAWN_LABS } from '#labs/harness/commands/grammar.ts';
 import { drawnChecks } from '#labs/harness/commands/scene.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
@@ -170,11 +170,11 @@ describe('the help', () => {
   });
 
   it('names the labs that have a picture', async () => {
-    const drawn = await Promise.all(LABS.map((lab) => drawnChecks(lab, 'html')));
+    const drawn = await Promise.all(allLabs().map((lab) => drawnChecks(lab, 'html')));
     const named = [...DRAWN_LABS.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, from, to = from]) =>
-      LABS.filter(({ number }) => from! <= number && number <= to!),
+      allLabs().filter(({ number }) => from! <= number && number <= to!),
     );
-    expect(named).toEqual(LABS.filter((_, index) => drawn[index]!.length > 0));
+    expect(named).toEqual(allLabs().filter((_, index) => drawn[index]!.length > 0));
   });
 });
 
@@ -187,7 +187,7 @@ describe('words that do not go together', () => {
     ['12 text', 'For the picture: npm run lab 12 html'],
     ['12 case html', 'no question of lab 12 has one'],
     ['12.9 html of reference', '12.9 draws your own answer'],
-    ['03 play', 'lab 03 has no nodes to play with'],
+    ['03 play', 'lab 03 cannot be played by hand'],
   ])('%s', async (words, reason) => {
     const { code, err } = await run(words);
     expect(err.replaceAll(/\s+/g, ' ')).toContain(reason);

@@ -1,7 +1,7 @@
 /** The pictures of each lab: a wrong program gets a mark, a correct one gets none, and each drawing is small and whole. */
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Drawing } from '#reference/picture/drawing.ts';
-import { LABS } from '#labs/catalog.ts';
+import { allLabs } from '#labs/catalog.ts';
 import { NO_RESULT } from '#labs/harness/matrix/mutant.ts';
 import { wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { marksIn, openPictures } from './drawn.ts';
@@ -31,7 +31,9 @@ const expectWhole = (drawing: Drawing) => {
 };
 
 const labs = await Promise.all(
-  LABS.filter(({ pictures }) => pictures).map(({ number }) => openPictures(number)),
+  allLabs()
+    .filter(({ pictures }) => pictures)
+    .map(({ number }) => openPictures(number)),
 );
 
 describe.for(labs.map((each) => [each.lab.name, each] as const))('%s', ([, drawn]) => {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { buildSync } from 'esbuild';
 import ts from 'typescript';
 import { afterAll, describe, expect, it } from 'vitest';
-import { findLab, LABS, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { GradedStudent } from '#labs/harness/class/cohort/graded.ts';
 import { writeReport } from '#labs/harness/class/cohort/report.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
@@ -62,7 +62,7 @@ const findingsOf = async (lab: Lab, handedIn: { readonly [name: string]: Files }
 
 it('takes no correct program of the kit for a copy of another one, unless it is one', async () => {
   const copies: string[] = [];
-  for (const lab of LABS) {
+  for (const lab of allLabs()) {
     const programs = await kitPrograms(lab);
     const given = fingerprintsOf(await stubPieces(lab));
     for (const { name, files } of programs.slice(1)) {
@@ -79,36 +79,39 @@ it('takes no correct program of the kit for a copy of another one, unless it is 
   ]);
 });
 
-it.each(LABS)('finds the solution of lab $number in each form, and not its stub', async (lab) => {
-  const names = lab.files.filter((file) => file !== 'answers.ts');
-  const copy = (ending: string, textOf: (file: string) => string): Files =>
-    Object.fromEntries(
-      names.map((name, index) => [
-        `deep/down/${index}.${ending}`,
-        textOf(path.join(solutionOf(lab), name)),
-      ]),
+it.each(allLabs())(
+  'finds the solution of lab $number in each form, and not its stub',
+  async (lab) => {
+    const names = lab.files.filter((file) => file !== 'answers.ts');
+    const copy = (ending: string, textOf: (file: string) => string): Files =>
+      Object.fromEntries(
+        names.map((name, index) => [
+          `deep/down/${index}.${ending}`,
+          textOf(path.join(solutionOf(lab), name)),
+        ]),
+      );
+    const bundled = (file: string): string =>
+      buildSync({
+        entryPoints: [file],
+        bundle: true,
+        minify: true,
+        write: false,
+        format: 'esm',
+        external: ['#*'],
+      }).outputFiles[0]!.text;
+    const begun = Object.fromEntries(
+      names.map((name) => [name, read(stubOf(lab), name).replaceAll(/todo\('[\d.]+'\)/g, '[]')]),
     );
-  const bundled = (file: string): string =>
-    buildSync({
-      entryPoints: [file],
-      bundle: true,
-      minify: true,
-      write: false,
-      format: 'esm',
-      external: ['#*'],
-    }).outputFiles[0]!.text;
-  const begun = Object.fromEntries(
-    names.map((name) => [name, read(stubOf(lab), name).replaceAll(/todo\('[\d.]+'\)/g, '[]')]),
-  );
-  const findings = await findingsOf(lab, {
-    ann: copy('ts', read),
-    ben: copy('js', (file) => ts.transpile(read(file), { target: ts.ScriptTarget.ESNext })),
-    cleo: copy('mjs', bundled),
-    dora: begun,
-    emma: begun,
-  });
-  expect(findings).toEqual([['solution', 'ann', 'ben', 'cleo']]);
-});
+    const findings = await findingsOf(lab, {
+      ann: copy('ts', read),
+      ben: copy('js', (file) => ts.transpile(read(file), { target: ts.ScriptTarget.ESNext })),
+      cleo: copy('mjs', bundled),
+      dora: begun,
+      emma: begun,
+    });
+    expect(findings).toEqual([['solution', 'ann', 'ben', 'cleo']]);
+  },
+);
 
 it('finds a copy that is split over files, and copies of helper files', async () => {
   const lab = findLab('07')!;
@@ -162,7 +165,7 @@ describe('answers that fit every student', () => {
     return lines.join('\n');
   };
 
-  it.each(LABS)('are found in lab $number, and typed ones are not', async (lab) => {
+  it.each(allLabs())('are found in lab $number, and typed ones are not', async (lab) => {
     const questions = await questionsOf(lab);
     const ids = questions.map(({ id }) => id);
     const solution = Object.fromEntries(
