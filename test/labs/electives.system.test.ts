@@ -45,7 +45,7 @@ describe('an elective', () => {
     expect((await json('grade')).labs).not.toContainEqual(expect.objectContaining({ lab: '15' }));
     expect(await marksOf('all')).toMatchObject({
       labs: [{ lab: '01' }],
-      submission: { notes: [] },
+      submission: { notes: [expect.stringContaining('seed.txt of lab 01')] },
     });
     expect(await marksOf('named', ' labs 15')).toMatchObject({
       labs: [{ lab: '15', points: 100 }],
