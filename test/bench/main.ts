@@ -31,6 +31,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
   demo: async () => (await import('./demo.ts')).demo,
   lab: async () => (await import('./lab.ts')).lab,
   swarm: async () => (await import('./swarm.ts')).swarm,
+  history: async () => (await import('./history.ts')).history,
   rest: async () => (await import('./rest.ts')).rest,
   soak: async () => (await import('./soak.ts')).soak,
 };

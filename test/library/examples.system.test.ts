@@ -24,6 +24,21 @@ beforeAll(async () => {
   });
 });
 
+it('the example of linearizability judges the file that it is given, if it can read it', async () => {
+  const judge = (log: string) => {
+    writeFileSync(path.join(folder, 'own.log'), log);
+    return promisify(execFile)(process.execPath, ['linearizability.mjs', 'own.log'], {
+      cwd: folder,
+    });
+  };
+  const log = '\uFEFF0\t:invoke\t:write\t1\r\n\r\n0  :ok  :write  1\r\n';
+  expect((await judge(log)).stdout).toBe('linearizable\n');
+  await expect(judge(`${log}1 :invoke :append 2`)).rejects.toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('Line 4 of the log'),
+  });
+});
+
 it.each(examples)('the example of $name', async ({ name, output }) => {
   const script = path.join(folder, `${name}.mjs`);
   const { stdout, stderr } = await promisify(execFile)(process.execPath, [script], { cwd: folder });

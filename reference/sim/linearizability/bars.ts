@@ -38,7 +38,7 @@ export const timeBars = <Input, Output>(
 
   const room = Math.floor(columns) - GAP.length;
   const longest = labels.reduce((most, { length }) => Math.max(most, length), 0);
-  const labelWidth = Math.min(longest, room - Math.min(times.length, Math.floor(columns / 2)));
+  const labelWidth = Math.min(longest, room - Math.min(2 * times.length, Math.floor(columns / 2)));
   const intervals = Math.max(1, times.length - 1);
   const span = Math.min(room - labelWidth - 1, intervals * STRIDE_MAX);
   const columnOf = new Map(

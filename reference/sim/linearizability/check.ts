@@ -11,7 +11,7 @@ export interface LinearizabilityOptions {
    * The budget of the search, 10 000 000 by default. Trying an operation costs one step, and so do 16 characters of a
    * cache entry. Shortening a witness gets the same budget once more.
    */
-  stepsMax?: number;
+  stepsMax?: number | undefined;
 }
 
 /** The verdict on a history, with its evidence. */

@@ -46,15 +46,16 @@ export const search = <State, Input, Output>(
     if (--budget.steps < 0) return 'undecided';
     const { state, output } = model.step(choice.state, call.input);
     if (call.response && !model.equals(output, call.response.output)) continue;
-    // A call with no response and no effect explains nothing.
     const key = model.key(state);
+    budget.steps -= key.length / CHARACTERS_PER_STEP;
+    // A call with no response and no effect explains nothing.
     if (!call.response && key === model.key(choice.state)) continue;
 
     // The cache: the same calls in another order led to this state before, and to a dead end.
     const rest = ready.filter((other) => other !== call);
     const next = choiceAt(state, rest, invoked);
     const entry = [next.invoked, next.ready.map(({ rank }) => rank), key].join(' ');
-    budget.steps -= entry.length / CHARACTERS_PER_STEP;
+    budget.steps -= (entry.length - key.length) / CHARACTERS_PER_STEP;
     if (seen.has(entry)) continue;
     seen.add(entry);
     stack.push(next);

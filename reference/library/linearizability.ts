@@ -1,0 +1,17 @@
+/**
+ * `murmuration-kit/linearizability`: checks whether the clients of a system saw what one copy would have shown them,
+ * one operation at a time. It needs nothing of Node.js, so it also runs in a browser.
+ */
+export { timeBars } from '#reference/sim/linearizability/bars.ts';
+export {
+  checkLinearizability,
+  type Linearizability,
+  type LinearizabilityOptions,
+} from '#reference/sim/linearizability/check.ts';
+export type { Model, Operation } from '#reference/sim/linearizability/history.ts';
+export { parseJepsenLog } from '#reference/sim/linearizability/jepsen.ts';
+export {
+  register,
+  type RegisterInput,
+  type RegisterOutput,
+} from '#reference/sim/linearizability/register.ts';
