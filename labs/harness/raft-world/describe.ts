@@ -54,7 +54,7 @@ const causeText = ({ node, cause, received }: Turn): string => {
     case 'start':
       return `${node} starts`;
     case 'timer':
-      return `${node}'s timer runs out`;
+      return `${node}'s ${['election', 'heartbeat'].includes(cause.timer) ? `${cause.timer} ` : ''}timer runs out`;
     case 'propose':
       return `${node} gets the command ${cause.command}`;
     case 'hear':
@@ -75,7 +75,8 @@ const changesText = (turn: Turn): string => {
   const applied = eventsIn(turn, 'apply').map(({ index }) => index);
   return [
     (before.role !== after.role || (isNewTerm && !votes)) && `${after.role} of term ${after.term}`,
-    votes && `votes for ${after.votedFor}`,
+    votes &&
+      `${after.votedFor === turn.received?.from ? 'votes for' : 'votedFor is'} ${after.votedFor}`,
     !isNewTerm && isNewVote && after.votedFor === null && 'forgets its vote',
     changesLog(turn) && `log ${logText(after.log)}`,
     cause.on !== 'start' &&

@@ -9,11 +9,11 @@ import {
   type RaftRun,
   type Schedule,
 } from './run.ts';
-import { Unusable, type Program, type Server } from './server.ts';
+import { ELECTION_DUE_MS, Unusable, type Program, type Server } from './server.ts';
 import { createWorld, type World } from './world.ts';
 
 /** The time for each part of a goal. */
-export const DEADLINE_MS = 20_000;
+const DEADLINE_MS = 20_000;
 /** A leader has lasted when every election timer has had time to run out twice. */
 export const LASTING_MS = 2_500;
 const POLL_MS = SETTINGS.heartbeatMs;
@@ -21,11 +21,12 @@ const RETRY_MS = 500;
 
 type Missed = RaftRun['missed'];
 
-/** Lets time pass until nothing is missing. Returns what is still missing at the deadline. */
+/** Lets time pass until nothing is missing. It gives up at the deadline, or when the servers only repeat themselves. */
 const until = (world: World, missing: () => Missed, intervalMs = POLL_MS): Missed => {
   for (let waitedMs = 0; ; waitedMs += intervalMs) {
     const missed = missing();
-    if (!missed || waitedMs >= DEADLINE_MS || world.run().endless) return missed;
+    const isStuck = Math.min(waitedMs, world.repeatingMs()) > ELECTION_DUE_MS;
+    if (!missed || isStuck || waitedMs >= DEADLINE_MS || world.run().endless) return missed;
     world.wait(intervalMs);
   }
 };

@@ -30,6 +30,8 @@ export interface World {
   play(step: string): void;
   /** As the step `wait`, which the timeline does not note. */
   wait(durationMs: number): void;
+  /** For how long every message has been a repetition. */
+  repeatingMs(): number;
   run(): RaftRun;
 }
 
@@ -61,6 +63,7 @@ export const createWorld = (
   const stopped = new Set<string>();
   let proposals = 0;
   let isSlow = false;
+  let newsAtMs = 0;
 
   const sentBy = (from: string, to: string): Map<string, number> => {
     const way = `${from} ${to}`;
@@ -71,7 +74,10 @@ export const createWorld = (
   const send: Send = (from, to, value, said) => {
     const message = JSON.stringify(value);
     const earlier = sentBy(from, to);
-    if (!earlier.has(message)) earlier.set(message, timeline.events.length);
+    if (!earlier.has(message)) {
+      earlier.set(message, timeline.events.length);
+      newsAtMs = timeline.nowMs;
+    }
     network.send(from, to, message, said);
   };
 
@@ -207,6 +213,7 @@ export const createWorld = (
       loop.settle();
     },
     wait,
+    repeatingMs: () => timeline.nowMs - newsAtMs,
     run: () => ({ servers: cluster, events: timeline.events, endless: loop.endless }),
   };
 };

@@ -47,12 +47,18 @@ const linesOf = (
 const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   const { turn, related = [], harm, ...finding } = violation;
   const hasLogs = Object.values(turn.cluster).some(({ log }) => log.length > 0);
+  const involved = [turn.node, turn.received?.from];
+  const lastCopy = turns.findLast(
+    ({ node, place, cause }) => node === turn.node && place <= turn.place && 'isCopy' in cause,
+  );
   const matters = (each: Turn): boolean => {
     if (each.cause.on === 'start') return turns.indexOf(each) >= Object.keys(each.cluster).length;
-    return hasLogs ? isElected(each) || changesLog(each) : each.before !== each.after;
+    if (isElected(each)) return true;
+    if (!hasLogs) return each.before !== each.after;
+    return changesLog(each) && (involved.includes(each.node) || each.after.role === 'leader');
   };
   const before = turns.slice(0, turns.indexOf(harm ?? turn)).filter(matters);
-  const trace = linesOf([turn, harm, ...related, ...before.toReversed()], violation);
+  const trace = linesOf([turn, harm, ...related, lastCopy, ...before.toReversed()], violation);
   return { place: handlerOf(turn), ...finding, trace };
 };
 

@@ -30,6 +30,14 @@ const programOf = (parts: Parts, { subject }: Task): Program => ({
   ...(subject && { service: parts['service']!['create'] as CreateService }),
 });
 
+/** Each start of a server gets a copy of the code, as a process would. */
+const copiesBy = (load: () => Parts): Parts => {
+  const raft: CreateRaft = (options) => (quietly(load)['raft']!['create'] as CreateRaft)(options);
+  const service: CreateService = (options) =>
+    (quietly(load)['service']!['create'] as CreateService)(options);
+  return { raft: { create: raft }, service: { create: service } };
+};
+
 /** A service may rely on what its own Raft adds, such as a no-op. If it stalls on the reference, it is tried there too. */
 const playTask = (parts: Parts, task: Task, schedule: Schedule): RaftRun => {
   const run = play(schedule, () => programOf(parts, task));
@@ -71,15 +79,19 @@ const checkOf = (task: Task, place: number): Check => {
     ...stated,
     inputs: ({ random }) => [...scenes, ...(nemesis ? drawSchedules(random, nemesis) : [])],
     observe(parts, schedule, _others, load) {
-      const played = playTask(parts, task, schedule);
-      if (!judge(played)) return played;
-      const turns = turnsOf(played);
-      const charged = laws.flatMap((law, index) =>
-        law(turns) && isCharged(parts, law, place) ? index : [],
-      );
-      const run: Run = { ...played, charged };
-      if (!load) return run;
-      return noteSharing(run, () => play(schedule, () => programOf(load(), task)), judge);
+      const copies = load ? copiesBy(load) : parts;
+      const playOn = (code: Parts): Run => {
+        const run = playTask(code, task, schedule);
+        const turns = turnsOf(run);
+        const charged = laws.flatMap((law, index) =>
+          law(turns) && isCharged(copies, law, place) ? index : [],
+        );
+        return { ...run, charged };
+      };
+      // Only the last check shows a variable outside `create`.
+      return task.subject === 'both'
+        ? noteSharing(playOn(parts), () => playOn(copies), judge)
+        : playOn(copies);
     },
     judge(schedule, run) {
       const finding = withInput(schedule, judge(run));

@@ -53,11 +53,9 @@ export const FAULTS = [
   // A deposed leader whose election timer has long run out, and one that is elected again.
   scene(3, 'timeout s1, wait 1.1, split s1, timeout s2, heal, heartbeat s1, split s1, wait 1.1'),
   scene(3, 'timeout s1, timeout s2, wait 0.3, timeout s1, split s1, wait 1.1', 'leader'),
-  // A server gets only messages that it refuses.
-  scene(3, `${LED}, timeout s2, stop s1, stop s2, ${times(9, 'wait 0.4, copy s1 s3')}`),
-  scene(
-    3,
-    `split s1, timeout s1, timeout s2, stop s1, stop s2, ${times(9, 'wait 0.4, copy s1 s3')}`,
+  // A server gets only what it refuses: a rival's RequestVote, an old one, an old AppendEntries.
+  ...['split s1, timeout s1', 'split s1, timeout s1, timeout s3', LED].map((steps) =>
+    scene(3, `${steps}, timeout s2, stop s1, stop s2, ${times(8, 'wait 0.4, copy s1 s3')}`),
   ),
 ];
 

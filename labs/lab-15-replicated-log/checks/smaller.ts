@@ -36,5 +36,5 @@ export const smaller = (schedule: Shrunk): readonly Shrunk[] => {
   );
   if (!goal) return shorter;
   const aimless = { ...schedule, goal: undefined };
-  return last ? [...shorter, aimless] : [aimless, ...shorter];
+  return last ? [...shorter, aimless] : [aimless, { ...schedule, steps: [] }, ...shorter];
 };

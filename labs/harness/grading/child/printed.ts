@@ -47,11 +47,12 @@ let isQuiet = false;
 
 /** Does something whose prints were heard before. */
 export const quietly = <Value>(act: () => Value): Value => {
+  const wasQuiet = isQuiet;
   isQuiet = true;
   try {
     return act();
   } finally {
-    isQuiet = false;
+    isQuiet = wasQuiet;
   }
 };
 

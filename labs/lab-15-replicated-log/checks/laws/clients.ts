@@ -70,14 +70,20 @@ const callText = ({ client, input, response }: Call<Operation, Result>): string 
   `${client}: ${operationText(input)} -> ${response ? resultText(response.output) : '?'}`;
 
 const BARS_MAX = 6;
-const BAR_COLUMNS = 50;
+const BAR_COLUMNS = 20;
+
+/** A verdict joins spaces and breaks long lines, so each bar comes first, on a line of dots. */
+const barsOf = (calls: readonly Call<Operation, Result>[]): readonly string[] =>
+  timeBars(calls, () => '', BAR_COLUMNS).map(
+    (bar, row) => `${bar.padEnd(BAR_COLUMNS).replaceAll(' ', '.')} ${callText(calls[row]!)}`,
+  );
 
 export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Finding | undefined => {
   const checked = checkLinearizability(VILLAGE, historyOf(run));
   if (checked.verdict === 'linearizable') return undefined;
   if (checked.verdict === 'undecided') throw new Error('the history is too long for the checker');
   const { witness, culprit } = checked;
-  const { at } = culprit.response!;
+  const { at, output } = culprit.response!;
   const { from } = run.events[at] as { readonly from: string };
   const answering = turns.findLast(
     (turn) =>
@@ -87,11 +93,11 @@ export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Findin
   )!;
   const isFromLog = eventsIn(answering, 'apply').length > 0;
   const shown = [...witness.filter((call) => call !== culprit), culprit].slice(-BARS_MAX);
-  const bars = timeBars(shown, callText, BAR_COLUMNS);
+  const bars = barsOf(shown);
   return {
     diagnosis: isFromLog ? 'wrong-result' : 'stale-answer',
     headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
-    saw: `${callText(culprit)}, from ${from}, ${answering.after.role} of term ${answering.after.term}`,
+    saw: `${from}, ${answering.after.role} of term ${answering.after.term}, ${output.ok ? 'answers' : 'refuses'} with the balance ${output.balance}`,
     expected: 'the result that the operation has at one moment within its bar',
     because: isFromLog
       ? 'a command takes effect once, at its first place in the log, and keeps that result'

@@ -152,7 +152,7 @@ export const appliesInOrder: Law = (turns) => {
       if (index === next && command === due) continue;
       return {
         diagnosis: 'applies-out-of-order',
-        headline: `${node} applies something else than its next committed entry`,
+        headline: `${node} applies something other than its next committed entry`,
         saw: `index ${index}, command ${command}`,
         expected: due
           ? `index ${next}, command ${due}`

@@ -158,25 +158,30 @@ export const isUpToDate = (log: readonly Entry[], other: readonly Entry[]): bool
 const candidateLog = (turn: Turn): readonly Entry[] | undefined =>
   receivedIn(turn, 'RequestVote') && turn.received!.origin?.after.log;
 
-export const grantsFreeVote: Law = eachTurn((turn) => {
-  const { node, before, after } = turn;
-  const log = candidateLog(turn);
-  if (!log || after.term <= before.term || !isUpToDate(log, before.log)) return undefined;
-  if (grants(turn) || sentIn(turn, 'RequestVoteReply').length === 0) return undefined;
-  const isTaken = after.votedFor !== null;
-  return {
-    diagnosis: 'withholds-vote',
-    headline: `${node} refuses the first candidate of term ${after.term}`,
-    saw: isTaken
-      ? `no vote, and votedFor is ${after.votedFor}`
-      : `no vote for the log ${logText(log)}; its own is ${logText(before.log)}`,
-    expected: `a vote for ${turn.received!.from}`,
-    because: isTaken
-      ? 'a vote belongs to one term, and a new term brings a new vote'
-      : 'its vote is free, and the candidate is at least as up-to-date',
-    ...(isTaken && { place: inRaft('observeTerm') }),
-  };
-});
+/** The first candidate of a term gets the vote, if its log is good enough. */
+const grantsTo = (isEnough: typeof isUpToDate): Law =>
+  eachTurn((turn) => {
+    const { node, before, after } = turn;
+    const log = candidateLog(turn);
+    if (!log || after.term <= before.term || !isEnough(log, before.log)) return undefined;
+    if (grants(turn) || sentIn(turn, 'RequestVoteReply').length === 0) return undefined;
+    const isTaken = after.votedFor !== null;
+    return {
+      diagnosis: 'withholds-vote',
+      headline: `${node} refuses the first candidate of term ${after.term}`,
+      saw: isTaken
+        ? `no vote, and votedFor is ${after.votedFor}`
+        : `no vote for the log ${logText(log)}; its own is ${logText(before.log)}`,
+      expected: `a vote for ${turn.received!.from}`,
+      because: isTaken
+        ? 'a vote belongs to one term, and a new term brings a new vote'
+        : 'its vote is free, and the candidate is at least as up-to-date',
+      ...(isTaken && { place: inRaft('observeTerm') }),
+    };
+  });
+
+export const grantsToEqualLog: Law = grantsTo((log, own) => log.join() === own.join());
+export const grantsToNewerLog: Law = grantsTo((log, own) => !isUpToDate(own, log));
 
 export const statesItsLog: Law = eachTurn((turn) => {
   const { log } = turn.after;
@@ -190,7 +195,7 @@ export const statesItsLog: Law = eachTurn((turn) => {
       headline: `The RequestVote of ${turn.node} does not describe its log ${logText(log)}`,
       saw: `lastLogIndex ${wrong.lastLogIndex}, lastLogTerm ${wrong.lastLogTerm}`,
       expected: `lastLogIndex ${log.length}, lastLogTerm ${term}`,
-      because: 'voters judge a log by these two numbers alone',
+      because: 'voters know a log by these two numbers alone',
     }
   );
 });

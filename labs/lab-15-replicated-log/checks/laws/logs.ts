@@ -95,7 +95,7 @@ export const copiesLeader: Law = eachRequest(({ turn, leaderLog }) => {
   const { node, before, after } = turn;
   const shared = sharedLength(after.log, leaderLog);
   const saw = () =>
-    `${logText(before.log)} becomes ${logText(after.log)}; the leader has ${logText(leaderLog)}`;
+    `${logText(before.log)} ${changesLog(turn) ? `becomes ${logText(after.log)}` : 'stays'}; the leader has ${logText(leaderLog)}`;
   const hasWritten = sharedLength(after.log, before.log) < after.log.length;
   if (hasWritten && shared < after.log.length) {
     return {

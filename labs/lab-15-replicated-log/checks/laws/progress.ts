@@ -1,6 +1,6 @@
 /** Liveness: why a run did not reach its goal. */
 import { changesLog, logText } from '#labs/harness/raft-world/describe.ts';
-import { DEADLINE_MS, LASTING_MS } from '#labs/harness/raft-world/play.ts';
+import { LASTING_MS } from '#labs/harness/raft-world/play.ts';
 import { SETTINGS, type RaftRun } from '#labs/harness/raft-world/run.ts';
 import {
   eventsIn,
@@ -16,8 +16,6 @@ import { handlerOf, inRaft, inService, type Violation } from './law.ts';
 
 /** `related` is the whole trace, because no single turn is wrong. */
 type Stall = Omit<Violation, 'turn'>;
-
-const AT_END = `after ${DEADLINE_MS / 1_000} s without faults`;
 
 const campaigns = (turn: Turn): boolean => sentIn(turn, 'RequestVote').length > 0;
 
@@ -46,7 +44,7 @@ const whyDeposed = (turns: readonly Turn[], elected: Turn, rival: Turn): Stall =
 };
 
 const whyNoLeader = (turns: readonly Turn[]): Stall => {
-  const recent = turns.filter(({ atMs }) => atMs >= turns.at(-1)!.atMs - DEADLINE_MS / 2);
+  const recent = turns.filter(({ atMs }) => atMs >= turns.at(-1)!.atMs - 2 * LASTING_MS);
   const elected = recent.find(isElected);
   const rival =
     elected && recent.find((turn) => turn.after.term > elected.after.term && campaigns(turn));
@@ -57,12 +55,14 @@ const whyNoLeader = (turns: readonly Turn[]): Stall => {
     before !== undefined && last!.atMs === before.atMs && last!.after.term === before.after.term;
   const hasVotes = recent.some(grants);
   const stalled = hasVotes ? 'onRequestVoteReply' : 'onRequestVote';
-  const hasNewTerms = candidacies.some((turn) => turn.after.term > turn.before.term);
+  const hasNewTerms = candidacies.some(
+    (turn) => turn.after.term > turn.before.term && turn.after.role === 'candidate',
+  );
   const states = Object.entries(turns.at(-1)!.cluster).map(
     ([node, { role, term }]) => `${node} ${role} of term ${term}`,
   );
   const stall = {
-    saw: `${AT_END}: ${states.join(', ')}`,
+    saw: `in the end: ${states.join(', ')}`,
     expected: 'a leader, and all running servers in its term',
   };
   if (isSplit && !hasVotes && hasNewTerms) {
@@ -101,7 +101,7 @@ const whyBehind = (turns: readonly Turn[], node: string, leader: Turn): Stall =>
   return {
     diagnosis: 'never-catches-up',
     headline: `${node} never gets the log of the leader ${leader.node}`,
-    saw: `${AT_END}: ${logText(log)}`,
+    saw: `in the end: ${logText(log)}`,
     expected: logText(leader.after.log),
     because: 'a leader retries until each follower has all entries, also if no new command comes',
     related,
@@ -121,7 +121,7 @@ const whyNotApplied = (turns: readonly Turn[], node: string, leader: Turn): Stal
     headline: isCommitted
       ? `${node} does not apply all committed entries`
       : `${node} never commits entry ${commitIndex + 1}`,
-    saw: `${AT_END}: commitIndex ${commitIndex} in the log ${logText(log)}`,
+    saw: `in the end: commitIndex ${commitIndex} in the log ${logText(log)}`,
     expected: `an \`apply\` effect for each entry up to ${log.length}, since it started`,
     because: `a majority has this log, and it ends with an entry of the current term ${term}`,
     related: lastExchange(turns, node).slice(-2),
@@ -142,7 +142,7 @@ const whyNoAnswer = (turns: readonly Turn[], client: string, leader: Turn): Stal
   return {
     diagnosis: 'no-answer',
     headline: `${client} retries, and never gets an answer`,
-    saw: `${AT_END}: the leader has the log ${logText(log)} and commitIndex ${commitIndex}`,
+    saw: `in the end: the leader has the log ${logText(log)} and commitIndex ${commitIndex}`,
     expected: 'an answer with the serial of the open command',
     because: 'an earlier attempt, or the answer to it, may have been lost',
     related: [request, applying],
@@ -186,7 +186,7 @@ export const whyNoProgress = (
   return {
     diagnosis: 'command-not-appended',
     headline: `${node} leads, and does not append a command to its log`,
-    saw: `${AT_END}: ${logText(leader.after.log)}`,
+    saw: `in the end: ${logText(leader.after.log)}`,
     expected: 'a new entry with this command',
     because: 'a command reaches the other servers only through the log',
     related: [turns.findLast(({ cause }) => cause.on === 'propose')],

@@ -3,7 +3,7 @@ import { logText, messageText } from '#labs/harness/raft-world/describe.ts';
 import { sharedLength, type Stored } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, sentIn } from '#labs/harness/raft-world/turns.ts';
 import { grants } from './elections.ts';
-import { eachTurn, inRaft, type Law } from './law.ts';
+import { eachTurn, firstOf, inRaft, type Law } from './law.ts';
 
 const voteText = ({ term, votedFor }: Stored): string =>
   `currentTerm ${term}, votedFor ${votedFor}`;
@@ -49,6 +49,25 @@ export const storesLog: Law = eachTurn((turn) => {
     because: 'the leader counts this copy, and a crash would lose it',
   };
 });
+
+export const keepsStored: Law = (turns) => {
+  const disks = new Map<string, Stored>();
+  return firstOf(turns, ({ node, after, stored }) => {
+    const old = disks.get(node) ?? stored;
+    disks.set(node, stored);
+    if (old === stored) return undefined;
+    const losesVote = voteText(old) === voteText(after) && voteText(stored) !== voteText(after);
+    if (!losesVote && sharedLength(stored.log, after.log) >= sharedLength(old.log, after.log))
+      return undefined;
+    return {
+      diagnosis: 'overwrites-stored',
+      headline: `${node} overwrites its stored state with an incomplete one`,
+      saw: `stored: ${voteText(stored)}, log ${logText(stored.log)}`,
+      expected: `stored: ${voteText(after)}, log ${logText(after.log)}`,
+      because: 'a `store` replaces all three variables, and a restart has nothing else',
+    };
+  });
+};
 
 export const restoresLog: Law = eachTurn(({ node, cause, after }) => {
   if (cause.on !== 'start' || after.log.join() === cause.stored.log.join()) return undefined;

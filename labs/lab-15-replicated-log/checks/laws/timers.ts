@@ -49,6 +49,11 @@ const timesOutUnless =
       if (mayPostpone(turn)) reasons.set(node, turn);
       const reason = reasons.get(node)!;
       if (atMs - reason.atMs <= ELECTION_DUE_MS) return undefined;
+      const since = turns.filter(
+        (each) => each.node === node && each.place > reason.place && each.place <= turn.place,
+      );
+      // The scenes try requests for votes alone, before they add those of an old leader.
+      const suspect = since.find((each) => receivedIn(each, 'AppendEntries')) ?? turn;
       return {
         diagnosis: 'election-postponed',
         headline: `${node} has no leader, and begins no election`,
@@ -56,10 +61,8 @@ const timesOutUnless =
         expected: `an election after at most ${SETTINGS.electionTimeoutMaxMs / 1_000} s`,
         because:
           'if other messages restart the timer, they can hold back the only server that could win',
-        related: [
-          reason,
-          ...turns.filter((each) => each.node === node && each.place < turn.place).slice(-2),
-        ],
+        related: [reason, ...since.slice(-3)],
+        place: turn.after.term > turn.before.term ? inRaft('observeTerm') : handlerOf(suspect),
       };
     });
   };

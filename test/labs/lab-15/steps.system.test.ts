@@ -1,0 +1,76 @@
+/** The page of lab 15 is four steps. Each can be passed without the next, and its two runs are real. */
+import { afterAll, describe, expect, it } from 'vitest';
+import { findLab } from '#labs/catalog.ts';
+import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
+import { writeToken } from '#labs/harness/grading/token.ts';
+import { inFile } from '#labs/harness/matrix/mutant.ts';
+import { mutants } from '#solutions/lab-15-replicated-log/mutants/mutants.ts';
+import { sectionOf } from '#test/docs/manual/page.ts';
+
+const lab = findLab('lab-15-replicated-log');
+const seed = 'steps';
+const terms = { lab, subject: 'mine', folder: `solutions/${lab.name}`, seed, ownSeed: seed };
+const raft = inFile('raft.ts');
+const service = inFile('service.ts');
+const editsOf = (name) => mutants.find((mutant) => mutant.name === name).edits;
+const WITH_TODO = [
+  'export const create',
+  "import { todo } from '#checkpoint';\nexport const create",
+];
+
+/** What takes steps 2, 3 and 4 out of the solution. */
+const UNWRITTEN = [
+  [
+    raft(...WITH_TODO),
+    raft('log.push({ term: currentTerm, command });', "todo('15.5');"),
+    raft('if (!reply.success) {', 'if (log.length === 0) return [];\nif (!reply.success) {'),
+    editsOf('starts-without-log'),
+  ],
+  [
+    editsOf('no-election-restriction'),
+    raft('lastLogIndex: log.length', 'lastLogIndex: 0'),
+    raft('    advanceCommitIndex();', ''),
+  ],
+  [service(...WITH_TODO), service('raft.propose(command)', "todo('15.10')")],
+];
+const afterStep = (index) => UNWRITTEN.slice(index).flat(2);
+
+/** The input that each step shows, and the mutant of its first run. */
+const SHOWN = [
+  ['15.2', 1, 'votes-for-all'],
+  ['15.5', 3, 'heartbeat-without-check'],
+  ['15.9', 0, 'figure-8'],
+  ['15.10', 1, 'no-sessions'],
+];
+
+afterAll(stop);
+
+describe.each(lab.steps.map((step, index) => ({ ...step, index })))(
+  '$title',
+  ({ title, index }) => {
+    const section = sectionOf(`labs/${lab.name}/README.md`, `Step ${index + 1}: ${title}`);
+    const [check, input, mutant] = SHOWN[index];
+
+    it('passes with its own rules alone, and earns no points of a later step', async () => {
+      const { checks } = await grade({ ...terms, edits: afterStep(index) });
+      const idsOf = (wanted) =>
+        checks
+          .filter(({ verb, verdict }) => verb === 'implement' && verdict === wanted)
+          .map(({ id }) => id);
+      expect(idsOf('pass')).toEqual(lab.steps.slice(0, index + 1).flatMap((step) => step.checks));
+      expect(idsOf('fail')).toEqual(title === 'Replication' ? lab.steps[2].checks : []);
+    });
+
+    it.each([
+      ['fail', 0, editsOf(mutant)],
+      ['pass', 1, afterStep(index)],
+    ])('quotes a run with the verdict %s', async (verdict, block, edits) => {
+      const quoted = [...section.matchAll(/```text\n(.*?)\n```/gs)][block][1].split('\n');
+      const token = writeToken({ check, seed, choices: [input], code: '000000' });
+      const run = await replay(token, { ...terms, edits });
+      expect(run.verdict).toBe(verdict);
+      for (const { text } of run.events) if (text === quoted[0]) quoted.shift();
+      expect(quoted).toEqual([]);
+    });
+  },
+);
