@@ -12,7 +12,7 @@ import type {
   Service,
 } from '#contracts/raft.ts';
 import { createAccounts } from '#reference/layers/raft/accounts.ts';
-import { textOf, whileHearing } from '../grading/child/printed.ts';
+import { textOf, whileHearing } from '../world/hearing.ts';
 import { nextTimer, type Process } from '../world/loop.ts';
 import type { Timeline } from '../world/timeline.ts';
 import { effectsForm, MESSAGES, statusForm, type Form } from './forms.ts';

@@ -3,8 +3,10 @@
  * The child makes it. A world that runs in the child hears at once what is printed while it calls a node;
  * in any other process the console is the usual one, and nothing is heard.
  */
-import { inspect } from 'node:util';
+import { heard, textOf } from '../../world/hearing.ts';
 import type { Printed } from '../wire.ts';
+
+export { textOf, whileHearing } from '../../world/hearing.ts';
 
 export interface Printer {
   readonly console: { readonly [method: string]: (...values: unknown[]) => void };
@@ -15,33 +17,6 @@ export interface Printer {
 const PRINTS = 'debug dir error info log table trace warn'.split(' ');
 const SILENT = `clear count countReset dirxml group groupCollapsed groupEnd profile profileEnd time
   timeEnd timeLog timeStamp`.split(/\s+/);
-
-/** A value as text, without running any code of it, and without signs that steer a terminal. */
-const show = (value: unknown, columns: number): string => {
-  const compact = columns === Number.POSITIVE_INFINITY ? true : 3;
-  const options = { customInspect: false, breakLength: columns, compact };
-  const text = typeof value === 'string' ? value : inspect(value, options);
-  return text.replaceAll(/(?![\n\t])\p{Cc}/gu, '');
-};
-
-/** What one call of the console prints. Objects go over several lines if they are wider than `columns`. */
-export const textOf = (values: readonly unknown[], columns = 100): string =>
-  values.map((value) => show(value, columns)).join(' ');
-
-/** Takes what one call of the console prints, and gives the line that people read of it. */
-type Hear = (values: readonly unknown[]) => string;
-let hear: Hear | undefined;
-
-/** Does something, and hands over what is printed meanwhile. */
-export const whileHearing = <Value>(hears: Hear, act: () => Value): Value => {
-  const before = hear;
-  hear = hears;
-  try {
-    return act();
-  } finally {
-    hear = before;
-  }
-};
 
 let isQuiet = false;
 
@@ -63,7 +38,8 @@ export const createPrinter = (charactersMax: () => number): Printer => {
   let byNodes: string[] = [];
   const print = (...values: unknown[]) => {
     if (isQuiet) return;
-    if (hear) byNodes.push(`${hear(values)}\n`.slice(0, charactersMax()));
+    const byNode = heard(values);
+    if (byNode !== undefined) byNodes.push(`${byNode}\n`.slice(0, charactersMax()));
     while (byNodes.join('').length > charactersMax()) byNodes.shift();
     const line = `${textOf(values)}\n`;
     const room = Math.max(0, charactersMax() - kept.length);
