@@ -3,10 +3,11 @@ import { withHints, type Checkpoint } from '#checkpoint';
 import { create as createRaft } from '#reference/layers/raft/raft.ts';
 import { create as createService } from '#reference/layers/raft/service.ts';
 import { raftChecks } from './checks/playing.ts';
+import { questionChecks } from './checks/questions/questions.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  checks: withHints(hints, [...raftChecks]),
+  checks: withHints(hints, [...raftChecks, ...questionChecks]),
   hintsByDiagnosis,
   notCovered:
     'snapshots, changes of membership, sessions that expire, torn writes (lab 10), servers that lie (lab 12)',

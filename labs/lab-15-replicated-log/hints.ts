@@ -69,6 +69,21 @@ export const hints: Hints = {
     'A leader learns that it still leads only from a majority, after the request has arrived. Committing an entry does that.',
     'Send a read through the log like a payment, and answer it in apply.',
   ],
+  '15.12': [
+    'A voter sees only two numbers of the log of a candidate. Which two, and which of them counts first?',
+    'Sort the five logs by their last term, and those with the same last term by length. A leader never changes the entries that it has.',
+    "A server gets the vote of each log that is not ahead of its own. The follower loses all entries from the first index at which the terms differ. It ends with the leader's log and one entry of the next term.",
+  ],
+  '15.13': [
+    'Any two majorities share a server. What does that server refuse in correct Raft, and what must happen before it is asked?',
+    'A timeout adds 1 to the term of that server. To win the same term, the second leader must miss the first election. To win a later term, it must have seen that election.',
+    'forgets-vote: cut off the second leader during the first election, restart the voter, and let the second leader reach it. votes-for-any-log: elect the first leader, commit an entry that the second misses, and let the second time out while it can reach a voter.',
+  ],
+  '15.14': [
+    'Cover the states under a step, and work them out from figure 2. Where does the case first differ from yours?',
+    'Correct Raft can look wrong: a leader may overwrite an uncommitted entry of a higher term, and a leader that is cut off goes on leading its old term.',
+    "Compare each new vote with both logs before the step, and each follower's log with its leader's. When a leader's commitIndex rises, look at the term and the copies of that entry. Look at the vote after the restart, and at the old leader's term after its heartbeat.",
+  ],
 };
 
 export const hintsByDiagnosis: HintsByDiagnosis = {

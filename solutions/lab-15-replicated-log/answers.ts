@@ -1,1 +1,67 @@
-export {};
+/** The answers as functions, because each learner has other questions. By hand, an answer is a value. */
+import type {
+  Debug,
+  Explain,
+  Fault,
+  Name,
+  Terms,
+  Trace,
+  Transition,
+} from '#given/lab-15-replicated-log';
+
+const THREE: readonly Name[] = ['s1', 's2', 's3'];
+
+const isUpToDate = (log: Terms, other: Terms): boolean =>
+  log.at(-1) === other.at(-1) ? log.length >= other.length : log.at(-1)! > other.at(-1)!;
+
+export const trace: Trace = ({ logs, term, leader, follower }) => {
+  const count = (name: Name): number =>
+    Object.values(logs).filter((other) => isUpToDate(logs[name], other)).length;
+  const kept = logs[follower].findIndex((each, place) => each !== logs[leader][place]);
+  return {
+    votes: { s1: count('s1'), s2: count('s2'), s3: count('s3'), s4: count('s4'), s5: count('s5') },
+    deleted: logs[follower].length - kept,
+    log: [...logs[leader], term + 1],
+  };
+};
+
+export const explain: Explain = (fault, { first, second }) => {
+  const voter = THREE.find((name) => name !== first && name !== second)!;
+  return fault === 'forgets-vote'
+    ? [
+        `split ${second}`,
+        `timeout ${first}`,
+        `restart ${voter}`,
+        `split ${first}`,
+        `timeout ${second}`,
+      ]
+    : [`timeout ${first}`, `split ${second}`, `propose ${first}`, 'heal', `timeout ${second}`];
+};
+
+/** The rule that this server breaks in this step, if any. */
+const faultIn = ({ step, before, after }: Transition, server: Name): Fault | undefined => {
+  const old = before[server]!;
+  const { role, term, votedFor, log, commitIndex } = after[server]!;
+  const all = Object.values(after);
+  if (term === old.term && old.votedFor && !votedFor) return 'forgets-vote';
+  if (term > old.term && votedFor && !isUpToDate(before[votedFor]!.log, old.log))
+    return 'votes-for-any-log';
+  if (step === `heartbeat ${server}` && all.some((other) => other.term > term))
+    return 'ignores-reply-term';
+  const leader = all.find((other) => other.role === 'leader' && other.term === term);
+  if (leader && log.some((each, place) => each !== leader.log[place])) return 'keeps-conflicts';
+  if (role !== 'leader' || commitIndex <= old.commitIndex) return undefined;
+  if (log[commitIndex - 1] !== term) return 'commits-old-term';
+  const copies = all.filter((other) => other.log[commitIndex - 1] === term);
+  return copies.length < 2 ? 'commits-alone' : undefined;
+};
+
+export const debug: Debug = ({ history }) => {
+  for (const transition of history) {
+    for (const server of THREE) {
+      const fault = faultIn(transition, server);
+      if (fault) return { server, fault };
+    }
+  }
+  throw new Error('no server breaks a rule');
+};
