@@ -21,10 +21,12 @@ const TERMS = {
   12: 'service discovery, mDNS, DNS-SD, multicast, TTL, soft state, spoofing',
   13: 'consensus, agreement, validity, termination, reliable broadcast, quorum intersection, view change, committee, state machine replication, Paxos',
   14: 'overlay, fan-out, epidemic, locality, super-peer',
+  16: 'replicated log, Raft, candidate, heartbeat, election timeout, split vote, consistency check, log matching, committed, election restriction, leader completeness, no-op, client session, stale read, history',
 };
 
 const WORDS_PER_MINUTE = 130;
-const MINUTES = 'one two three four five six seven eight nine ten eleven twelve'.split(' ');
+const MINUTES = `one two three four five six seven eight nine ten eleven twelve
+  thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty`.split(/\s+/);
 
 const chapters = PAGES.filter((page) => /^modules\/(?:\d\d-|models|gossip)/.test(page));
 const plain = (text) => text.toLowerCase().replace(/[\s_*`]+/g, ' ');
