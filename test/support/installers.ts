@@ -86,9 +86,12 @@ export const describeInstaller = (command: string, installer: string): void => {
     });
 
     // They import a dependency of the kit, and the kit's labs.
-    it.each(['07-one-signature.ts', '06-who-knew.ts'])('runs modules/run/%s', async (name) => {
-      const line = ['npx', '--no', 'tsx', `modules/run/${name}`];
-      expect(await typeIn(course, line, env)).toMatchObject({ code: 0 });
-    });
+    it.each(['07-one-signature.ts', '06-who-knew.ts', '16-replicated-log.ts'])(
+      'runs modules/run/%s',
+      async (name) => {
+        const line = ['npx', '--no', 'tsx', `modules/run/${name}`];
+        expect(await typeIn(course, line, env)).toMatchObject({ code: 0 });
+      },
+    );
   });
 };
