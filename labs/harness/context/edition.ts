@@ -8,8 +8,13 @@ import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import { filesIn } from './folder.ts';
 
-/** Checks that import from one of these folders change with it. */
-const SHARED = ['harness/checks', 'harness/gossip-world'];
+/** Checks that import from one of these folders change with it, and with the folders that it builds on. */
+const SHARED: readonly (readonly [folder: string, ...bases: string[]])[] = [
+  ['harness/checks'],
+  ['harness/world'],
+  ['harness/gossip-world', 'harness/world'],
+  ['harness/raft-world', 'harness/world'],
+];
 
 const decides = (file: string): boolean =>
   file.endsWith('.ts') && file !== 'hints.ts' && !file.startsWith('stub/');
@@ -23,7 +28,8 @@ const sourceIn = (folder: string): string =>
 /** @param folder below `labs/`: the name of a lab, `harness/gates` or `harness/capstone`. */
 export const editionOf = (folder: string): string => {
   const own = sourceIn(folder);
-  const shared = SHARED.filter((name) => own.includes(name)).map(sourceIn);
+  const used = new Set(SHARED.filter(([name]) => own.includes(name)).flat());
+  const shared = [...used].map(sourceIn);
   // Git may have changed the ends of lines.
   const text = [own, ...shared].join('').replaceAll('\r', '');
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
