@@ -295,8 +295,11 @@ export const map = async (
       ...(classFile.due !== undefined && { due: classFile.due }),
     };
     const more = { ...member, ...(student !== undefined && { student }) };
-    const course = { labs: labs.map(rowOf), gates, capstone, electives: electives.map(rowOf) };
-    printJson({ ok: true, doctor: findings, ...course, next, ...more }, say);
+    const [rows, extra] = [labs.map(rowOf), electives.map(rowOf)];
+    printJson(
+      { ok: true, doctor: findings, labs: rows, gates, capstone, electives: extra, next, ...more },
+      say,
+    );
     return 0;
   }
   const fine = findings.filter(({ problem }) => problem === undefined);
