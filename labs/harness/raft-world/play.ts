@@ -38,14 +38,14 @@ const leaderOf = (world: World): Server | undefined => {
   return servers.find((server) => isOneTerm && server.state().role === 'leader');
 };
 
-const awaitLeader = (world: World): Missed => {
+const awaitLeader = (world: World, durationMs: number): Missed => {
   let term: number | undefined;
   let lastedMs = 0;
   return until(world, () => {
     const now = leaderOf(world)?.state().term;
     lastedMs = now !== undefined && now === term ? lastedMs + POLL_MS : 0;
     term = now;
-    return lastedMs >= LASTING_MS ? undefined : { goal: 'leader' };
+    return lastedMs >= durationMs ? undefined : { goal: 'leader' };
   });
 };
 
@@ -99,7 +99,8 @@ const reach = (world: World, goal: Goal): Missed => {
   // Without a majority, Raft promises no progress.
   if (2 * world.running().length <= world.run().servers.length) return undefined;
   world.play('heal');
-  if (goal === 'leader') return awaitLeader(world);
+  if (goal === 'leader') return awaitLeader(world, POLL_MS);
+  if (goal === 'lasting leader') return awaitLeader(world, LASTING_MS);
   return goal === 'answers' ? awaitAnswers(world) : awaitLogs(world, goal);
 };
 

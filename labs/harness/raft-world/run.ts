@@ -21,7 +21,7 @@ export const SETTINGS: RaftSettings = Object.freeze({
 export const CREDIT_LIMIT = 10;
 
 /** What the cluster must reach once the network has healed. */
-export type Goal = 'leader' | 'logs' | 'applied' | 'answers';
+export type Goal = 'leader' | 'lasting leader' | 'logs' | 'applied' | 'answers';
 
 export interface Schedule {
   /** The number of servers. */

@@ -18,7 +18,7 @@ import { CLIENTS, readStep, SERVERS, type ReadStep } from './step.ts';
 const LATENCY_MS = 10;
 
 /** More messages and timers than this end a run. */
-export const ACTS_LIMIT = { acts: 4_000, withinMs: 1_000 };
+export const ACTS_LIMIT = { acts: 2_000, withinMs: 300 };
 
 export interface World {
   readonly clients: readonly Client[];

@@ -62,32 +62,29 @@ const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   return { place: handlerOf(turn), ...finding, trace };
 };
 
-/** Of two laws that break in one turn, the first in the list. */
-const earliest = (laws: readonly Law[], turns: readonly Turn[]): Violation | undefined =>
+/** The law that breaks first, because later damage may follow from it. Of two in one turn, the first in the list. */
+export const firstBroken = (laws: readonly Law[], turns: readonly Turn[]): Law | undefined =>
   laws
-    .flatMap((law) => law(turns) ?? [])
-    .sort((left, right) => left.turn.place - right.turn.place)[0];
+    .flatMap((law) => {
+      const violation = law(turns);
+      return violation ? { law, place: violation.turn.place } : [];
+    })
+    .sort((left, right) => left.place - right.place)[0]?.law;
 
-/**
- * A run fails if it breaks one of `laws`, misses its goal, or has a history that is not linearizable.
- * The finding is then about the first broken law, also among `causes`, because later damage may follow from it.
- */
-export const judgeRun = (
-  run: RaftRun,
-  laws: readonly Law[],
-  causes: readonly Law[] = [],
-): Finding | undefined => {
+/** A run fails if it breaks one of the laws, has a history that is not linearizable, or misses its goal. */
+export const judgeRun = (run: RaftRun, laws: readonly Law[]): Finding | undefined => {
   const turns = turnsOf(run);
-  const unusable = returnsEffects(turns);
-  // The last turn of such a run is incomplete.
-  if (unusable)
-    return findingOf(earliest([...causes, ...laws], turns.slice(0, -1)) ?? unusable, turns);
+  const violation = firstBroken([returnsEffects, ...laws], turns)?.(turns);
+  if (violation) return findingOf(violation, turns);
   const unordered = whyNotLinearizable(run, turns);
   const stall = whyNoProgress(run, turns);
-  if (!unordered && !stall && !earliest(laws, turns)) return undefined;
-  const violation = earliest([...causes, ...laws], turns);
-  if (violation) return findingOf(violation, turns);
   if (unordered || !stall) return unordered;
   const { related = [], ...finding } = stall;
   return { ...finding, trace: linesOf(related) };
 };
+
+/** As `judgeRun`, but a run need not make progress. */
+export const judgeSafety = (
+  { servers, events }: RaftRun,
+  laws: readonly Law[],
+): Finding | undefined => judgeRun({ servers, events, endless: false }, laws);

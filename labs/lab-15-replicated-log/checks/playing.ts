@@ -2,7 +2,7 @@
  * Makes the checks of the tasks: each plays schedules in a world in which every server runs the learner's code.
  *
  * A check judges its own laws and those of the checks before it, because some mistakes need a log or a client to show.
- * But a slip is charged once: a law that the scenes of an earlier check already find broken is overlooked.
+ * But a slip is charged once: see `EXCUSED`.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import type { CreateRaft, CreateService } from '#contracts/raft.ts';
@@ -14,15 +14,26 @@ import type { Program } from '#labs/harness/raft-world/server.ts';
 import { turnsOf } from '#labs/harness/raft-world/turns.ts';
 import { noteSharing, whySharing } from '#labs/harness/world/shared-state.ts';
 import { create as referenceRaft } from '#reference/layers/raft/raft.ts';
-import { judgeRun } from './judge.ts';
+import { firstBroken, judgeRun, judgeSafety } from './judge.ts';
 import type { Law } from './laws/law.ts';
 import { drawSchedules } from './nemesis.ts';
 import { smaller } from './smaller.ts';
 import { TASKS, type Task } from './tasks.ts';
 
+/**
+ * How a run is judged that first breaks a law which an earlier check already reports. Most of what follows is damage
+ * of that mistake. So only the check's own laws count, and only in its scenes. The first scene must also make progress,
+ * so that code which does nothing gets no points.
+ */
+const EXCUSED = { first: judgeRun, scene: judgeSafety, random: () => undefined };
+
+interface Input extends Schedule {
+  /** None once the check has failed, and the schedule is shrunk. */
+  readonly kind?: keyof typeof EXCUSED;
+}
+
 interface Run extends RaftRun {
-  /** The laws that an earlier check reports, by their place among those of this check. */
-  readonly charged?: readonly number[];
+  readonly isExcused?: boolean;
 }
 
 const programOf = (parts: Parts, { subject }: Task): Program => ({
@@ -55,49 +66,52 @@ const lawsUpTo = (place: number): readonly Law[] => [
   ...new Set(TASKS.slice(0, place + 1).flatMap(({ laws }) => laws)),
 ];
 
-/** Whether this law breaks in a scene of an earlier check that judges it. */
-const isCharged = (parts: Parts, law: Law, before: number): boolean =>
-  TASKS.slice(0, before).some(
-    (task, place) =>
-      lawsUpTo(place).includes(law) &&
-      task.scenes.some((scene) => law(turnsOf(quietly(() => playTask(parts, task, scene))))),
+/** Whether the first law that this run breaks also breaks in a scene of an earlier check that judges it. */
+const isExcused = (parts: Parts, run: RaftRun, place: number): boolean => {
+  const law = firstBroken(lawsUpTo(place - 1), turnsOf(run));
+  if (!law) return false;
+  const owner = TASKS.findIndex(({ laws }) => laws.includes(law));
+  return TASKS.slice(owner, place).some((task) =>
+    task.scenes.some((scene) => law(turnsOf(quietly(() => playTask(parts, task, scene))))),
   );
+};
 
 const withInput = (schedule: Schedule, finding: Finding | undefined): Finding | undefined =>
   finding && { ...finding, input: scheduleText(schedule) };
 
 const checkOf = (task: Task, place: number): Check => {
-  const { subject: _subject, laws: _laws, scenes, nemesis, tried, probe, ...stated } = task;
+  const { subject, laws: ownLaws, scenes, nemesis, tried, probe, ...stated } = task;
   const laws = lawsUpTo(place);
-  const judge = (run: Run): Finding | undefined =>
-    judgeRun(
-      run,
-      laws.filter((_, index) => !run.charged?.includes(index)),
-      laws,
-    );
-  return check<Schedule, Run>({
+  const judge = ({ kind }: Input, run: Run): Finding | undefined =>
+    kind && run.isExcused && !EXCUSED[kind](run, ownLaws) ? undefined : judgeRun(run, laws);
+  return check<Input, Run>({
     ...stated,
-    inputs: ({ random }) => [...scenes, ...(nemesis ? drawSchedules(random, nemesis) : [])],
-    observe(parts, schedule, _others, load) {
+    inputs: ({ random }) => [
+      ...scenes.map((scene, index): Input => ({ ...scene, kind: index === 0 ? 'first' : 'scene' })),
+      ...(nemesis ? drawSchedules(random, nemesis) : []).map((drawn): Input => ({
+        ...drawn,
+        kind: 'random',
+      })),
+    ],
+    observe(parts, input, _others, load) {
       const copies = load ? copiesBy(load) : parts;
       const playOn = (code: Parts): Run => {
-        const run = playTask(code, task, schedule);
-        const turns = turnsOf(run);
-        const charged = laws.flatMap((law, index) =>
-          law(turns) && isCharged(copies, law, place) ? index : [],
-        );
-        return { ...run, charged };
+        const run = playTask(code, task, input);
+        return { ...run, isExcused: input.kind !== undefined && isExcused(copies, run, place) };
       };
+      if (subject !== 'both') return playOn(copies);
       // Only the last check shows a variable outside `create`.
-      return task.subject === 'both'
-        ? noteSharing(playOn(parts), () => playOn(copies), judge)
-        : playOn(copies);
+      return noteSharing(
+        playOn(parts),
+        () => playOn(copies),
+        (run) => judge(input, run),
+      );
     },
-    judge(schedule, run) {
-      const finding = withInput(schedule, judge(run));
-      return finding && run.shares ? whySharing(finding, task.place.file) : finding;
+    judge(input, run) {
+      const finding = withInput(input, judge(input, run));
+      return finding && run.shares ? whySharing(finding, 'raft.ts') : finding;
     },
-    smaller,
+    smaller: ({ kind: _, ...schedule }) => smaller(schedule),
     inputText: scheduleText,
     describe: (_, run) => linesOf(run),
     proves: (count) => `${count} schedules with ${tried}`,
@@ -107,7 +121,7 @@ const checkOf = (task: Task, place: number): Check => {
           name: probe.name,
           inputs: () => [probe.scene],
           text: () => probe.text,
-          judge: (schedule, run) => withInput(schedule, judgeRun(run, [probe.law])),
+          judge: (schedule, run) => withInput(schedule, judgeSafety(run, [probe.law])),
         },
       ],
     }),

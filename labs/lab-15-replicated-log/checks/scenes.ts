@@ -26,7 +26,11 @@ const ENTRY = 'propose, heartbeat';
 /** Time for a leader that takes one small step in each heartbeat. */
 const SYNC = times(4, 'heartbeat');
 
-export const CALM = [scene(3, '', 'leader'), scene(5, '', 'leader'), scene(3, 'slow', 'leader')];
+export const CALM = [
+  scene(3, '', 'lasting leader'),
+  scene(5, '', 'lasting leader'),
+  scene(3, 'slow', 'lasting leader'),
+];
 
 export const RIVALS = [
   scene(3, 'timeout s1', 'leader'),
@@ -48,11 +52,11 @@ export const RIVALS = [
 
 export const FAULTS = [
   scene(3, `${LED}, stop s1`, 'leader'),
-  scene(5, `${LED}, stop s1, stop s2, slow`, 'leader'),
+  scene(5, `${LED}, stop s1, stop s2`, 'leader'),
   scene(4, 'split s1 s2, wait 3, stop s4', 'leader'),
   // A deposed leader whose election timer has long run out, and one that is elected again.
   scene(3, 'timeout s1, wait 1.1, split s1, timeout s2, heal, heartbeat s1, split s1, wait 1.1'),
-  scene(3, 'timeout s1, timeout s2, wait 0.3, timeout s1, split s1, wait 1.1', 'leader'),
+  scene(3, 'timeout s1, timeout s2, wait 0.3, timeout s1, split s1, wait 1.1', 'lasting leader'),
   // A server gets only what it refuses: a rival's RequestVote, an old one, an old AppendEntries.
   ...['split s1, timeout s1', 'split s1, timeout s1, timeout s3', LED].map((steps) =>
     scene(3, `${steps}, timeout s2, stop s1, stop s2, ${times(8, 'wait 0.4, copy s1 s3')}`),
@@ -112,7 +116,7 @@ export const ECHOES = [
 ];
 
 export const CANDIDATES = [
-  scene(3, `${LED}, split s3, ${ENTRY}, heal, timeout s3`, 'logs'),
+  scene(3, `${LED}, split s3, ${ENTRY}, heal, timeout s3`, 'leader'),
   ...[
     [[1], [1, 1], [1, 1]],
     [
@@ -122,7 +126,7 @@ export const CANDIDATES = [
     ],
     [[1], [2], [2]],
   ].flatMap((logs) => [
-    scene(logs, 'timeout s1, timeout s1, stop s3', 'logs'),
+    scene(logs, 'timeout s1, timeout s1, stop s3', 'leader'),
     scene(logs, 'timeout s2'),
   ]),
 ];

@@ -34,8 +34,6 @@ export interface Task extends Pick<
   };
 }
 
-const CONSISTENCY = [logs.sendsItsLog, logs.checksConsistency, logs.copiesLeader];
-
 export const TASKS: readonly Task[] = [
   {
     id: '15.1',
@@ -72,7 +70,7 @@ export const TASKS: readonly Task[] = [
     after: ['15.1'],
     laws: [timers.keepsATimer, timers.timesOut, elections.grantsToEqualLog],
     scenes: scenes.FAULTS,
-    nemesis: { runs: 2, goal: 'leader' },
+    nemesis: { runs: 4, goal: 'leader' },
     tried: 'partitions and stopped servers',
   },
   {
@@ -92,7 +90,13 @@ export const TASKS: readonly Task[] = [
     points: 10,
     place: inRaft('onAppendEntries'),
     after: ['15.1'],
-    laws: [storage.restoresLog, logs.leaderAppendsOnly, ...CONSISTENCY],
+    laws: [
+      storage.restoresLog,
+      logs.leaderAppendsOnly,
+      logs.sendsItsLog,
+      logs.checksConsistency,
+      logs.copiesLeader,
+    ],
     scenes: scenes.REPAIRS,
     tried: 'missing entries, wrong tails and figure 7',
     ...repairFigure,
@@ -103,7 +107,7 @@ export const TASKS: readonly Task[] = [
     points: 8,
     place: inRaft('onAppendEntries'),
     after: ['15.1', '15.5'],
-    laws: [logs.deletesOnlyConflicts, storage.storesLog, ...CONSISTENCY],
+    laws: [logs.deletesOnlyConflicts, storage.storesLog],
     scenes: scenes.ECHOES,
     nemesis: { runs: 6, load: 'commands', echoes: true, goal: 'logs' },
     tried: 'copies of old requests and replies',
@@ -126,7 +130,7 @@ export const TASKS: readonly Task[] = [
   },
   {
     id: '15.8',
-    law: 'What a majority stores is committed, and all apply it in order',
+    law: 'A commit needs a majority, and all apply the log in order',
     points: 9,
     place: inRaft('advanceCommitIndex'),
     after: ['15.1', '15.5'],

@@ -1,5 +1,6 @@
 /** Wrong programs for lab 15: what students of Raft are known to write. */
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import { answerMutants } from './answers.ts';
 import { clientMutants } from './clients.ts';
 import { commitmentMutants } from './commitment.ts';
 import { electionMutants } from './election.ts';
@@ -10,4 +11,5 @@ export const mutants: readonly Mutant[] = [
   ...replicationMutants,
   ...commitmentMutants,
   ...clientMutants,
+  ...answerMutants,
 ];

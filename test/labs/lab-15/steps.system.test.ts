@@ -3,6 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
 import { writeToken } from '#labs/harness/grading/token.ts';
+import { unreachedBy } from '#labs/harness/matrix/diagnoses.ts';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { mutants } from '#solutions/lab-15-replicated-log/mutants/mutants.ts';
 import { sectionOf } from '#test/docs/manual/page.ts';
@@ -44,6 +45,23 @@ const SHOWN = [
 ];
 
 afterAll(stop);
+
+it('charges two mistakes once each, and the first does not hide the second', async () => {
+  const { checks } = await grade({
+    ...terms,
+    edits: ['vote-in-memory', 'figure-8'].flatMap(editsOf),
+  });
+  expect(checks.filter(({ verdict }) => verdict !== 'pass').map(({ id }) => id)).toEqual([
+    '15.4',
+    '15.9',
+  ]);
+});
+
+it('has a mutant for each diagnosis but one, which an earlier law always precedes', () => {
+  expect(unreachedBy({ mutants, covers: [`labs/${lab.name}`] }, [])).toEqual([
+    'no mutant reaches the diagnosis leader-lacks-entry',
+  ]);
+});
 
 describe.each(lab.steps.map((step, index) => ({ ...step, index })))(
   '$title',

@@ -156,7 +156,7 @@ const whyEndless = (turns: readonly Turn[]): Stall => {
   return {
     diagnosis: 'endless',
     headline: 'The servers send without end',
-    saw: `more than ${ACTS_LIMIT.acts} messages and timers within ${ACTS_LIMIT.withinMs / 1_000} s`,
+    saw: `more than ${ACTS_LIMIT.acts} messages and timers within ${ACTS_LIMIT.withinMs} ms`,
     expected: 'every exchange of messages ends',
     because: 'a request that is repeated at once, and unchanged, gets the same reply again',
     related,

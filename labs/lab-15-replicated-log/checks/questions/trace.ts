@@ -60,7 +60,7 @@ const votesPart = (logs: Logs, candidate: Name, votes: unknown): Part => {
     headline: `${candidate} gets another number of votes`,
     saw: `votes.${candidate}: ${printed(votes)}`,
     expected: 'a number from 1 to 5, which includes its own vote',
-    because: 'a server refuses its vote if its own log is more up-to-date (§5.4.1)',
+    because: 'a server refuses its vote if its own log is more up-to-date (section 5.4.1)',
   };
 };
 
@@ -86,7 +86,8 @@ export const traceCheck: Check = comparing<TraceQuestion>({
         headline: `${follower} deletes another number of entries`,
         saw: `deleted: ${printed(deleted)}`,
         expected: `the number of entries that ${follower} loses when ${leader} leads`,
-        because: 'a follower deletes the first conflicting entry and all that follow it (§5.3)',
+        because:
+          'a follower deletes the first conflicting entry and all that follow it (section 5.3)',
       },
       {
         isRight: JSON.stringify(log) === JSON.stringify(after),
