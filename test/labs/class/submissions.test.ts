@@ -221,12 +221,6 @@ const RAFT = { 'raft.ts': '// my log\n', 'service.ts': '// mine\n', 'answers.ts'
 test.each<[string, Uploads]>([
   ['its folder', inZip(below(ELECTIVE.name, RAFT))],
   ['a folder with its number', inZip(below('lab 15', RAFT))],
-  [
-    'loose files',
-    Object.fromEntries(
-      ELECTIVE.files.map((name) => [name, `${stubText(ELECTIVE, name)}// mine\n`]),
-    ),
-  ],
 ])('an elective in %s is taken if it is named, and otherwise changes nothing', async (_, files) => {
   const handedIn = { 'frames.ts': CODE, ...files };
   const named = await take(handedIn, [ELECTIVE]);
@@ -246,4 +240,11 @@ test('a helper may have the name of a file of an elective', async () => {
     ['answers.ts', 'frames.ts', 'service.ts'].map((name) => `${LAB.name}/${name}`),
   );
   expect(submission.notes).toEqual([]);
+});
+
+test('loose answers of an elective do not go to the lab beside them', async () => {
+  const answers = `${stubText(ELECTIVE, 'answers.ts')}// mine\n`;
+  const handedIn = { 'frames.ts': CODE, ...RAFT, 'answers.ts': answers };
+  expect(Object.keys((await take(handedIn)).submission.files)).toEqual([`${LAB.name}/frames.ts`]);
+  expect(Object.keys((await take(handedIn, [ELECTIVE])).submission.files)).toHaveLength(3);
 });
