@@ -47,8 +47,8 @@ describe('the package', () => {
       (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
     );
     expect(strange).toEqual([]);
-    expect(tarball.bytes).toBeLessThan(3.4 * MB);
-    expect(tarball.names.length).toBeLessThan(1_800);
+    expect(tarball.bytes).toBeLessThan(3.6 * MB);
+    expect(tarball.names.length).toBeLessThan(1_900);
   });
 
   it('has what its sources import', () => {

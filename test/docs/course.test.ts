@@ -70,7 +70,7 @@ const linesIn = (text: string): string[] =>
 
 const declarationOf = (symbol: string): RegExp =>
   new RegExp(
-    `^ *(?:export )?(?:(?:const|interface|type|function) ${symbol}\\b|${symbol}(?:\\(|: ))`,
+    `^ *(?:export )?(?:(?:const|interface|type|function) ${symbol}\\b|${symbol}(?:\\((?!\\);)|: ))`,
     'm',
   );
 

@@ -2,7 +2,7 @@
  * Steps 1 to 3: the Raft of one server. Read a part of this file when you reach its step on the lab page.
  *
  * A function returns a list of effects, and the host performs them; `[]` does nothing. Figure 2 of the paper has the
- * rules, and lookup.md, beside the lab page, has the fields. The checks call only what `create` returns.
+ * rules, and lookup.md, beside the lab page, has the fields. `npm run lab 15` calls only what `create` returns.
  */
 import { todo } from '#checkpoint';
 import type {

@@ -1,5 +1,5 @@
 /**
- * Step 4: the part of a server that clients talk to.
+ * Step 4: the part of a server that clients talk to. `npm run lab 15` grades it.
  *
  * `raft.propose(command)` returns effects, which you pass on. `execute(operation)` runs a payment or a read on this
  * server's accounts, and returns its result. After a restart the accounts are empty, and the log is applied again.
