@@ -28,7 +28,7 @@ export const hints: Hints = {
   ],
   '15.5': [
     'Draw the logs [1 2] and [1 1 1]. Which requests must the leader send until the second equals the first?',
-    'A heartbeat is an AppendEntries like any other. It has the consistency check, and it carries what the follower lacks.',
+    'A heartbeat is an AppendEntries like any other. It has the consistency check, and it is empty only if the follower lacks nothing.',
     [
       'A new leader sets each nextIndex behind its last entry, and each matchIndex to 0.',
       'A follower refuses unless it has prevLogTerm at prevLogIndex. Otherwise it takes the entries, and replies with prevLogIndex plus their number.',
@@ -88,17 +88,18 @@ export const hints: Hints = {
 
 export const hintsByDiagnosis: HintsByDiagnosis = {
   unusable: [
-    'The line saw has the path to the wrong value: [1] is the second effect. Spread a list of effects into the result, and keep nextIndex at 1 or more.',
+    ['The line saw has the path to the wrong value, with effects counted from 0.', 'undefined: a function lacks its return. A list: spread it with three dots.', 'An index that is NaN: set nextIndex when you win. A negative one: keep nextIndex at 1 or more.'].join('\n'),
   ],
   'shares-between-nodes': ['Move each variable that changes into create.'],
-  endless: ['Send again at once only if the reply has changed nextIndex and entries remain. Leave all other repetitions to the heartbeat.'],
+  endless: ['Send again at once only if the reply has changed what you send. Leave all other repetitions to a timer.'],
   // Step 1
   'split-votes': ['Draw each timeout anew with random(), between the two limits in settings.'],
   'no-timer': [
     'A timer runs out once. The trace shows when this server took its role: which timer did it get then, and who sets the next one?',
     'Set the election timer in start, in each election, and when a leader steps down. Set the heartbeat timer on winning, and in each heartbeat.',
   ],
-  'withholds-vote': ['Clear votedFor when the term rises. Refuse a free vote only if your last entry has a higher term, or the same term and a higher index.'],
+  'withholds-vote': ['Clear votedFor when the term rises. A free vote goes to the first candidate whose log is not behind yours.'],
+  'election-too-soon': ['Restart the election timer when you grant a vote, and for each AppendEntries of your term, before you look at the log.'],
   'forgets-vote': ['Clear votedFor only when currentTerm rises. To become a follower within a term, change the role alone.'],
   'two-votes': ['Set votedFor when you grant a vote and when you campaign. Grant only while it is null, or names this candidate.'],
   'leader-without-majority': [
@@ -118,8 +119,11 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Print matchIndex before you count. Is the count wrong, or does matchIndex claim more than a reply of this term has proved?',
     'Set each matchIndex to 0 on winning. Take it only from the matchIndex of a successful reply of your term. Commit with more than half of all servers.',
   ],
-  'counts-unstored-copy': ['A leader counts its own log as a copy, so propose must return store() too.'],
+  'counts-unstored-copy': ['A leader counts its own log as a copy, so it returns store() wherever it appends. A service passes on all effects of propose.'],
   'commits-another-entry': ['Follow leaderCommit only after the consistency check, and only up to prevLogIndex + entries.length. Your log may go on with a wrong tail.'],
+  'never-acknowledges': ['Reply to each request that fits with success, and with prevLogIndex + entries.length as matchIndex.'],
+  'never-applies': ['Call applyCommitted wherever commitIndex can rise, and return its effects. One call may have to apply many entries.'],
+  'misstates-log': ['In onElectionTimeout, lastLogIndex is log.length, and lastLogTerm is the term of that entry.'],
   'applies-out-of-order': ['lastApplied begins at 0 after each start. While it is below commitIndex, add 1 and apply log[lastApplied - 1] with that index.'],
   // Step 4
   'wrong-result': ["Keep each client's own serial and result. A retry gets the kept result, and a new serial is executed even if its operation is the same."],

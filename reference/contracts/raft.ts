@@ -85,7 +85,10 @@ export interface AppendEntriesReply {
   readonly conflictTerm?: number;
 }
 
-/** A message between servers. It travels as JSON, with any fields that you add. It can be lost, late or duplicated. */
+/**
+ * A message between servers. It can be lost, late or duplicated. It travels as JSON, with any fields that you add. These
+ * four keep their meaning, so an extension such as pre-vote needs types of its own.
+ */
 export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
 
 /** One action for the host. Within one list, it performs `store` before anything leaves the server. */

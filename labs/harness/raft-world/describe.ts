@@ -84,7 +84,9 @@ const changesText = (turn: Turn): string => {
       applied.at(-1) !== after.commitIndex &&
       `commitIndex ${after.commitIndex}`,
     applied.length > 0 &&
-      `applies entry ${applied[0]}${applied.length > 1 ? ` to ${applied.at(-1)}` : ''}`,
+      (applied.length > 1
+        ? `applies entries ${applied[0]} to ${applied.at(-1)}`
+        : `applies entry ${applied[0]}`),
   ]
     .filter(Boolean)
     .join(', ');

@@ -82,7 +82,8 @@ export type Said =
 /** What makes a server act. `of` is the place of the message's `say` among the events. */
 export type Cause = { readonly node: string } & (
   | { readonly on: 'start'; readonly stored: Stored }
-  | { readonly on: 'timer'; readonly timer: string }
+  /** `isEarly`: a step has made this server's clock run ahead. */
+  | { readonly on: 'timer'; readonly timer: string; readonly isEarly?: true }
   | { readonly on: 'hear'; readonly of: number; readonly isCopy?: true }
   | { readonly on: 'propose'; readonly command: string }
 );

@@ -178,6 +178,13 @@ export const createServer = (options: ServerOptions): Server => {
     return raft.start(stored);
   };
 
+  const elapse = (timer: string, isEarly?: true): void => {
+    timers.delete(timer);
+    turn({ on: 'timer', node, timer, ...(isEarly && { isEarly }) }, 'elapsed', () =>
+      raft.elapsed(timer),
+    );
+  };
+
   /** Timers run out in their order, so it does not matter how the code names and uses them. */
   const runAhead = (durationMs: number, isDone: () => boolean): void => {
     reached.clear();
@@ -187,7 +194,7 @@ export const createServer = (options: ServerOptions): Server => {
       leftMs -= skippedMs;
       if (leftMs < 0) return;
       for (const [each, atMs] of timers) timers.set(each, atMs - skippedMs);
-      server.elapse(timer.name);
+      elapse(timer.name, true);
     }
   };
 
@@ -201,10 +208,7 @@ export const createServer = (options: ServerOptions): Server => {
       const stored = JSON.parse(disk) as PersistentState;
       turn({ on: 'start', node, stored: storedOf(stored) }, 'start', () => boot(stored));
     },
-    elapse(timer) {
-      timers.delete(timer);
-      turn({ on: 'timer', node, timer }, 'elapsed', () => raft.elapsed(timer));
-    },
+    elapse,
     receive: (cause, from, message) => turn(cause, 'receive', () => raft.receive(from, message)),
     request(cause, command) {
       connected.add(command.client);

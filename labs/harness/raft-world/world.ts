@@ -17,6 +17,12 @@ import { CLIENTS, readStep, SERVERS, type ReadStep } from './step.ts';
 /** How long a message takes at most, after the step `slow`. */
 const LATENCY_MS = 10;
 
+/**
+ * Further copies of one request at one moment are lost. A leader that sends after every reply is correct, but messages
+ * take no time here, so it would never let the clock go on.
+ */
+const REPEATS_MAX = 3;
+
 /** More messages and timers than this end a run. */
 export const ACTS_LIMIT = { acts: 2_000, withinMs: 300 };
 
@@ -30,7 +36,7 @@ export interface World {
   play(step: string): void;
   /** As the step `wait`, which the timeline does not note. */
   wait(durationMs: number): void;
-  /** For how long every message has been a repetition. */
+  /** For how long every message has been a repetition, and nothing was applied. */
   repeatingMs(): number;
   run(): RaftRun;
 }
@@ -60,6 +66,7 @@ export const createWorld = (
   const network = createNetwork<string, Said>(timeline);
   /** By direction, `s1 s2`: each different message that was ever sent, and the place of its first `say`. */
   const sent = new Map<string, Map<string, number>>();
+  const repeats = new Map<string, number>();
   const stopped = new Set<string>();
   let proposals = 0;
   let isSlow = false;
@@ -71,6 +78,12 @@ export const createWorld = (
     return sent.get(way)!;
   };
 
+  const isSurplus = (request: string): boolean => {
+    const count = (repeats.get(request) ?? 0) + 1;
+    repeats.set(request, count);
+    return count > REPEATS_MAX;
+  };
+
   const send: Send = (from, to, value, said) => {
     const message = JSON.stringify(value);
     const earlier = sentBy(from, to);
@@ -78,7 +91,11 @@ export const createWorld = (
       earlier.set(message, timeline.events.length);
       newsAtMs = timeline.nowMs;
     }
-    network.send(from, to, message, said);
+    if (said.type === 'AppendEntries' && isSurplus(`${timeline.nowMs} ${to} ${message}`)) {
+      timeline.note({ on: 'say', node: from, to, said, fate: 'is lost' });
+    } else {
+      network.send(from, to, message, said);
+    }
   };
 
   const clients = CLIENTS.map((name) => createClient(name, timeline, send));
@@ -209,11 +226,14 @@ export const createWorld = (
       if (!step) throw new Error(`no step of a schedule: ${text}`);
       if (loop.endless) return;
       timeline.note({ on: 'step', step: text });
+      repeats.clear();
       take(step);
       loop.settle();
     },
     wait,
-    repeatingMs: () => timeline.nowMs - newsAtMs,
+    repeatingMs: () =>
+      timeline.nowMs -
+      Math.max(newsAtMs, timeline.events.findLast(({ on }) => on === 'apply')?.atMs ?? 0),
     run: () => ({ servers: cluster, events: timeline.events, endless: loop.endless }),
   };
 };

@@ -34,7 +34,7 @@ export const repairFigure: Pick<Check<Schedule, RaftRun>, 'figure' | 'figureInpu
     return {
       value: own.trips,
       reference: reference.trips,
-      unit: 'round trips',
+      unit: 'round trips for three repairs',
       better: 'less',
       price: `${own.entries} entries sent; the reference ${reference.entries}`,
     };

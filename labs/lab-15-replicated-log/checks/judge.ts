@@ -5,13 +5,20 @@ import type { RaftRun } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, isElected, turnsOf, type Turn } from '#labs/harness/raft-world/turns.ts';
 import { printText } from '#labs/harness/world/timeline.ts';
 import { whyNotLinearizable } from './laws/clients.ts';
+import { grantsToEqualLog, statesItsLog } from './laws/elections.ts';
 import { eachTurn, handlerOf, inRaft, inService, type Law, type Violation } from './laws/law.ts';
+import { checksConsistency, copiesLeader, sendsItsLog } from './laws/logs.ts';
 import { whyNoProgress } from './laws/progress.ts';
+import { restoresLog } from './laws/storage.ts';
 
 const TURNS_MAX = 7;
 const PRINTS_MAX = 4;
 
-const returnsEffects: Law = eachTurn((turn) => {
+/** Laws that can explain why a run makes no progress, also in a check before their own. */
+const BLOCK_ELECTIONS = [statesItsLog, grantsToEqualLog];
+const BLOCK_LOGS = [restoresLog, sendsItsLog, checksConsistency, copiesLeader];
+
+export const returnsEffects: Law = eachTurn((turn) => {
   const [event] = eventsIn(turn, 'unusable');
   if (!event) return undefined;
   const { node, call, saw, expected } = event;
@@ -20,7 +27,7 @@ const returnsEffects: Law = eachTurn((turn) => {
     headline: `${node} returns something that its host cannot use`,
     saw,
     expected,
-    because: 'the host needs each field in the form that lookup.md lists',
+    because: 'a function returns one flat list of effects, with the fields that lookup.md lists',
     ...(call === 'status' && { place: inRaft(call) }),
     ...((call === 'request' || call === 'apply') && { place: inService(call) }),
   };
@@ -79,6 +86,11 @@ export const judgeRun = (run: RaftRun, laws: readonly Law[]): Finding | undefine
   const unordered = whyNotLinearizable(run, turns);
   const stall = whyNoProgress(run, turns);
   if (unordered || !stall) return unordered;
+  const cause = firstBroken(
+    run.missed?.goal === 'leader' ? BLOCK_ELECTIONS : BLOCK_LOGS,
+    turns,
+  )?.(turns);
+  if (cause) return findingOf(cause, turns);
   const { related = [], ...finding } = stall;
   return { ...finding, trace: linesOf(related) };
 };

@@ -48,6 +48,12 @@ export const RIVALS = [
   // An old request finds a server that has not voted in its term.
   scene(3, 'split s3, timeout s1, timeout s2, heal, heartbeat, copy s1 s3'),
   scene(3, 'split s3, timeout s3, timeout s3, split s2, timeout s1'),
+  // An old vote again, for servers that hold a pre-vote first.
+  scene(
+    3,
+    `split s3, hold, timeout s1, pass s1 s2, pass s2 s1, pass s1 s2, split s2, timeout s1,
+    pass s1 s3, pass s3 s1, copy s2 s1`,
+  ),
 ];
 
 export const FAULTS = [
@@ -61,6 +67,8 @@ export const FAULTS = [
   ...['split s1, timeout s1', 'split s1, timeout s1, timeout s3', LED].map((steps) =>
     scene(3, `${steps}, timeout s2, stop s1, stop s2, ${times(8, 'wait 0.4, copy s1 s3')}`),
   ),
+  // A server gets only requests that it grants.
+  scene(3, `hold, ${times(11, 'timeout s1, pass s1 s2, wait 0.1')}`),
 ];
 
 export const RESTARTS = [
@@ -96,11 +104,19 @@ export const REPAIRS = [
   scene([[1], [1], [1, 1, 1]], 'timeout s1', 'logs'),
   scene(FIGURE_7, 'timeout s1', 'logs'),
   scene([ofTerm(1, 35), ofTerm(1, 35), []], 'timeout s1', 'logs'),
+  scene(3, 'split s1, timeout s1, propose s1'),
+  // A leader is one even for a server that refuses its requests, or gets no empty ones.
+  scene([[1], [1], []], 'hold, timeout s1, timeout s3, release, heartbeat'),
+  scene([[1], [], [1]], `split s2, ${LED}, heal, hold, ${times(11, 'wait 0.1, pass s1 s2')}`),
+  scene(3, `${LED}, hold, propose s1, ${times(11, 'wait 0.1, pass s1 s2')}`),
 ];
 
-/** s1 got three entries to s2 in term 1, lost them to s3, and leads again. Only s2 does not know. */
-const LEADS_AGAIN = `${LED}, split s1 s2, ${times(3, ENTRY)}, timeout s3, propose s3, split s2,
-  ${times(4, 'heartbeat s3')}, timeout s1, heartbeat`;
+/**
+ * s1 got five entries to s2 in term 1, lost them to s3, and leads again. Only s2 does not know. Voters restart first,
+ * because they may disregard candidates while they have a leader.
+ */
+const LEADS_AGAIN = `${LED}, split s1 s2, ${times(5, ENTRY)}, restart s4, restart s5, timeout s3, propose s3, split s2,
+  ${times(4, 'heartbeat s3')}, restart s4, restart s5, timeout s1, heartbeat`;
 
 export const ECHOES = [
   scene(3, `${LED}, ${ENTRY}, ${ENTRY}, copy s1 s2, copy s2 s1`, 'logs'),
@@ -129,6 +145,9 @@ export const CANDIDATES = [
     scene(logs, 'timeout s1, timeout s1, stop s3', 'leader'),
     scene(logs, 'timeout s2'),
   ]),
+  // A second request in the term of a refused one.
+  scene([[], [1], [1]], 'hold, timeout s1, timeout s3, release'),
+  scene([[1], [1, 1], [1, 1]], 'timeout s1, copy s1 s2'),
 ];
 
 /** s3 cannot win, and asks more often than the others time out. */
@@ -161,6 +180,10 @@ export const COMMITS = [
   scene(3, `${LED}, split s1, ${ENTRY}, timeout s2, propose s2, heartbeat s2`, 'applied'),
   wrongTail(0),
   wrongTail(35),
+  // Copies of a refusal send the leader too far back.
+  wrongTail(3, `heal, hold, heartbeat, pass s1 s3, split s3, release, ${times(4, 'copy s3 s1')}`),
+  // Indexes of two digits, and a follower that has applied entries becomes the leader.
+  scene(3, `${LED}, split s3, ${times(11, ENTRY)}, heartbeat, timeout s2`, 'applied'),
 ];
 
 export const FIGURE_8 = [
@@ -177,6 +200,7 @@ export const FIGURE_8 = [
     'applied',
   ),
   scene([ofTerm(1, 35), [], [2]], 'stop s3, timeout s1, propose s1', 'applied'),
+  scene([ofTerm(1, 130), [], [2]], `stop s3, timeout s1, propose s1, ${SYNC}`),
 ];
 
 export const RETRIES = [
@@ -193,6 +217,11 @@ export const RETRIES = [
   'timeout s1, split s1, pay ann ben 3 at s1, restart s1, heal, timeout s1',
   // The entry is overwritten, and the retry comes to the same server.
   'timeout s1, split s1, pay ann ben 3 at s1, timeout s2, pay ben cleo 1 at s2, heal, heartbeat s2, timeout s1',
+  // Refusals and reads have their place in a session too.
+  'timeout s1, lose s1 ann, pay ann ben 12 at s1, retry ann at s1',
+  'timeout s1, read ann at s1, pay ann ben 3 at s1, copy ann s1',
+  // An old command is applied while the next one is open.
+  'timeout s1, pay ann ben 3 at s1, hold, copy ann s1, pay ann ben 4 at s1, pass ann s1, release',
 ].map((steps) => scene(3, steps.replaceAll(/ at s\d/g, '$&, heartbeat'), 'answers'));
 
 export const READS = [
@@ -211,6 +240,13 @@ export const READS = [
   scene(
     3,
     `${LED}, split s1, timeout s2, pay ben ann 5 at s2, ${SYNC}, pay ann cleo 12 at s1`,
+    'answers',
+  ),
+  // A late reply lets the old leader commit an entry from before the read.
+  scene(
+    3,
+    `${LED}, hold, pay cleo ben 1 at s1, pass cleo s1, heartbeat, pass s1 s2, lose s2 s1, split s1, release,
+    restart s3, timeout s2, pay ann ben 5 at s2, ${SYNC}, read ben at s1, copy s2 s1`,
     'answers',
   ),
 ];

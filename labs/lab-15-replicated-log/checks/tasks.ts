@@ -2,6 +2,7 @@
 import type { CheckDefinition } from '#checkpoint';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';
 import { repairFigure } from './figure.ts';
+import { returnsEffects } from './judge.ts';
 import { executesOnce } from './laws/clients.ts';
 import * as commits from './laws/commits.ts';
 import * as elections from './laws/elections.ts';
@@ -40,7 +41,7 @@ export const TASKS: readonly Task[] = [
     law: 'A cluster elects a leader, and keeps it',
     points: 8,
     place: inRaft('onElectionTimeout'),
-    laws: [],
+    laws: [returnsEffects],
     scenes: scenes.CALM,
     tried: 'no faults',
   },
@@ -68,7 +69,7 @@ export const TASKS: readonly Task[] = [
     points: 8,
     place: inRaft('onElectionTimeout'),
     after: ['15.1'],
-    laws: [timers.keepsATimer, timers.timesOut, elections.grantsToEqualLog],
+    laws: [timers.keepsATimer, timers.timesOut, timers.waitsForTimeout, elections.grantsToEqualLog],
     scenes: scenes.FAULTS,
     nemesis: { runs: 4, goal: 'leader' },
     tried: 'partitions and stopped servers',

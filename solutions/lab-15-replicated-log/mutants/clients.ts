@@ -56,6 +56,23 @@ export const clientMutants: readonly Mutant[] = [
     diagnosis: 'executes-outside-log',
   },
   {
+    name: 'drops-effects-of-propose',
+    misconception: 'propose stores and sends by itself.',
+    edits: edit('raft.propose(command);', '(raft.propose(command), []);'),
+    killedBy: '15.10',
+    diagnosis: 'counts-unstored-copy',
+  },
+  {
+    name: 'retry-always-succeeds',
+    misconception: 'A command that was executed has succeeded.',
+    edits: edit(
+      'answer(command, session.result)',
+      'answer(command, { ...session.result, ok: true })',
+    ),
+    killedBy: '15.10',
+    diagnosis: 'wrong-result',
+  },
+  {
     name: 'leader-reads-at-once',
     misconception: 'A leader has the newest state.',
     edits: edit(

@@ -134,6 +134,29 @@ export const commitmentMutants: readonly Mutant[] = [
     diagnosis: 'never-applies',
   },
   {
+    name: 'success-without-reply',
+    misconception: 'Only a refusal needs a reply.',
+    edits: [
+      ...edit(
+        '[...effects, send(from, { ...refusal, success: true, matchIndex: matched })]',
+        'effects',
+      ),
+      ...edit(', prevLogIndex + ENTRIES_MAX', ''),
+    ],
+    killedBy: '15.8',
+    diagnosis: 'never-acknowledges',
+  },
+  {
+    name: 'no-op-in-memory',
+    misconception: 'A no-op has nothing to lose.',
+    edits: edit(
+      '    return onHeartbeatTimeout();',
+      '    log.push({ term: currentTerm, command: null });\n    return onHeartbeatTimeout();',
+    ),
+    killedBy: '15.8',
+    diagnosis: 'counts-unstored-copy',
+  },
+  {
     name: 'figure-8',
     misconception: 'An entry on a majority is committed.',
     edits: edit(' && termAt(index) === currentTerm', ''),

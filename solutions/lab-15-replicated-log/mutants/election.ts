@@ -137,6 +137,16 @@ export const electionMutants: readonly Mutant[] = [
     diagnosis: 'sends-out-of-role',
   },
   {
+    name: 'asks-again-at-once',
+    misconception: 'A refused candidate should insist.',
+    edits: edit(
+      "    if (role !== 'candidate' || reply",
+      "    const again = { type: 'RequestVote', term: currentTerm, candidateId: self, lastLogIndex: 0, lastLogTerm: 0 } as const;\n    if (!reply.voteGranted) return [send(from, again)];\n    if (role !== 'candidate' || reply",
+    ),
+    killedBy: '15.2',
+    diagnosis: 'endless',
+  },
+  {
     name: 'vote-never-reset',
     misconception: 'A server stays with its candidate.',
     edits: edit('    votedFor = null;\n', ''),
@@ -176,6 +186,14 @@ export const electionMutants: readonly Mutant[] = [
     edits: edit('return [reply(false)];', 'return [restartElectionTimer(), reply(false)];'),
     killedBy: '15.3',
     diagnosis: 'election-postponed',
+  },
+  {
+    name: 'vote-restarts-no-timer',
+    misconception: 'Only a leader is a reason to wait.',
+    edits: edit('[store(), restartElectionTimer(), reply(true)]', '[store(), reply(true)]'),
+    killedBy: '15.3',
+    diagnosis: 'election-too-soon',
+    isSlip: true,
   },
   {
     name: 'vote-in-memory',

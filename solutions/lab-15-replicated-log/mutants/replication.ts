@@ -95,7 +95,7 @@ export const replicationMutants: readonly Mutant[] = [
       '',
     ),
     killedBy: '15.5',
-    diagnosis: 'endless',
+    diagnosis: 'never-catches-up',
   },
   {
     name: 'vote-stores-no-log',
@@ -106,6 +106,23 @@ export const replicationMutants: readonly Mutant[] = [
     ),
     killedBy: '15.5',
     diagnosis: 'overwrites-stored',
+  },
+  {
+    name: 'mismatch-restarts-no-timer',
+    misconception: 'A refused request is no sign of a leader.',
+    edits: edit(
+      '[...effects, send(from, { ...refusal, conflictIndex })]',
+      '[send(from, { ...refusal, conflictIndex })]',
+    ),
+    killedBy: '15.5',
+    diagnosis: 'election-too-soon',
+  },
+  {
+    name: 'candidate-states-empty-log',
+    misconception: 'The request of step 1 can stay as it is.',
+    edits: edit('lastLogIndex: log.length', 'lastLogIndex: 0'),
+    killedBy: '15.5',
+    diagnosis: 'misstates-log',
   },
   {
     name: 'late-request-cuts-log',

@@ -9,7 +9,16 @@ import {
 } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, isElected, receivedIn, type Turn } from '#labs/harness/raft-world/turns.ts';
 import { isUpToDate } from './elections.ts';
-import { firstOf, inRaft, majorityOf, majorityText, type Found, type Law } from './law.ts';
+import {
+  firstOf,
+  handlerOf,
+  inRaft,
+  inService,
+  majorityOf,
+  majorityText,
+  type Found,
+  type Law,
+} from './law.ts';
 
 /** The part of its log that a server takes for committed. */
 const committedIn = ({ after }: Turn): readonly Entry[] => after.log.slice(0, after.commitIndex);
@@ -58,13 +67,18 @@ export const commitsByMajority: Law = (turns) =>
     }
     if (copies.size > majorityOf(turn) || sharedLength(stored.log, after.log) >= index)
       return undefined;
+    const appended =
+      turns.findLast(
+        (each) => each.node === node && each.place < place && each.before.log.length < index,
+      ) ?? turn;
+    const isOfClient = appended.received && !appended.received.origin;
     return {
       diagnosis: 'counts-unstored-copy',
       headline: `${node} commits entry ${index}, and has not stored its own copy`,
       saw: `stored: ${logText(stored.log)}`,
       expected: `stored: ${logText(committedIn(turn))}`,
       because: 'after a crash of the leader, only a minority would have the entry',
-      place: inRaft('propose'),
+      place: isOfClient ? inService('request') : handlerOf(appended),
     };
   });
 

@@ -82,34 +82,43 @@ export const electedByMajority: Law = (turns) =>
     };
   });
 
+/** Whether the reply of this turn is to the last request that its receiver sent that peer. */
+const isAwaited = ({ node, place, received }: Turn, turns: readonly Turn[]): boolean => {
+  const asks = (turn: Turn): boolean =>
+    eventsIn(turn, 'say').some(
+      ({ to, said }) => to === received!.from && !said.type.endsWith('Reply'),
+    );
+  const last = turns.findLast((turn) => turn.node === node && turn.place < place && asks(turn));
+  return last === received!.origin?.received?.origin;
+};
+
 /** A server may disregard a candidate while it has a leader (§6), and a reply for which it waits no longer. */
-export const followsNewerTerm: Law = eachTurn((turn) => {
-  const { node, before, after, received } = turn;
-  if (!received || received.said.type === 'other') return undefined;
-  const { type, term } = received.said;
-  const isBinding =
-    type === 'AppendEntries' ||
-    (type === 'AppendEntriesReply' && before.role === 'leader') ||
-    (type === 'RequestVoteReply' && before.role === 'candidate') ||
-    after.term !== before.term ||
-    grants(turn);
-  const isNewer = term > before.term && isBinding;
-  const isOfLeader = type === 'AppendEntries' && term === before.term && received.from !== node;
-  const follows = after.term === term && after.role === 'follower';
-  if (follows || !(isNewer || isOfLeader)) return undefined;
-  return {
-    diagnosis: isNewer ? 'ignores-newer-term' : 'ignores-leader',
-    headline: isNewer
-      ? `${node} does not step down for term ${term}`
-      : `${node} does not follow the leader of its term`,
-    saw: `${after.role} of term ${after.term}`,
-    expected: `follower of term ${term}`,
-    because: isNewer
-      ? 'a higher term, in a request or a reply, shows that its own term is over'
-      : 'this election has a winner, so it is over',
-    ...(isNewer && { place: inRaft('observeTerm') }),
-  };
-});
+export const followsNewerTerm: Law = (turns) =>
+  firstOf(turns, (turn) => {
+    const { node, before, after, received } = turn;
+    if (!received || received.said.type === 'other') return undefined;
+    const { type, term } = received.said;
+    const isOfItsRole =
+      (type === 'AppendEntriesReply' && before.role === 'leader') ||
+      (type === 'RequestVoteReply' && before.role === 'candidate');
+    const isHandled = type === 'AppendEntries' || after.term !== before.term || grants(turn);
+    const isNewer = term > before.term && (isHandled || (isOfItsRole && isAwaited(turn, turns)));
+    const isOfLeader = type === 'AppendEntries' && term === before.term && received.from !== node;
+    const follows = after.term === term && after.role === 'follower';
+    if (follows || !(isNewer || isOfLeader)) return undefined;
+    return {
+      diagnosis: isNewer ? 'ignores-newer-term' : 'ignores-leader',
+      headline: isNewer
+        ? `${node} does not step down for term ${term}`
+        : `${node} does not follow the leader of its term`,
+      saw: `${after.role} of term ${after.term}`,
+      expected: `follower of term ${term}`,
+      because: isNewer
+        ? 'a higher term, in a request or a reply, shows that its own term is over'
+        : 'this election has a winner, so it is over',
+      ...(isNewer && { place: inRaft('observeTerm') }),
+    };
+  });
 
 export const rejectsOlderTerm: Law = eachTurn((turn) => {
   const { node, before, after, received } = turn;
@@ -165,6 +174,7 @@ const grantsTo = (isEnough: typeof isUpToDate): Law =>
     const log = candidateLog(turn);
     if (!log || after.term <= before.term || !isEnough(log, before.log)) return undefined;
     if (grants(turn) || sentIn(turn, 'RequestVoteReply').length === 0) return undefined;
+    if (statesItsLog([turn.received!.origin!])) return undefined;
     const isTaken = after.votedFor !== null;
     return {
       diagnosis: 'withholds-vote',

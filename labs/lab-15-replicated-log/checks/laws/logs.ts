@@ -37,11 +37,12 @@ export const sendsItsLog: Law = eachTurn((turn) => {
   );
   if (!wrong) return undefined;
   const { prevLogIndex, prevLogTerm, entries } = wrong;
+  const first = entries[0] === log[prevLogIndex] ? 0 : log.indexOf(entries[0] ?? '') + 1;
   const isBeyond = prevLogIndex > log.length;
   return {
     diagnosis: isBeyond ? 'next-index-beyond-log' : 'sends-another-log',
-    headline: `The AppendEntries of ${turn.node} is no part of its log ${logText(log)}`,
-    saw: `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, entries ${logText(entries)}`,
+    headline: `The AppendEntries of ${turn.node} does not agree with its log ${logText(log)}`,
+    saw: `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, entries ${logText(entries)}${first > 0 ? `, beginning with its entry ${first}` : ''}`,
     expected: isBeyond
       ? `prevLogIndex at most ${log.length}`
       : `prevLogTerm ${termAt(log, prevLogIndex)}, and any entries begin with entry ${prevLogIndex + 1}`,

@@ -79,7 +79,10 @@ const whyNoLeader = (turns: readonly Turn[]): Stall => {
     ...stall,
     diagnosis: 'no-leader',
     headline: 'The servers agree on no leader',
-    because: 'a majority runs and can talk, so an election must succeed',
+    because:
+      hasNewTerms && !hasVotes
+        ? 'a candidate needs votes, and no RequestVoteReply grants one'
+        : 'a majority runs and can talk, so an election must succeed',
     related: turns.slice(-5),
     place: inRaft(hasNewTerms ? stalled : 'onElectionTimeout'),
   };
@@ -113,6 +116,25 @@ const whyNotApplied = (turns: readonly Turn[], node: string, leader: Turn): Stal
   const { commitIndex } = turns.at(-1)!.cluster[node]!;
   const { log, term } = leader.after;
   const isCommitted = commitIndex >= log.length;
+  const replies = turns
+    .filter((turn) => turn.node === node)
+    .map((turn) => receivedIn(turn, 'AppendEntriesReply'));
+  const isAcknowledged = replies.some((reply) => reply?.success && reply.matchIndex >= log.length);
+  if (!isCommitted && node === leader.node && !isAcknowledged) {
+    return {
+      diagnosis: 'never-acknowledges',
+      headline: `The followers have entry ${log.length}, and ${node} never learns it`,
+      saw: `no success with matchIndex ${log.length}`,
+      expected: 'a reply to each AppendEntries, which says how far the logs match',
+      because: 'a leader can count only the copies that replies have proved',
+      related: lastExchange(turns, node),
+      place: inRaft('onAppendEntries'),
+    };
+  }
+  const own = turns.filter((turn) => turn.node === node);
+  const applied = own
+    .slice(own.findLastIndex(({ cause }) => cause.on === 'start'))
+    .flatMap((turn) => eventsIn(turn, 'apply'));
   const told = sentIn(leader, 'AppendEntries').at(-1)?.leaderCommit ?? 0;
   const ofFollower = told < log.length ? 'replicate' : 'onAppendEntries';
   const committer = node === leader.node ? 'advanceCommitIndex' : ofFollower;
@@ -121,7 +143,7 @@ const whyNotApplied = (turns: readonly Turn[], node: string, leader: Turn): Stal
     headline: isCommitted
       ? `${node} does not apply all committed entries`
       : `${node} never commits entry ${commitIndex + 1}`,
-    saw: `in the end: commitIndex ${commitIndex} in the log ${logText(log)}`,
+    saw: `in the end: commitIndex ${commitIndex} in the log ${logText(log)}, and ${applied.length} applied`,
     expected: `an \`apply\` effect for each entry up to ${log.length}, since it started`,
     because: `a majority has this log, and it ends with an entry of the current term ${term}`,
     related: lastExchange(turns, node).slice(-2),
@@ -152,12 +174,14 @@ const whyNoAnswer = (turns: readonly Turn[], client: string, leader: Turn): Stal
 
 const whyEndless = (turns: readonly Turn[]): Stall => {
   const related = turns.slice(-6);
-  const active = turns.slice(-100).findLast((turn) => sentIn(turn, 'AppendEntries').length > 0);
+  const active = turns
+    .slice(-100)
+    .findLast((turn) => campaigns(turn) || sentIn(turn, 'AppendEntries').length > 0);
   return {
     diagnosis: 'endless',
-    headline: 'The servers send without end',
+    headline: 'The servers send too many messages',
     saw: `more than ${ACTS_LIMIT.acts} messages and timers within ${ACTS_LIMIT.withinMs} ms`,
-    expected: 'every exchange of messages ends',
+    expected: 'every exchange of messages ends, and timers follow the settings',
     because: 'a request that is repeated at once, and unchanged, gets the same reply again',
     related,
     place: handlerOf(active ?? related.at(-1)!),

@@ -1,4 +1,4 @@
-/** A server without a leader begins an election. */
+/** A server without a leader begins an election, and one with a leader does not. */
 import { SETTINGS } from '#labs/harness/raft-world/run.ts';
 import { ELECTION_DUE_MS } from '#labs/harness/raft-world/server.ts';
 import { eventsIn, receivedIn, type Turn } from '#labs/harness/raft-world/turns.ts';
@@ -27,18 +27,24 @@ export const keepsATimer: Law = (turns) =>
       saw: 'no timer will run out again',
       expected: `a timer for its next ${leads ? 'heartbeat' : 'election'}`,
       because: 'a timer runs out once, and no message may ever arrive to set it again',
-      related: [began],
+      related: [
+        began,
+        own.findLast(({ cause }) => cause.on === 'timer' && cause.timer === 'election'),
+      ],
       place: leads ? ofLeader : ofOthers,
     };
   });
 
-/** What figure 2 lets postpone an election, and what shows that none is due. */
+/** What restarts the election timer in figure 2. */
+const mustPostpone = (turn: Turn): boolean =>
+  receivedIn(turn, 'AppendEntries')?.term === turn.after.term || grants(turn);
+
+/** That, and what else shows that no election is due. */
 const isReason = (turn: Turn): boolean =>
   turn.cause.on === 'start' ||
   turn.before.role === 'leader' ||
   (turn.cause.on === 'timer' && eventsIn(turn, 'say').length > 0) ||
-  receivedIn(turn, 'AppendEntries')?.term === turn.after.term ||
-  grants(turn);
+  mustPostpone(turn);
 
 const timesOutUnless =
   (mayPostpone: (turn: Turn) => boolean): Law =>
@@ -66,6 +72,36 @@ const timesOutUnless =
       };
     });
   };
+
+/** Below the shortest timeout that the paper suggests, and above the interval of heartbeats. */
+const TOO_SOON_MS = 140;
+
+export const waitsForTimeout: Law = (turns) => {
+  const reasons = new Map<string, Turn>();
+  return firstOf(turns, (turn) => {
+    const { node, atMs, cause, before, after } = turn;
+    if (mustPostpone(turn)) reasons.set(node, turn);
+    if (cause.on === 'start' || 'isEarly' in cause) reasons.delete(node);
+    const reason = reasons.get(node);
+    if (
+      !reason ||
+      cause.on !== 'timer' ||
+      after.term <= before.term ||
+      atMs - reason.atMs > TOO_SOON_MS
+    )
+      return undefined;
+    return {
+      diagnosis: 'election-too-soon',
+      headline: `${node} begins an election without waiting for a timeout`,
+      saw: `an election ${atMs - reason.atMs} ms after ${grants(reason) ? 'it granted a vote' : 'a request of its leader'}`,
+      expected: `at least ${SETTINGS.electionTimeoutMinMs} ms`,
+      because:
+        'each granted vote and each AppendEntries of the current term restarts the timer, even one that does not fit',
+      related: [reason],
+      place: handlerOf(reason),
+    };
+  });
+};
 
 /** Many implementations also restart the timer in each new term. That delays elections, and breaks nothing. */
 export const timesOut: Law = timesOutUnless(
