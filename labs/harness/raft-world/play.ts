@@ -18,6 +18,10 @@ const DEADLINE_MS = 20_000;
 export const LASTING_MS = 2_500;
 const POLL_MS = SETTINGS.heartbeatMs;
 const RETRY_MS = 500;
+/** Retries for which the leader stays the same and commits nothing. */
+const RETRIES_MAX = 3;
+/** Under a leader, so long a time of mere repetitions ends a run. */
+const STUCK_MS = 1_500;
 
 type Missed = RaftRun['missed'];
 
@@ -25,7 +29,9 @@ type Missed = RaftRun['missed'];
 const until = (world: World, missing: () => Missed, intervalMs = POLL_MS): Missed => {
   for (let waitedMs = 0; ; waitedMs += intervalMs) {
     const missed = missing();
-    const isStuck = Math.min(waitedMs, world.repeatingMs()) > ELECTION_DUE_MS;
+    const isStuck =
+      Math.min(waitedMs, world.repeatingMs()) >
+      (missed?.goal === 'leader' ? ELECTION_DUE_MS : STUCK_MS);
     if (!missed || isStuck || waitedMs >= DEADLINE_MS || world.run().endless) return missed;
     world.wait(intervalMs);
   }
@@ -84,13 +90,20 @@ const awaitLogs = (world: World, goal: Goal): Missed => {
 
 /** Clients retry until they have their answers. Then each reads its balance, which shows a lost or doubled payment. */
 const awaitAnswers = (world: World): Missed => {
+  const retries = new Map<string, number>();
   const unanswered = (): Missed => {
-    for (const client of world.clients) if (client.isWaiting()) world.play(`retry ${client.name}`);
+    const leader = leaderOf(world)?.state();
+    const progress = `${leader?.term} ${leader?.commitIndex}`;
+    retries.set(progress, (retries.get(progress) ?? 0) + 1);
+    const isDue = !leader || retries.get(progress)! <= RETRIES_MAX;
+    for (const client of world.clients)
+      if (isDue && client.isWaiting()) world.play(`retry ${client.name}`);
     const waiting = world.clients.find((client) => client.isWaiting());
     return waiting && { goal: leaderOf(world) ? 'answers' : 'leader', node: waiting.name };
   };
   const missed = until(world, unanswered, RETRY_MS);
   if (missed) return missed;
+  retries.clear();
   for (const { name } of world.clients) world.play(`read ${name}`);
   return until(world, unanswered, RETRY_MS);
 };

@@ -21,7 +21,7 @@ const LATENCY_MS = 10;
  * Further copies of one request at one moment are lost. A leader that sends after every reply is correct, but messages
  * take no time here, so it would never let the clock go on.
  */
-const REPEATS_MAX = 3;
+const REPEATS_MAX = 2;
 
 /** More messages and timers than this end a run. */
 export const ACTS_LIMIT = { acts: 2_000, withinMs: 300 };

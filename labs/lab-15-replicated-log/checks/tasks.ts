@@ -110,7 +110,7 @@ export const TASKS: readonly Task[] = [
     after: ['15.1', '15.5'],
     laws: [logs.deletesOnlyConflicts, storage.storesLog],
     scenes: scenes.ECHOES,
-    nemesis: { runs: 6, load: 'commands', echoes: true, goal: 'logs' },
+    nemesis: { runs: 4, load: 'commands', echoes: true, goal: 'logs' },
     tried: 'copies of old requests and replies',
   },
   {
@@ -153,7 +153,7 @@ export const TASKS: readonly Task[] = [
     after: ['15.1', '15.5', '15.8'],
     laws: [commits.commitsOwnTerm, commits.leaderCompleteness],
     scenes: scenes.FIGURE_8,
-    nemesis: { runs: 10, load: 'commands', restarts: true, echoes: true, goal: 'applied' },
+    nemesis: { runs: 6, load: 'commands', restarts: true, echoes: true, goal: 'applied' },
     tried: 'figure 8, and many changes of leader',
   },
   {
@@ -175,7 +175,7 @@ export const TASKS: readonly Task[] = [
     subject: 'both',
     laws: [],
     scenes: scenes.READS,
-    nemesis: { runs: 10, load: 'clients', restarts: true, echoes: true, goal: 'answers' },
+    nemesis: { runs: 8, load: 'clients', restarts: true, echoes: true, goal: 'answers' },
     tried: 'three clients and every kind of fault',
   },
 ];

@@ -1,7 +1,7 @@
 /** Liveness: why a run did not reach its goal. */
 import { changesLog, logText } from '#labs/harness/raft-world/describe.ts';
 import { LASTING_MS } from '#labs/harness/raft-world/play.ts';
-import { SETTINGS, type RaftRun } from '#labs/harness/raft-world/run.ts';
+import { SETTINGS, termAt, type RaftRun } from '#labs/harness/raft-world/run.ts';
 import {
   eventsIn,
   isElected,
@@ -9,7 +9,6 @@ import {
   sentIn,
   type Turn,
 } from '#labs/harness/raft-world/turns.ts';
-import { CLIENTS } from '#labs/harness/raft-world/step.ts';
 import { ACTS_LIMIT } from '#labs/harness/raft-world/world.ts';
 import { grants } from './elections.ts';
 import { handlerOf, inRaft, inService, type Violation } from './law.ts';
@@ -159,7 +158,7 @@ const whyNoAnswer = (turns: readonly Turn[], client: string, leader: Turn): Stal
   const applying = turns.find(
     (turn) => request && turn.place > request.place && eventsIn(turn, 'apply').length > 0,
   );
-  const isStuck = log.length - commitIndex > CLIENTS.length;
+  const isStuck = commitIndex < log.length && termAt(log, log.length) === leader.after.term;
   const isProposed = request !== undefined && changesLog(request);
   return {
     diagnosis: 'no-answer',
