@@ -129,6 +129,12 @@ export const ECHOES = [
   ),
   scene(3, `${LED}, ${ENTRY}, timeout s2, ${ENTRY}, copy s3 s1, timeout s1, copy s1 s3`, 'logs'),
   scene(5, `${LEADS_AGAIN}, copy s2 s1`, 'logs'),
+  // The refusal of an old request reaches its sender, which leads again.
+  scene(
+    [[2], [2], [1, 1, 1]],
+    `split s3, ${LED}, restart s1, heal, hold, timeout s1, pass s1 s3, pass s1 s2, pass s2 s1, copy s1 s3`,
+    'logs',
+  ),
 ];
 
 export const CANDIDATES = [
@@ -184,6 +190,13 @@ export const COMMITS = [
   wrongTail(3, `heal, hold, heartbeat, pass s1 s3, split s3, release, ${times(4, 'copy s3 s1')}`),
   // Indexes of two digits, and a follower that has applied entries becomes the leader.
   scene(3, `${LED}, split s3, ${times(11, ENTRY)}, heartbeat, timeout s2`, 'applied'),
+  // A request ends before the follower's commitIndex, and has a higher leaderCommit.
+  scene(
+    3,
+    `${LED}, ${times(3, ENTRY)}, split s3, ${ENTRY}, timeout s2, heal, hold, heartbeat, pass s2 s3, split s3, release,
+    ${times(3, 'copy s3 s2')}`,
+    'applied',
+  ),
 ];
 
 export const FIGURE_8 = [
