@@ -76,6 +76,7 @@ it('takes no correct program of the kit for a copy of another one, unless it is 
     '06 correct program "by-identity": solution',
     '07 correct program "by-hints": solution',
     '07 correct program "many-pulls": solution',
+    '15 correct program "by-hints": solution',
   ]);
 });
 
