@@ -4,10 +4,12 @@ import { resultSchema } from '#labs/harness/class/result-schema.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { stop } from '#labs/harness/grading/grade.ts';
 import { exitCodeOf } from '#labs/harness/grading/result.ts';
-import { context } from '../commands/results.ts';
-import { gradeFiles } from './fixture/lab.ts';
+import { context as ofLab07 } from '../commands/results.ts';
+import { gradeFiles, lab } from './fixture/lab.ts';
 
 afterAll(stop);
+
+const context = { ...ofLab07, lab };
 
 const ifNegative = (statement: string) => ({
   'sum.ts': `export const add = (a: number, b: number) => { if (a < 0) ${statement}; return a + b; };`,
