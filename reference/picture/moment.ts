@@ -9,15 +9,15 @@ export type MomentKind =
   | 'write'
   | 'say'
   | 'hear'
-  /** A message that was held back is lost. */
+  /** A message is lost, some time after it was sent. */
   | 'miss'
-  /** Entries enter or leave a node, and no message brought them. */
+  /** A node changes, and no message has caused it. */
   | 'change'
   /** The code of a node printed something, or returned what nobody can use. */
   | 'code'
   /** Nothing happens for some time. */
   | 'pause'
-  /** Digests without news: any number of them. */
+  /** Digests without news, or repeated heartbeats: any number of them. */
   | 'quiet'
   | 'end';
 

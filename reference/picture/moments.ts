@@ -6,6 +6,7 @@
  *   holding.ts     what one node holds
  *   lookahead.ts   what becomes of entries that arrive and do not enter at once
  *   quiet.ts       digests without news
+ *   repeats.ts     heartbeats without news
  *   fault.ts       where it goes wrong
  *   sentences.ts   everything in words
  *
@@ -17,7 +18,8 @@ import { saidIn } from './lookahead.ts';
 import type { Landed, Moment, Moments } from './moment.ts';
 import { createNodes, type EventOutcome } from './nodes.ts';
 import { hasNoNews, quietSentence, withTold, type Told } from './quiet.ts';
-import type { Recording } from './recording.ts';
+import type { Reaction, Recording } from './recording.ts';
+import { REPEATS_SENTENCE, repeatsIn } from './repeats.ts';
 import {
   arrivalSentence,
   changeSentence,
@@ -41,7 +43,7 @@ export const momentsOf = (recording: Recording): Moments => {
   const nodes = createNodes(recording);
   const moments: Moment[] = [];
   /** Messages that bring no news. */
-  const idle = new Set<number>();
+  const idle = new Set(repeatsIn(recording));
   /** Who told whom in the last quiet moment. */
   let told: Told = new Map();
   /** A reader who looks for a fault needs every message. */
@@ -73,7 +75,13 @@ export const momentsOf = (recording: Recording): Moments => {
     const goesOn = before?.kind === 'quiet';
     if (goesOn) for (let each = 0; each < back; each++) moments.pop();
     told = withTold(goesOn ? told : new Map(), node, to);
-    add({ kind: 'quiet', words: quietSentence(told, names), event: goesOn ? before.event : event });
+    const words = recording.replicas ? REPEATS_SENTENCE : quietSentence(told, names);
+    add({ kind: 'quiet', words, event: goesOn ? before.event : event });
+  };
+
+  const react = (given: Omit<Given, 'words'>, { words, replica }: Reaction): void => {
+    if (replica) nodes.replace(given.node!, replica);
+    add({ ...given, words: `${words}.` });
   };
 
   /** What happens to a node from the event `at` on, as one moment with the step that asked for it. */
@@ -121,18 +129,26 @@ export const momentsOf = (recording: Recording): Moments => {
         const isBad = about?.event === at;
         if (canFold && !isBad && event.fate === 'arrives' && hasNoNews(event.said, nodes.get(to))) {
           idle.add(at);
-          addQuiet(at, node, to);
-        } else add({ kind: 'say', words: sayingSentence(event), event: at, node });
+        }
+        if (idle.has(at)) addQuiet(at, node, to);
+        else add({ kind: 'say', words: sayingSentence(event), event: at, node });
         return;
       }
+      case 'act':
+        return react({ kind: 'change', event: at, node: event.node }, event.reaction);
       case 'hear': {
+        if (event.reaction)
+          return react({ kind: 'hear', event: at, node: event.node }, event.reaction);
         const said = events[event.of];
         const from = said?.on === 'say' ? said.node : undefined;
         settle(at, event.node, from);
         return;
       }
       case 'miss': {
-        const words = `The message to ${event.node} that was held back is lost.`;
+        const words =
+          recording.replicas && nodes.get(event.node)?.runs === false
+            ? `${event.node} is stopped, and the message is lost.`
+            : `The message to ${event.node} that was held back is lost.`;
         add({ kind: 'miss', words, event: at, node: event.node });
         return;
       }
@@ -142,6 +158,8 @@ export const momentsOf = (recording: Recording): Moments => {
         add({ kind: 'code', words: codeSentence(event), event: at, node: event.node });
         return;
       case 'timer':
+      case 'invoke':
+      case 'return':
         return;
       case 'write':
       case 'store':
@@ -154,8 +172,10 @@ export const momentsOf = (recording: Recording): Moments => {
   };
 
   for (const [at, event] of events.entries()) {
-    // The moment at which such a message is sent says enough.
-    if (event.on === 'hear' && idle.has(event.of) && about?.event !== at) continue;
+    // The moment at which a message is sent says enough, if nothing else comes of it or of its timer.
+    const isSilent =
+      event.on === 'act' ? !event.reaction.replica : 'of' in event && idle.has(event.of);
+    if (isSilent && about?.event !== at) continue;
     if (event.on !== 'timer' && event.on !== 'state') pass(event.atMs, at);
     read(at);
   }

@@ -24,6 +24,9 @@ export interface Said {
   readonly done?: boolean;
   /** What a pull or its answer says without ranges and entries: by a filter, by prefixes, by a delay. */
   readonly otherwise?: string;
+  /** In a replicated log: the whole message in words, and the few that fit on its arrow. */
+  readonly text?: string;
+  readonly label?: string;
 }
 
 /** What became of a message. One that `waits` was held back, and nothing has been decided about it. */
@@ -39,6 +42,25 @@ export interface Claimed {
   readonly balances?: Counters;
   /** Entries that are held and do not count. */
   readonly aside?: readonly Entry[];
+}
+
+/** A server of a replicated log. */
+export interface Replica {
+  readonly role: 'follower' | 'candidate' | 'leader';
+  readonly term: number;
+  readonly votedFor: string | null;
+  /** Each entry as its term and its command: `2:ann#1`. */
+  readonly log: readonly string[];
+  /** The server takes so many entries to be committed. */
+  readonly commitIndex: number;
+}
+
+/** What a server or a client of a replicated log makes of an event. */
+export interface Reaction {
+  /** Cause and effect, as a sentence without its full stop. */
+  readonly words: string;
+  /** The server afterwards, if it has changed. */
+  readonly replica?: Replica;
 }
 
 /** Two nodes. */
@@ -76,8 +98,19 @@ export type Happening =
       readonly held?: true;
     }
   /** What was said arrives: `of` is the place of the `say` among the events. */
-  | { readonly on: 'hear'; readonly node: string; readonly of: number }
-  /** A message that was held back is lost now: `of` as above, `node` would have heard it. */
+  | {
+      readonly on: 'hear';
+      readonly node: string;
+      readonly of: number;
+      /** A late copy, whatever became of the message itself. */
+      readonly isCopy?: true;
+      readonly reaction?: Reaction;
+    }
+  /** A server acts without a message: it starts, its timer runs out, or it gets a command. */
+  | { readonly on: 'act'; readonly node: string; readonly reaction: Reaction }
+  /** The history of a client, which has no lane: its operation begins, or ends with this result. */
+  | { readonly on: 'invoke' | 'return'; readonly node: string; readonly text: string }
+  /** A message that was held back, or is for a stopped node, is lost now: `of` as above, `node` would have heard it. */
   | { readonly on: 'miss'; readonly node: string; readonly of: number }
   | { readonly on: 'timer'; readonly node: string; readonly timer: string }
   /** A message that no frame can carry. */
@@ -135,6 +168,8 @@ export interface Recording {
   readonly names: readonly string[];
   /** Pairs that have no link at the beginning. */
   readonly apart?: readonly Pair[];
+  /** Only of a replicated log: each server at the beginning. */
+  readonly replicas?: { readonly [name: string]: Replica };
   /** Every entry that exists. A `bad` one no node may hold. */
   readonly written: {
     readonly [entry: Entry]: {

@@ -22,7 +22,7 @@ export const spanned = (ms: number): string => {
 
 /** A capital at the beginning, except in names and in steps as they are typed. */
 export const capital = (text: string, names: readonly string[]): string =>
-  names.some((name) => text === name || text.startsWith(`${name} `) || text.startsWith(`${name}#`))
+  names.some((name) => text.startsWith(name) && /^(?:$|[ #',])/.test(text.slice(name.length)))
     ? text
     : text.slice(0, 1).toUpperCase() + text.slice(1);
 
@@ -46,7 +46,8 @@ export const sayingSentence = ({ node, to, said, fate }: Say): string =>
   `${messageText(node, to, said)}.${FATES[fate] ?? ''}`;
 
 const messageText = (node: string, to: string, said: Said): string => {
-  const { entries, ids, ranges = [], otherwise } = said;
+  const { entries, ids, ranges = [], otherwise, text } = said;
+  if (text !== undefined) return `${node} sends ${to} ${text}`;
   switch (said.type) {
     case 'announce':
       return `${node} announces ${listed([...entries, ...ids])} to ${to}`;

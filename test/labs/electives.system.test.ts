@@ -55,7 +55,7 @@ describe('an elective', () => {
   it('neither offers nor accepts the words that it lacks', async () => {
     const { out } = await type('lab 15 help');
     expect(out).toMatch(/^ +watch /m);
-    for (const word of ['html', 'play', 'versus', 'graft']) {
+    for (const word of ['versus']) {
       expect(out).not.toMatch(new RegExp(`^ +${word}  `, 'm'));
       expect(await type(`lab 15 ${word}`)).toMatchObject({ code: 64, out: '' });
     }

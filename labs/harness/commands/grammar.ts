@@ -3,7 +3,7 @@ import { envelope } from '#reference/terminal/envelope.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** The labs of the kit for which `html` draws something. */
-export const DRAWN_LABS = '03, 05 and 07 to 13';
+export const DRAWN_LABS = '03, 05, 07 to 13 and 15';
 
 /** Every word of the command. */
 export const optionSpec: OptionSpec = {
@@ -59,14 +59,14 @@ export const optionSpec: OptionSpec = {
   },
   play: {
     summary:
-      'lab 07: runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
+      'labs 07 and 15: runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
   },
   html: {
     summary: `labs ${DRAWN_LABS}: draws the failure, or else what your code does, in the browser; also with \`replay TOKEN\``,
   },
   to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
-  text: { summary: 'lab 07: prints the failing run as lines of text' },
-  mermaid: { summary: 'lab 07: prints the failing run as a Mermaid diagram' },
+  text: { summary: 'labs 07 and 15: prints the failing run as lines of text' },
+  mermaid: { summary: 'labs 07 and 15: prints the failing run as a Mermaid diagram' },
   of: {
     value: 'PATH',
     summary: 'grades that folder or zip file instead, or `solution`, or `reference`',

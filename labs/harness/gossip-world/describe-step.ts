@@ -1,21 +1,10 @@
 /** Describes the steps of a schedule: as sentences, and as events of a recording. */
 import type { StepEvent } from '#reference/picture/recording.ts';
-
-const ordinal = (count: number): string => {
-  const ending = { 1: 'st', 2: 'nd', 3: 'rd' }[count % 10];
-  return `${count}${ending === undefined || (count > 10 && count < 14) ? 'th' : ending}`;
-};
-
-const timeText = (seconds: number): string =>
-  seconds >= 120 && seconds % 60 === 0
-    ? `${seconds / 60} min pass`
-    : `${seconds} s ${seconds === 1 ? 'passes' : 'pass'}`;
+import { commonStepText } from '../world/steps.ts';
 
 /** A step as a sentence without its full stop. What is no step stays as it is. */
 export const stepText = (step: string): string => {
   const [verb = '', left = '', right = '', count] = step.split(' ');
-  const nth = count === undefined ? 'next' : ordinal(Number(count));
-  const message = `the ${nth} message from ${left} to ${right}`;
   switch (verb) {
     case 'write':
       return `${left} writes an entry`;
@@ -23,24 +12,6 @@ export const stepText = (step: string): string => {
       return `${left} stops`;
     case 'start':
       return `${left} starts again from its store`;
-    case 'wait':
-      return timeText(Number(left));
-    case 'hold':
-      return 'from now on messages wait for you';
-    case 'release':
-      return 'all waiting messages arrive';
-    case 'pass':
-      return `${message} arrives`;
-    case 'lose':
-      return `${message} is lost`;
-    case 'twice':
-      return `${message} arrives twice`;
-    case 'late':
-      return `${message} comes late`;
-    case 'cut':
-      return `the connection between ${left} and ${right} breaks, and neither is told`;
-    case 'mend':
-      return `the connection between ${left} and ${right} works again`;
     case 'part':
       return `the connection between ${left} and ${right} ends, and both are told`;
     case 'meet':
@@ -50,7 +21,7 @@ export const stepText = (step: string): string => {
     case 'fork':
       return `${left} signs a second entry in place of the last one, and shows it to ${right} alone`;
     default:
-      return step;
+      return commonStepText(step);
   }
 };
 

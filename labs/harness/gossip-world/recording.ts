@@ -1,6 +1,7 @@
 /** A run of a world as a recording, for a picture of it. */
 import type { Finding } from '#checkpoint';
 import type { Event, Found, Recording } from '#reference/picture/recording.ts';
+import { endOf } from '../world/steps.ts';
 import { stepEventOf } from './describe-step.ts';
 import type { Play, WorldRun } from './run.ts';
 
@@ -10,13 +11,6 @@ const eventOf = (event: WorldRun['events'][number]): Event => {
   // Which entries a node holds can be read off what it delivered.
   const { held: _, ...state } = event.state;
   return { ...event, state };
-};
-
-/** When a run ended: nothing need have happened in its last wait. */
-export const endOf = ({ events }: WorldRun): number => {
-  const last = events.findLast((event) => event.on === 'step');
-  const seconds = Number(/^wait (?<seconds>\S+)$/.exec(last?.step ?? '')?.groups?.['seconds'] ?? 0);
-  return Math.max(events.at(-1)?.atMs ?? 0, (last?.atMs ?? 0) + 1_000 * seconds);
 };
 
 /** The recording, without what was found about it. */

@@ -9,7 +9,7 @@ export type { Counters, Entry, Fate, Said } from '#reference/picture/recording.t
 
 /** What can happen in a world. */
 export type WorldHappening =
-  | Exclude<Recorded, { readonly on: 'state' }>
+  | Exclude<Recorded, { readonly on: 'state' | 'act' | 'invoke' | 'return' }>
   | { readonly on: 'state'; readonly node: string; readonly state: NodeState };
 
 /** Something that happened, with its time since the beginning of the run. */

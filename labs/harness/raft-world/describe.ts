@@ -96,7 +96,7 @@ const changesText = (turn: Turn): string => {
 export const turnText = (turn: Turn): string =>
   [causeText(turn), changesText(turn)].filter(Boolean).join(': ');
 
-const eventText = (event: Event): string | undefined => {
+export const eventText = (event: Event): string | undefined => {
   if (event.on === 'step') return `(${event.step})`;
   if (event.on === 'print') return printText(event);
   if (event.on === 'invoke') return `${event.node} invokes: ${operationText(event.operation)}`;

@@ -105,6 +105,8 @@ type Act = { readonly node: string } & (
       readonly expected: string;
     }
   | { readonly on: 'invoke'; readonly operation: Operation }
+  /** An answer arrives at a client, which may have it already. */
+  | { readonly on: 'reach'; readonly of: number; readonly isCopy?: true }
   | { readonly on: 'return'; readonly result: Result; readonly from: string }
 );
 

@@ -12,9 +12,11 @@ export type ReadStep =
       readonly servers: readonly string[];
     }
   | {
-      readonly verb: 'pass' | 'lose' | 'twice' | 'copy' | 'empty';
+      readonly verb: 'pass' | 'lose' | 'twice' | 'late' | 'copy' | 'empty' | 'cut' | 'mend';
       readonly from: string;
       readonly to: string;
+      /** Which of the undecided messages in that direction, from 1. */
+      readonly place: number;
     }
   | { readonly verb: 'wait'; readonly durationMs: number }
   | {
@@ -27,12 +29,15 @@ export type ReadStep =
 
 const SERVER = String.raw`s\d`;
 const CLIENT = `(?:${CLIENTS.join('|')})`;
+const WAY = `(?:${SERVER}|${CLIENT}) (?:${SERVER}|${CLIENT})`;
 const GRAMMAR = new RegExp(
   `^(?:${[
     'heal|hold|release|slow|heartbeat|propose',
     `(?:timeout|heartbeat|propose|stop|restart) ${SERVER}`,
     `split(?: ${SERVER})+`,
-    `(?:pass|lose|twice|copy|empty)(?: (?:${SERVER}|${CLIENT})){2}`,
+    `(?:cut|mend) ${SERVER} ${SERVER}`,
+    `(?:copy|empty) ${WAY}`,
+    String.raw`(?:pass|lose|twice|late) ${WAY}(?: [1-9]\d{0,2})?`,
     String.raw`wait \d\d?(?:\.\d)?`,
     String.raw`(?:pay ${CLIENT} ${CLIENT} \d{1,3}|(?:read|retry) ${CLIENT})(?: at ${SERVER})?`,
   ].join('|')})$`,
@@ -59,6 +64,6 @@ export const readStep = (text: unknown, cluster: readonly string[]): ReadStep | 
     case 'retry':
       return request;
     default:
-      return { verb, servers, from: first, to: second } as ReadStep;
+      return { verb, servers, from: first, to: second, place: Number(third ?? 1) } as ReadStep;
   }
 };

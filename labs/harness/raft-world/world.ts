@@ -121,9 +121,13 @@ export const createWorld = (
     const value: unknown = JSON.parse(message);
     const cause = { on: 'hear', node: to, of, ...(isCopy && { isCopy }) } as const;
     const [server] = running([to]);
-    if (!server) clients.find(({ name }) => name === to)?.receive(from, value as Answer);
-    else if (cluster.includes(from)) server.receive(cause, from, value as Message);
-    else server.request(cause, value as Command);
+    const client = clients.find(({ name }) => name === to);
+    if (client) {
+      timeline.note({ ...cause, on: 'reach' });
+      client.receive(from, value as Answer);
+    } else if (server && cluster.includes(from)) server.receive(cause, from, value as Message);
+    else if (server) server.request(cause, value as Command);
+    else if (!isCopy) timeline.note({ on: 'miss', node: to, of });
   };
 
   const loop = createLoop({ timeline, network, running, deliver, limit: ACTS_LIMIT });
@@ -196,7 +200,12 @@ export const createWorld = (
       case 'pass':
       case 'lose':
       case 'twice':
-        network.decide(step.from, step.to, FATES[step.verb], 1);
+      case 'late':
+        network.decide(step.from, step.to, FATES[step.verb], step.place);
+        break;
+      case 'cut':
+      case 'mend':
+        network[step.verb](step.from, step.to);
         break;
       case 'copy':
         for (const [message, of] of new Map(sentBy(step.from, step.to)))

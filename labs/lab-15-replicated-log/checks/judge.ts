@@ -66,7 +66,12 @@ const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   };
   const before = turns.slice(0, turns.indexOf(harm ?? turn)).filter(matters);
   const trace = linesOf([turn, harm, ...related, lastCopy, ...before.toReversed()], violation);
-  return { place: handlerOf(turn), ...finding, trace };
+  return {
+    place: handlerOf(turn),
+    ...finding,
+    trace,
+    about: { node: turn.node, event: turn.place },
+  };
 };
 
 /** The law that breaks first, because later damage may follow from it. Of two in one turn, the first in the list. */

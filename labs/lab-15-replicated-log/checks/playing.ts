@@ -9,6 +9,7 @@ import type { CreateRaft, CreateService } from '#contracts/raft.ts';
 import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { linesOf, scheduleText } from '#labs/harness/raft-world/describe.ts';
 import { play } from '#labs/harness/raft-world/play.ts';
+import { recordingOf } from '#labs/harness/raft-world/recording.ts';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';
 import type { Program } from '#labs/harness/raft-world/server.ts';
 import { turnsOf } from '#labs/harness/raft-world/turns.ts';
@@ -114,6 +115,7 @@ const checkOf = (task: Task, place: number): Check => {
     smaller: ({ kind: _, ...schedule }) => smaller(schedule),
     inputText: scheduleText,
     describe: (_, run) => linesOf(run),
+    recording: (_, run) => recordingOf(run),
     proves: (count) => `${count} schedules with ${tried}`,
     ...(probe && {
       probes: [

@@ -20,7 +20,8 @@ export const someOf = (entries: readonly Entry[], max = BLOCKS_MAX) =>
     : { shown: entries.slice(0, max - 1), more: entries.length - max + 1 };
 
 export const labelOf = (said: Said, receiver: NodeState | undefined): Label => {
-  const { type, entries, ids, ranges = [], otherwise } = said;
+  const { type, entries, ids, ranges = [], otherwise, label } = said;
+  if (label !== undefined) return { blocks: [], asked: [], words: label };
   if (entries.length > 0) return { blocks: entries, asked: [] };
   if (type === 'digest') return { blocks: [], asked: [], words: newsIn(said, receiver) };
   if (type === 'pull-request') {

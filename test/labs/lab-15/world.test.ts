@@ -32,6 +32,10 @@ describe('steps', () => {
     ['split s3, timeout s1, propose, copy s1 s3', 'l1[1] f1[1] f1[1]'],
     ['stop s3, timeout s1, propose, restart s1, restart s3', 'f1[1] f1[1] f0[]'],
     ['hold, timeout s1, pass s1 s2', 'c1[] f1[] f0[]'],
+    ['hold, timeout s1, timeout s1, pass s1 s2 2', 'c2[] f2[] f0[]'],
+    ['cut s1 s3, late s1 s2, timeout s1, wait 0.4', 'c1[] f0[] f0[]'],
+    ['cut s1 s3, late s1 s2, timeout s1, wait 0.5', 'l1[] f1[] f0[]'],
+    ['cut s1 s3, mend s3 s1, timeout s1', 'l1[] f1[] f1[]'],
     ['slow, timeout s1', 'c1[] f0[] f0[]'],
     ['slow, timeout s1, wait 0.1', 'l1[] f1[] f1[]'],
   ])('%s', (steps, expected) => {

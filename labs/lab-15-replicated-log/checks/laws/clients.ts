@@ -110,5 +110,6 @@ export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Findin
       })),
     ],
     place: inService(isFromLog ? 'apply' : 'request'),
+    about: { node: from, event: at },
   };
 };
