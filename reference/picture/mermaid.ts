@@ -50,7 +50,8 @@ const isNotable = ({ landed, event }: Moment, { events }: Recording): boolean =>
   const hear = events[event];
   const say = hear?.on === 'hear' ? events[hear.of] : undefined;
   const isLate = say?.on === 'say' && (say.fate === 'comes late' || say.held === true);
-  return isLate || landed.some(({ as }) => as !== 'held');
+  const isChange = hear?.on === 'hear' && hear.reaction?.replica !== undefined;
+  return isLate || isChange || landed.some(({ as }) => as !== 'held');
 };
 
 const isShown = (moment: Moment, before: Moment | undefined, recording: Recording): boolean => {
@@ -60,7 +61,9 @@ const isShown = (moment: Moment, before: Moment | undefined, recording: Recordin
 };
 
 export const mermaidOf = (recording: Recording): string => {
-  const { names, events, finding, title } = recording;
+  const { events, finding, title } = recording;
+  const clients = events.flatMap((event) => (event.on === 'invoke' ? [event.node] : []));
+  const names = [...new Set([...recording.names, ...clients])];
   const { moments, bad } = momentsOf(recording);
   const wrong = bad === undefined ? undefined : moments[bad];
   const all = moments.filter(

@@ -16,7 +16,9 @@ export const listText = (items: readonly string[], max = 8): string => {
 };
 
 /** What a message says, where a picture shows who sends it to whom: `announces ann#1`. */
-export const labelText = ({ type, entries, ids, clock, ranges = [], otherwise }: Said): string => {
+export const labelText = (said: Said): string => {
+  const { type, entries, ids, clock, ranges = [], otherwise, text } = said;
+  if (text !== undefined) return text;
   const list = (items: readonly string[]): string => listText(items, 4);
   switch (type) {
     case 'announce':

@@ -1,6 +1,7 @@
 /** A client of a world. It has one open command at a time, and notes its history: each invocation and each result. */
 import type { Command, Effect, Operation } from '#contracts/raft.ts';
 import type { Timeline } from '../world/timeline.ts';
+import { operationText } from './describe.ts';
 import { nameOf, type Happening } from './run.ts';
 import type { Send } from './server.ts';
 
@@ -26,7 +27,8 @@ export const createClient = (name: string, timeline: Timeline<Happening>, send: 
         timeline.note({ on: 'invoke', node: name, operation });
       }
       if (!open) return;
-      for (const server of servers) send(name, server, open, { type: 'other', text: nameOf(open) });
+      const words = { text: nameOf(open), label: `${name}: ${operationText(open.operation)}` };
+      for (const server of servers) send(name, server, open, { type: 'other', ...words });
     },
     receive(from, answer) {
       if (answer.serial !== open?.serial) return;

@@ -27,7 +27,7 @@ const labelOf = (said: Said): string => {
     case 'AppendEntriesReply':
       return said.success ? `match ${said.matchIndex}` : 'refusal';
     case 'other':
-      return said.text.replace(/^the /, '');
+      return said.label ?? said.text;
   }
 };
 

@@ -77,7 +77,7 @@ export type Said =
   | Exclude<Message, AppendEntries>
   | (Omit<AppendEntries, 'entries'> & { readonly entries: readonly Entry[] })
   /** Between a client and a server, or of a type that the learner has added. No law reads it. */
-  | { readonly type: 'other'; readonly text: string };
+  | { readonly type: 'other'; readonly text: string; readonly label?: string };
 
 /** What makes a server act. `of` is the place of the message's `say` among the events. */
 export type Cause = { readonly node: string } & (

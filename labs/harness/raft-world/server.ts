@@ -15,6 +15,7 @@ import { createAccounts } from '#reference/layers/raft/accounts.ts';
 import { textOf, whileHearing } from '../world/hearing.ts';
 import { nextTimer, type Process } from '../world/loop.ts';
 import type { Timeline } from '../world/timeline.ts';
+import { resultText } from './describe.ts';
 import { effectsForm, MESSAGES, statusForm, type Form } from './forms.ts';
 import {
   CREDIT_LIMIT,
@@ -145,6 +146,7 @@ export const createServer = (options: ServerOptions): Server => {
           send(node, effect.client, effect, {
             type: 'other',
             text: `the answer to ${nameOf(effect)}`,
+            label: `to ${effect.client}: ${resultText(effect.result)}`,
           });
           break;
       }

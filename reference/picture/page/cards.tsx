@@ -5,6 +5,7 @@ import { listed } from '../sentences.ts';
 import { Buttons, type ButtonAction } from './buttons.tsx';
 import type { Layout } from './layout.ts';
 import { lookOf, type Look } from './look.ts';
+import { ServerCard } from './replicas/server.tsx';
 import { authorsOf, compactSlot, countOf, slotsOf, topsOf, type Slot } from './slots.ts';
 import { cutFrom } from './trouble.tsx';
 
@@ -63,7 +64,9 @@ export const Cards = ({ all, at, layout, ofNode }: CardsProps) => {
             <h3>
               <span>{name}</span> <Condition node={node} all={all} isShort={cardPx < 190} />
             </h3>
-            {areMany ? (
+            {node.replica ? (
+              <ServerCard replica={node.replica} />
+            ) : areMany ? (
               <Total {...given} />
             ) : isCompact || authors.length > ROWS_MAX ? (
               <CompactRows {...given} />
@@ -180,6 +183,8 @@ const Condition = ({
   if (!node.runs) return <small>stopped</small>;
   const others = cutFrom(node, all.recording);
   if (others.length === 0) return null;
+  if (node.replica && others.length === all.recording.names.length - 1)
+    return <small>cut off</small>;
   const short = others.length > 1 ? `${others.length} links` : others[0];
   return <small>{isShort ? `cut: ${short}` : `cut off from ${listed(others, 3)}`}</small>;
 };

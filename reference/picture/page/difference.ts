@@ -1,6 +1,7 @@
 /** Where two runs of one schedule begin to differ. Pure. */
+import { momentAt } from '../moments.ts';
 import type { Take } from '../recording.ts';
-import { momentsOf } from './moments.ts';
+import { momentsOf, opening } from './moments.ts';
 
 /** Where a run begins to differ from another one. */
 export interface Difference {
@@ -16,19 +17,42 @@ const stepsOf = ({ recording: { events } }: Take): string =>
 /** Whether both are runs of one schedule, so that their moments can be compared. */
 export const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
 
+/** What is compared. Two correct Rafts send different messages, so there only the changes of the servers count. */
+const sightsOf = ({
+  recording,
+}: Take): readonly { readonly event: number; readonly text: string }[] =>
+  recording.replicas
+    ? recording.events.flatMap((each, event) => {
+        const replica = 'reaction' in each && each.reaction.replica;
+        return replica ? { event, text: JSON.stringify([each.node, replica]) } : [];
+      })
+    : momentsOf(recording)
+        .moments.slice(0, -1)
+        .map(({ event, words }) => ({ event, text: words }));
+
 /**
  * Where a reader sees that a run differs from another one of the same schedule; undefined: nowhere, or there is none.
  * A name of a question or a timer that differs changes no moment.
  */
 export const differenceOf = (one: Take, other: Take | undefined): Difference | undefined => {
   if (!other || one === other || !areAlike(one, other)) return undefined;
-  const [{ moments }, { moments: others }] = [momentsOf(one.recording), momentsOf(other.recording)];
-  const first = moments.find(
-    ({ kind, words }, at) => kind !== 'end' && words !== others[at]?.words,
-  );
-  if (!first && others.length <= moments.length) return undefined;
+  const [sights, others] = [sightsOf(one), sightsOf(other)];
+  const first = sights.find(({ text }, at) => text !== others[at]?.text);
+  if (!first && others.length <= sights.length) return undefined;
   return {
-    event: (first ?? moments.at(-1)!).event,
+    event: first?.event ?? one.recording.events.length,
     words: `from here on "${other.label}" differs`,
   };
+};
+
+/** The moment of another run to compare with this one: at the same event, or for Raft at the end of the same step. */
+export const counterpartOf = (one: Take, at: number, other: Take): number => {
+  const { event, steps } = momentsOf(one.recording).moments[at]!;
+  const { moments } = momentsOf(other.recording);
+  if (other.recording.replicas)
+    return Math.max(
+      0,
+      moments.findLastIndex((each) => each.steps <= steps),
+    );
+  return areAlike(one, other) ? momentAt(moments, event) : opening(other.recording);
 };

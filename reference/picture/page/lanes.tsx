@@ -10,6 +10,7 @@ import { DIFFERENCE_PX, STEP_PX, type Layout, type DrawingRow } from './layout.t
 import { toneOf } from './headline.ts';
 import { lookOf, type Look } from './look.ts';
 import { Note } from './note.tsx';
+import { LeaderLines, ServerChange } from './replicas/server.tsx';
 import { Trouble } from './trouble.tsx';
 import { Waiting } from './waiting.tsx';
 import type { Span } from './window.ts';
@@ -70,6 +71,9 @@ export const Lanes = (props: LanesProps) => {
           ))}
           {lanes.map(({ x }) => (
             <line key={x} class="lane" x1={x} x2={x} y1={fromPx} y2={toPx} />
+          ))}
+          {shown.map((row) => (
+            <LeaderLines key={row.first} {...{ all, layout, row }} />
           ))}
           {shown.map((row) => (
             <RowLines key={row.first} row={row} all={all} layout={layout} />
@@ -187,6 +191,7 @@ const RowWords = ({
   if (kind === 'step') return across(isWait(moment, all) ? 'pause strong' : 'step', text);
   if (kind === 'pause' || kind === 'quiet' || kind === 'code') return across(kind, text);
   if (kind === 'end') return across(`end ${toneOf(all.recording)}`, text);
+  if (all.recording.replicas) return <ServerChange {...{ all, layout, row }} />;
   return (
     <>
       {kind === 'write' && across('step', text.replace(/: [^:]*$/, ''), STEP_PX)}

@@ -26,6 +26,8 @@ export interface End {
   readonly as: 'arrives' | 'lost' | 'waits';
   /** The moment at which that happens; that of the message, if it is lost or waits at once. */
   readonly moment: number;
+  /** A late copy arrives. */
+  readonly isCopy?: boolean;
 }
 
 export interface Arrow {
@@ -61,6 +63,9 @@ export const STEP_PX = 44;
 
 /** Room above the first moment that differs from another run. */
 export const DIFFERENCE_PX = 26;
+
+/** Room below an arrow for what it changes in a server. */
+const CHANGE_PX = 16;
 
 const HEIGHTS = {
   step: STEP_PX,
@@ -114,9 +119,12 @@ export const layoutOf = (
       rows[rows.length - 1] = { ...before, last: place };
     } else {
       if (isDifferent) top += DIFFERENCE_PX;
-      const height = isFolded ? HEIGHTS.quiet : heightOf(moment);
+      const event = recording.events[moment.event];
+      const changePx =
+        moment.kind === 'hear' && event?.on === 'hear' && event.reaction?.replica ? CHANGE_PX : 0;
+      const height = isFolded ? HEIGHTS.quiet : heightOf(moment) + changePx;
       const waits = moment.kind === 'say' && endsOf.get(moment.event)?.[0]?.as === 'waits';
-      const middle = top + (moment.kind === 'write' ? STEP_PX + 13 : height / 2);
+      const middle = top + (moment.kind === 'write' ? STEP_PX + 13 : (height - changePx) / 2);
       const bottom = top + height + (waits && !isFolded ? buttonsPx : 0);
       const row = rows.length;
       rows.push({ place: row, first: place, last: place, isFolded, top, height, bottom, middle });
@@ -161,13 +169,17 @@ const endsIn = ({
     if (kind !== 'hear' && kind !== 'miss') continue;
     const happened = events[event];
     if (happened?.on !== 'hear' && happened?.on !== 'miss') continue;
-    ends.get(happened.of)?.push({ as: kind === 'hear' ? 'arrives' : 'lost', moment: place });
+    ends.get(happened.of)?.push({
+      as: kind === 'hear' ? 'arrives' : 'lost',
+      moment: place,
+      isCopy: 'isCopy' in happened,
+    });
   }
   for (const [event, found] of ends) {
     const said = events[event];
-    if (found.length > 0 || said?.on !== 'say') continue;
+    if (found.some(({ isCopy }) => !isCopy) || said?.on !== 'say') continue;
     const as = said.fate === 'waits' || said.fate === 'comes late' ? 'waits' : 'lost';
-    found.push({ as, moment: momentAt(moments, event) });
+    found.unshift({ as, moment: momentAt(moments, event) });
   }
   return ends;
 };

@@ -16,13 +16,16 @@ export interface Look {
 const HUES = 7;
 const BLOCK_MAX_PX = 150;
 
+/** The class of the first, second, ... colour, from 0. */
+export const hueAt = (place: number): string => `hue${place % HUES}`;
+
 export const lookOf = (names: readonly string[], isCompact: boolean): Look => {
   const places = new Map(names.map((name, place) => [name, place]));
   const initials = new Map(names.map((name) => [name, /^./u.exec(name)?.[0] ?? '']));
   const areUnique = new Set(initials.values()).size === names.length;
   const initialOf = (author: string): string => (areUnique ? (initials.get(author) ?? '') : '');
   return {
-    hueOf: (author) => `hue${(places.get(author) ?? names.length) % HUES}`,
+    hueOf: (author) => hueAt(places.get(author) ?? names.length),
     initialOf,
     textOf(entry) {
       const initial = initialOf(partsOf(entry).author);

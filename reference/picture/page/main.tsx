@@ -2,11 +2,10 @@
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { PageContent } from '../drawing.ts';
-import { momentAt } from '../moments.ts';
 import type { Take } from '../recording.ts';
-import { areAlike } from './difference.ts';
+import { counterpartOf } from './difference.ts';
 import { Illustrations } from './drawings/illustrations.tsx';
-import { Choice, differenceOf, momentsOf, opening, Story, useKeys, View } from './view.tsx';
+import { Choice, differenceOf, opening, Story, useKeys, View } from './view.tsx';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
 import './picture.css';
 // oxlint-disable-next-line import/no-unassigned-import -- as above
@@ -28,13 +27,9 @@ const Page = ({ takes }: { readonly takes: readonly Take[] }) => {
   const other = (chosen + 1) % takes.length;
   const differs = useMemo(() => differenceOf(takes[chosen]!, takes[other]), [takes, chosen]);
 
-  /** Another run: of the same schedule, at the same event. */
   const compare = (next: number): void => {
-    const there = takes[next]!.recording;
-    const { event } = momentsOf(recording).moments[at]!;
-    const isSame = areAlike(takes[chosen]!, takes[next]!);
     setChosen(next);
-    choose(isSame ? momentAt(momentsOf(there).moments, event) : opening(there));
+    choose(counterpartOf(takes[chosen]!, at, takes[next]!));
   };
   useKeys({ c: takes.length > 1 ? () => compare(other) : undefined });
 

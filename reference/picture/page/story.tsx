@@ -6,22 +6,26 @@ import type { Recording } from '../recording.ts';
 import { capital, stepSentence } from '../sentences.ts';
 import { headlineOf, seenIn, toneOf } from './headline.ts';
 import { momentsOf } from './moments.ts';
+import { History, Logs } from './replicas/overview.tsx';
 
 interface StoryProps {
   readonly recording: Recording;
   readonly at: number;
   readonly choose: (at: number) => void;
-  /** Between the reason and the steps, such as a choice of runs. */
+  /** Such as a choice of runs. It stands above what it changes most: the logs, or else the steps. */
   readonly children?: ComponentChildren;
 }
 
 export const Story = ({ recording, at, choose, children }: StoryProps) => {
-  const { title, finding, names } = recording;
+  const { title, finding, names, replicas } = recording;
   const seen = seenIn(recording);
   return (
     <>
       <p class="of">{title}</p>
       <h1 data-tone={toneOf(recording)}>{headlineOf(recording)}</h1>
+      {replicas && children}
+      <History {...{ recording, at, choose }} />
+      <Logs {...{ recording, at, choose }} />
       {seen !== undefined && <p class="because">Seen: {seen}.</p>}
       {finding?.because !== undefined && <p class="because">{capital(finding.because, names)}.</p>}
       {finding?.where !== undefined && (
@@ -29,7 +33,7 @@ export const Story = ({ recording, at, choose, children }: StoryProps) => {
           Look at <code>{finding.where}</code>
         </p>
       )}
-      {children}
+      {!replicas && children}
       <Steps recording={recording} at={at} choose={choose} />
     </>
   );

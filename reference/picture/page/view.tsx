@@ -24,6 +24,7 @@ export { Buttons, Choice, type ButtonAction } from './buttons.tsx';
 export { differenceOf, type Difference } from './difference.ts';
 export { useKeys, type Keys } from './keys.ts';
 export { momentsOf, opening } from './moments.ts';
+export { History, Logs } from './replicas/overview.tsx';
 export { Story } from './story.tsx';
 
 export interface ViewProps {
@@ -103,8 +104,11 @@ export const View = (props: ViewProps) => {
 
   // A page opens at its top, unless something is wrong further down. Whoever clicks sees where.
   const isSeen = useRef(all.bad === undefined);
+  const isUntouched = useRef(true);
   useEffect(() => {
     if (widthPx === 0) return;
+    isUntouched.current &&= at === all.bad;
+    if (isUntouched.current && hasOverviewAbove()) return;
     const stays = isSeen.current;
     isSeen.current = false;
     if (stays) return;
@@ -165,6 +169,12 @@ export const View = (props: ViewProps) => {
       <Bar {...{ all, at, layout, actions, differs, go }} />
     </div>
   );
+};
+
+/** On a phone, an overview shows the fault at the top of the page, and scrolling would hide it. */
+const hasOverviewAbove = (): boolean => {
+  const aside = document.querySelector('aside > .overview [data-wrong]')?.closest('aside');
+  return !!aside && getComputedStyle(aside).position === 'static';
 };
 
 /** The drawing on paper: it fits on A4 and on Letter. */
