@@ -1,5 +1,6 @@
 /** Chapter 16: figure 8 of the Raft paper, on three servers. Change the steps, and run it again. */
 import { logText } from '#labs/harness/raft-world/describe.ts';
+import { recordingOf } from '#labs/harness/raft-world/recording.ts';
 import { createWorld } from '#labs/harness/raft-world/world.ts';
 import { create as raft } from '#reference/layers/raft/raft.ts';
 import { create as service } from '#reference/layers/raft/service.ts';
@@ -25,3 +26,6 @@ for (const [stage, steps] of Object.entries(STAGES)) {
     console.log(`  ${shown} term ${term}  commitIndex ${commitIndex}`);
   }
 }
+
+/** The site draws this run. */
+export const recording = { ...recordingOf(world.run()), title: 'Figure 8' };

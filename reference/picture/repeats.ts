@@ -1,34 +1,38 @@
 /** The messages of a replicated log that only repeat an earlier one, as heartbeats do. Any number of them is one moment. */
 import type { Recording } from './recording.ts';
 
-export const REPEATS_SENTENCE = 'The same messages again. No server changes.';
+export const REPEATS_SENTENCE = 'The same messages again, and nothing changes.';
 
 /**
- * The places of messages that equal the last one in their direction since the last step, and have no new effect: their
- * receiver stays as it is, and sends only repeats itself. A message that was held back, or is at fault, is never one.
+ * The places of messages that were sent before in the same step, and have no new effect: their receiver stays as it is,
+ * and sends only repeats itself. A message that outlasts its step, or is part of the mistake, is never one.
  */
 export const repeatsIn = ({ replicas, events, finding }: Recording): ReadonlySet<number> => {
   const repeats = new Set<number>();
   if (!replicas) return repeats;
-  const lastByWay = new Map<string, string>();
+  const sent = new Set<string>();
+  let step = 0;
   /** The message to which a server is reacting. */
   let cause: number | undefined;
-  let isBad = false;
+  let isNews = false;
   for (const [place, event] of events.entries()) {
-    if (event.on === 'step') lastByWay.clear();
-    if (event.on === 'step' || event.on === 'act' || event.on === 'hear') {
+    if (event.on === 'step') {
+      [step, cause] = [place, undefined];
+      sent.clear();
+    }
+    if (event.on === 'act' || event.on === 'hear') {
       cause = event.on === 'hear' ? event.of : undefined;
-      isBad = place === finding?.about?.event;
+      isNews = place === finding?.about?.event || event.reaction?.replica !== undefined;
     }
-    if (event.on === 'hear' && (isBad || event.isCopy || event.reaction?.replica)) {
+    if ('of' in event && (event.of < step || (event.on === 'hear' && isNews)))
       repeats.delete(event.of);
-    }
+    if (event.on === 'return' && cause !== undefined) repeats.delete(cause);
     if (event.on !== 'say') continue;
-    const way = `${event.node} ${event.to}`;
-    const message = `${event.said.text} ${event.fate}`;
-    if (lastByWay.get(way) === message && !event.held && !isBad) repeats.add(place);
+    const message = `${event.node} ${event.to} ${event.said.text}`;
+    const isOver = event.fate === 'arrives' || event.fate === 'is lost';
+    if (sent.has(message) && isOver && !isNews) repeats.add(place);
     else if (cause !== undefined) repeats.delete(cause);
-    lastByWay.set(way, message);
+    sent.add(message);
   }
   return repeats;
 };

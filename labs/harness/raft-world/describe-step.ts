@@ -20,7 +20,7 @@ export const stepText = (step: string): string => {
     case 'restart':
       return `${first} restarts from what it has stored`;
     case 'split':
-      return `the network splits: ${listed(names)} against the rest`;
+      return `a new partition separates ${listed(names)} from the rest`;
     case 'heal':
       return 'the network heals';
     case 'slow':

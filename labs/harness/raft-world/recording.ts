@@ -45,7 +45,13 @@ export const recordingOf = (run: RaftRun): Omit<Recording, 'title' | 'finding'> 
   };
 
   const happeningOf = (event: Event, place: number): Happening => {
-    if (event.on === 'step') return stepEventOf(event.step, servers);
+    if (event.on === 'step') {
+      const { step } = event;
+      // A client with an open command begins no other one.
+      const isNew = events[place + 1]?.on === 'invoke';
+      const done = isNew ? step : step.replace(/^(?:pay (\w+) \w+ \d+|read (\w+))/, 'retry $1$2');
+      return { ...stepEventOf(done, servers), step };
+    }
     const { node } = event;
     switch (event.on) {
       case 'say': {

@@ -45,17 +45,15 @@ export const placesOf = ({ arrow, all, layout }: Pick<ArrowProps, 'arrow' | 'all
     toPx,
     direction,
     gapPx,
-    // A server sends to all others at once. Its arrows stay level up to here, so that their labels keep apart.
-    bendPx: all.recording.replicas && toPx - direction * Math.max(16, gapPx * 0.16),
     isLate: said.fate === 'comes late' || !!said.held,
   };
 };
 
-const line = (...points: readonly Point[]): string =>
+export const line = (...points: readonly Point[]): string =>
   `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 
 /** The point of an arrow that comes from `from`. */
-const tip = (from: Point, { x, y }: Point): string => {
+export const tip = (from: Point, { x, y }: Point): string => {
   const length = Math.hypot(x - from.x, y - from.y) || 1;
   const [along, across] = [(x - from.x) / length, (y - from.y) / length];
   const [left, right] = [1, -1].map((side) => ({
@@ -65,23 +63,23 @@ const tip = (from: Point, { x, y }: Point): string => {
   return line(left!, { x, y }, right!);
 };
 
-const CROSS = 'l12 12m0 -12l-12 12';
+export const CROSS = 'l12 12m0 -12l-12 12';
 
 /** How far a message gets that is lost: on narrow drawings there is no room for a word behind the cross. */
 const lostPx = (gapPx: number): number => gapPx * (gapPx < 170 ? 0.88 : 0.74);
 
 export const ArrowLines = (props: ArrowProps) => {
   const { arrow, all, layout, look } = props;
-  const { said, fromPx, toPx, direction, gapPx, bendPx, isLate } = placesOf(props);
+  const { said, fromPx, toPx, direction, gapPx, isLate } = placesOf(props);
   const begin = { x: fromPx + 6 * direction, y: arrow.top };
   const turn = { x: fromPx + direction * Math.max(30, gapPx * 0.2), y: arrow.top + 7 };
 
-  const pathOf = ({ as, moment, isCopy }: End) => {
+  const pathOf = ({ as, moment }: End) => {
     const { middle } = layout.rowOf(moment);
     const isLater = middle > arrow.top;
     if (as === 'waits') return { solid: line(begin, turn), ring: turn };
     if (as === 'lost') {
-      const x = bendPx ?? fromPx + direction * lostPx(gapPx);
+      const x = fromPx + direction * lostPx(gapPx);
       const end = { x, y: isLater ? middle : arrow.top + 7 };
       const cross = `M${end.x - 6} ${end.y - 6}${CROSS}`;
       const last = isLater ? { x: turn.x, y: middle - 8 } : begin;
@@ -98,8 +96,7 @@ export const ArrowLines = (props: ArrowProps) => {
       landedPx(layout),
     ).widthPx;
     const end = { x: toPx - direction * (landed.length > 0 ? blocks / 2 + 4 : 7), y: middle };
-    const bend = bendPx === undefined ? begin : { x: bendPx, y: turn.y };
-    if (!isLate && !isCopy) return { solid: line(begin, bend, end) + tip(bend, end) };
+    if (!isLate) return { solid: line(begin, end) + tip(begin, end) };
     const last = { x: turn.x, y: Math.max(turn.y, middle - 14) };
     return {
       solid: line(begin, turn) + line(last, end) + tip(last, end),
@@ -139,7 +136,7 @@ const FATE_WORDS: { readonly [fate: string]: string } = {
 
 export const ArrowLabel = (props: ArrowProps) => {
   const { arrow, all, at, layout, look } = props;
-  const { said: event, fromPx, toPx, direction, gapPx, bendPx, isLate } = placesOf(props);
+  const { said: event, fromPx, toPx, direction, gapPx, isLate } = placesOf(props);
   const { said, fate, to, node } = event;
   const end = arrow.ends[0]!;
   const hasArrived = end.as === 'arrives' && (end.moment <= at || arrow.moment > at);
@@ -163,15 +160,13 @@ export const ArrowLabel = (props: ArrowProps) => {
   const { middle } = layout.rowOf(end.moment);
   const part = (gapPx * 0.45) / Math.max(1, Math.abs(toPx - fromPx));
   const isFar = isLate && end.moment > arrow.moment;
-  const isLevel = isFar || end.as !== 'arrives' || bendPx !== undefined;
-  const y = isLevel ? arrow.top + 4 : arrow.top + (middle - arrow.top) * part;
+  const y = isFar || end.as !== 'arrives' ? arrow.top + 4 : arrow.top + (middle - arrow.top) * part;
   // What waits or comes late stands where it turns down, so the label begins at its lane.
   const isAside = isFar || end.as === 'waits';
   const side = isAside ? { 'data-from': direction > 0 ? 'left' : 'right' } : {};
+  const wantedPx = fromPx + direction * (isAside ? 20 : gapPx * 0.45);
   // Long words of a message near the edge stay in the drawing.
   const halfPx = isAside ? 0 : Math.min(layout.widthPx, 10 + 7 * (label.words?.length ?? 0)) / 2;
-  const roomPx = bendPx === undefined ? Infinity : Math.abs(bendPx - fromPx) - halfPx - 8;
-  const wantedPx = fromPx + direction * (isAside ? 20 : Math.min(roomPx, gapPx * 0.45));
   const x = Math.max(halfPx, Math.min(layout.widthPx - halfPx, wantedPx));
   const maxPx = gapPx * 0.62;
   return (
@@ -194,7 +189,7 @@ export const ArrowLabel = (props: ArrowProps) => {
         <div
           class="label"
           style={{
-            left: `${(bendPx ?? fromPx + direction * lostPx(gapPx)) + direction * 28}px`,
+            left: `${fromPx + direction * (lostPx(gapPx) + 28)}px`,
             top: `${Math.max(middle, arrow.top + 7)}px`,
           }}
         >

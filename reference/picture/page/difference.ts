@@ -15,7 +15,7 @@ const stepsOf = ({ recording: { events } }: Take): string =>
   JSON.stringify(events.flatMap((event) => (event.on === 'step' ? [event.step] : [])));
 
 /** Whether both are runs of one schedule, so that their moments can be compared. */
-export const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
+const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
 
 /** What is compared. Two correct Rafts send different messages, so there only the changes of the servers count. */
 const sightsOf = ({

@@ -10,6 +10,7 @@ import { DIFFERENCE_PX, STEP_PX, type Layout, type DrawingRow } from './layout.t
 import { toneOf } from './headline.ts';
 import { lookOf, type Look } from './look.ts';
 import { Note } from './note.tsx';
+import { MessageLabels, MessageLines } from './replicas/message.tsx';
 import { LeaderLines, ServerChange } from './replicas/server.tsx';
 import { Trouble } from './trouble.tsx';
 import { Waiting } from './waiting.tsx';
@@ -37,6 +38,9 @@ export const Lanes = (props: LanesProps) => {
   const isNear = (top: number, bottom: number): boolean => bottom > span.from && top < span.to;
   const shown = rows.slice(rowAt(rows, span.from), rowAt(rows, span.to) + 1);
   const near = arrows.filter(({ top, bottom }) => isNear(top - 40, bottom + 40));
+  const [Lines, Label] = all.recording.replicas
+    ? [MessageLines, MessageLabels]
+    : [ArrowLines, ArrowLabel];
   const chosen = layout.rowOf(at);
   const laterPx = chosen.bottom + (at === all.bad ? notePx : 0);
   const waiting = near.filter(({ moment, ends }) => moment <= at && ends[0]?.as === 'waits');
@@ -79,7 +83,7 @@ export const Lanes = (props: LanesProps) => {
             <RowLines key={row.first} row={row} all={all} layout={layout} />
           ))}
           {near.map((arrow) => (
-            <ArrowLines key={arrow.event} {...{ arrow, all, at, layout, look }} />
+            <Lines key={arrow.event} {...{ arrow, all, at, layout, look }} />
           ))}
         </svg>
         <div
@@ -87,7 +91,7 @@ export const Lanes = (props: LanesProps) => {
           style={{ top: `${laterPx}px`, height: `${Math.max(0, heightPx - laterPx)}px` }}
         />
         {near.map((arrow) => (
-          <ArrowLabel key={arrow.event} {...{ arrow, all, at, layout, look }} />
+          <Label key={arrow.event} {...{ arrow, all, at, layout, look }} />
         ))}
         {shown.map((row) => (
           <RowWords key={row.first} at={at} row={row} all={all} layout={layout} look={look} />

@@ -64,9 +64,6 @@ export const STEP_PX = 44;
 /** Room above the first moment that differs from another run. */
 export const DIFFERENCE_PX = 26;
 
-/** Room below an arrow for what it changes in a server. */
-const CHANGE_PX = 16;
-
 const HEIGHTS = {
   step: STEP_PX,
   write: STEP_PX + 34,
@@ -80,8 +77,20 @@ const HEIGHTS = {
   end: 52,
 } as const;
 
-const heightOf = ({ kind, landed }: Moment): number =>
-  kind === 'hear' && landed.length > 0 ? 38 : HEIGHTS[kind];
+const sizeOf = (height: number, middlePx = height / 2) => ({ height, middlePx });
+
+/** The height of a moment's row, and where in it arrows begin and end. `end` is that of the message that it sends. */
+const rowSizeOf = ({ moments, recording }: Moments, place: number, end: End | undefined) => {
+  const { kind, landed, event } = moments[place]!;
+  if (kind === 'write') return sizeOf(HEIGHTS.write, STEP_PX + 13);
+  if (!recording.replicas || !['say', 'hear', 'miss'].includes(kind)) {
+    return sizeOf(kind === 'hear' && landed.length > 0 ? 38 : HEIGHTS[kind]);
+  }
+  // Between servers, a message is drawn where it ends: with its label above it, and its effect below.
+  if (end && end.moment > place) return sizeOf(6);
+  const happened = recording.events[event];
+  return sizeOf(happened?.on === 'hear' && happened.reaction?.replica ? 50 : 28, 21);
+};
 
 interface Sizes {
   readonly widthPx: number;
@@ -119,12 +128,10 @@ export const layoutOf = (
       rows[rows.length - 1] = { ...before, last: place };
     } else {
       if (isDifferent) top += DIFFERENCE_PX;
-      const event = recording.events[moment.event];
-      const changePx =
-        moment.kind === 'hear' && event?.on === 'hear' && event.reaction?.replica ? CHANGE_PX : 0;
-      const height = isFolded ? HEIGHTS.quiet : heightOf(moment) + changePx;
-      const waits = moment.kind === 'say' && endsOf.get(moment.event)?.[0]?.as === 'waits';
-      const middle = top + (moment.kind === 'write' ? STEP_PX + 13 : (height - changePx) / 2);
+      const end = moment.kind === 'say' ? endsOf.get(moment.event)?.[0] : undefined;
+      const waits = end?.as === 'waits';
+      const { height, middlePx } = isFolded ? sizeOf(HEIGHTS.quiet) : rowSizeOf(all, place, end);
+      const middle = top + middlePx;
       const bottom = top + height + (waits && !isFolded ? buttonsPx : 0);
       const row = rows.length;
       rows.push({ place: row, first: place, last: place, isFolded, top, height, bottom, middle });

@@ -21,7 +21,7 @@ export const Note = ({ all, layout, boxRef }: NoteProps) => {
   const { recording, bad, moments } = all;
   const { finding, names } = recording;
   if (!finding || bad === undefined) return null;
-  const { headline, because, about } = finding;
+  const { headline, because, expected, about } = finding;
   const seen = seenIn(recording);
   const state = moments[bad]!.nodes.find(({ name }) => name === about?.node);
   const shouldEnter =
@@ -45,6 +45,7 @@ export const Note = ({ all, layout, boxRef }: NoteProps) => {
     >
       <strong>{capital(title, names)}.</strong>
       {seen !== undefined && ` Seen: ${seen}.`}
+      {recording.replicas && expected !== undefined && ` Expected: ${expected}.`}
       {because !== undefined && ` ${capital(because, names)}.`}
     </div>
   );

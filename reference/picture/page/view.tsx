@@ -104,14 +104,13 @@ export const View = (props: ViewProps) => {
 
   // A page opens at its top, unless something is wrong further down. Whoever clicks sees where.
   const isSeen = useRef(all.bad === undefined);
-  const isUntouched = useRef(true);
+  const opened = useMemo(() => ({ at, isUntouched: !ofMessage }), [all]);
   useEffect(() => {
     if (widthPx === 0) return;
-    isUntouched.current &&= at === all.bad;
-    if (isUntouched.current && hasOverviewAbove()) return;
     const stays = isSeen.current;
     isSeen.current = false;
-    if (stays) return;
+    opened.isUntouched &&= at === opened.at;
+    if (stays || (opened.isUntouched && hasOverviewAbove())) return;
     const row = rowOf(at);
     const above = top.current?.offsetHeight ?? 0;
     const fieldPx = (field.current?.getBoundingClientRect().top ?? 0) + scrollY;
@@ -171,9 +170,9 @@ export const View = (props: ViewProps) => {
   );
 };
 
-/** On a phone, an overview shows the fault at the top of the page, and scrolling would hide it. */
+/** On a phone, an overview shows the whole run at the top of the page, and scrolling would hide it. */
 const hasOverviewAbove = (): boolean => {
-  const aside = document.querySelector('aside > .overview [data-wrong]')?.closest('aside');
+  const aside = document.querySelector('.overview')?.closest('aside');
   return !!aside && getComputedStyle(aside).position === 'static';
 };
 

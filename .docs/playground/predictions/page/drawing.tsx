@@ -5,6 +5,7 @@ import { Cards } from '../../../../reference/picture/page/cards.tsx';
 import { Lanes } from '../../../../reference/picture/page/lanes.tsx';
 import { layoutOf } from '../../../../reference/picture/page/layout.ts';
 import { momentsOf } from '../../../../reference/picture/page/moments.ts';
+import { Logs } from '../../../../reference/picture/page/replicas/overview.tsx';
 import { useSize } from '../../../../reference/picture/page/window.ts';
 import type { Recording } from '../../../../reference/picture/recording.ts';
 
@@ -16,10 +17,16 @@ export const Drawing = ({ recording }: { readonly recording: Recording }) => {
   const { widthPx } = useSize(field);
   const layout = useMemo(() => layoutOf(all, { widthPx, notePx: 0, buttonsPx: 0 }), [all, widthPx]);
   const { rows, heightPx } = layout;
-  const go = (row: number): void => choose(rows[row]?.last ?? at);
+  const show = (moment: number): void => {
+    choose(moment);
+    const row = field.current?.querySelectorAll('.row')[layout.rowOf(moment).place];
+    row?.scrollIntoView({ block: 'nearest' });
+  };
+  const go = (row: number): void => show(rows[row]?.last ?? at);
   const span = { from: 0, to: heightPx };
   return (
     <section class="drawing" aria-label="The run as a drawing">
+      <Logs {...{ recording, at }} choose={show} />
       <div class="top">{widthPx > 0 && <Cards {...{ all, at, layout }} />}</div>
       <div class="field" ref={field} style={{ height: `${heightPx}px` }}>
         {widthPx > 0 && (

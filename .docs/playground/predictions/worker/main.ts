@@ -1,4 +1,7 @@
-/** Runs a program in a worker, and reports what it prints. The program has ended when its top level has ended. */
+/**
+ * Runs a program in a worker, and reports what it prints, and the `recording` that it exports. The program has ended
+ * when its top level has ended.
+ */
 import { unsupported } from '../../stand-ins/unsupported.ts';
 import { report } from './report.ts';
 
@@ -9,5 +12,6 @@ Object.assign(console, {
   log: (...values: unknown[]) => report({ on: 'print', text: `${values.map(textOf).join(' ')}\n` }),
 });
 
-await import('program');
+const { recording } = await import('program');
+if (recording) report({ on: 'draw', recording });
 report({ on: 'end' });

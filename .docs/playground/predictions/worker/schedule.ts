@@ -13,4 +13,5 @@ const first = run.events.findIndex(({ on }) => on === 'step');
 for (const { atMs = 0, text } of linesOf(run.events.slice(first))) {
   report({ on: 'print', text: `t=${(atMs / 1_000).toFixed(1)} s  ${text}\n` });
 }
-report({ on: 'draw', recording: { ...recordingOf(run), title: given.steps.join(', ') } });
+
+export const recording = { ...recordingOf(run), title: given.steps.join(', ') };

@@ -17,7 +17,7 @@ export const Log = ({ replica, wrong = 0, blocksMax = Infinity }: LogProps) => {
   const blocks = blocksOf(replica);
   return (
     <span class="log">
-      {blocks.length === 0 && <small>empty</small>}
+      {blocks.length === 0 && <small>empty log</small>}
       {blocks.length > blocksMax && <small>…</small>}
       {blocks.slice(-blocksMax).map(({ index, count, term, isCommitted }) => {
         const command = replica.log[index - 1]!.replace(/^\d+:/, '');

@@ -1,9 +1,7 @@
 /** A whole run of a replicated log at a glance. A click chooses that moment of the drawing. */
 import { useMemo } from 'preact/hooks';
-import { counted } from '#reference/terminal/printable.ts';
 import { momentAt } from '../../moments.ts';
 import type { Recording } from '../../recording.ts';
-import { listed } from '../../sentences.ts';
 import { momentsOf } from '../moments.ts';
 import { blocksOf } from './blocks.ts';
 import { callsOf } from './calls.ts';
@@ -20,19 +18,12 @@ const STAGES_MAX = 6;
 /** With a longer log, a stage needs the whole width. */
 const BLOCKS_MAX = 4;
 
-/** The logs stage by stage, as in figure 8 of the paper: the last stages up to the damage, or up to the end. */
+/** The logs stage by stage, as in figure 8 of the paper. */
 export const Logs = ({ recording, at, choose }: OverviewProps) => {
   const all = momentsOf(recording);
-  const { moments, bad = Infinity } = all;
+  const { moments, bad } = all;
   const stages = useMemo(() => stagesOf(all), [all]);
-  const damage = stages.findIndex(({ lost }) => lost.size > 0);
-  const until =
-    1 +
-    Math.max(
-      damage,
-      stages.findLastIndex((stage) => stage.isBad || stage.at <= bad),
-    );
-  const shown = stages.slice(0, until).slice(-STAGES_MAX);
+  const shown = stages.slice(-STAGES_MAX);
   if (shown.length === 0) return null;
   const isWide = shown.some((stage) =>
     moments[stage.at]!.nodes.some(({ replica }) => blocksOf(replica!).length > BLOCKS_MAX),
@@ -41,17 +32,21 @@ export const Logs = ({ recording, at, choose }: OverviewProps) => {
     <section class="overview">
       <h2>
         The logs, step by step
-        {until > STAGES_MAX &&
-          ` (after ${counted(until - STAGES_MAX, 'earlier change', 'earlier changes')})`}
+        {stages.length > STAGES_MAX && ` (the last ${STAGES_MAX} of ${stages.length})`}
       </h2>
       <div class="stages" data-wide={isWide || undefined}>
-        {shown.map(({ words, at: last, isBad, lost }) => (
+        {shown.map(({ words, at: last, lost }) => (
           <button
             type="button"
             key={last}
-            data-wrong={isBad || lost.size > 0 || undefined}
+            data-wrong={last === bad || !!lost || undefined}
             aria-current={last === at || undefined}
-            onClick={() => choose(last)}
+            onClick={() => {
+              choose(last);
+              // A page opens at that moment, so choosing it again would move nothing.
+              if (last === bad)
+                document.querySelector('.note')?.scrollIntoView({ block: 'center' });
+            }}
           >
             <span>{words}</span>
             {moments[last]!.nodes.map(({ name, runs, replica }) => (
@@ -62,13 +57,14 @@ export const Logs = ({ recording, at, choose }: OverviewProps) => {
                 >
                   {name}
                 </span>
-                <Log replica={replica!} wrong={lost.get(name)} />
+                <Log replica={replica!} wrong={lost?.node === name ? lost.index : undefined} />
                 {runs && replica!.role === 'leader' && <small>leader</small>}
               </span>
             ))}
-            {isBad && <strong>The mistake is here</strong>}
-            {lost.size > 0 && (
-              <strong>A committed entry is gone from {listed([...lost.keys()])}</strong>
+            {lost ? (
+              <strong>{lost.node} loses a committed entry</strong>
+            ) : (
+              last === bad && moments[last]!.kind !== 'end' && <strong>The mistake is here</strong>
             )}
           </button>
         ))}

@@ -1,46 +1,55 @@
 /** The logs of all servers after each step that changes one of them. Pure. */
-import type { Moments } from '../../moments.ts';
+import type { Moment, Moments } from '../../moments.ts';
 import { isSameLog } from './blocks.ts';
 
 export interface Stage {
   /** The step, or the election that it causes, as a sentence without its full stop. */
   readonly words: string;
-  /** The place of the moment with its last change. */
+  /** The place of the moment that is shown. */
   readonly at: number;
-  /** The first moment that is wrong lies in this step. */
-  readonly isBad: boolean;
-  /** By server, the index of an entry that it loses here, although some server has committed it. */
-  readonly lost: ReadonlyMap<string, number>;
+  /** The index of an entry that a server loses at this moment, although some server has committed it. */
+  readonly lost?: { readonly node: string; readonly index: number };
 }
 
-/** Empty for a run without logs. If servers begin with entries, that is the first stage. */
-export const stagesOf = ({ recording, moments, bad }: Moments): readonly Stage[] => {
+const hasEntries = ({ nodes }: Moment): boolean => nodes.some(({ replica }) => replica?.log.length);
+
+/**
+ * Each stage shows the last change of its step. If the run has a mistake, that moment is the last stage, unless the loss
+ * of a committed entry follows. Empty for a run without entries.
+ */
+export const stagesOf = ({ recording, moments, bad = Infinity }: Moments): readonly Stage[] => {
   const replicas = new Map(Object.entries(recording.replicas ?? {}));
-  const stages = new Map<number, Stage>();
   const committed: string[] = [];
   let words = 'At the beginning';
-  if ([...replicas.values()].some(({ log }) => log.length > 0)) {
-    stages.set(0, { words, at: 0, isBad: false, lost: new Map() });
-  }
+  const stages: Stage[] = hasEntries(moments[0]!) ? [{ words, at: 0 }] : [];
+
+  const add = (stage: Stage): void => {
+    const last = stages.at(-1)?.at ?? 0;
+    const isSameStep = moments[last]!.steps === moments[stage.at]!.steps;
+    if (isSameStep && last > 0 && last !== bad) stages.pop();
+    stages.push(stage);
+  };
+
   for (const [at, moment] of moments.entries()) {
-    const { kind, steps, node = '', nodes } = moment;
+    const { kind, node = '', nodes } = moment;
     if (kind === 'step') words = moment.words.replace(/\.$/, '');
+    if (kind === 'end') words = 'In the end';
     const before = replicas.get(node);
-    const after = before && nodes.find(({ name }) => name === node)?.replica;
-    if (!after || after === before) continue;
-    replicas.set(node, after);
-    if (after.role === 'leader' && before.role !== 'leader')
+    const after = nodes.find(({ name }) => name === node)?.replica;
+    if (after) replicas.set(node, after);
+    if (after?.role === 'leader' && before?.role !== 'leader')
       words = `${node} wins term ${after.term}`;
-    if (isSameLog(before, after)) continue;
-    const lost = new Map(stages.get(steps)?.lost);
+    if (!before || !after || isSameLog(before, after)) {
+      if (at === bad && at > 0 && stages.length > 0) add({ words, at });
+      continue;
+    }
     const gone = committed.findIndex(
       (entry, place) => before.log[place] === entry && after.log[place] !== entry,
     );
-    // A correct server can lose in a crash what it has neither stored nor acknowledged.
-    if (gone >= 0 && bad !== undefined) lost.set(node, gone + 1);
+    const isDamage = gone >= 0 && at >= bad;
+    add({ words, at, ...(isDamage && { lost: { node, index: gone + 1 } }) });
+    if (isDamage) return stages;
     committed.push(...after.log.slice(committed.length, after.commitIndex));
-    const wrong = moments[bad ?? -1];
-    stages.set(steps, { words, at, isBad: wrong?.steps === steps && wrong.kind !== 'end', lost });
   }
-  return [...stages.values()];
+  return stages.filter(({ at }) => at <= bad);
 };
