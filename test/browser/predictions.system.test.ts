@@ -78,6 +78,14 @@ describe.skipIf(browserMissing)('the page of the predictions', () => {
     expect(page.complaints).toEqual([]);
   });
 
+  it('draws figure 8, in which nothing is committed', async () => {
+    await choose('16');
+    await page.click('main form button');
+    expect(await shown('.stages')).toMatch(/s1 wins term 3.*s3 wins term 4/);
+    expect(await textOf('.stages [data-committed]')).toBeUndefined();
+    expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+  });
+
   it('says that a recorded output was not run', async () => {
     await choose('03');
     expect(await textOf('main form')).toContain('needs a real TCP socket');

@@ -18,7 +18,7 @@ import { judgeEvent } from './invariants.ts';
 import { createHistory, updateHistories, type NodeHistory } from './history.ts';
 import { whyEndless, whyNotQuiescent, whyStuck } from './quiescence.ts';
 import { withPrints } from './prints.ts';
-import { endOf } from '../world/steps.ts';
+import { endOf } from './recording.ts';
 import { sendOf, type Entry, type Event, type Play, type WorldRun } from './run.ts';
 import { TRACE_MAX, chainTo, concerns, entriesOf, traceOf } from './trace.ts';
 import { linesOf } from './describe-event.ts';

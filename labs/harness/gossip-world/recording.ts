@@ -5,6 +5,8 @@ import { endOf } from '../world/steps.ts';
 import { stepEventOf } from './describe-step.ts';
 import type { Play, WorldRun } from './run.ts';
 
+export { endOf };
+
 const eventOf = (event: WorldRun['events'][number]): Event => {
   if (event.on === 'step') return { ...event, ...stepEventOf(event.step) };
   if (event.on !== 'state') return event;

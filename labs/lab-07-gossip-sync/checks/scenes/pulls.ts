@@ -1,5 +1,5 @@
 /** The scenes of 07.7: when digests are sent, and which answers to a pull count. */
-import { endOf } from '#labs/harness/world/steps.ts';
+import { endOf } from '#labs/harness/gossip-world/recording.ts';
 import { noListenerLeftOut } from './listeners.ts';
 import {
   announces,

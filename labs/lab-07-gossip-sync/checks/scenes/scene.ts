@@ -10,8 +10,7 @@ import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { placedBy } from '#labs/harness/gossip-world/playing.ts';
 import { withPrints } from '#labs/harness/gossip-world/prints.ts';
-import { recordingOf } from '#labs/harness/gossip-world/recording.ts';
-import { endOf } from '#labs/harness/world/steps.ts';
+import { endOf, recordingOf } from '#labs/harness/gossip-world/recording.ts';
 import {
   namedIn,
   type Entry,
