@@ -9,10 +9,10 @@ import { Logs } from '../../../../reference/picture/page/replicas/overview.tsx';
 import { useSize } from '../../../../reference/picture/page/window.ts';
 import type { Recording } from '../../../../reference/picture/recording.ts';
 
-/** Opens at the last moment. */
+/** Opens at the last moment. A replicated log opens at the first, because its stages show the end. */
 export const Drawing = ({ recording }: { readonly recording: Recording }) => {
   const all = momentsOf(recording);
-  const [at, choose] = useState(all.moments.length - 1);
+  const [at, choose] = useState(recording.replicas ? 0 : all.moments.length - 1);
   const field = useRef<HTMLDivElement>(null);
   const { widthPx } = useSize(field);
   const layout = useMemo(() => layoutOf(all, { widthPx, notePx: 0, buttonsPx: 0 }), [all, widthPx]);

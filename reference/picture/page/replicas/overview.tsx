@@ -3,7 +3,6 @@ import { useMemo } from 'preact/hooks';
 import { momentAt } from '../../moments.ts';
 import type { Recording } from '../../recording.ts';
 import { momentsOf } from '../moments.ts';
-import { blocksOf } from './blocks.ts';
 import { callsOf } from './calls.ts';
 import { hueOfTerm, Legend, Log } from './log.tsx';
 import { stagesOf } from './stages.ts';
@@ -16,7 +15,7 @@ interface OverviewProps {
 
 const STAGES_MAX = 6;
 /** With a longer log, a stage needs the whole width. */
-const BLOCKS_MAX = 4;
+const ENTRIES_MAX = 2;
 
 /** The logs stage by stage, as in figure 8 of the paper. */
 export const Logs = ({ recording, at, choose }: OverviewProps) => {
@@ -26,7 +25,7 @@ export const Logs = ({ recording, at, choose }: OverviewProps) => {
   const shown = stages.slice(-STAGES_MAX);
   if (shown.length === 0) return null;
   const isWide = shown.some((stage) =>
-    moments[stage.at]!.nodes.some(({ replica }) => blocksOf(replica!).length > BLOCKS_MAX),
+    moments[stage.at]!.nodes.some(({ replica }) => replica!.log.length > ENTRIES_MAX),
   );
   return (
     <section class="overview">
