@@ -1,5 +1,5 @@
 /** Where everything of a drawing stands, in pixels: a lane for each node, and time runs down. Pure. */
-import { momentAt, partsOf, type Moment, type Moments } from '../moments.ts';
+import { momentAt, partsOf, type Moments } from '../moments.ts';
 
 export interface Lane {
   readonly name: string;
