@@ -126,7 +126,7 @@ const SPECS = {
   // Its operands are read only to explain the mistake in `capstone with gossip, ledger, trust`.
   capstone: { takes: [], words: ['of', 'with', 'without', 'seed', 'json', 'stay'], operandsMax: 2 },
   replay: { takes: ['lab?'], words: ['of', 'as', 'json', 'play', ...FORMS, 'to'] },
-  play: { takes: ['lab'], words: ['of'] },
+  play: { takes: ['lab', 'check?'], words: ['of'] },
   name: { takes: [], words: [], whyNoLab: 'your name is the same in all labs' },
   help: { takes: ['lab?'], words: Object.keys(optionSpec) },
 } satisfies { readonly [action: string]: ActionSpec };
