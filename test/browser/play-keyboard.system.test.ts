@@ -4,7 +4,7 @@ import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { bundlePage } from '#reference/picture/document.ts';
 import { findLab } from '#labs/catalog.ts';
 import { openWorld } from '#labs/harness/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import { FIRST_STEPS, gossipRules } from '#labs/harness/play/gossip-rules.ts';
 import { startPlayServer } from '#labs/harness/play/server.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, ROOT, until } from '#test/support/command.ts';
@@ -20,6 +20,7 @@ const start = async (ready?: Promise<void>): Promise<Page> => {
   const lab = findLab('07')!;
   const folder = `${ROOT}/solutions/${lab.name}`;
   const world = openWorld({
+    rules: gossipRules(),
     lab,
     subject: { name: 'mine', folder, words: '', pathOf: (file: string) => file },
   });

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { bundlePage, type PageBundle } from '#reference/picture/document.ts';
 import { findLab } from '#labs/catalog.ts';
 import { openWorld } from '#labs/harness/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import { FIRST_STEPS, gossipRules } from '#labs/harness/play/gossip-rules.ts';
 import { startPlayServer } from '#labs/harness/play/server.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, ROOT, temporary, until } from '#test/support/command.ts';
@@ -41,7 +41,7 @@ const start = async () => {
   };
   edit(RIGHT, FAULTY);
   const subject = { name: 'mine', folder, words: '', pathOf: (file: string) => `mine/${file}` };
-  const world = openWorld({ lab, subject });
+  const world = openWorld({ lab, subject, rules: gossipRules() });
   closing.push(() => world.close());
   const beginning = {
     title: 'Lab 07, gossip sync',

@@ -17,7 +17,7 @@ import { EXAMPLE_TEST, isTestFile } from '../context/own-tests.ts';
 import { shown, type Places } from '../context/places.ts';
 import { SEED_FILE } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
-import { SCHEDULES_FILE } from '../gossip-world/own.ts';
+import { SCHEDULES_FILE } from '../world/schedules-file.ts';
 import { findExact, findSpelled } from '../grading/spelling.ts';
 import { missingTools } from './verdict/tools.ts';
 

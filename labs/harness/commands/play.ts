@@ -1,14 +1,59 @@
-/** `npm run lab 07 play`: the learner's nodes in the browser; with a token from that run on. */
+/** `play`: the learner's nodes in the browser; with a token or a check, from that run on. */
 import { Fault } from '#contracts/faults.ts';
+import type { OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
+import type { Scene } from '../grading/replay.ts';
+import { gossipRules } from '../play/gossip-rules.ts';
+import { raftRules } from '../play/raft-rules.ts';
+import type { Rules } from '../play/rules.ts';
 import { play as playIn } from '../play/play.ts';
 import { beginningOf } from '../gossip-world/own.ts';
 import type { Schedule } from '../gossip-world/draw.ts';
 import { withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
-import { sceneOfToken } from './scene.ts';
+import { gradeOnce } from './grade-lab.ts';
+import { refuseUndrawn, sceneOf, sceneOfToken } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
+import { openGrader } from './verdict/open-grader.ts';
+
+/** The run with which a play begins. */
+interface Opened extends Scene {
+  readonly hasFailed: boolean;
+}
+
+/** The run of the token, or the one that `html` draws for the check. undefined: neither is named. */
+const openRun = async (
+  grading: Grading,
+  { token }: LabRequest,
+  context: CommandContext,
+): Promise<Opened | undefined> => {
+  if (token !== undefined) return { ...(await sceneOfToken(token, grading)), hasFailed: true };
+  if (grading.check === undefined) return undefined;
+  await refuseUndrawn(grading, grading.check, 'html');
+  const grader = await openGrader(grading);
+  try {
+    const result = await gradeOnce(grader, grading, context);
+    const scene = await sceneOf(result, grading, 'html');
+    return { ...scene, hasFailed: result.checks.some(({ verdict }) => verdict === 'fail') };
+  } finally {
+    await grader.close();
+  }
+};
+
+const rulesOf = (isRaft: boolean, opened: Opened | undefined, isOwn: boolean): Rules => {
+  if (!opened) return isRaft ? raftRules() : gossipRules();
+  const { check, input, hasFailed } = opened;
+  if (!('steps' in (input as object))) {
+    throw new Fault(
+      'usage',
+      'this run is a scene, and play takes only schedules: use html or text',
+    );
+  }
+  // The ending of an own schedule is added to whatever is played.
+  if (!isRaft) return gossipRules(isOwn ? (input as Schedule) : beginningOf(input as Schedule));
+  return raftRules({ ...(input as OwnSchedule), ...(hasFailed && !isOwn && { check: check.id }) });
+};
 
 /** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */
 export const play = async (
@@ -18,21 +63,13 @@ export const play = async (
 ): Promise<number> => {
   const { lab } = grading;
   const { own } = await lab.checkpoint();
-  if (!own) throw new Fault('usage', `lab ${lab.number} cannot be played by hand; lab 07 can`);
+  if (!own)
+    throw new Fault('usage', `lab ${lab.number} cannot be played by hand; labs 07 and 15 can`);
   const subject = withFolder(grading.subject, 'play');
   if (subject.isCopy) context.note('this is a copy: edits are not loaded, and no schedule is kept');
   const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
   if (restored !== undefined) context.note(restored);
-  if (request.token === undefined) return playIn({ lab, subject, context });
-  const { check, input } = await sceneOfToken(request.token, grading);
-  const schedule = input as Schedule;
-  if (!('steps' in schedule)) {
-    throw new Fault(
-      'usage',
-      'this run is a scene, and play takes only schedules: use html or text',
-    );
-  }
-  // The ending of an own schedule is added to whatever is played.
-  const { names, steps } = check === own.check ? schedule : beginningOf(schedule);
-  return playIn({ lab, subject, context, names, steps });
+  const opened = await openRun(grading, request, context);
+  const rules = rulesOf(lab.layer === 'raft', opened, opened?.check === own.check);
+  return playIn({ lab, subject, context, rules });
 };

@@ -9,15 +9,19 @@
  * with one more entry by each node; and with digests alone.
  */
 import type { Check, Kept, OwnInputs } from '#checkpoint';
+import {
+  contentOf,
+  fileReader,
+  SCHEDULES_FILE,
+  whyTooLong,
+  wordsIn,
+} from '../world/schedules-file.ts';
 import { healed, smallerSchedules, type Schedule } from './draw.ts';
 import type { Law } from './playing.ts';
 import { numberOf, stepOf } from './step-numbers.ts';
 import { NAMES, readStep, type Name, type Step } from './step.ts';
 
-export const SCHEDULES_FILE = 'schedules.txt';
-
-/** Of one file, of one schedule, and the seconds that one may wait in all. */
-const SCHEDULES_MAX = 50;
+/** Of one schedule, and the seconds that it may wait in all. */
 const STEPS_MAX = 200;
 const SECONDS_MAX = 3_600;
 
@@ -98,19 +102,9 @@ export const lineOf = ({ names, steps }: Pick<Schedule, 'names' | 'steps'>): str
 
 const NO_LINK = /\(no (?:connection|link) between (.*?)\)/;
 
-const wordsIn = (text: string): string[] =>
-  text
-    .split(',')
-    .map((each) => each.trim().replaceAll(/\s+/g, ' '))
-    .filter((each) => each !== '');
-
 /** A schedule, or why the line has none. */
 export const readLine = (line: string): Beginning | string => {
-  // A line that is copied from a failure can begin with its name there.
-  const text = line
-    .toLowerCase()
-    .replace(/#.*/, '')
-    .replace(/^\s*input\s/, '');
+  const text = contentOf(line).toLowerCase();
   const [before, after] = text.includes(':') ? text.split(/:(.*)/) : ['', text];
   const named = wordsIn(before!.replace(NO_LINK, ''));
   const names =
@@ -126,23 +120,7 @@ export const readLine = (line: string): Beginning | string => {
     return `"${wrong}" is no step among ${names.join(', ')}; steps look like write ann, lose ann ben, wait 5, with a comma between them${isLong || ''}`;
   }
   if (steps.length === 0) return 'there is no step in it';
-  if (steps.length > STEPS_MAX) return `it has ${steps.length} steps; ${STEPS_MAX} are the most`;
-  const seconds = steps.reduce((sum, step) => sum + Number(/^wait (.*)/.exec(step)?.[1] ?? 0), 0);
-  if (seconds > SECONDS_MAX) return `it waits for ${seconds} s; ${SECONDS_MAX} s are the most`;
-  return { names, steps: steps as Step[] };
-};
-
-/** The schedules in a text, or its first line that is none. */
-const readAll = (text: string): ReturnType<OwnInputs['read']> => {
-  const schedules: Beginning[] = [];
-  for (const [index, line] of text.split('\n').entries()) {
-    if (/^\s*(?:#|$)/.test(line)) continue;
-    const read =
-      schedules.length < SCHEDULES_MAX ? readLine(line) : `only ${SCHEDULES_MAX} are played`;
-    if (typeof read === 'string') return { line: index + 1, reason: read };
-    schedules.push(read);
-  }
-  return { inputs: [...schedules.map(withoutDigests), ...schedules.map(withDigests)] };
+  return whyTooLong(steps, STEPS_MAX, SECONDS_MAX) ?? { names, steps: steps as Step[] };
 };
 
 /** Fewer steps leave less to undo, so the ending is made anew. */
@@ -177,6 +155,9 @@ export const ownSchedules = (
   return {
     file: SCHEDULES_FILE,
     check: { ...check, smaller: (schedule) => smaller(schedule as Schedule) },
-    read: readAll,
+    read: fileReader(readLine, (lines) => [
+      ...lines.map(withoutDigests),
+      ...lines.map(withDigests),
+    ]),
   };
 };

@@ -1,6 +1,6 @@
 /** Another fate for a message of the past: the steps that would have given it. */
 import type { Event } from '#reference/picture/recording.ts';
-import type { Decision } from './letters.ts';
+import { settledBy, type Decision } from './letters.ts';
 import type { Turn } from './turns.ts';
 
 export interface Amendment {
@@ -28,9 +28,7 @@ export const amendmentsOf = (
   const stepOf = (place: number): number => stepEvents.findLastIndex((each) => each < place);
 
   if (said.held) {
-    const end = events.findIndex(
-      (each) => (each.on === 'hear' || each.on === 'miss') && each.of === of,
-    );
+    const end = events.findIndex((each) => settledBy(each) === of);
     const place = stepOf(end);
     const [verb = '', ...message] = (steps[place] ?? '').split(' ');
     if (!DECISIONS.includes(verb as Decision)) return [];

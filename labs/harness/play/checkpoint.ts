@@ -1,49 +1,67 @@
 /**
- * What a play asks of the learner's gossip, in the same child process and under the same limits as every check of
+ * What a play asks of the learner's code, in the same child process and under the same limits as every check of
  * the labs: to play some steps, as far as the code is written, and to hold as an own schedule does.
  */
 import { check, type Checkpoint } from '#checkpoint';
 import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
 import { own } from '#labs/lab-07-gossip-sync/checks/gossip.ts';
 import { playText } from '#labs/harness/gossip-world/laws.ts';
-import type { Play, WorldRun } from '#labs/harness/gossip-world/run.ts';
+import type { Play } from '#labs/harness/gossip-world/run.ts';
 import { createWorld } from '#labs/harness/gossip-world/world.ts';
-import { forgiving, type Thrown } from './forgiving.ts';
+import { lineOf, type OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
+import { own as raftOwn, playerOf } from '#labs/lab-15-replicated-log/checks/own.ts';
+import { forgivingParts } from './forgiving-raft.ts';
+import { createAttempts, forgiving, type Thrown } from './forgiving.ts';
 
 /** What came of some steps. */
 export interface Seen {
-  readonly run: WorldRun;
+  readonly run: unknown;
   /** The error that ended the run, or else the first task that is not written. */
   readonly thrown?: Thrown;
 }
 
-export const playCheck = check<Play, Seen>({
-  id: 'play',
+const UNJUDGED = {
   verb: 'implement',
   law: 'The steps are played',
   points: 0,
-  place: { file: 'gossip.ts', symbol: 'create' },
   hints: ['', '', ''],
   inputs: () => [],
+  judge: () => undefined,
+  proves: () => '',
+} as const;
+
+export const playCheck = check<Play, Seen>({
+  ...UNJUDGED,
+  id: 'play',
+  place: own.check.place,
   observe(parts, given, others) {
     const { gossip, ...layers } = adapter(parts);
-    const { create, thrown, isOver } = forgiving(gossip!);
-    const layersOf = () => ({ ...others, ...layers, gossip: create });
+    const attempts = createAttempts();
+    const layersOf = () => ({ ...others, ...layers, gossip: forgiving(gossip!, attempts) });
     const world = createWorld({ ...given, layersOf });
-    for (const step of given.steps) if (isOver() || !world.play(step)) break;
-    const found = thrown();
-    return { run: world.run(), ...(found && { thrown: found }) };
+    for (const step of given.steps) if (attempts.isOver() || !world.play(step)) break;
+    const thrown = attempts.thrown();
+    return { run: world.run(), ...(thrown && { thrown }) };
   },
-  judge: () => undefined,
   inputText: playText,
-  proves: () => '',
 });
 
-/** An own schedule, whose ending is part of it. */
-export const lastingCheck = own.check;
+export const raftPlayCheck = check<OwnSchedule, Seen>({
+  ...UNJUDGED,
+  id: 'play-raft',
+  place: raftOwn.check.place,
+  observe(parts, given, others, load) {
+    const attempts = createAttempts();
+    const loadCopy = load && (() => forgivingParts(load(), attempts));
+    const run = playerOf(given).observe(forgivingParts(parts, attempts), given, others, loadCopy);
+    const thrown = attempts.thrown();
+    return { run, ...(thrown && { thrown }) };
+  },
+  inputText: lineOf,
+});
 
 export const checkpoint: Checkpoint = {
-  checks: [playCheck, lastingCheck],
+  checks: [playCheck, own.check, raftPlayCheck, raftOwn.check],
   notCovered: '',
   reference: {},
 };

@@ -1,13 +1,14 @@
 /** Steps that decide about a message which waits, in words that say which message: `ann#1 arrives at ben`. */
 import type { Event } from '#reference/picture/recording.ts';
 import { listed } from '#reference/picture/sentences.ts';
-import type { Letter } from './letters.ts';
+import { settledBy, type Letter } from './letters.ts';
 
 type Say = Extract<Event, { readonly on: 'say' }>;
 type Message = Pick<Letter, 'from' | 'said'>;
 
 /** What a message is, and whether that is more than one thing. */
 const subjectOf = ({ from: node, said }: Message): readonly [string, boolean] => {
+  if (said.text !== undefined) return [`${said.text} from ${node}`, false];
   if (said.entries.length > 0) return [listed(said.entries), said.entries.length > 1];
   if (said.type === 'digest') return [`the digest of ${node}`, false];
   if (said.type.endsWith('request')) return [`the question of ${node}`, false];
@@ -38,10 +39,10 @@ const wordsOf = (verb: string, say: Say): string | undefined => {
 export const withDecisions = (events: readonly Event[]): readonly Event[] => {
   /** The places of messages that wait, in the order in which they were sent. */
   let waiting: readonly number[] = [];
-  const settle = (of: number): void => void (waiting = waiting.filter((each) => each !== of));
+  const settle = (of?: number): void => void (waiting = waiting.filter((each) => each !== of));
   return events.map((event, place) => {
     if (event.on === 'say' && event.held) waiting = [...waiting, place];
-    if (event.on === 'hear' || event.on === 'miss') settle(event.of);
+    if (event.on === 'hear' || event.on === 'miss') settle(settledBy(event));
     if (event.on !== 'step') return event;
     const [verb = '', from, to, count = '1'] = event.step.split(' ');
     const open = waiting.filter((of) => {

@@ -9,8 +9,9 @@ import type { ChildOutcome } from '../grading/wire.ts';
 
 export type Thrown = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
 
-export interface Forgiving {
-  readonly create: CreateGossip;
+/** Calls of the learner's code, and what they threw. */
+export interface Attempts {
+  readonly attempt: <Value>(act: () => Value, otherwise: Value) => Value;
   /** The first real error, or else the first task that was reached and is not written. */
   readonly thrown: () => Thrown | undefined;
   /** A real error was thrown. From then on no node does anything. */
@@ -35,7 +36,7 @@ const IDLE: Gossip = {
   elapsed: () => [],
 };
 
-export const forgiving = (create: CreateGossip): Forgiving => {
+export const createAttempts = (): Attempts => {
   let unfinished: Thrown | undefined;
   let error: Thrown | undefined;
 
@@ -45,12 +46,16 @@ export const forgiving = (create: CreateGossip): Forgiving => {
       return act();
     } catch (thrown) {
       const described = describeThrown(thrown);
-      if (described.kind === 'threw') error = described;
+      if (described.kind === 'threw') error ??= described;
       else unfinished ??= described;
       return otherwise;
     }
   };
 
+  return { attempt, thrown: () => error ?? unfinished, isOver: () => error !== undefined };
+};
+
+export const forgiving = (create: CreateGossip, { attempt }: Attempts): CreateGossip => {
   /** What a world asks of it. */
   const forgiveKnowledge = (knowledge: Knowledge): Knowledge =>
     ({
@@ -77,13 +82,9 @@ export const forgiving = (create: CreateGossip): Forgiving => {
     } as Gossip;
   };
 
-  return {
-    create(options) {
-      const gossip = attempt(() => create(options), IDLE);
-      // What is no gossip at all is noted by the world.
-      return typeof gossip === 'object' && gossip !== null ? forgive(gossip) : gossip;
-    },
-    thrown: () => error ?? unfinished,
-    isOver: () => error !== undefined,
+  return (options) => {
+    const gossip = attempt(() => create(options), IDLE);
+    // What is no gossip at all is noted by the world.
+    return typeof gossip === 'object' && gossip !== null ? forgive(gossip) : gossip;
   };
 };

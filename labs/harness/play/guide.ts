@@ -3,6 +3,7 @@ import type { Moment, Moments } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
 import { stepText } from '#labs/harness/gossip-world/describe-step.ts';
+import { stepText as raftStepText } from '#labs/harness/raft-world/describe-step.ts';
 import { lettersOf } from './letters.ts';
 
 const COUNTS = [
@@ -23,7 +24,10 @@ export const situationOf = (recording: Recording): string => {
 /** Steps after which nothing has been decided about a message. */
 const BEGINS = /^(?:hold|write)/;
 
-/** One sentence or two about what there is to do. */
+export const DECIDE =
+  'Decide about a message: deliver, lose, double or delay it. Or do something else first.';
+
+/** One sentence or two about what there is to do in gossip. */
 export const guideOf = (recording: Recording): string => {
   const { written, events } = recording;
   const letters = lettersOf(recording);
@@ -33,7 +37,7 @@ export const guideOf = (recording: Recording): string => {
     const isBeginning = events.every((event) => event.on !== 'step' || BEGINS.test(event.step));
     return isBeginning && entry !== undefined
       ? `${first.from} wrote ${entry} and announces it. Deliver a message, or lose it, and see what your nodes do.`
-      : 'Decide about a message: deliver, lose, double or delay it. Or do something else first.';
+      : DECIDE;
   }
   if (letters.length > 0) return 'The message arrives half a second late. Let time pass.';
   if (Object.keys(written).length === 0) return 'Let a node write an entry.';
@@ -72,13 +76,19 @@ export interface StepRow {
 
 export const stepRows = (
   steps: readonly string[],
-  { names, events }: Recording,
+  { names, events, replicas }: Recording,
 ): readonly StepRow[] => {
   const told = events.flatMap((event) => (event.on === 'step' ? [event.words] : []));
   return steps.flatMap((step, place): StepRow[] => {
     // That messages wait belongs to the play. Nobody can remove it.
     if (step === 'hold') return [];
     const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
-    return [{ place, count, text: capital(told[place] ?? stepText(step), names) }];
+    return [
+      {
+        place,
+        count,
+        text: capital(told[place] ?? (replicas ? raftStepText : stepText)(step), names),
+      },
+    ];
   });
 };

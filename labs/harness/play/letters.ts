@@ -1,5 +1,5 @@
 /** The messages of a recording that are still under way: those that wait for a decision, and those that come late. */
-import type { Fate, Recording, Said } from '#reference/picture/recording.ts';
+import type { Event, Fate, Recording, Said } from '#reference/picture/recording.ts';
 
 export interface Letter {
   /** The place of its `say` among the events. */
@@ -12,11 +12,13 @@ export interface Letter {
   readonly place: number;
 }
 
+/** The place of the message that arrives or is lost in this event. A late copy leaves the message itself where it is. */
+export const settledBy = (event: Event): number | undefined =>
+  event.on === 'miss' || (event.on === 'hear' && !event.isCopy) ? event.of : undefined;
+
 /** In the order in which they were sent. */
 export const lettersOf = ({ events }: Pick<Recording, 'events'>): readonly Letter[] => {
-  const over = new Set(
-    events.flatMap((event) => (event.on === 'hear' || event.on === 'miss' ? [event.of] : [])),
-  );
+  const over = new Set(events.map(settledBy));
   const places = new Map<string, number>();
   return events.flatMap((event, index): Letter[] => {
     if (event.on !== 'say' || over.has(index)) return [];

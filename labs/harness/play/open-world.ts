@@ -1,6 +1,6 @@
 /**
  * The world of a learner's folder. The steps are played as far as the code is written, and then as own schedules
- * are: as they stand, and with both endings. So what is found here is what `npm run lab 07` finds in `schedules.txt`.
+ * are. So what is found here is what the lab finds in `schedules.txt`.
  */
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import type { Lab } from '#labs/catalog.ts';
-import type { Check } from '#checkpoint';
 import type { FolderSubject } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
 import { whereText } from '../naming.ts';
@@ -17,20 +16,10 @@ import { judgeReply, type Judgement } from '../grading/judge.ts';
 import type { Where } from '../grading/result.ts';
 import { readText } from '../grading/source-text.ts';
 import type { Loaded } from '../grading/target.ts';
-import type { Schedule } from '../gossip-world/draw.ts';
-import {
-  ENDINGS,
-  lineOf,
-  readLine,
-  SCHEDULES_FILE,
-  withDigests,
-  withoutDigests,
-} from '../gossip-world/own.ts';
-import { foundIn, recordingOf } from '../gossip-world/recording.ts';
-import type { WorldRun } from '../gossip-world/run.ts';
-import { readStep, type Name, type Step } from '../gossip-world/step.ts';
-import { THREE_NODES } from '../gossip-world/three-nodes.ts';
-import { lastingCheck, playCheck, type Seen } from './checkpoint.ts';
+import { foundIn } from '../gossip-world/recording.ts';
+import type { Seen } from './checkpoint.ts';
+import type { Rules } from './rules.ts';
+import type { Turn } from './turns.ts';
 import { createPlayer, perform, smallest } from './player.ts';
 import { withDecisions } from './decisions.ts';
 import { createCheckWatcher } from './check-watcher.ts';
@@ -39,20 +28,12 @@ import type { PlayedSchedule, Problem, Whose, PlayWorld } from './world.ts';
 export interface PlayWorldOptions {
   readonly lab: Lab;
   readonly subject: FolderSubject;
-  readonly names?: readonly Name[];
+  readonly rules: Rules;
   /** Told in a line how saves are followed, where the system does not report them. */
   readonly note?: (line: string) => void;
 }
 
 const SEED = 'own';
-const isDeed = (step: Step): boolean => step !== 'hold';
-
-/** The lab's own check. It makes a schedule smaller as long as something is done in it. */
-const keptCheck: Check = {
-  ...lastingCheck,
-  smaller: (schedule) =>
-    lastingCheck.smaller!(schedule).filter((each) => (each as Schedule).steps.some(isDeed)),
-};
 
 /** Writes a line below the others, unless it stands there already. */
 const addLine = async (path: string, line: string): Promise<void> => {
@@ -62,7 +43,8 @@ const addLine = async (path: string, line: string): Promise<void> => {
 };
 
 export const openWorld = (options: PlayWorldOptions): PlayWorld => {
-  const { lab, subject, names = THREE_NODES, note = () => {} } = options;
+  const { lab, subject, rules, note = () => {} } = options;
+  const { playCheck, own } = rules;
   const title = `Lab ${lab.number}, a schedule of your own`;
   const players = {
     mine: createPlayer({
@@ -84,10 +66,12 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   };
   const saves = watchFolder(subject.folder, saved, note);
 
-  const readSteps = (steps: readonly string[]): readonly Step[] => {
-    const unknown = steps.find((step) => readStep(step, names) === undefined);
+  const readSteps = (steps: readonly string[]): Turn => {
+    const unknown = steps.find((step) => !rules.isStep(step));
     if (unknown !== undefined) throw new Fault('usage', `no step of a schedule: ${unknown}`);
-    return steps as readonly Step[];
+    const why = rules.whyTooLong?.(steps);
+    if (why) throw new Fault('usage', `This turn is too long: ${why}. Go back to an earlier step`);
+    return steps;
   };
 
   const shownWhere = (where: Where, whose: Whose): string =>
@@ -102,19 +86,19 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
     return { reason, where: shownWhere(where, whose), ...task };
   };
 
-  const recorded = (run: WorldRun): Recording => {
-    const recording = recordingOf(run);
+  const recorded = (run: unknown): Recording => {
+    const recording = rules.recordingOf(run);
     return { ...recording, title, events: withDecisions(recording.events) };
   };
-  const empty = recorded({ names, written: {}, events: [], endless: false, end: {} });
+  const empty = recorded(rules.emptyRun);
 
   /** Plays the steps; if the code comes to no end, as many of them as it can, by halves. */
   const see = async (
     loaded: Loaded,
-    steps: readonly Step[],
+    steps: Turn,
   ): Promise<{ readonly seen?: Seen; readonly judgement: Judgement }> => {
     const play = async (count: number) => {
-      const input = { names, steps: steps.slice(0, count), seed: SEED };
+      const input = rules.inputOf(steps.slice(0, count));
       const { reply, judgement } = await perform(loaded, playCheck, input);
       if (reply.kind !== 'observed') return { judgement };
       const seen = reply.observation as Seen;
@@ -137,22 +121,20 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
   const foresee = async (
     loaded: Loaded,
-    steps: readonly Step[],
+    steps: Turn,
     whose: Whose,
   ): Promise<Partial<PlayedSchedule>> => {
     let problem: Problem | undefined;
-    for (const ending of ENDINGS) {
-      const schedule = ending({ names, steps });
-      const { reply, judgement } = await perform(loaded, lastingCheck, schedule);
+    for (const { schedule, goesOn, isBeforeDigests } of rules.trialsOf(steps)) {
+      const { reply, judgement } = await perform(loaded, own.check, schedule);
       problem ??= problemIn(judgement, whose);
       if (!('finding' in judgement) || reply.kind !== 'observed') continue;
       const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
-      const recording = { ...recorded(reply.observation as WorldRun), finding: found };
-      const token =
-        whose === 'mine' ? writtenToken(lastingCheck, SEED, schedule, loaded) : undefined;
+      const recording = { ...recorded(reply.observation), finding: found };
+      const token = whose === 'mine' ? writtenToken(own.check, SEED, schedule, loaded) : undefined;
       return {
-        ...(schedule.ending.length === 0 ? { recording } : { outlook: found, ending: recording }),
-        ...(ending === withoutDigests && { isBeforeDigests: true }),
+        ...(goesOn ? { outlook: found, ending: recording } : { recording }),
+        ...(isBeforeDigests && { isBeforeDigests }),
         ...(token !== undefined && { token }),
       };
     }
@@ -160,14 +142,9 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   };
 
   /** The shortest schedule in which the lab's own check finds the fault; undefined if it finds none. */
-  const shortest = async (
-    loaded: Loaded,
-    given: readonly Step[],
-  ): Promise<Schedule | undefined> => {
-    // A fault that shows without any step needs one all the same, to be a schedule.
-    const steps = given.some(isDeed) ? given : [`write ${names[0]!}` as const];
-    for (const ending of [withoutDigests, withDigests]) {
-      const found = await smallest<Schedule>(loaded, keptCheck, ending({ names, steps }));
+  const shortest = async (loaded: Loaded, steps: Turn): Promise<unknown> => {
+    for (const schedule of rules.testsOf(steps)) {
+      const found = await smallest(loaded, own.check, schedule);
       if (found) return found;
     }
     return undefined;
@@ -193,11 +170,11 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
       const loaded = await players.mine.ready();
       const found = 'kind' in loaded ? undefined : await shortest(loaded, readSteps(given));
       if (!found) throw new Fault('usage', 'no fault is found in these steps now');
-      const line = lineOf(found);
-      const read = readLine(line);
-      if (typeof read === 'string') throw new Fault('usage', `this is no schedule: ${read}`);
-      await addLine(join(subject.folder, SCHEDULES_FILE), line);
-      return { line, file: subject.pathOf(SCHEDULES_FILE) };
+      const line = rules.lineOf(found);
+      const read = own.read(line);
+      if ('reason' in read) throw new Fault('usage', `this is no schedule: ${read.reason}`);
+      await addLine(join(subject.folder, own.file), line);
+      return { line, file: subject.pathOf(own.file) };
     },
     standing: () => checkWatcher.now(),
     saved(changed) {

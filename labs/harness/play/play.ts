@@ -1,4 +1,4 @@
-/** `npm run lab 07 play`: a page on this machine in which the learner's nodes run, until Ctrl-C. */
+/** `play`: a page on this machine in which the learner's nodes run, until Ctrl-C. */
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { bundlePage } from '#reference/picture/document.ts';
@@ -7,26 +7,19 @@ import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
 import { stop } from '../grading/bundle.ts';
-import type { Name } from '../gossip-world/step.ts';
-import { THREE_NODES } from '../gossip-world/three-nodes.ts';
 import { openWorld } from './open-world.ts';
 import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
+import type { Rules } from './rules.ts';
 import { startPlayServer } from './server.ts';
 
 export interface Playing {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly context: Pick<CommandContext, 'say' | 'note' | 'places'>;
-  /** What is played at the beginning: an entry of ann's whose announcements wait, if nothing else is said. */
-  readonly steps?: readonly string[];
-  /** Who takes part in them. */
-  readonly names?: readonly Name[];
+  readonly rules: Rules;
 }
 
 const PAGE = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
-
-/** Messages wait from the first step on: so there is something to decide at once. */
-export const FIRST_STEPS: readonly string[] = ['hold', 'write ann'];
 
 /** The first signal that asks this process to end, or what broke the server. */
 const untilEnded = async (died: Promise<Error>): Promise<void> => {
@@ -46,14 +39,15 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
  * @returns the exit code.
  */
 export const play = async (playing: Playing): Promise<number> => {
-  const { lab, subject, context, steps = FIRST_STEPS, names = THREE_NODES } = playing;
+  const { lab, subject, context, rules } = playing;
+  const { names, steps, subtitle } = rules;
   const page = await bundlePage(PAGE);
-  const world = openWorld({ lab, subject, names, note: context.note });
+  const world = openWorld({ lab, subject, rules, note: context.note });
   const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);
   let died = (_reason: Error): void => {};
   const broken = new Promise<Error>((resolve) => (died = resolve));
   const beginning = {
-    title: `Lab ${lab.number}, ${lab.title.toLowerCase()}`,
+    title: `Lab ${lab.number}, ${lab.title.toLowerCase()}${subtitle ? `: ${subtitle}` : ''}`,
     command: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
     test,
     replay: commandsHere('npm run lab replay'),

@@ -1,5 +1,5 @@
 /**
- * The server of `npm run lab 07 play`: one page, and a world to play with, for the person who started it.
+ * The server of a play: one page, and a world to play with, for the person who started it.
  *
  *   GET  /          the page, and how it begins
  *   POST /play      { steps, whose }: what the steps give

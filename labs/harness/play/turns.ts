@@ -32,7 +32,7 @@ export const branch = ({ all, current }: Turns, steps: Turn): Turns => {
 
 /** Whether messages wait for a decision after these steps. */
 const isHolding = (steps: Turn): boolean =>
-  steps.findLast((step) => step === 'hold' || step === 'release') === 'hold';
+  steps.findLast((step) => ['hold', 'release', 'heal', 'slow'].includes(step)) === 'hold';
 
 /**
  * Does something after the first `from` steps: at the end of the turn, or as the beginning of another one. From then

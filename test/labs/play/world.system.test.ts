@@ -6,7 +6,7 @@ import { findLab } from '#labs/catalog.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { replay } from '#labs/harness/grading/replay.ts';
 import { openWorld } from '#labs/harness/play/open-world.ts';
-import { FIRST_STEPS } from '#labs/harness/play/play.ts';
+import { FIRST_STEPS, gossipRules } from '#labs/harness/play/gossip-rules.ts';
 import type { PlayWorld } from '#labs/harness/play/world.ts';
 import { cleanUp, ROOT, temporary, within } from '#test/support/command.ts';
 
@@ -42,7 +42,7 @@ const open = (from: string, find = '', replace = '') => {
   cpSync(join(ROOT, from), folder, { recursive: true });
   if (find !== '') edit(folder, find, replace);
   const subject = { name: 'mine', folder, words: '', pathOf: (file: string) => `mine/${file}` };
-  const world = openWorld({ lab, subject });
+  const world = openWorld({ lab, subject, rules: gossipRules() });
   worlds.push(world);
   return { world, folder };
 };

@@ -11,15 +11,17 @@ import {
 } from '#reference/picture/page/view.tsx';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
-import { guideOf, newsOf, situationOf } from '../guide.ts';
+import { newsOf, situationOf } from '../guide.ts';
 import { amendmentsOf } from '../amending.ts';
 import { messageOf } from '../decisions.ts';
 import { type Decision, lettersOf, stepFor } from '../letters.ts';
 import { LABELS, type Session, type View } from '../session.ts';
 import { turnOf } from '../turns.ts';
 import type { Beginning, PlayedSchedule, Whose } from '../world.ts';
+import { GOSSIP } from './gossip.ts';
 import { Links } from './links.tsx';
 import { News } from './news.tsx';
+import { RAFT } from './raft.tsx';
 import { Steps } from './steps.tsx';
 
 interface AppProps {
@@ -34,11 +36,6 @@ const DECISIONS: readonly (readonly [Decision, string, string])[] = [
   ['twice', 'Double', '2'],
   ['late', 'Delay', 'l'],
 ];
-
-const endingOf = ({ isBeforeDigests }: PlayedSchedule): string =>
-  `Stopped nodes start, waiting messages arrive, and all links work. ${
-    isBeforeDigests ? 'Each node writes once more. No digest is sent.' : 'Then four minutes pass.'
-  }`;
 
 const WHOSE: readonly Whose[] = ['mine', 'reference'];
 
@@ -60,6 +57,7 @@ const Board = ({
   beginning,
   played,
 }: AppProps & { readonly played: PlayedSchedule }) => {
+  const { guideOf, endingOf, Panel, ...controls } = played.recording.replicas ? RAFT : GOSSIP;
   /** What is chosen belongs to one answer of the server: with the next one it is over. */
   const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
@@ -123,27 +121,15 @@ const Board = ({
   );
 
   const passing: readonly ButtonAction[] = [
-    { label: 'Wait 1 s', key: '1', run: () => act('wait 1') },
-    { label: 'Wait 10 s', key: '0', run: () => act('wait 10') },
+    ...controls.waits(act),
     { label: 'All arrive', key: 'a', off: letters.length === 0, run: () => act('release', 'hold') },
   ];
 
-  const ofNode = (name: string): readonly ButtonAction[] => {
-    const runs = moment.nodes.find((node) => node.name === name)?.runs ?? true;
-    return [
-      {
-        label: 'Write',
-        name: `Write an entry as ${name}`,
-        off: !runs,
-        run: () => act(`write ${name}`),
-      },
-      {
-        label: runs ? 'Stop' : 'Start',
-        name: `${runs ? 'Stop' : 'Start'} ${name}`,
-        run: () => act(`${runs ? 'stop' : 'start'} ${name}`),
-      },
-    ];
-  };
+  const ofNode = (name: string): readonly ButtonAction[] =>
+    controls.ofNode(
+      moment.nodes.find((node) => node.name === name)!,
+      act,
+    );
 
   const differs = useMemo(
     () =>
@@ -196,6 +182,7 @@ const Board = ({
               choose={(place) => void session.playWith(WHOSE[place]!)}
             />
             <Links nodes={moment.nodes} act={act} />
+            {Panel && <Panel recording={played.recording} from={from} act={act} />}
             <Steps
               view={view}
               session={session}

@@ -1,4 +1,4 @@
-/** The page of `npm run lab 07 play`: asks its server what the steps give, and draws it. */
+/** The page of a play: asks its server what the steps give, and draws it. */
 import { render } from 'preact';
 import { createSession, type View } from '../session.ts';
 import type { Turns } from '../turns.ts';

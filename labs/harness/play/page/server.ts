@@ -1,4 +1,4 @@
-/** The server that `npm run lab 07 play` runs, as its page asks it. */
+/** The server of a play, as its page asks it. */
 import { Ended, type Server } from '../session.ts';
 import type { OpenChecks } from '../world.ts';
 
