@@ -26,6 +26,9 @@ const REPEATS_MAX = 2;
 /** More messages and timers than this end a run. */
 export const ACTS_LIMIT = { acts: 2_000, withinMs: 300 };
 
+/** Messages that were held back arrive together, which is not their sender's fault. Each raises the limit by this. */
+const ACTS_PER_HELD = 4;
+
 export interface World {
   readonly clients: readonly Client[];
   /** The servers that are not stopped. */
@@ -68,6 +71,7 @@ export const createWorld = (
   const sent = new Map<string, Map<string, number>>();
   const repeats = new Map<string, number>();
   const stopped = new Set<string>();
+  const limit = { ...ACTS_LIMIT };
   let proposals = 0;
   let isSlow = false;
   let newsAtMs = 0;
@@ -95,6 +99,7 @@ export const createWorld = (
       timeline.note({ on: 'say', node: from, to, said, fate: 'is lost' });
     } else {
       network.send(from, to, message, said);
+      if (!isSlow && 'held' in timeline.events.at(-1)!) limit.acts += ACTS_PER_HELD;
     }
   };
 
@@ -130,7 +135,7 @@ export const createWorld = (
     else if (!isCopy) timeline.note({ on: 'miss', node: to, of });
   };
 
-  const loop = createLoop({ timeline, network, running, deliver, limit: ACTS_LIMIT });
+  const loop = createLoop({ timeline, network, running, deliver, limit });
 
   const wait = (durationMs: number): void => {
     if (!isSlow) return loop.wait(durationMs);
@@ -186,6 +191,7 @@ export const createWorld = (
         break;
       case 'heal':
         split([]);
+        for (const server of cluster) for (const client of CLIENTS) network.mend(server, client);
         if (!isSlow) network.release();
         break;
       case 'hold':
