@@ -25,10 +25,15 @@ export const SEED = 'scene';
 /** Within these, a run fits into the time and the memory of one input. */
 const STEPS_MAX = 300;
 const SECONDS_MAX = 30;
+const COMMANDS_MAX = 60;
 const ENTRIES_MAX = 150;
 
-export const whyTooLongForRaft = (steps: readonly string[]): string | undefined =>
-  whyTooLong(steps, STEPS_MAX, SECONDS_MAX);
+export const whyTooLongForRaft = (steps: readonly string[]): string | undefined => {
+  const { length } = steps.filter((step) => /^(?:propose|pay|read|retry)/.test(step));
+  return length > COMMANDS_MAX
+    ? `it has ${length} commands; ${COMMANDS_MAX} are the most`
+    : whyTooLong(steps, STEPS_MAX, SECONDS_MAX);
+};
 
 export const lineOf = (schedule: OwnSchedule): string => {
   const { check, seed } = schedule;

@@ -4,6 +4,8 @@ import {
   type ButtonAction,
   Choice,
   differenceOf,
+  History,
+  Logs,
   momentsOf,
   opening,
   useKeys,
@@ -148,6 +150,14 @@ const Board = ({
     ? 'Mend the code and save it. The same steps are played again.'
     : guideOf(played.recording);
 
+  /** It grows with each step, so it stands below the buttons until it shows a fault. */
+  const overview = (
+    <>
+      <History {...{ recording, at, choose }} />
+      <Logs {...{ recording, at, choose }} />
+    </>
+  );
+
   return (
     <Drawing
       recording={recording}
@@ -181,8 +191,10 @@ const Board = ({
               chosen={WHOSE.indexOf(view.whose)}
               choose={(place) => void session.playWith(WHOSE[place]!)}
             />
+            {recording.finding && overview}
             <Links nodes={moment.nodes} act={act} />
             {Panel && <Panel recording={played.recording} from={from} act={act} />}
+            {!recording.finding && overview}
             <Steps
               view={view}
               session={session}
