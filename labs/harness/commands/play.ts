@@ -1,6 +1,7 @@
 /** `play`: the learner's nodes in the browser; with a token or a check, from that run on. */
 import { Fault } from '#contracts/faults.ts';
 import type { OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
+import { grade } from '../grading/grade.ts';
 import type { Scene } from '../grading/replay.ts';
 import { gossipRules } from '../play/gossip-rules.ts';
 import { raftRules } from '../play/raft-rules.ts';
@@ -11,11 +12,10 @@ import type { Schedule } from '../gossip-world/draw.ts';
 import { withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
 import { restoreMissing } from './files.ts';
-import { gradeOnce } from './grade-lab.ts';
-import { refuseUndrawn, sceneOf, sceneOfToken } from './scene.ts';
+import { checkNamed } from './hints.ts';
+import { refuseUndrawn, sceneOf, sceneOfToken, termsOf } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
-import { openGrader } from './verdict/open-grader.ts';
 
 /** The run with which a play begins. */
 interface Opened extends Scene {
@@ -25,20 +25,22 @@ interface Opened extends Scene {
 /** The run of the token, or the one that `html` draws for the check. undefined: neither is named. */
 const openRun = async (
   grading: Grading,
-  { token }: LabRequest,
-  context: CommandContext,
+  { token, check }: LabRequest,
 ): Promise<Opened | undefined> => {
   if (token !== undefined) return { ...(await sceneOfToken(token, grading)), hasFailed: true };
-  if (grading.check === undefined) return undefined;
-  await refuseUndrawn(grading, grading.check, 'html');
-  const grader = await openGrader(grading);
-  try {
-    const result = await gradeOnce(grader, grading, context);
-    const scene = await sceneOf(result, grading, 'html');
-    return { ...scene, hasFailed: result.checks.some(({ verdict }) => verdict === 'fail') };
-  } finally {
-    await grader.close();
-  }
+  if (check === undefined) return undefined;
+  const { after = [] } = checkNamed(await grading.lab.checkpoint(), check);
+  await refuseUndrawn(grading, check, 'html');
+  const result = await grade({
+    ...termsOf(grading),
+    seed: grading.seed,
+    checks: [...after, check],
+  });
+  // Until the checks that it needs pass, its failure shows only what they lack.
+  const first = result.checks.find(({ verdict }) => verdict !== 'pass');
+  const checks = first?.id === check && first.verdict === 'fail' ? [first] : [];
+  const scene = await sceneOf({ ...result, checks }, { ...grading, check }, 'html');
+  return { ...scene, hasFailed: checks.length > 0 };
 };
 
 const rulesOf = (isRaft: boolean, opened: Opened | undefined, isOwn: boolean): Rules => {
@@ -69,7 +71,7 @@ export const play = async (
   if (subject.isCopy) context.note('this is a copy: edits are not loaded, and no schedule is kept');
   const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
   if (restored !== undefined) context.note(restored);
-  const opened = await openRun(grading, request, context);
+  const opened = await openRun(grading, request);
   const rules = rulesOf(lab.layer === 'raft', opened, opened?.check === own.check);
   return playIn({ lab, subject, context, rules });
 };

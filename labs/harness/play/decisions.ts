@@ -8,6 +8,7 @@ type Message = Pick<Letter, 'from' | 'said'>;
 
 /** What a message is, and whether that is more than one thing. */
 const subjectOf = ({ from: node, said }: Message): readonly [string, boolean] => {
+  if (said.text?.startsWith(`${node}#`)) return [`the command ${said.text}`, false];
   if (said.text !== undefined) return [`${said.text} from ${node}`, false];
   if (said.entries.length > 0) return [listed(said.entries), said.entries.length > 1];
   if (said.type === 'digest') return [`the digest of ${node}`, false];

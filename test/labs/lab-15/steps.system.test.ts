@@ -4,37 +4,13 @@ import { findLab } from '#labs/catalog.ts';
 import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
 import { writeToken } from '#labs/harness/grading/token.ts';
 import { unreachedBy } from '#labs/harness/matrix/diagnoses.ts';
-import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { mutants } from '#solutions/lab-15-replicated-log/mutants/mutants.ts';
 import { sectionOf } from '#test/docs/manual/page.ts';
+import { afterStep, editsOf } from './unwritten.ts';
 
 const lab = findLab('lab-15-replicated-log');
 const seed = 'steps';
 const terms = { lab, subject: 'mine', folder: `solutions/${lab.name}`, seed, ownSeed: seed };
-const raft = inFile('raft.ts');
-const service = inFile('service.ts');
-const editsOf = (name) => mutants.find((mutant) => mutant.name === name).edits;
-const WITH_TODO = [
-  'export const create',
-  "import { todo } from '#checkpoint';\nexport const create",
-];
-
-/** What takes steps 2, 3 and 4 out of the solution. */
-const UNWRITTEN = [
-  [
-    raft(...WITH_TODO),
-    raft('log.push({ term: currentTerm, command });', "todo('15.5');"),
-    raft('if (!reply.success) {', 'if (log.length === 0) return [];\nif (!reply.success) {'),
-    editsOf('starts-without-log'),
-  ],
-  [
-    editsOf('no-election-restriction'),
-    raft('lastLogIndex: log.length', 'lastLogIndex: 0'),
-    raft('    advanceCommitIndex();', ''),
-  ],
-  [service(...WITH_TODO), service('raft.propose(command)', "todo('15.10')")],
-];
-const afterStep = (index) => UNWRITTEN.slice(index).flat(2);
 
 /** The input that each step shows, and the mutant of its first run. */
 const SHOWN = [

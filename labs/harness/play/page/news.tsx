@@ -108,12 +108,12 @@ const Broken = ({ reason, where }: Problem) => (
 );
 
 /** The first task in the order of the lab, as soon as it is known: nodes may need a later one first. */
-const Unwritten = ({ task }: { readonly task: OpenCheck | undefined }) => (
+const Unwritten = ({ standing: { unwritten: task }, played }: View) => (
   <section class="news" data-tone="calm">
     <h2>{task ? `Task ${task.check}` : 'A part of your code'} is not written yet</h2>
     <p>
-      Nodes do nothing where it is needed. "Reference" shows what they should do. After each save
-      the same steps are played again.
+      {played?.recording.replicas ? 'Servers' : 'Nodes'} do nothing where it is needed. "Reference"
+      shows what they should do. After each save the same steps are played again.
     </p>
     <Where where={task?.where} />
   </section>
@@ -121,7 +121,7 @@ const Unwritten = ({ task }: { readonly task: OpenCheck | undefined }) => (
 
 export const News = (props: NewsProps) => {
   const { view, beginning } = props;
-  const { played, notice, end, standing } = view;
+  const { played, notice, end } = view;
   const problem = played?.problem;
   const failing = failingOf(view);
   return (
@@ -148,7 +148,7 @@ export const News = (props: NewsProps) => {
       {problem && problem.task === undefined && <Broken {...problem} />}
       {failing && <Failing {...failing} />}
       {played && <Found {...props} played={played} />}
-      {problem?.task !== undefined && <Unwritten task={standing.unwritten} />}
+      {problem?.task !== undefined && <Unwritten {...view} />}
     </>
   );
 };
