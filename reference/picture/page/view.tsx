@@ -72,7 +72,7 @@ export const View = (props: ViewProps) => {
   const seen = useSpan(field);
   const isStuck = useStuck(top);
   const notePx = all.bad === undefined ? 0 : noteHeightPx + 2 * NOTE_GAP_PX;
-  const buttonsPx = ofMessage ? BUTTONS_PX : 0;
+  const buttonsPx = ofMessage ? BUTTONS_PX + (recording.replicas ? LABEL_PX : 0) : 0;
   const differsAt = differs && momentAt(all.moments, differs.event);
   const layout = useMemo(
     () => layoutOf(all, { widthPx, notePx, buttonsPx, differsAt }),
@@ -179,5 +179,7 @@ const hasOverviewAbove = (): boolean => {
 /** The drawing on paper: it fits on A4 and on Letter. */
 const PAPER_PX = 680;
 const BUTTONS_PX = 46;
+/** In a replicated log, the label of the next message stands above its arrow. */
+const LABEL_PX = 10;
 /** About how high the footer is. */
 const FOOTER_PX = 150;
