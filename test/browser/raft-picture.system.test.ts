@@ -1,14 +1,13 @@
 /** `npm run lab 15 html` of wrong programs, in a real browser at the width of a phone and of a desktop. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
-import { findLab } from '#labs/catalog.ts';
-import { mutantsOf, solutionOf } from '#labs/harness/matrix/subjects.ts';
+import { editsOf } from '#test/labs/lab-15/unwritten.ts';
+import { folderWith, lab } from '#test/labs/play/raft-folder.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { cleanUp, launch, ROOT, temporary, until, within } from '#test/support/command.ts';
 
-const lab = findLab('15');
 let page;
 afterEach(() => page?.close());
 afterAll(cleanUp);
@@ -16,26 +15,11 @@ afterAll(cleanUp);
 const textsOf = (selector) =>
   page.evaluate(`[...document.querySelectorAll('${selector}')].map((each) => each.textContent)`);
 
-const openFailure = async (name) => {
-  const { edits, killedBy } = (await mutantsOf(lab)).find((mutant) => mutant.name === name);
+const openFailure = async (check, mutant) => {
   const home = temporary();
-  cpSync(solutionOf(lab), join(home, lab.name), { recursive: true });
-  for (const { file, find, replace } of edits) {
-    const path = join(home, lab.name, file);
-    writeFileSync(
-      path,
-      readFileSync(path, 'utf8').replace(find, () => replace),
-    );
-  }
+  cpSync(folderWith(editsOf(mutant)), join(home, lab.name), { recursive: true });
   const file = join(home, 'run.html');
-  const words = [
-    join(ROOT, 'reference/start/start.mjs'),
-    'labs/cli.ts',
-    killedBy,
-    'html',
-    'to',
-    file,
-  ];
+  const words = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', check, 'html', 'to', file];
   const env = { MURMURATION_STATE: join(home, 'state'), MURMURATION_LABS: home };
   const { code } = await within('the page', launch(process.execPath, words, { env }).ended);
   expect(code).toBe(1);
@@ -51,7 +35,7 @@ const STAGES = `[...document.querySelectorAll('.stages button')].map((stage) =>
 
 describe.skipIf(browserMissing)('the picture of a run of Raft', () => {
   it('shows figure 8, and that the reference commits nothing in it', async () => {
-    await openFailure('figure-8');
+    await openFailure('15.9', 'figure-8');
     expect(await textsOf('.server p')).toEqual([
       'leader term 3 voted s1',
       'follower term 3 voted s1',
@@ -89,7 +73,7 @@ describe.skipIf(browserMissing)('the picture of a run of Raft', () => {
   });
 
   it('shows a stale read as a bar that begins after the payment has ended', async () => {
-    await openFailure('leader-reads-at-once');
+    await openFailure('15.11', 'leader-reads-at-once');
     expect(await textsOf('.calls button')).toEqual([
       'ann: pay ben 5 → -5',
       'ben: read → 0 No order explains this',

@@ -21,6 +21,8 @@ import type { Law } from './playing.ts';
 import { numberOf, stepOf } from './step-numbers.ts';
 import { NAMES, readStep, type Name, type Step } from './step.ts';
 
+export { SCHEDULES_FILE };
+
 /** Of one schedule, and the seconds that it may wait in all. */
 const STEPS_MAX = 200;
 const SECONDS_MAX = 3_600;
