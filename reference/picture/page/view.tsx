@@ -118,7 +118,9 @@ export const View = (props: ViewProps) => {
     const [from, to] = [fieldPx + row.top * scale, fieldPx + row.bottom * scale];
     const more = at === all.bad ? notePx * scale : 0;
     if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - FOOTER_PX) {
-      scrollTo({ top: from - above - freePx * 0.4 });
+      // The cards of servers are tall, and the messages that wait stand above the end.
+      const isLow = ofMessage && recording.replicas && more === 0 && row === rows.at(-1);
+      scrollTo({ top: from - above - freePx * (isLow ? 0.8 : 0.4) });
     }
   }, [all, at, widthPx, notePx]);
 
