@@ -49,6 +49,8 @@ export class Unusable extends Error {}
 export interface Server extends Process {
   readonly name: string;
   state(): State;
+  /** The state of its last `store`, as JSON. */
+  disk(): string;
   /** The names of the commands that it has applied since it started. */
   readonly applied: ReadonlySet<string>;
   /** A new process, with what is stored. */
@@ -205,6 +207,7 @@ export const createServer = (options: ServerOptions): Server => {
     timers,
     applied,
     state: () => state,
+    disk: () => disk,
     start() {
       for (const each of [timers, applied, connected]) each.clear();
       const stored = JSON.parse(disk) as PersistentState;
