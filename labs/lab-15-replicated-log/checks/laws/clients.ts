@@ -1,16 +1,9 @@
 /** What clients may expect (§8): a payment takes effect once, and their history is linearizable. */
 import type { Finding } from '#checkpoint';
-import type { Operation, Result } from '#contracts/raft.ts';
-import { operationText, resultText } from '#labs/harness/raft-world/describe.ts';
-import { commandOf, CREDIT_LIMIT, type RaftRun } from '#labs/harness/raft-world/run.ts';
+import { historyOf, VILLAGE, witnessLines } from '#labs/harness/raft-world/history.ts';
+import { commandOf, type RaftRun } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, type Turn } from '#labs/harness/raft-world/turns.ts';
-import { transition, type Balances } from '#reference/layers/raft/accounts.ts';
-import { timeBars } from '#reference/sim/linearizability/bars.ts';
-import {
-  checkLinearizability,
-  type Model,
-  type Operation as Call,
-} from '#reference/sim/linearizability/check.ts';
+import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
 import { firstOf, inService, type Law } from './law.ts';
 
 export const executesOnce: Law = (turns) => {
@@ -46,38 +39,6 @@ export const executesOnce: Law = (turns) => {
   });
 };
 
-const VILLAGE: Model<Balances, Operation, Result> = {
-  initial: new Map(),
-  step(before, operation) {
-    const { balances, result } = transition(before, operation, CREDIT_LIMIT);
-    return { state: balances, output: result };
-  },
-};
-
-/** Time is the place among the events, because much happens in one virtual millisecond. */
-const historyOf = ({ events }: RaftRun): readonly Call<Operation, Result>[] =>
-  events.flatMap((event, invokedAt) => {
-    if (event.on !== 'invoke') return [];
-    const at = events.findIndex(
-      (each, place) => place > invokedAt && each.on === 'return' && each.node === event.node,
-    );
-    const end = events[at];
-    const response = end?.on === 'return' && { response: { output: end.result, at } };
-    return { client: event.node, input: event.operation, invokedAt, ...response };
-  });
-
-const callText = ({ client, input, response }: Call<Operation, Result>): string =>
-  `${client}: ${operationText(input)} -> ${response ? resultText(response.output) : '?'}`;
-
-const BARS_MAX = 6;
-const BAR_COLUMNS = 20;
-
-/** A verdict joins spaces and breaks long lines, so each bar comes first, on a line of dots. */
-const barsOf = (calls: readonly Call<Operation, Result>[]): readonly string[] =>
-  timeBars(calls, () => '', BAR_COLUMNS).map(
-    (bar, row) => `${bar.padEnd(BAR_COLUMNS).replaceAll(' ', '.')} ${callText(calls[row]!)}`,
-  );
-
 export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Finding | undefined => {
   const checked = checkLinearizability(VILLAGE, historyOf(run));
   if (checked.verdict === 'linearizable') return undefined;
@@ -92,8 +53,6 @@ export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Findin
       eventsIn(turn, 'say').some(({ to }) => to === culprit.client),
   )!;
   const isFromLog = eventsIn(answering, 'apply').length > 0;
-  const shown = [...witness.filter((call) => call !== culprit), culprit].slice(-BARS_MAX);
-  const bars = barsOf(shown);
   return {
     diagnosis: isFromLog ? 'wrong-result' : 'stale-answer',
     headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
@@ -102,13 +61,7 @@ export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Findin
     because: isFromLog
       ? 'a command takes effect once, at its first place in the log, and keeps that result'
       : `${from} answered without the log, so it cannot know what the others have committed`,
-    trace: [
-      ...(witness.length > BARS_MAX ? [{ text: '...' }] : []),
-      ...bars.map((text, row) => ({
-        text,
-        ...(shown[row] === culprit && { bad: true, mark: 'no order' }),
-      })),
-    ],
+    trace: witnessLines(witness, culprit),
     place: inService(isFromLog ? 'apply' : 'request'),
     about: { node: from, event: at },
   };

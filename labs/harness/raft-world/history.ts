@@ -1,0 +1,57 @@
+/** The history of the clients: its model for the checker of linearizability, and its bars. */
+import type { TraceLine } from '#checkpoint';
+import type { Operation, Result } from '#contracts/raft.ts';
+import { transition, type Balances } from '#reference/layers/raft/accounts.ts';
+import { timeBars } from '#reference/sim/linearizability/bars.ts';
+import type { Model, Operation as Call } from '#reference/sim/linearizability/check.ts';
+import { operationText, resultText } from './describe.ts';
+import { CREDIT_LIMIT, type RaftRun } from './run.ts';
+
+export const VILLAGE: Model<Balances, Operation, Result> = {
+  initial: new Map(),
+  step(before, operation) {
+    const { balances, result } = transition(before, operation, CREDIT_LIMIT);
+    return { state: balances, output: result };
+  },
+};
+
+/** Time is the place among the events, because much happens in one virtual millisecond. */
+export const historyOf = ({
+  events,
+}: Pick<RaftRun, 'events'>): readonly Call<Operation, Result>[] =>
+  events.flatMap((event, invokedAt) => {
+    if (event.on !== 'invoke') return [];
+    const at = events.findIndex(
+      (each, place) => place > invokedAt && each.on === 'return' && each.node === event.node,
+    );
+    const end = events[at];
+    const response = end?.on === 'return' && { response: { output: end.result, at } };
+    return { client: event.node, input: event.operation, invokedAt, ...response };
+  });
+
+const callText = ({ client, input, response }: Call<Operation, Result>): string =>
+  `${client}: ${operationText(input)} -> ${response ? resultText(response.output) : '?'}`;
+
+const BARS_MAX = 6;
+const BAR_COLUMNS = 20;
+
+/** A verdict joins spaces and breaks long lines, so each bar comes first, on a line of dots. */
+const barsOf = (calls: readonly Call<Operation, Result>[]): readonly string[] =>
+  timeBars(calls, () => '', BAR_COLUMNS).map(
+    (bar, row) => `${bar.padEnd(BAR_COLUMNS).replaceAll(' ', '.')} ${callText(calls[row]!)}`,
+  );
+
+/** The end of a history that has no order, as bars. The culprit comes last. */
+export const witnessLines = (
+  witness: readonly Call<Operation, Result>[],
+  culprit: Call<Operation, Result>,
+): readonly TraceLine[] => {
+  const shown = [...witness.filter((call) => call !== culprit), culprit].slice(-BARS_MAX);
+  return [
+    ...(witness.length > BARS_MAX ? [{ text: '...' }] : []),
+    ...barsOf(shown).map((text, row) => ({
+      text,
+      ...(shown[row] === culprit && { bad: true, mark: 'no order' }),
+    })),
+  ];
+};
