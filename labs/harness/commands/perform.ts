@@ -25,7 +25,8 @@ const othersFor = async (
 ): Promise<readonly Naming[]> => {
   if (!withMine) return [];
   const { NODE, otherLayers, othersOf } = await import('./with-mine.ts');
-  const layers = action === 'graft' ? NODE : ((await lab.checkpoint()).around ?? []);
+  const layers =
+    action === 'graft' && !lab.hasCluster ? NODE : ((await lab.checkpoint()).around ?? []);
   const others = othersOf(lab, layers, context);
   const labs = others.map((other) => other.lab);
   for (const line of otherLayers(lab, layers, labs)) context.note(line);
@@ -142,7 +143,7 @@ const graft = async (
   request: LabRequest,
   context: CommandContext,
 ): Promise<number> => {
-  if (!hasGraft(lab) || !(await isLayer(lab))) {
+  if (!hasGraft(lab) || !(lab.hasCluster || (await isLayer(lab)))) {
     throw new Fault(
       'usage',
       `lab ${lab.number} has no graft, because it is no layer of a node. To grade it: npm run lab ${lab.number}${subject.words}`,

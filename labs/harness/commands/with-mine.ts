@@ -37,6 +37,6 @@ export const otherLayers = (
   const yours = mine.length === 0 ? [] : [`your ${mine.join(', ')}`];
   const references = rest.length === 0 ? [] : [`the reference fills ${rest.join(', ')}`];
   const offer = `; npm run lab ${lab.number} graft with mine puts all of yours into a node`;
-  const none = `its checks run no other layer${hasGraft(lab) ? offer : ''}`;
+  const none = `its checks run no other layer${hasGraft(lab) && !lab.hasCluster ? offer : ''}`;
   return hanging('with mine  ', [...yours, ...references].join('; ') || none);
 };

@@ -17,7 +17,6 @@ import {
   type Actor,
   type Program,
 } from '#reference/commands/node-process.ts';
-import { diskAdvice } from '#reference/host/disk-advice.ts';
 import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import {
@@ -30,12 +29,12 @@ import { printLine } from '#reference/terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { discardFolder } from '#start/busy-files.mjs';
-import { DISK_FULL, isFileInUse } from '#start/system-errors.mjs';
 import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
 import { bundleOf, isBundled } from '../grading/others.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import type { CallCounts } from './calls.ts';
+import { throwIfOfDisk } from './disk-errors.ts';
 import type { Graft } from './guarding.ts';
 import { isOfNode } from './layer-labs.ts';
 import { NODE } from './limits.ts';
@@ -54,7 +53,9 @@ const STOP_TIMEOUT_MS = 500;
 const help = (lab: Lab): number => {
   print(
     commandsHere(
-      `npm run lab ${lab.number} graft [of PATH] [with mine]: the real node with your layer, between two of the reference.`,
+      lab.hasCluster
+        ? `npm run lab ${lab.number} graft [of PATH]: your Raft in three real processes, which are killed while clients pay.`
+        : `npm run lab ${lab.number} graft [of PATH] [with mine]: the real node with your layer, between two of the reference.`,
     ),
     '',
     ...describeWords(optionSpec),
@@ -230,10 +231,7 @@ const ruleOutDisk = (ending: StoryEnding, { actors }: Cast): void => {
     const ended = actors.filter((actor) => actor.ended !== undefined);
     lines.push(messageOf(ending.error), ...ended.flatMap((actor) => actor.lastWords()));
   }
-  const reason = lines.join(' ');
-  if (!DISK_FULL.test(reason) && !isFileInUse(reason)) return;
-  const problem = `Your code is not the cause. A node cannot write a file below ${tmpdir()}`;
-  throw new Fault('environment', `${problem}: ${diskAdvice(reason)}`);
+  throwIfOfDisk(lines.join(' '));
 };
 
 /** What is played, and with which layers in the node of yours. */
@@ -337,6 +335,10 @@ const performSwarm = async (naming: Naming, graft: Grafted, say: Cast['say']): P
 const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<number> => {
   const { layer, swarmStory } = naming.lab;
   const say = createFittedTeller();
+  if (naming.lab.hasCluster) {
+    const { performCluster } = await import('./cluster/perform.ts');
+    return performCluster(naming, grafts.at(-1)!, say);
+  }
   if (swarmStory) {
     const code = await performSwarm(naming, grafts.at(-1)!, say);
     if (code !== EXIT.ok) return code;
@@ -367,6 +369,7 @@ export const graft = async (
   const places = [
     ...(swarmStory ? ['many agents in one process'] : []),
     ...(isOfNode(naming.lab) ? ['a real node'] : []),
+    ...(naming.lab.hasCluster ? ['three real servers'] : []),
   ];
   print(`the ${layer} layer of lab ${number} goes into ${places.join(', then into ')} ...`);
   const grafts = await prepare(naming, others);

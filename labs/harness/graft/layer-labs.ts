@@ -24,7 +24,8 @@ export const isOfNode = ({ layer, adapter }: Lab): boolean =>
   adapter !== undefined && Object.hasOwn(NODE_LAYERS, layer);
 
 /** Whether the row of a lab gives `graft` something to run. */
-export const hasGraft = (lab: Lab): boolean => isOfNode(lab) || lab.swarmStory !== undefined;
+export const hasGraft = (lab: Lab): boolean =>
+  isOfNode(lab) || lab.swarmStory !== undefined || lab.hasCluster === true;
 
 /** Whether its adapter makes any layer. A lab of an earlier release needed an adapter, so it may have an empty one. */
 export const makesLayers = async (lab: Lab): Promise<boolean> => {

@@ -1,0 +1,147 @@
+/** The server of the checks, on a real clock. What it stores and sends is collected until its process takes it. */
+import type { Command, Message, PersistentState } from '#contracts/raft.ts';
+import { FIRST_STATE, type Happening, type State, type Stored } from '../../raft-world/run.ts';
+import { createServer, Unusable, type Program, type Send } from '../../raft-world/server.ts';
+import { nextTimer } from '../../world/loop.ts';
+import { createTimeline } from '../../world/timeline.ts';
+import { failed } from '../guarding.ts';
+import { floods, unusable } from './failures.ts';
+import { createPromises, type Promised, type Promises, type Turn } from './promises.ts';
+import { NAMES, type Report } from './protocol.ts';
+
+/** More different messages than this to one receiver in one batch are a flood. */
+const MESSAGES_MAX = 2_000;
+/** `setTimeout` takes a longer delay, such as Infinity, as 1 ms. */
+const DELAY_MS_MAX = 2 ** 31 - 1;
+
+/** What a server has done since the last batch. */
+export interface Batch {
+  /** The content of its file. It must be durable before anything else of the batch leaves. */
+  readonly disk: string;
+  /** JSON, by receiver. Equal messages go once, or those of a leader that sends after every reply would multiply. */
+  readonly outbox: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly state: State;
+  readonly isPaused: boolean;
+  readonly unstored: Promised | undefined;
+}
+
+export interface Host {
+  start(awaitsLeader: boolean): void;
+  receive(from: string, message: Message): void;
+  request(command: Command): void;
+  /** The learner's code is not called again. */
+  pause(): void;
+  take(): Batch;
+}
+
+export const createHost = (
+  node: string,
+  program: Program,
+  file: PersistentState,
+  report: (report: Report) => void,
+): Host => {
+  let mode: 'paused' | 'awaits leader' | 'running' = 'paused';
+  let outbox = new Map<string, Set<string>>();
+  let sent: Turn['sent'][number][] = [];
+  let stored: Stored = FIRST_STATE;
+  let restored: Stored = FIRST_STATE;
+  let promises: Promises;
+  let unstored: Promised | undefined;
+  let timer: { name: string; atMs: number; timeout: NodeJS.Timeout } | undefined;
+
+  const note = (event: Happening): number => {
+    if (event.on === 'start') {
+      stored = restored = event.stored;
+      promises = createPromises(
+        NAMES.filter((name) => name !== node),
+        stored,
+      );
+    }
+    if (event.on === 'store') stored = event.stored;
+    if (event.on === 'unusable') report({ type: 'failed', failure: unusable(event) });
+    return 0;
+  };
+  const send: Send = (_, to, value, said) => {
+    sent.push({ to, said });
+    const messages = outbox.get(to) ?? new Set();
+    outbox.set(to, messages.add(JSON.stringify(value)));
+    if (messages.size <= MESSAGES_MAX) return;
+    report({ type: 'failed', failure: floods(node, to, MESSAGES_MAX) });
+    throw new Unusable();
+  };
+  // It keeps no events, because a real run has no bound on their number.
+  const timeline = { ...createTimeline<Happening>(), note };
+  const server = createServer({
+    name: node,
+    cluster: NAMES,
+    program,
+    stored: file,
+    random: Math.random,
+    timeline,
+    send,
+  });
+
+  const turn = (act: () => void): void => {
+    if (mode !== 'running') return;
+    const before = server.state();
+    sent = [];
+    timeline.nowMs = performance.now();
+    try {
+      act();
+    } catch (error) {
+      mode = 'paused';
+      return error instanceof Unusable ? undefined : failed(error);
+    }
+    unstored = promises.unstored({ before, after: server.state(), sent }, stored);
+    if (unstored) mode = 'paused';
+    setTimer();
+  };
+
+  /** One real timer stands for the server's next one. */
+  const setTimer = (): void => {
+    const next = nextTimer(server);
+    if (next?.name === timer?.name && next?.atMs === timer?.atMs) return;
+    clearTimeout(timer?.timeout);
+    const elapse = (name: string): void => {
+      timer = undefined;
+      turn(() => server.elapse(name));
+    };
+    const delayMs = Math.min(Math.max(0, (next?.atMs ?? 0) - performance.now()), DELAY_MS_MAX);
+    timer = next && { ...next, timeout: setTimeout(elapse, delayMs, next.name) };
+  };
+
+  const cause = { on: 'hear', node, of: 0 } as const;
+
+  return {
+    start(awaitsLeader) {
+      mode = 'running';
+      turn(() => {
+        server.start();
+        report({ type: 'started', stored: restored, state: server.state() });
+        if (awaitsLeader) mode = 'awaits leader';
+      });
+    },
+    receive(from, message) {
+      if (mode === 'awaits leader' && message.type === 'AppendEntries') mode = 'running';
+      turn(() => {
+        promises.received(from, message);
+        server.receive(cause, from, message);
+      });
+    },
+    request: (command) => turn(() => server.request(cause, command)),
+    pause() {
+      mode = 'paused';
+    },
+    take() {
+      const batch = {
+        disk: server.disk(),
+        outbox,
+        state: server.state(),
+        isPaused: mode === 'paused',
+        unstored,
+      };
+      outbox = new Map();
+      return batch;
+    },
+  };
+};

@@ -1,0 +1,47 @@
+/** What the command and the process of a server send each other. Messages of Raft do not take this way. */
+import type { Finding, Place } from '#checkpoint';
+import type { Command } from '#contracts/raft.ts';
+import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import type { Answer } from '../../raft-world/client.ts';
+import type { State, Stored } from '../../raft-world/run.ts';
+import type { Graft } from '../guarding.ts';
+import type { Promised } from './promises.ts';
+
+export const NAMES: readonly string[] = ['s1', 's2', 's3'];
+
+/** Where the running servers listen, by name. */
+export type Addresses = Readonly<Record<string, string | undefined>>;
+
+/** What the learner reads about a failure. */
+export type Failure = Omit<Finding, 'diagnosis'> & { readonly place: Place };
+
+/** The first message to a process. */
+export interface Setup {
+  readonly name: string;
+  readonly graft: Graft;
+  readonly transport: TransportKind;
+  /** Holds a folder for each server. */
+  readonly directory: string;
+  /** Begins each message between servers, because any program on this computer can connect to their ports. */
+  readonly token: string;
+}
+
+export type Order =
+  | { readonly type: 'addresses'; readonly addresses: Addresses }
+  /** `awaitsLeader`: after `start`, the server gets no message and no timer until an AppendEntries arrives. */
+  | { readonly type: 'start'; readonly awaitsLeader: boolean }
+  | { readonly type: 'request'; readonly command: Command }
+  | { readonly type: 'pause' };
+
+export type Report =
+  | { readonly type: 'listening'; readonly address: string }
+  | { readonly type: 'started'; readonly stored: Stored; readonly state: State }
+  | { readonly type: 'state'; readonly state: State; readonly isPaused: boolean }
+  | { readonly type: 'answer'; readonly answer: Answer }
+  /** Its file lacks something that it has promised. It has paused, so that a kill comes at exactly this point. */
+  | { readonly type: 'unstored'; readonly promised: Promised }
+  | { readonly type: 'failed'; readonly failure: Failure }
+  /** A write took so long that elections can time out. */
+  | { readonly type: 'slow'; readonly writeMs: number }
+  /** The disk or the transport has failed. */
+  | { readonly type: 'environment'; readonly reason: string };

@@ -1,0 +1,214 @@
+/** What happens to a cluster: clients pay while its leader is killed, and then all servers. Their history is judged. */
+import chalk from 'chalk';
+import type { Operation } from '#contracts/raft.ts';
+import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
+import { counted, listed } from '../../context/layout.ts';
+import { operationText, resultText } from '../../raft-world/describe.ts';
+import { historyOf, VILLAGE, witnessLines } from '../../raft-world/history.ts';
+import { sharedLength, termAt } from '../../raft-world/run.ts';
+import { CLIENTS, createClients, type Clients } from './clients.ts';
+import { Ended, type Cluster, type Server, type Unstored } from './cluster.ts';
+import { placeOf, whyNotStored } from './failures.ts';
+import { NAMES } from './protocol.ts';
+
+export type Say = (line: string) => void;
+
+interface Stage {
+  readonly cluster: Cluster;
+  readonly clients: Clients;
+  readonly say: Say;
+}
+
+/** All money flows to one account, and stays within the credit limit: a lost or doubled payment shows in the end. */
+const PAYEE = 'dora';
+
+const read = (account: string): Operation => ({ type: 'read', account });
+const payAndRead = (from: string): readonly Operation[] => {
+  const pay: Operation = { type: 'pay', from, to: PAYEE, amount: 1 };
+  return [pay, read(PAYEE), pay, read(PAYEE)];
+};
+
+const LEADER = { what: 'a leader', symbol: 'onRequestVoteReply' };
+const ANSWER = { what: 'an answer to a client', symbol: 'request' };
+
+const entriesText = ({ length }: readonly unknown[]): string =>
+  `${length} ${length === 1 ? 'entry' : 'entries'}`;
+
+const backText = ({ name, child, stored }: Server): string => {
+  const { term, votedFor, log } = stored!;
+  const vote = votedFor === null ? 'no vote' : `vote for ${votedFor}`;
+  return `${name} is back as process ${child.pid}; its file: term ${term}, ${vote}, ${entriesText(log)}`;
+};
+
+/** Of the servers that see themselves as leader, the one with the highest term. */
+const leaderOf = ({ running }: Cluster): Server | undefined => {
+  const leaders = [...running.values()].filter(
+    ({ state, isPaused }) => state.role === 'leader' && !isPaused,
+  );
+  return leaders.sort((left, right) => right.state.term - left.state.term)[0];
+};
+
+/** Throws if the history has no order. */
+const judge = ({ events }: Clients): void => {
+  const checked = checkLinearizability(VILLAGE, historyOf({ events }));
+  if (checked.verdict === 'linearizable') return;
+  // Three clients need a tiny part of the checker's budget, so this would be a defect of the kit.
+  if (checked.verdict === 'undecided') throw new Error('the history is too long for the checker');
+  const { witness, culprit } = checked;
+  const { at, output } = culprit.response!;
+  const { from } = events[at] as { readonly from: string };
+  const failure = {
+    headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
+    saw: `${from} answers "${operationText(culprit.input)}" with ${resultText(output)}`,
+    expected: 'the result that the operation has at one moment within its bar',
+    because: 'a confirmed payment takes effect exactly once, and every later answer includes it',
+    trace: witnessLines(witness, culprit),
+    place: placeOf('apply'),
+  };
+  throw new Ended({ how: 'failed', failure });
+};
+
+const nextAnswer = async ({ cluster, clients }: Stage): Promise<void> => {
+  const { confirmed } = clients.counts();
+  await cluster.until(ANSWER, () => clients.counts().confirmed > confirmed);
+};
+
+const allAnswers = async (stage: Stage): Promise<void> => {
+  while (stage.clients.counts().open > 0) await nextAnswer(stage);
+};
+
+const confirming = async (stage: Stage, who: string): Promise<void> => {
+  await allAnswers(stage);
+  stage.say(`${who}: ${stage.clients.counts().confirmed} operations are confirmed`);
+};
+
+/** Kills servers, and returns the time of it. */
+const killing = async (
+  { cluster, clients, say }: Stage,
+  names: readonly string[],
+  who: string,
+): Promise<number> => {
+  const atMs = performance.now();
+  say(
+    chalk.bold(
+      `${who} killed with SIGKILL, with ${counted(clients.counts().open, 'request')} open`,
+    ),
+  );
+  await cluster.kill(names);
+  return atMs;
+};
+
+const electing = async ({ cluster, say }: Stage, killedAtMs?: number): Promise<void> => {
+  const { name, state } = await cluster.until(LEADER, () => leaderOf(cluster));
+  const after =
+    killedAtMs === undefined
+      ? ''
+      : `, ${Math.round(performance.now() - killedAtMs)} ms after the kill`;
+  say(`${name} leads term ${state.term}${after}`);
+};
+
+/** Compares logs, because after one more election `commitIndex` need not move before the next command. */
+const catchingUp = async ({ cluster, say }: Stage, name: string): Promise<void> => {
+  const states = [...cluster.running.values()].map(({ state }) => state);
+  const { log, commitIndex } = states.sort(
+    (left, right) => right.commitIndex - left.commitIndex,
+  )[0]!;
+  const committed = log.slice(0, commitIndex);
+  const copied = (): number => sharedLength(committed, cluster.running.get(name)!.state.log);
+  const goal = { what: `${name} to catch up`, symbol: 'onAppendEntriesReply' };
+  for (let count = copied(); count < committed.length; count = copied()) {
+    await cluster.until(goal, () => copied() > count);
+  }
+  say(`${name} has caught up: ${entriesText(committed)}`);
+};
+
+const starting = async (stage: Stage, transport: string): Promise<void> => {
+  const { cluster, clients, say } = stage;
+  for (const { name, child, address } of await cluster.start(NAMES)) {
+    say(
+      `${name} runs as process ${child.pid}, listens at ${address!.split('/')[0]} (${transport})`,
+    );
+  }
+  await electing(stage);
+  // If the leader has appended a no-op, it commits it alone: the store of a command would hide that it is not stored.
+  await cluster.until({ what: 'the first commit', symbol: 'advanceCommitIndex' }, () => {
+    const state = leaderOf(cluster)?.state;
+    return state && (state.commitIndex > 0 || termAt(state.log, state.log.length) !== state.term);
+  });
+  clients.add(payAndRead);
+  await confirming(stage, `${listed(CLIENTS)} pay ${PAYEE} and read`);
+};
+
+const losingLeader = async (stage: Stage): Promise<void> => {
+  const { cluster, clients, say } = stage;
+  clients.add(payAndRead);
+  await nextAnswer(stage);
+  const { name } = await cluster.until(LEADER, () => leaderOf(cluster));
+  await electing(stage, await killing(stage, [name], `the leader ${name} is`));
+  await confirming(stage, 'the clients retry');
+  for (const server of await cluster.start([name])) say(backText(server));
+  await catchingUp(stage, name);
+};
+
+/**
+ * One follower falls behind, and misses the next election. It then learns the new term from a request that it must
+ * refuse, so neither a vote nor an entry stores that term for it.
+ */
+const losingAll = async (stage: Stage): Promise<void> => {
+  const { cluster, clients, say } = stage;
+  const follower = [...cluster.running.values()].find((server) => server !== leaderOf(cluster))!;
+  cluster.order(follower.name, { type: 'pause' });
+  await cluster.until({ what: `${follower.name} to pause` }, () => follower.isPaused);
+  clients.add(payAndRead);
+  await confirming(stage, `${follower.name} is paused, and falls behind`);
+  clients.add(payAndRead);
+  await nextAnswer(stage);
+  const killedAtMs = await killing(stage, NAMES, 'all three are');
+  for (const server of await cluster.start(NAMES, follower.name)) say(backText(server));
+  await electing(stage, killedAtMs);
+  await confirming(stage, 'the clients retry');
+  await catchingUp(stage, follower.name);
+};
+
+const auditing = async (stage: Stage): Promise<void> => {
+  const { clients, say } = stage;
+  clients.add((client) => [read(client), read(PAYEE)]);
+  await allAnswers(stage);
+  const history = historyOf(clients);
+  const paid = history.filter(({ input, response }) => input.type === 'pay' && response!.output.ok);
+  const balances = [...CLIENTS, PAYEE].map((account) => {
+    const last = history.findLast(
+      ({ input }) => input.type === 'read' && input.account === account,
+    );
+    return `${account} ${last!.response!.output.balance}`;
+  });
+  say(`final reads after ${counted(paid.length, 'payment')} of 1: ${balances.join(', ')}`);
+  judge(clients);
+  say(
+    `the history is linearizable: ${history.length} operations, ${clients.counts().retries} retries`,
+  );
+};
+
+/** Tells all of it. Rejects with `Ended` or `Unstored` if anything goes wrong. */
+export const tell = async (cluster: Cluster, transport: string, say: Say): Promise<void> => {
+  const stage = { cluster, clients: createClients(cluster), say };
+  await starting(stage, transport);
+  await losingLeader(stage);
+  await losingAll(stage);
+  await auditing(stage);
+};
+
+/** Restarts a server that was killed right after a promise which its file lacked. Rejects with what it has lost. */
+export const showLoss = async (
+  cluster: Cluster,
+  { server, promised }: Unstored,
+  say: Say,
+): Promise<never> => {
+  const { name } = server;
+  say(chalk.bold(`${name} ${promised.act}, and is killed with SIGKILL right then`));
+  const [back] = await cluster.start([name], name);
+  say(backText(back!));
+  const failure = whyNotStored(name, promised, back!.stored!);
+  if (!failure) throw new Error(`the file of ${name} has changed after it paused`);
+  throw new Ended({ how: 'failed', failure, server });
+};
