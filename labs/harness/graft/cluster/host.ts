@@ -41,6 +41,8 @@ export const createHost = (
   report: (report: Report) => void,
 ): Host => {
   let mode: 'paused' | 'awaits leader' | 'running' = 'paused';
+  /** The last RequestVote of each peer, while the server awaits a leader. */
+  const delayed = new Map<string, Message>();
   let outbox = new Map<string, Set<string>>();
   let sent: Turn['sent'][number][] = [];
   let stored: Stored = FIRST_STATE;
@@ -111,6 +113,11 @@ export const createHost = (
   };
 
   const cause = { on: 'hear', node, of: 0 } as const;
+  const deliver = (from: string, message: Message): void =>
+    turn(() => {
+      promises.received(from, message);
+      server.receive(cause, from, message);
+    });
 
   return {
     start(awaitsLeader) {
@@ -122,11 +129,12 @@ export const createHost = (
       });
     },
     receive(from, message) {
-      if (mode === 'awaits leader' && message.type === 'AppendEntries') mode = 'running';
-      turn(() => {
-        promises.received(from, message);
-        server.receive(cause, from, message);
-      });
+      if (mode !== 'awaits leader') return deliver(from, message);
+      if (message.type === 'RequestVote') delayed.set(from, message);
+      if (message.type !== 'AppendEntries') return;
+      mode = 'running';
+      deliver(from, message);
+      for (const [candidate, request] of delayed) deliver(candidate, request);
     },
     request: (command) => turn(() => server.request(cause, command)),
     pause() {

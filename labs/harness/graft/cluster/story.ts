@@ -152,7 +152,8 @@ const losingLeader = async (stage: Stage): Promise<void> => {
 
 /**
  * One follower falls behind, and misses the next election. It then learns the new term from a request that it must
- * refuse, so neither a vote nor an entry stores that term for it.
+ * refuse, so neither a vote nor an entry stores that term for it. The RequestVote arrives after that, so no new term
+ * stores its vote.
  */
 const losingAll = async (stage: Stage): Promise<void> => {
   const { cluster, clients, say } = stage;
