@@ -9,7 +9,8 @@ import { NAMES } from './protocol.ts';
 
 export const CLIENTS: readonly string[] = ['ann', 'ben', 'cleo'];
 
-const RETRY_MS = 300;
+/** Exponential backoff: each retry can add an entry, and a correct leader may replicate only one per heartbeat. */
+const RETRY_MS = { min: 1_000, max: 4_000 };
 /** The first answer to every third command is dropped, so that every run retries commands that were executed. */
 const LOSS_PERIOD = 3;
 
@@ -18,6 +19,8 @@ export interface Clients {
   readonly events: readonly Event[];
   /** Gives each client more operations, which it performs one after the other. */
   add(operationsOf: (client: string) => readonly Operation[]): void;
+  /** Sends the open commands again now. */
+  retry(): void;
   counts(): { readonly open: number; readonly confirmed: number; readonly retries: number };
 }
 
@@ -32,11 +35,13 @@ export const createClients = (cluster: Cluster): Clients => {
   const timers = new Map<Client, NodeJS.Timeout>();
 
   /** Sends the open command again, or else the next one. */
-  const request = (client: Client): void => {
+  const request = (client: Client, timeoutMs = RETRY_MS.min): void => {
     clearTimeout(timers.get(client));
     if (client.isWaiting()) retries += 1;
     client.request(NAMES, client.isWaiting() ? undefined : queues.get(client)!.shift());
-    if (client.isWaiting()) timers.set(client, setTimeout(request, RETRY_MS, client).unref());
+    if (!client.isWaiting()) return;
+    const nextMs = Math.min(2 * timeoutMs, RETRY_MS.max);
+    timers.set(client, setTimeout(request, timeoutMs, client, nextMs).unref());
   };
 
   cluster.onAnswer((from, answer) => {
@@ -55,6 +60,7 @@ export const createClients = (cluster: Cluster): Clients => {
         if (!client.isWaiting()) request(client);
       }
     },
+    retry: () => clients.forEach((client) => request(client)),
     counts: () => ({
       open: clients.filter((client) => client.isWaiting()).length,
       confirmed: timeline.events.filter(({ on }) => on === 'return').length,

@@ -98,13 +98,14 @@ const killing = async (
   return atMs;
 };
 
-const electing = async ({ cluster, say }: Stage, killedAtMs?: number): Promise<void> => {
+const electing = async ({ cluster, clients, say }: Stage, killedAtMs?: number): Promise<void> => {
   const { name, state } = await cluster.until(LEADER, () => leaderOf(cluster));
   const after =
     killedAtMs === undefined
       ? ''
       : `, ${Math.round(performance.now() - killedAtMs)} ms after the kill`;
   say(`${name} leads term ${state.term}${after}`);
+  clients.retry();
 };
 
 /** Compares logs, because after one more election `commitIndex` need not move before the next command. */
