@@ -47,7 +47,7 @@ it.each([
   ['no-op-in-memory', /has not stored its log/],
   ['vote-stores-no-log', /overwrites its file[^]*has not stored its log/],
   ['no-sessions', /not linearizable[^]*\|\.* \w+: .* <- no order\n +where .*service.ts/],
-  ['leader-does-not-count', /stuck: waited 30 s for an answer to a client/],
+  ['leader-does-not-count', /stuck: waited \d+ s for an answer to a client/],
 ])('explains the mutant %s', async (name, words) => {
   expect(await graft(mutant(name)).ended).toEqual({
     code: 1,
@@ -73,6 +73,20 @@ it.each([
     err: '',
     out: expect.stringMatching(words),
   });
+});
+
+it('slows the timers down if a write takes as long as an election timeout', async () => {
+  const preload = join(temporary(), 'slow-disk.cjs');
+  writeFileSync(
+    preload,
+    `const { promises } = require('node:fs');
+    const { rename } = promises;
+    if (process.send) promises.rename = (from, to) => require('node:timers/promises').setTimeout(500).then(() => rename(from, to));`,
+  );
+  const { child, out, ended } = graft('solution', { NODE_OPTIONS: `--require "${preload}"` });
+  await until('answers', () => out().includes('are confirmed') || undefined);
+  child.kill();
+  expect((await ended).out).toContain('timers now take 2 times as long');
 });
 
 it('does not blame the code for a full disk', async () => {

@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Answer } from '../../raft-world/client.ts';
-import { FIRST_STATE, type State, type Stored } from '../../raft-world/run.ts';
+import { FIRST_STATE, SETTINGS, type State, type Stored } from '../../raft-world/run.ts';
 import { NODE } from '../limits.ts';
 import { readTrouble, troubleOfEnd, type Trouble } from '../trouble.ts';
 import { stalls, whyNotRestored, type Goal } from './failures.ts';
@@ -12,6 +12,11 @@ import type { Failure, Order, Report, Setup } from './protocol.ts';
 
 /** Ends a wait that would hang. Seconds are counted, so the time in which a computer sleeps is left out. */
 const DEADLINE_SECONDS = { code: 30, computer: 120 };
+/**
+ * Raft makes progress only if messages and writes are much faster than an election timeout (§5.6). If a wait lasts
+ * for this period while they are not, all timers and the deadline are doubled.
+ */
+const SLOWDOWN = { periodSeconds: 3, max: 8 };
 const PRINTED_MAX = 4;
 
 /** One process, as of its last report. */
@@ -74,15 +79,18 @@ export interface ClusterOptions {
   readonly words: readonly string[];
   readonly setup: Omit<Setup, 'name'>;
   readonly interruption: AbortSignal;
+  readonly say: (line: string) => void;
 }
 
-export const createCluster = ({ words, setup, interruption }: ClusterOptions): Cluster => {
+export const createCluster = ({ words, setup, interruption, say }: ClusterOptions): Cluster => {
   const running = new Map<string, Server>();
   const killed: Promise<unknown>[] = [];
   const events = new EventEmitter();
   let error: Ended | Unstored | undefined;
-  /** The durations of the slow writes during the current wait. */
-  let slowWritesMs: number[] = [];
+  /** The slowest batch during the current wait. */
+  let slowestMs = 0;
+  let factor = 1;
+  const isSlow = (): boolean => slowestMs > factor * SETTINGS.heartbeatMs;
 
   const end = (ending: Ending): void => {
     error ??= new Ended(ending);
@@ -94,11 +102,15 @@ export const createCluster = ({ words, setup, interruption }: ClusterOptions): C
   const order: Cluster['order'] = (name, message) =>
     void running.get(name)?.child.send(message, () => {});
 
+  /** Tells all servers where the others listen, and how fast timers run. */
   const introduce = (): void => {
     const addresses = Object.fromEntries(
       [...running].map(([name, { address }]) => [name, address]),
     );
-    for (const name of running.keys()) order(name, { type: 'addresses', addresses });
+    for (const name of running.keys()) {
+      order(name, { type: 'addresses', addresses });
+      order(name, { type: 'slowdown', factor });
+    }
   };
 
   const take = (server: Server, report: Report): void => {
@@ -107,7 +119,7 @@ export const createCluster = ({ words, setup, interruption }: ClusterOptions): C
     if (report.type === 'started') server.stored = report.stored;
     if (report.type === 'state') server.isPaused = report.isPaused;
     if (report.type === 'answer') events.emit('answer', server.name, report.answer);
-    if (report.type === 'slow') slowWritesMs.push(report.writeMs);
+    if (report.type === 'slow') slowestMs = Math.max(slowestMs, report.batchMs);
     if (report.type === 'unstored') error ??= new Unstored(server, report.promised);
     if (report.type === 'failed') end({ how: 'failed', failure: report.failure, server });
     if (report.type === 'environment') end({ how: 'environment', reason: report.reason });
@@ -147,23 +159,29 @@ export const createCluster = ({ words, setup, interruption }: ClusterOptions): C
   };
 
   const overdue = ({ what, symbol }: Goal, seconds: number): Ending => {
-    const isDiskSlow = slowWritesMs.reduce((sum, each) => sum + each, 0) > (seconds * 1_000) / 2;
-    if (symbol && !isDiskSlow) {
+    if (symbol && !isSlow()) {
       const active = [...running.values()].filter(({ isPaused }) => !isPaused);
       return { how: 'failed', failure: stalls({ what, symbol }, seconds, active) };
     }
-    const disk = isDiskSlow
-      ? `, and a write to the disk took up to ${Math.max(...slowWritesMs)} ms`
-      : '';
-    return { how: 'environment', reason: `waited ${seconds} s for ${what}${disk}` };
+    const slow = isSlow() ? `, and a server needed ${slowestMs} ms for one step` : '';
+    return { how: 'environment', reason: `waited ${seconds} s for ${what}${slow}` };
+  };
+
+  const slowDown = (): void => {
+    if (!isSlow() || factor === SLOWDOWN.max) return;
+    factor *= 2;
+    say(`a server needed ${slowestMs} ms for one step: timers now take ${factor} times as long`);
+    introduce();
   };
 
   const until: Cluster['until'] = async (goal, find) => {
-    slowWritesMs = [];
+    slowestMs = 0;
     let seconds = 0;
     const clock = setInterval(() => {
-      if (++seconds === DEADLINE_SECONDS[goal.symbol ? 'code' : 'computer'])
-        end(overdue(goal, seconds));
+      seconds += 1;
+      if (goal.symbol && seconds % SLOWDOWN.periodSeconds === 0) slowDown();
+      const secondsMax = goal.symbol ? DEADLINE_SECONDS.code * factor : DEADLINE_SECONDS.computer;
+      if (seconds >= secondsMax) end(overdue(goal, seconds));
     }, 1_000);
     try {
       for (;;) {

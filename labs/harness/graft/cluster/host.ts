@@ -31,6 +31,7 @@ export interface Host {
   request(command: Command): void;
   /** The learner's code is not called again. */
   pause(): void;
+  slowDown(factor: number): void;
   take(): Batch;
 }
 
@@ -50,6 +51,8 @@ export const createHost = (
   let promises: Promises;
   let unstored: Promised | undefined;
   let timer: { name: string; atMs: number; timeout: NodeJS.Timeout } | undefined;
+  let clock = { atMs: 0, realMs: 0, factor: 1 };
+  const nowMs = (): number => clock.atMs + (performance.now() - clock.realMs) / clock.factor;
 
   const note = (event: Happening): number => {
     if (event.on === 'start') {
@@ -87,7 +90,7 @@ export const createHost = (
     if (mode !== 'running') return;
     const before = server.state();
     sent = [];
-    timeline.nowMs = performance.now();
+    timeline.nowMs = nowMs();
     try {
       act();
     } catch (error) {
@@ -108,7 +111,7 @@ export const createHost = (
       timer = undefined;
       turn(() => server.elapse(name));
     };
-    const delayMs = Math.min(Math.max(0, (next?.atMs ?? 0) - performance.now()), DELAY_MS_MAX);
+    const delayMs = Math.min(Math.max(0, (next?.atMs ?? 0) - nowMs()) * clock.factor, DELAY_MS_MAX);
     timer = next && { ...next, timeout: setTimeout(elapse, delayMs, next.name) };
   };
 
@@ -139,6 +142,9 @@ export const createHost = (
     request: (command) => turn(() => server.request(cause, command)),
     pause() {
       mode = 'paused';
+    },
+    slowDown(factor) {
+      clock = { atMs: nowMs(), realMs: performance.now(), factor };
     },
     take() {
       const batch = {

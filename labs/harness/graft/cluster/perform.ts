@@ -49,7 +49,7 @@ export const playCluster = async (
     directory,
     token: randomUUID(),
   };
-  const options = { words, setup, interruption: controller.signal };
+  const options = { words, setup, interruption: controller.signal, say };
   let cluster = createCluster(options);
   // A pipe that nobody reads ends this process in the middle.
   const endNow = (): void => {

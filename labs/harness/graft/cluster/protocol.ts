@@ -31,6 +31,8 @@ export type Order =
   /** `awaitsLeader`: after `start`, the server gets no message and no timer until an AppendEntries arrives. */
   | { readonly type: 'start'; readonly awaitsLeader: boolean }
   | { readonly type: 'request'; readonly command: Command }
+  /** From now on, timers take `factor` times as long as the code asks for. */
+  | { readonly type: 'slowdown'; readonly factor: number }
   | { readonly type: 'pause' };
 
 export type Report =
@@ -41,7 +43,7 @@ export type Report =
   /** Its file lacks something that it has promised. It has paused, so that a kill comes at exactly this point. */
   | { readonly type: 'unstored'; readonly promised: Promised }
   | { readonly type: 'failed'; readonly failure: Failure }
-  /** A write took so long that elections can time out. */
-  | { readonly type: 'slow'; readonly writeMs: number }
+  /** A batch, with its write, took longer than a heartbeat interval. */
+  | { readonly type: 'slow'; readonly batchMs: number }
   /** The disk or the transport has failed. */
   | { readonly type: 'environment'; readonly reason: string };

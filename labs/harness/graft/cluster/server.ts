@@ -37,13 +37,13 @@ const programOf = async (graft: Graft): Promise<Program> => {
 const flushForEver = async (host: Host, links: Links, file: string): Promise<never> => {
   let last = host.take();
   for (;;) {
+    const beganAtMs = performance.now();
     await setTimeout(BATCH_MS);
     const batch = host.take();
     const { disk, outbox, state, isPaused, unstored } = batch;
-    const beganAtMs = performance.now();
     if (disk !== last.disk) await writeFileDurably(file, disk, 0o600);
-    const writeMs = Math.round(performance.now() - beganAtMs);
-    if (writeMs > SETTINGS.electionTimeoutMinMs / 2) report({ type: 'slow', writeMs });
+    const batchMs = Math.round(performance.now() - beganAtMs);
+    if (batchMs > SETTINGS.heartbeatMs) report({ type: 'slow', batchMs });
     if (state !== last.state || isPaused !== last.isPaused)
       report({ type: 'state', state, isPaused });
     for (const [to, messages] of outbox) {
@@ -76,6 +76,7 @@ const run = async (): Promise<void> => {
     if (order.type === 'addresses') links.update(order.addresses);
     if (order.type === 'start') host.start(order.awaitsLeader);
     if (order.type === 'request') host.request(order.command);
+    if (order.type === 'slowdown') host.slowDown(order.factor);
     if (order.type === 'pause') host.pause();
   });
   report({ type: 'listening', address: links.address });
