@@ -58,6 +58,7 @@ describe('without QUIC', () => {
     `${LAB} 07 graft of solution`,
     // Its impostor must be dialled over the same transport.
     `${LAB} 11 graft of solution`,
+    `${LAB} 15 graft of solution`,
     `${LAB} capstone with discovery of solution`,
   ])('%s uses WebTransport and says so', async (words) => {
     const ran = await type(clone, words);

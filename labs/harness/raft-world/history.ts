@@ -29,8 +29,14 @@ export const historyOf = ({
     return { client: event.node, input: event.operation, invokedAt, ...response };
   });
 
-const callText = ({ client, input, response }: Call<Operation, Result>): string =>
-  `${client}: ${operationText(input)} -> ${response ? resultText(response.output) : '?'}`;
+/** A read names its account if that is not the client's own. */
+export const inputText = ({ client, input }: Call<Operation, Result>): string =>
+  input.type === 'read' && input.account !== client
+    ? `read ${input.account}`
+    : operationText(input);
+
+const callText = (call: Call<Operation, Result>): string =>
+  `${call.client}: ${inputText(call)} -> ${call.response ? resultText(call.response.output) : '?'}`;
 
 const BARS_MAX = 6;
 const BAR_COLUMNS = 20;

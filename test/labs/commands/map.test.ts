@@ -176,6 +176,7 @@ describe('the map', () => {
 
   it('leads to the real node after the first pass, and to the map once that was seen', () => {
     expect(afterPass(LAB, {})).toBe('npm run lab 07 graft');
+    expect(afterPass(findLab('15')!, {})).toBe('npm run lab 15 graft');
     expect(afterPass(LAB, { grafted: true })).toBe('npm run lab');
   });
 

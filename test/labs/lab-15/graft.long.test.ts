@@ -39,6 +39,12 @@ it('fails a server that stores its vote only together with a new term', async ()
   expect(await verdictOf(folder)).toContain('has not stored its vote');
 });
 
+it('ends a cluster that is stuck', async () => {
+  expect(await verdictOf(mutant('leader-does-not-count'))).toMatch(
+    /waited \d+ s for an answer to a client/,
+  );
+});
+
 it.each([
   [
     'vote-in-memory',
@@ -47,7 +53,6 @@ it.each([
   ['no-op-in-memory', /has not stored its log/],
   ['vote-stores-no-log', /overwrites its file[^]*has not stored its log/],
   ['no-sessions', /not linearizable[^]*\|\.* \w+: .* <- no order\n +where .*service.ts/],
-  ['leader-does-not-count', /stuck: waited \d+ s for an answer to a client/],
 ])('explains the mutant %s', async (name, words) => {
   expect(await graft(mutant(name)).ended).toEqual({
     code: 1,

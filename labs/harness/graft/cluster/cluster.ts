@@ -87,7 +87,7 @@ export const createCluster = ({ words, setup, interruption, say }: ClusterOption
   const killed: Promise<unknown>[] = [];
   const events = new EventEmitter();
   let error: Ended | Unstored | undefined;
-  /** The slowest batch during the current wait. */
+  /** The slowest batch in the current period of a wait. */
   let slowestMs = 0;
   let factor = 1;
   const isSlow = (): boolean => slowestMs > factor * SETTINGS.heartbeatMs;
@@ -178,11 +178,12 @@ export const createCluster = ({ words, setup, interruption, say }: ClusterOption
     slowestMs = 0;
     let seconds = 0;
     const clock = setInterval(() => {
-      seconds += 1;
-      if (goal.symbol && seconds % SLOWDOWN.periodSeconds === 0) slowDown();
+      seconds += SLOWDOWN.periodSeconds;
+      if (goal.symbol) slowDown();
       const secondsMax = goal.symbol ? DEADLINE_SECONDS.code * factor : DEADLINE_SECONDS.computer;
       if (seconds >= secondsMax) end(overdue(goal, seconds));
-    }, 1_000);
+      slowestMs = 0;
+    }, SLOWDOWN.periodSeconds * 1_000);
     try {
       for (;;) {
         if (interruption.aborted) throw new Ended({ how: 'interrupted' });

@@ -3,8 +3,8 @@ import chalk from 'chalk';
 import type { Operation } from '#contracts/raft.ts';
 import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
 import { counted, listed } from '../../context/layout.ts';
-import { operationText, resultText } from '../../raft-world/describe.ts';
-import { historyOf, VILLAGE, witnessLines } from '../../raft-world/history.ts';
+import { resultText } from '../../raft-world/describe.ts';
+import { historyOf, inputText, VILLAGE, witnessLines } from '../../raft-world/history.ts';
 import { sharedLength, termAt } from '../../raft-world/run.ts';
 import { CLIENTS, createClients, type Clients } from './clients.ts';
 import { Ended, type Cluster, type Server, type Unstored } from './cluster.ts';
@@ -59,7 +59,7 @@ const judge = ({ events }: Clients): void => {
   const { from } = events[at] as { readonly from: string };
   const failure = {
     headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
-    saw: `${from} answers "${operationText(culprit.input)}" with ${resultText(output)}`,
+    saw: `${from} answers "${inputText(culprit)}" with ${resultText(output)}`,
     expected: 'the result that the operation has at one moment within its bar',
     because: 'a confirmed payment takes effect exactly once, and every later answer includes it',
     trace: witnessLines(witness, culprit),
