@@ -38,7 +38,10 @@ export const optionSpec: OptionSpec = {
   },
   debug: { summary: 'grades under the Node.js inspector, without time limits' },
   versus: { summary: 'runs your layer next to the reference, up to the first difference' },
-  graft: { summary: 'runs a real node with your layer in it, among reference nodes' },
+  graft: {
+    summary:
+      'runs a real node with your layer in it, among reference nodes; lab 15: three servers of yours',
+  },
   gate: {
     value: 'NUMBER',
     summary:
