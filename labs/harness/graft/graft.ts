@@ -101,7 +101,7 @@ const prepare = async (
     grafts.push({ ...bundled, pathOf: other.subject.pathOf });
   }
   // Last: where two labs build one layer, the one that was asked for is played.
-  return [...grafts, graft];
+  return [...grafts, { ...graft, failing }];
 };
 
 /** Told each line that the process of a node logs. */
@@ -363,6 +363,7 @@ export const graft = async (
 ): Promise<number> => {
   const { values } = readWords(words, optionSpec, 0);
   if (values.has('help')) return help(naming.lab);
+  if (process.env['NO_COLOR']) chalk.level = 0;
   const listenNoMore = endOnSignals();
   // The checks are run first, and the nodes need a moment to start: nobody should wait before an empty screen.
   const { layer, number, swarmStory } = naming.lab;

@@ -64,6 +64,8 @@ const predicateOf = (
 /** The learner's files of one lab, and how people read their names. */
 export interface Grafted extends Bundled {
   pathOf(file: string): string;
+  /** The checks of its lab that it is known to fail. */
+  readonly failing?: readonly string[];
 }
 
 /** The function that did not come back: the last file that defines it, for files build on those before. */

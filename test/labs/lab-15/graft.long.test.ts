@@ -121,3 +121,24 @@ it.each([
   const left = readdirSync(TMPDIR).filter((name) => name.includes('graft'));
   expect(signal === 'SIGINT' ? left : []).toEqual([]);
 });
+
+it('fails a follower that stores its log only when it grows', async () => {
+  const folder = edited([
+    {
+      file: 'raft.ts',
+      find: 'log = [...log.slice(0, prev',
+      replace: 'const { length } = log; log = [...log.slice(0, prev',
+    },
+    {
+      file: 'raft.ts',
+      find: 'effects.push(store());',
+      replace: 'if (log.length > length) effects.push(store());',
+    },
+  ]);
+  expect(await verdictOf(folder)).toContain('has not stored its log: onAppendEntries');
+});
+
+it('says so if it does not reach a mistake that a check finds', async () => {
+  const { out } = await graft(mutant('figure-8')).ended;
+  expect(out).toMatch(/did not reach the mistake that 15\.9 finds\n +next +npm run lab 15/);
+});

@@ -1,7 +1,13 @@
 /** What can go wrong in a cluster, in words for the learner. */
 import type { Place } from '#checkpoint';
 import { logText } from '../../raft-world/describe.ts';
-import type { Happening, State, Stored } from '../../raft-world/run.ts';
+import {
+  commandOf,
+  sharedLength,
+  type Happening,
+  type State,
+  type Stored,
+} from '../../raft-world/run.ts';
 import { lostOf, VARIABLES, type Promised } from './promises.ts';
 import type { Failure } from './protocol.ts';
 
@@ -32,6 +38,14 @@ export const floods = (name: string, to: string, messagesMax: number): Failure =
   place: placeOf('receive'),
 });
 
+/** A variable of `shown`. If two logs read alike, it names the first command in which they differ. */
+const textOf = (lost: keyof typeof VARIABLES, shown: Stored, other: Stored): string => {
+  const { text } = VARIABLES[lost];
+  if (text(shown) !== text(other)) return text(shown);
+  const place = sharedLength(shown.log, other.log);
+  return `${commandOf(shown.log[place]!)} as the command of entry ${place + 1}`;
+};
+
 /** Compares what a server promised before a kill with the file that it found at its restart. */
 export const whyNotStored = (
   name: string,
@@ -42,8 +56,8 @@ export const whyNotStored = (
   return (
     lost && {
       headline: `${name} has not stored its ${lost}`,
-      saw: `it restarts with ${VARIABLES[lost].text(file)}`,
-      expected: `${VARIABLES[lost].text(promised)}, as it promised before the kill`,
+      saw: `it restarts with ${textOf(lost, file, promised)}`,
+      expected: `${textOf(lost, promised, file)}, as it promised before the kill`,
       because: VARIABLES[lost].harm,
       place: placeOf(promised.symbol),
     }
@@ -56,8 +70,8 @@ export const whyNotRestored = (name: string, file: Stored, state: State): Failur
   return (
     lost && {
       headline: `${name} has not restored its ${lost}`,
-      saw: `after \`start\` it has ${VARIABLES[lost].text(state)}`,
-      expected: `${VARIABLES[lost].text(file)}, as in its file`,
+      saw: `after \`start\` it has ${textOf(lost, state, file)}`,
+      expected: `${textOf(lost, file, state)}, as in its file`,
       because: VARIABLES[lost].harm,
       place: placeOf('start'),
     }

@@ -18,7 +18,7 @@ import { COLUMNS_MAX, field, fieldLine, hanging, nextLine, wrap } from '../../co
 import { signalsHandled } from '../../context/signals.ts';
 import type { Bundled } from '../../grading/others.ts';
 import { whereIs } from '../../grading/where.ts';
-import { fail, print, whereText, type Naming } from '../../naming.ts';
+import { commandOf, fail, print, whereText, type Naming } from '../../naming.ts';
 import { throwIfOfDisk } from '../disk-errors.ts';
 import { troubleWords, type Grafted } from '../trouble.ts';
 import { createCluster, Ended, Unstored, type Ending, type Server } from './cluster.ts';
@@ -105,6 +105,11 @@ const failureLines = (failure: Failure, { subject, bundle, pathOf }: Grafted): s
 /** Plays the story, says how it ended, and gives the exit code. Throws `environment` if the computer has failed. */
 export const performCluster = async (naming: Naming, graft: Grafted, say: Say): Promise<number> => {
   const ending = await playCluster(graft, say);
+  if (!ending && graft.failing?.length) {
+    say(`done: this run did not reach the mistake that ${graft.failing[0]} finds`);
+    print(nextLine(commandOf(naming)));
+    return EXIT.ok;
+  }
   if (!ending) {
     say(chalk.green.bold('done: your Raft ran in three real servers, and lost nothing'));
     print(nextLine('npm run lab'));

@@ -5,7 +5,7 @@ import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
 import { counted, listed } from '../../context/layout.ts';
 import { resultText } from '../../raft-world/describe.ts';
 import { historyOf, inputText, VILLAGE, witnessLines } from '../../raft-world/history.ts';
-import { sharedLength, termAt } from '../../raft-world/run.ts';
+import { commandOf, nameOf, sharedLength, termAt } from '../../raft-world/run.ts';
 import { CLIENTS, createClients, type Clients } from './clients.ts';
 import { Ended, type Cluster, type Server, type Unstored } from './cluster.ts';
 import { placeOf, whyNotStored } from './failures.ts';
@@ -28,6 +28,8 @@ const payAndRead = (from: string): readonly Operation[] => {
   return [pay, read(PAYEE), pay, read(PAYEE)];
 };
 
+const TAIL_RETRIES = 20;
+
 const LEADER = { what: 'a leader', symbol: 'onRequestVoteReply' };
 const ANSWER = { what: 'an answer to a client', symbol: 'request' };
 
@@ -49,21 +51,29 @@ const leaderOf = ({ running }: Cluster): Server | undefined => {
 };
 
 /** Throws if the history has no order. */
-const judge = ({ events }: Clients): void => {
-  const checked = checkLinearizability(VILLAGE, historyOf({ events }));
+const judge = ({ cluster, clients: { events } }: Stage): void => {
+  const history = historyOf({ events });
+  const checked = checkLinearizability(VILLAGE, history);
   if (checked.verdict === 'linearizable') return;
   // Three clients need a tiny part of the checker's budget, so this would be a defect of the kit.
   if (checked.verdict === 'undecided') throw new Error('the history is too long for the checker');
   const { witness, culprit } = checked;
   const { at, output } = culprit.response!;
   const { from } = events[at] as { readonly from: string };
+  const { client } = culprit;
+  const serial = history.filter((call) => call.client === client).indexOf(culprit) + 1;
+  const isFromLog = [...cluster.running.values()].some(({ state }) =>
+    state.log.map(commandOf).includes(nameOf({ client, serial })),
+  );
   const failure = {
-    headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
+    headline: `The history is not linearizable: no order explains the answer to ${client}`,
     saw: `${from} answers "${inputText(culprit)}" with ${resultText(output)}`,
     expected: 'the result that the operation has at one moment within its bar',
-    because: 'a confirmed payment takes effect exactly once, and every later answer includes it',
+    because: isFromLog
+      ? 'a confirmed payment takes effect exactly once, and every later answer includes it'
+      : `${from} answered without the log, so it cannot know what the others have committed`,
     trace: witnessLines(witness, culprit),
-    place: placeOf('apply'),
+    place: placeOf(isFromLog ? 'apply' : 'request'),
   };
   throw new Ended({ how: 'failed', failure });
 };
@@ -152,24 +162,39 @@ const losingLeader = async (stage: Stage): Promise<void> => {
 };
 
 /**
- * One follower falls behind, and misses the next election. It then learns the new term from a request that it must
+ * The leader is cut off, appends retries that reach nobody, and is paused. This tail is longer than what replaces it
+ * later, so its log must be stored although it shrinks. Returns its name.
+ */
+const isolatingLeader = async (stage: Stage): Promise<string> => {
+  const { cluster, clients, say } = stage;
+  const leader = await cluster.until(LEADER, () => leaderOf(cluster));
+  const { name } = leader;
+  cluster.order(name, { type: 'addresses', addresses: {} });
+  clients.add(payAndRead);
+  for (let count = 0; count < TAIL_RETRIES; count++) clients.retry();
+  cluster.order(name, { type: 'pause' });
+  await cluster.until({ what: `${name} to pause` }, () => leader.isPaused);
+  const { log, commitIndex } = leader.state;
+  say(`${name} is cut off and paused, with ${entriesText(log.slice(commitIndex))} not committed`);
+  await electing(stage);
+  await confirming(stage, 'the clients retry');
+  return name;
+};
+
+/**
+ * The server that is `behind` misses the next election. It then learns the new term from a request that it must
  * refuse, so neither a vote nor an entry stores that term for it. The RequestVote arrives after that, so no new term
  * stores its vote.
  */
-const losingAll = async (stage: Stage): Promise<void> => {
+const losingAll = async (stage: Stage, behind: string): Promise<void> => {
   const { cluster, clients, say } = stage;
-  const follower = [...cluster.running.values()].find((server) => server !== leaderOf(cluster))!;
-  cluster.order(follower.name, { type: 'pause' });
-  await cluster.until({ what: `${follower.name} to pause` }, () => follower.isPaused);
-  clients.add(payAndRead);
-  await confirming(stage, `${follower.name} is paused, and falls behind`);
   clients.add(payAndRead);
   await nextAnswer(stage);
   const killedAtMs = await killing(stage, NAMES, 'all three are');
-  for (const server of await cluster.start(NAMES, follower.name)) say(backText(server));
+  for (const server of await cluster.start(NAMES, behind)) say(backText(server));
   await electing(stage, killedAtMs);
   await confirming(stage, 'the clients retry');
-  await catchingUp(stage, follower.name);
+  await catchingUp(stage, behind);
 };
 
 const auditing = async (stage: Stage): Promise<void> => {
@@ -185,7 +210,7 @@ const auditing = async (stage: Stage): Promise<void> => {
     return `${account} ${last!.response!.output.balance}`;
   });
   say(`final reads after ${counted(paid.length, 'payment')} of 1: ${balances.join(', ')}`);
-  judge(clients);
+  judge(stage);
   say(
     `the history is linearizable: ${history.length} operations, ${clients.counts().retries} retries`,
   );
@@ -196,7 +221,7 @@ export const tell = async (cluster: Cluster, transport: string, say: Say): Promi
   const stage = { cluster, clients: createClients(cluster), say };
   await starting(stage, transport);
   await losingLeader(stage);
-  await losingAll(stage);
+  await losingAll(stage, await isolatingLeader(stage));
   await auditing(stage);
 };
 
