@@ -1,9 +1,8 @@
 /** What learners write down beside their code: inputs of their own, such as `schedules.txt`, and their check. */
-import { existsSync } from 'node:fs';
-import path from 'node:path';
 import type { Check, Checkpoint } from '#checkpoint';
 import type { CheckResult } from './result.ts';
 import { readText } from './source-text.ts';
+import { findSpelled } from './spelling.ts';
 
 /** The check with the inputs of a folder. */
 export interface Own {
@@ -14,9 +13,10 @@ export interface Own {
 
 /** undefined: there are no such inputs. */
 export const ownIn = async ({ own }: Checkpoint, folder: string): Promise<Own | undefined> => {
-  if (!own || !existsSync(path.join(folder, own.file))) return undefined;
+  const found = own && findSpelled(folder, own.file);
+  if (!found) return undefined;
   const { file, check } = own;
-  const read = own.read(await readText(path.join(folder, file)));
+  const read = own.read(await readText(found));
   if ('inputs' in read) {
     const { inputs } = read;
     return inputs.length === 0 ? undefined : { check: { ...check, inputs: () => inputs } };

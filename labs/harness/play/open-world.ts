@@ -15,6 +15,7 @@ import { writtenToken } from '../grading/check.ts';
 import { judgeReply, type Judgement } from '../grading/judge.ts';
 import type { Where } from '../grading/result.ts';
 import { readText } from '../grading/source-text.ts';
+import { findSpelled } from '../grading/spelling.ts';
 import type { Loaded } from '../grading/target.ts';
 import { foundIn } from '../gossip-world/recording.ts';
 import type { Seen } from './checkpoint.ts';
@@ -173,7 +174,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
       const line = rules.lineOf(found);
       const read = own.read(line);
       if ('reason' in read) throw new Fault('usage', `this is no schedule: ${read.reason}`);
-      await addLine(join(subject.folder, own.file), line);
+      await addLine(findSpelled(subject.folder, own.file) ?? join(subject.folder, own.file), line);
       return { line, file: subject.pathOf(own.file) };
     },
     standing: () => checkWatcher.now(),

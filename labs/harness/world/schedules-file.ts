@@ -9,6 +9,8 @@ const SCHEDULES_MAX = 50;
 export const contentOf = (line: string): string =>
   line.replace(/#.*/, '').replace(/^\s*input\s/i, '');
 
+const isBlank = (row: string): boolean => /^\s*(?:#|$)/.test(row);
+
 /** What stands between the commas. */
 export const wordsIn = (text: string): string[] =>
   text
@@ -30,6 +32,21 @@ export const whyTooLong = (
     : undefined;
 };
 
+/** A terminal wraps the longest `input` into fewer rows than this. */
+const ROWS_MAX = 300;
+
+/** The row at `first` with those that seem to continue it: they are indented further, or follow a comma. */
+const wrappedAt = (rows: readonly string[], first: number): readonly string[] => {
+  const near = rows.slice(first, first + ROWS_MAX);
+  const indent = near[0]!.search(/\S/);
+  const end = near.findIndex((row, place) => {
+    if (place === 0) return false;
+    const followsComma = near[place - 1]!.trimEnd().endsWith(',') && !row.includes(':');
+    return isBlank(row) || !(followsComma || row.search(/\S/) > indent);
+  });
+  return end < 0 ? near : near.slice(0, end);
+};
+
 /** Reads a whole file. `readLine` gives a schedule, or why the line has none. */
 export const fileReader =
   <Line extends object>(
@@ -38,10 +55,16 @@ export const fileReader =
   ): OwnInputs['read'] =>
   (text) => {
     const lines: Line[] = [];
-    for (const [index, line] of text.split('\n').entries()) {
-      if (/^\s*(?:#|$)/.test(line)) continue;
-      const read =
-        lines.length < SCHEDULES_MAX ? readLine(line) : `only ${SCHEDULES_MAX} are played`;
+    const rows = text.split('\n');
+    for (let index = 0; index < rows.length; index++) {
+      if (isBlank(rows[index]!)) continue;
+      if (lines.length === SCHEDULES_MAX)
+        return { line: index + 1, reason: `only ${SCHEDULES_MAX} are played` };
+      const wrapped = wrappedAt(rows, index);
+      let read = readLine(wrapped.map(contentOf).join(' '));
+      // Rows that make no schedule together are read one by one.
+      if (typeof read === 'string') read = readLine(rows[index]!);
+      else index += wrapped.length - 1;
       if (typeof read === 'string') return { line: index + 1, reason: read };
       lines.push(read);
     }

@@ -9,7 +9,7 @@ import type { Kept } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import { scheduleText } from '#labs/harness/raft-world/describe.ts';
 import type { Schedule } from '#labs/harness/raft-world/run.ts';
-import { readStep, SERVERS } from '#labs/harness/raft-world/step.ts';
+import { CLIENTS, readStep, SERVERS } from '#labs/harness/raft-world/step.ts';
 import { contentOf, whyTooLong, wordsIn } from '#labs/harness/world/schedules-file.ts';
 import { ofTerm } from './scenes.ts';
 import { TASKS } from './tasks.ts';
@@ -94,7 +94,7 @@ export const readLine = (line: string): OwnSchedule | string => {
   const steps = wordsIn(after.replace(ENDING, '').replace(/^ ?they start$/, ''));
   const wrong = steps.find((step) => !readStep(step, SERVERS.slice(0, cluster.size)));
   if (wrong !== undefined) {
-    return `"${wrong}" is no step among ${cluster.size} servers; steps look like timeout s1, lose s1 s2, wait 0.5, with a comma between them`;
+    return `"${wrong}" is no step among ${cluster.size} servers and the clients ${CLIENTS.join(', ')}; lookup.md lists the steps, and commas separate them`;
   }
   const goal = ENDING.test(after) ? 'leader' : undefined;
   return whyTooLongForRaft(steps) ?? { ...cluster, steps, goal, seed, check };

@@ -66,10 +66,21 @@ describe('a line', () => {
 
   it.each([
     'timeout s1,propose s1,',
+    '3 servers: timeout s1,\npropose s1',
+    '     input     3\n       servers: timeout s1, propose\n       s1',
     '  input     3 servers: timeout s1, propose s1',
     '3  Servers :\tTimeout S1 , propose s1 # note: a command',
   ])('may be written as %j', (line) => {
     expect(own.read(`# mine\n\n${line}`)).toEqual({ inputs: [scene(3, 'timeout s1, propose s1')] });
+  });
+
+  it.each([
+    'heal\n  timeout s1',
+    '  heal\n  timeout s1',
+    'heal,\n3 servers: timeout s1',
+    'heal,\n\n  timeout s1',
+  ])('is not continued by another schedule: %j', (text) => {
+    expect(own.read(text)).toEqual({ inputs: [scene(3, 'heal'), scene(3, 'timeout s1')] });
   });
 
   it.each([
