@@ -86,7 +86,9 @@ const takesOf = async (
   if (own === undefined) return [beside];
   if ('format' in own) return [{ label: labelOf(grading), recording: own }, beside];
   note(`${own.message}. The page shows the reference instead`);
-  return [beside];
+  const title = `${reference.title}. Of your code, ${own.message}`;
+  const held = 'this is the reference: your code did not run to the end';
+  return [{ ...beside, recording: { ...reference, title, held } }];
 };
 
 /** The graded code, then the reference. A question has no reference, because that would be its answer. */

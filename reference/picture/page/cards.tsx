@@ -185,6 +185,7 @@ const Condition = ({
   if (others.length === 0) return null;
   if (node.replica && others.length === all.recording.names.length - 1)
     return <small>cut off</small>;
+  if (node.replica && isShort && others.length > 1) return <small>{others.length} cuts</small>;
   const short = others.length > 1 ? `${others.length} links` : others[0];
   return <small>{isShort ? `cut: ${short}` : `cut off from ${listed(others, 3)}`}</small>;
 };

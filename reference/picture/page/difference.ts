@@ -17,12 +17,13 @@ const stepsOf = ({ recording: { events } }: Take): string =>
 /** Whether both are runs of one schedule, so that their moments can be compared. */
 const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
 
-/** What is compared. Two correct Rafts send different messages, so there only the changes of the servers count. */
+/** What is compared. Two correct Rafts send different messages, so there only states and answers count. */
 const sightsOf = ({
   recording,
 }: Take): readonly { readonly event: number; readonly text: string }[] =>
   recording.replicas
     ? recording.events.flatMap((each, event) => {
+        if (each.on === 'return') return { event, text: `${each.node} ${each.text}` };
         const replica = 'reaction' in each && each.reaction.replica;
         return replica ? { event, text: JSON.stringify([each.node, replica]) } : [];
       })

@@ -64,11 +64,13 @@ const Board = ({
   const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
   const showEnding = (shows: boolean): void => showEndOf(shows ? played : undefined);
+  /** An error in the code comes before everything else. */
+  const isBroken = played.problem !== undefined && played.problem.task === undefined;
   const recording = useMemo(
     () =>
       showsEnding && played.ending
         ? played.ending
-        : { ...played.recording, held: situationOf(played.recording) },
+        : { ...played.recording, ...(!isBroken && { held: situationOf(played.recording) }) },
     [played, showsEnding],
   );
   const { moments } = momentsOf(recording);
@@ -141,11 +143,10 @@ const Board = ({
     [view.beside, played, showsEnding],
   );
 
-  /** An error in the code comes before everything else. */
-  const isBroken = played.problem !== undefined && played.problem.task === undefined;
   const standing = isBroken
     ? 'The run ended early'
     : capital(situationOf(played.recording), beginning.names);
+  const outlook = played.outlook && `In the end: ${played.outlook.headline}`;
   const guide = isBroken
     ? 'Mend the code and save it. The same steps are played again.'
     : guideOf(played.recording);
@@ -164,7 +165,7 @@ const Board = ({
       at={at}
       choose={choose}
       differs={differs}
-      found={showsEnding ? undefined : isBroken ? standing : played.outlook?.headline}
+      found={showsEnding ? undefined : isBroken ? standing : outlook}
       {...(!showsEnding && { ofNode, ofMessage: decide })}
       actions={[
         ...(amending.length > 0 ? amending : passing),
