@@ -60,7 +60,7 @@ const judge = ({ cluster, clients: { events } }: Stage): void => {
   const { witness, culprit } = checked;
   const { at, output } = culprit.response!;
   const { from } = events[at] as { readonly from: string };
-  const { client } = culprit;
+  const client = String(culprit.client);
   const serial = history.filter((call) => call.client === client).indexOf(culprit) + 1;
   const isFromLog = [...cluster.running.values()].some(({ state }) =>
     state.log.map(commandOf).includes(nameOf({ client, serial })),
