@@ -92,7 +92,7 @@ describe('while it runs', () => {
     // Whichever runs out first.
     [
       'const f = () => Promise.resolve().then(f); void f();',
-      /^\w.* (?:was still running after 1 s|used more than 256 MB)$/,
+      /^\w.* (?:was still running after 1 s|used more than 256 MB)(?:; the cause can be in any .*)?$/,
     ],
     [
       'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);',
