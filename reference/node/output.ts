@@ -92,7 +92,7 @@ export const createOutput = (options: OutputOptions): Output => {
 
   // To the store, and then to both of the above.
   const home = createAcknowledging(self, host.store, notes, store.tallies);
-  home.repair(repairs);
+  home.queueRepairs(repairs);
   const effectRunner = createEffectRunner({
     host,
     gossips,

@@ -11,7 +11,7 @@ import type { Reconciliation } from '#contracts/reconciliation.ts';
 import type { Records } from '#contracts/records.ts';
 import type { TopicPolicy } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
-import { notedBefore } from './durable/acknowledging.ts';
+import { talliesIn } from './durable/acknowledging.ts';
 import { createRecordStore, type RecordStore } from './durable/record-store.ts';
 import { createLedgers, type Ledgers } from './currencies/ledgers.ts';
 import type { NodeOptions } from './options.ts';
@@ -76,7 +76,7 @@ export const createStack = (options: StackOptions): Stack => {
   });
   const unsigned = layers.records({ content, network: network.id, verify: () => true });
   const isDid = (text: string): boolean => records.publicKey(text).ok;
-  const noted = notedBefore(options.notes);
+  const noted = talliesIn(options.notes);
   const founding = genesis.currencies.map(({ name }) => ledgerTopic(name));
   const store = createRecordStore({
     store: host.store,

@@ -19,7 +19,7 @@ import type { Acknowledging } from '../durable/acknowledging.ts';
 
 export interface CouncilRecoveryOptions {
   readonly council: Pick<CouncilLayer, 'self' | 'chain' | 'succession'>;
-  readonly home: Pick<Acknowledging, 'answered' | 'noteAnswered'>;
+  readonly home: Pick<Acknowledging, 'answeredStewards' | 'saveAnswers'>;
   /** How many records of each author this node holds in the council's topic. */
   readonly clock: () => ReadonlyMap<Did, number>;
   /** Peers linked now. */
@@ -78,14 +78,14 @@ export const createCouncilRecovery = (options: CouncilRecoveryOptions): CouncilR
       clocks.set(peer, digest.clock);
     },
     review(mayEnd) {
-      const before = home.answered;
+      const before = home.answeredStewards;
       if (!before) return;
       const answered = others().filter((did) => before.includes(did) || holdsAllOf(did));
-      if (mayEnd && missingAfter(answered) <= 0) home.noteAnswered(undefined);
-      else if (answered.some((did) => !before.includes(did))) home.noteAnswered(answered);
+      if (mayEnd && missingAfter(answered) <= 0) home.saveAnswers(undefined);
+      else if (answered.some((did) => !before.includes(did))) home.saveAnswers(answered);
     },
     view() {
-      const { answered } = home;
+      const answered = home.answeredStewards;
       if (!answered || !chain.office.stewards.includes(self)) return undefined;
       const answersMissing = missingAfter(answered);
       if (answersMissing <= 0) return undefined;

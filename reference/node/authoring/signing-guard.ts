@@ -22,7 +22,7 @@ import type { NodeEvent } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { CommandLines } from '../command-lines.ts';
-import type { Acknowledging, Twin } from '../durable/acknowledging.ts';
+import type { Acknowledging } from '../durable/acknowledging.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable } from '../topics/policies.ts';
 import { gossipOf } from '../topics/gossips.ts';
@@ -117,7 +117,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   let isClaimed = false;
 
   /** Whether this home has no reason to ask peers for its own records. */
-  const isSettled = (): boolean => home.isInPlace && !home.isKeyCopied;
+  const isSettled = (): boolean => home.isOriginal && !home.isKeyCopied;
   const reasonFor = (status: HomeStatus): string =>
     status === 'home_copied' && home.isKeyCopied
       ? copiedKeyReason(commandLines.claimHome)
@@ -134,15 +134,15 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     const end = store.ownEnd(topic);
     return end !== undefined && !knowledgeOf(topic).has(end.id);
   };
-  if (lacksOwnEnd(COUNCIL_TOPIC)) home.awaitAnswers();
+  if (lacksOwnEnd(COUNCIL_TOPIC)) home.requireAnswers();
 
   /** While own records may be missing, they may show that a sole steward has elected others. */
   const countAnswers = (): void => {
-    if (home.answered) councilRecovery.review(isSettled() && !lacksOwnEnd(COUNCIL_TOPIC));
+    if (home.answeredStewards) councilRecovery.review(isSettled() && !lacksOwnEnd(COUNCIL_TOPIC));
   };
 
   const statusIn = (topic: Topic): HomeStatus | undefined => {
-    if (home.twin === 'met') return 'key_elsewhere';
+    if (home.duplicateKey === 'met') return 'key_elsewhere';
     if (!isDurable(topic)) return undefined;
     if (lacksOwnEnd(topic)) return 'records_missing';
     return isKnown(topic) ? undefined : 'home_copied';
@@ -172,22 +172,17 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     emit({ event: 'signing', status, reason });
   };
 
-  const note = (twin: Twin, isHere: boolean): Promise<void> =>
-    new Promise((resolve, reject) =>
-      home.change(twin, isHere, (error) => (error ? reject(error) : resolve())),
-    );
-
   /** Asks peers about the topics in which own records may be missing. If there are none left, the node may sign. */
   const proceed = (): void => {
     if (isSettled()) return;
     const open = durable().filter((topic) => !isKnown(topic));
     for (const topic of open) recovery.request(topic);
-    if (open.length === 0) note(home.twin, true).catch(() => undefined);
+    if (open.length === 0) home.markOriginal(() => undefined);
   };
 
   const noteDuplicateKey = (): void => {
-    if (home.twin === 'met') return;
-    note('met', false).catch(() => undefined);
+    if (home.duplicateKey === 'met') return;
+    home.markDuplicateKey(() => undefined);
     review();
   };
 
@@ -200,7 +195,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   /** Whether another machine signed a record: this node did not, and cannot have forgotten it. */
   const isForeign = ({ topic, timestamp }: SignedRecord): boolean =>
     // A restored steward expects its votes, and they may have the date of a clock that is ahead.
-    !(topic === COUNCIL_TOPIC && home.answered) &&
+    !(topic === COUNCIL_TOPIC && home.answeredStewards) &&
     timestamp > Math.max(startedAt, store.missing().until);
 
   /** Whether an own record comes after the last one that this home ever had. */
@@ -211,8 +206,8 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   const doubt = (): void => {
     known.clear();
     recovery.restart();
-    home.awaitAnswers();
-    home.doubt(() => undefined);
+    home.requireAnswers();
+    home.markRestored(() => undefined);
     review();
   };
 
@@ -221,7 +216,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       const loss = lossNow();
       if (loss) host.log('warn', 'records_lost', loss);
       review();
-      if (home.noted === undefined && home.isInPlace) note('none', true).catch(() => undefined);
+      if (home.talliesAtStart === undefined && home.isOriginal) home.markOriginal(() => undefined);
     },
     objection(topic) {
       // An import may have brought the records that were missing.
@@ -237,7 +232,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     onDigest(peer, digest) {
       if (digest.topic === COUNCIL_TOPIC) councilRecovery.onDigest(peer, digest);
       // A steward who answers later may bring own records. The recovery then begins again, and needs the digests.
-      if ((isSettled() && !home.answered) || !isDurable(digest.topic)) return;
+      if ((isSettled() && !home.answeredStewards) || !isDurable(digest.topic)) return;
       recovery.onDigest(peer, digest);
       proceed();
       countAnswers();
@@ -246,7 +241,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     onRecoveryResponse: recovery.onResponse,
     beforeRemoteEffects(effects) {
       // A home that asks for its own records expects them.
-      if (!home.isInPlace) return;
+      if (!home.isOriginal) return;
       const own = ownIn(effects);
       if (own.some(isForeign)) noteDuplicateKey();
       else if (own.some(isBeyondOwnEnd)) doubt();
@@ -257,7 +252,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       if (reported !== undefined) review();
     },
     onDuplicateKey() {
-      if (home.twin === 'none') noteDuplicateKey();
+      if (home.duplicateKey === 'none') noteDuplicateKey();
     },
     view() {
       const status = statusNow();
@@ -279,8 +274,10 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       );
       store.accept(ends);
       isClaimed = true;
-      if (home.answered) home.noteAnswered(undefined);
-      await note(home.twin === 'none' ? 'none' : 'passed over', true);
+      if (home.answeredStewards) home.saveAnswers(undefined);
+      await new Promise<void>((resolve, reject) =>
+        home.claim((error) => (error ? reject(error) : resolve())),
+      );
       review();
     },
     isClaimed: () => isClaimed,

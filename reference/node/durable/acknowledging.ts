@@ -1,173 +1,211 @@
 /**
- * Acknowledging: each commit is noted outside of the store, before the node reports to anybody that it is durable.
+ * Acknowledging: a commit counts as durable only when the file `acknowledged.json` counts its records too.
  *
- * So the note never counts more than the store holds, and it counts everything that was acknowledged. If the store
- * later holds less than the note counts, it has lost something (`tally.ts`).
+ * A damaged store can lose whole commits and still look consistent. To detect that, the node keeps a _note_ outside of
+ * the store, with the count and checksum of its records (`tally.ts`). Every commit takes three steps:
+ *
+ *   1. the store syncs the writes
+ *   2. the note with the new tallies is synced
+ *   3. `done` runs: only now may the node confirm a payment, or send it to a peer
+ *
+ * The note therefore counts every acknowledged record, and never more than the store has held. It also keeps what the
+ * signing guard must remember after a restart (`authoring/signing-guard.ts`).
  */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
 import { noteOf, NOTHING_YET, tallyOf, type Tallies } from './tally.ts';
 
-/** Another machine with the same key: never met, met, or `passed over`, because the owner chose this one. */
-export type Twin = 'none' | 'met' | 'passed over';
+/** Whether another machine has used this node's key. `passed over`: it has, and the owner chose this machine. */
+type DuplicateKey = 'none' | 'met' | 'passed over';
+
+/** Runs when the note is durable, or with the error of the failed write. */
+type Done = (error?: Error) => void;
 
 export interface Acknowledging {
-  /** What was noted before this start. */
-  readonly noted: Tallies | undefined;
-  /** False if this directory may be a copy, or was put back from a backup. */
-  readonly isInPlace: boolean;
-  /** Whether the key was made elsewhere, and neither a peer nor its owner has confirmed this directory since. */
-  readonly isKeyCopied: boolean;
-  readonly twin: Twin;
-  /**
-   * The stewards who have answered since this directory was restored, copied or damaged. Undefined if it needs no
-   * answers (`authoring/council-recovery.ts`).
-   */
-  readonly answered: readonly Did[] | undefined;
-  /** Begins to collect answers, unless that has begun. It is written with the next note. */
-  awaitAnswers(): void;
-  /** Notes a new value of `answered`, behind the commits that are on their way. */
-  noteAnswered(stewards: readonly Did[] | undefined): void;
-  /** Writes that repair the store, for the next commit. The tallies include them, so they come before the next note. */
-  repair(writes: readonly Write[]): void;
-  /** As the store's own `commit`, but `done` runs when the commit is noted too. */
+  /** Like the store's `commit`, but `done` also waits for the note. */
   commit: DurableStore['commit'];
+  /** Adds writes that repair the store to the next commit. The tallies already include them. */
+  queueRepairs(writes: readonly Write[]): void;
+  /** The tallies that the last run acknowledged. Undefined if there was no readable note. */
+  readonly talliesAtStart: Tallies | undefined;
+
+  /** False if the data directory may be a copy or a restored backup. */
+  readonly isOriginal: boolean;
+  /** True if the key was made in another directory, and neither a peer nor the owner has confirmed this one. */
+  readonly isKeyCopied: boolean;
+  /** Stores that this directory has all records of its key. */
+  markOriginal(done: Done): void;
+  /** Stores that this directory may lack records of its key, as after a restore. */
+  markRestored(done: Done): void;
+
+  readonly duplicateKey: DuplicateKey;
+  /** Stores that another machine uses the same key. */
+  markDuplicateKey(done: Done): void;
+  /** Stores the owner's decision: this directory is the original, even if another machine has the key. */
+  claim(done: Done): void;
+
   /**
-   * Notes what is known of another machine with this key, and whether this directory is now known to be the right one.
+   * The stewards who have answered since the directory was restored, copied or damaged. Undefined if no answers are
+   * needed (`authoring/council-recovery.ts`).
    */
-  change(twin: Twin, isHere: boolean, done: (error?: Error) => void): void;
-  /** Notes that this directory may lack records that the key has signed. */
-  doubt(done: (error?: Error) => void): void;
+  readonly answeredStewards: readonly Did[] | undefined;
+  /** Starts to collect answers, and keeps those that it has. The next note stores that. */
+  requireAnswers(): void;
+  /** Stores the stewards who have answered. Undefined ends the collection. */
+  saveAnswers(stewards: readonly Did[] | undefined): void;
 }
 
+/** The stored form of the note. Earlier versions read it too, so its fields keep their names. */
 interface Note {
+  /** The tally of the founding currencies and the council. */
   readonly tally: Json;
-  /** Of added currencies. A home without such records notes the same as a home of an earlier version. */
+  /** The tally of added currencies. Absent if they have no records. */
   readonly added?: Json;
-  readonly twin: Twin;
-  /** The key that was made or confirmed in this directory; null if there is none. Earlier versions do not note it. */
+  readonly twin: DuplicateKey;
+  /** The key that was made or confirmed in this directory, or null. Earlier versions do not write it. */
   readonly key?: Did | null;
-  /** Only while answers of stewards are needed. Earlier versions ignore it, and drop it with their next note. */
+  /** Present only while answers are needed. Earlier versions ignore it, and drop it with their next note. */
   readonly answered?: readonly Did[];
 }
 
-/** The note that was found, with another `key`. If none was found, the home has acknowledged nothing. */
-export const noteWithKey = (found: Json | undefined, key: Did | null): Json => {
-  const { answered: _forOldKey, ...kept } = (found ?? {}) as Partial<Note>;
-  return { tally: noteOf(NOTHING_YET), twin: 'none' satisfies Twin, ...kept, key };
+const fieldsOf = (note: Json | undefined): Partial<Note> => (note ?? {}) as Partial<Note>;
+
+/** The note with another key, and without the answers for the old key. If there is no note, nothing is acknowledged. */
+export const noteWithKey = (note: Json | undefined, key: Did | null): Json => {
+  const { answered: _forOldKey, ...kept } = fieldsOf(note);
+  return { tally: noteOf(NOTHING_YET), twin: 'none' satisfies DuplicateKey, ...kept, key };
 };
 
-/** The key that was made or confirmed in a home. A note of an earlier version counts for the key that is there. */
-const keyIn = (notes: HomeNotes | undefined, self: Did): Did | null => {
-  const { key = self } = (notes?.found ?? {}) as Partial<Note>;
+/** The key that was made or confirmed in a directory. A note without this field confirms `self`. */
+const confirmedKeyIn = (notes: HomeNotes | undefined, self: Did): Did | null => {
+  const { key = self } = fieldsOf(notes?.found);
   return key;
 };
 
-/** Whether the notes of a home say that this key was made elsewhere. */
-export const isKeyCopiedIn = (notes: HomeNotes, self: Did): boolean => keyIn(notes, self) !== self;
+/** Whether the note of a directory shows that the key `self` was made elsewhere. */
+export const isKeyCopiedIn = (notes: HomeNotes, self: Did): boolean =>
+  confirmedKeyIn(notes, self) !== self;
 
-/** What was noted in earlier runs. */
-export const notedBefore = (notes: HomeNotes | undefined): Tallies | undefined => {
-  const found = notes?.found as unknown as Note | undefined;
-  const { tally, added } = found ?? {};
+/** The tallies in the note of a directory. Undefined if it has no readable note. */
+export const talliesIn = (notes: HomeNotes | undefined): Tallies | undefined => {
+  const { tally, added } = fieldsOf(notes?.found);
   if (tally === undefined) return undefined;
   return { founding: tallyOf(tally), added: added === undefined ? NOTHING_YET : tallyOf(added) };
 };
 
-/** `tallies`: what is kept at the moment of a commit, by that commit too. Without notes nothing is noted. */
+/**
+ * Wraps the commits of a store. `currentTallies` counts all records of the node, including those of the commit that is
+ * about to start. Without `notes`, no note is written, and a commit waits for the store only.
+ */
 export const createAcknowledging = (
   self: Did,
   store: Pick<DurableStore, 'commit'>,
   notes: HomeNotes | undefined,
-  tallies: () => Tallies,
+  currentTallies: () => Tallies,
 ): Acknowledging => {
-  const noted = notedBefore(notes);
-  let isInPlace = notes?.isInPlace ?? true;
-  const found = notes?.found as unknown as Note | undefined;
-  let twin = found?.twin ?? 'none';
-  let key = keyIn(notes, self);
-  // The answers in a copy are older than what the original has signed since.
-  let answered = isInPlace && key === self ? found?.answered : [];
-  /**
-   * The tallies of the last note, written or on its way. Undefined: the next note must be written, even if it is equal.
-   */
-  let latest = noted;
-  /** Commits and notes that are on their way. */
-  const underWay = { commits: 0, notes: 0 };
-  /** They travel with the next commit. */
+  const stored = fieldsOf(notes?.found);
+  const talliesAtStart = talliesIn(notes);
+  let isOriginal = notes?.isInPlace ?? true;
+  let duplicateKey = stored.twin ?? 'none';
+  let confirmedKey = confirmedKeyIn(notes, self);
+  // A copy needs new answers, because the original may have signed since the stored ones were given.
+  let answered = isOriginal && confirmedKey === self ? stored.answered : [];
+  /** The tallies of the newest note, durable or pending. Undefined forces the next note to be written. */
+  let lastTallies = talliesAtStart;
+  /** How many commits and notes have started and are not durable yet. */
+  const pending = { commits: 0, notes: 0 };
   let repairs: readonly Write[] = [];
 
-  const note = (now: Tallies, done: (error?: Error) => void): void => {
-    const isNoted = latest?.founding === now.founding && latest.added === now.added;
-    // Behind notes that are on their way, so that answers keep their order.
-    if (!notes || (isNoted && underWay.notes === 0)) return done();
-    latest = now;
-    underWay.notes += 1;
-    const added = now.added === NOTHING_YET ? {} : { added: noteOf(now.added) };
-    const answers = answered && { answered };
-    notes.write({ tally: noteOf(now.founding), ...added, twin, key, ...answers }, (error) => {
-      underWay.notes -= 1;
+  const writeNote = (tallies: Tallies, done: Done): void => {
+    const isUnchanged =
+      lastTallies?.founding === tallies.founding && lastTallies.added === tallies.added;
+    // While a note is pending, an equal one is written too, so that the callbacks run in the order of the commits.
+    if (!notes || (isUnchanged && pending.notes === 0)) return done();
+    lastTallies = tallies;
+    pending.notes += 1;
+    const note = {
+      tally: noteOf(tallies.founding),
+      ...(tallies.added !== NOTHING_YET && { added: noteOf(tallies.added) }),
+      twin: duplicateKey,
+      key: confirmedKey,
+      ...(answered && { answered }),
+    };
+    notes.write(note, (error) => {
+      pending.notes -= 1;
       done(error);
     });
   };
 
   const commit: DurableStore['commit'] = (writes, done) => {
-    const now = tallies();
-    const all = [...repairs, ...writes];
+    // Read now: when the store is done, the tallies may already count records of a later commit.
+    const tallies = currentTallies();
+    const withRepairs = [...repairs, ...writes];
     repairs = [];
-    underWay.commits += 1;
-    store.commit(all, (error) => {
-      underWay.commits -= 1;
+    pending.commits += 1;
+    store.commit(withRepairs, (error) => {
+      pending.commits -= 1;
       if (error) done(error);
-      else note(now, done);
+      else writeNote(tallies, done);
     });
   };
 
-  /** Notes all of it again. */
-  const renew = (done: (error?: Error) => void): void => {
-    latest = undefined;
-    // A tally may count what is not committed yet; only a home that has noted something counts on repairs.
-    const isAhead = underWay.commits > 0 || (noted !== undefined && repairs.length > 0);
-    if (isAhead) commit([], done);
-    else note(tallies(), done);
+  /** Writes the note although the tallies may be unchanged, because another of its fields has changed. */
+  const rewriteNote = (done: Done): void => {
+    lastTallies = undefined;
+    // The note must not count what the store lacks, so an empty commit first waits for pending commits and takes the
+    // repairs along. In a directory without an earlier note, the tallies do not depend on the repairs.
+    const isAheadOfStore =
+      pending.commits > 0 || (talliesAtStart !== undefined && repairs.length > 0);
+    if (isAheadOfStore) commit([], done);
+    else writeNote(currentTallies(), done);
+  };
+
+  const markOriginal = (done: Done): void => {
+    notes?.settle();
+    isOriginal = true;
+    confirmedKey = self;
+    rewriteNote(done);
   };
 
   return {
-    noted,
-    get isInPlace() {
-      return isInPlace;
+    commit,
+    queueRepairs: (writes) => void (repairs = writes),
+    talliesAtStart,
+
+    get isOriginal() {
+      return isOriginal;
     },
     get isKeyCopied() {
-      return key !== self;
+      return confirmedKey !== self;
     },
-    get twin() {
-      return twin;
+    markOriginal,
+    markRestored(done) {
+      notes?.unsettle();
+      isOriginal = false;
+      rewriteNote(done);
     },
-    get answered() {
+
+    get duplicateKey() {
+      return duplicateKey;
+    },
+    markDuplicateKey(done) {
+      duplicateKey = 'met';
+      rewriteNote(done);
+    },
+    claim(done) {
+      if (duplicateKey === 'met') duplicateKey = 'passed over';
+      markOriginal(done);
+    },
+
+    get answeredStewards() {
       return answered;
     },
-    awaitAnswers: () => void (answered ??= []),
-    noteAnswered(stewards) {
+    requireAnswers: () => void (answered ??= []),
+    saveAnswers(stewards) {
       answered = stewards;
-      // If this note fails, so does that of the next commit, which ends the node.
-      renew(() => undefined);
-    },
-    repair: (writes) => void (repairs = writes),
-    commit,
-    change(to, isHere, done) {
-      twin = to;
-      if (isHere) {
-        notes?.settle();
-        isInPlace = true;
-        key = self;
-      }
-      renew(done);
-    },
-    doubt(done) {
-      notes?.unsettle();
-      isInPlace = false;
-      renew(done);
+      // An error needs no handling here: the note of the next commit fails too, and that stops the node.
+      rewriteNote(() => undefined);
     },
   };
 };

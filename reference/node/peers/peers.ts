@@ -51,7 +51,7 @@ export interface PeersOptions {
   readonly gossips: Gossips;
   /** The session of each proven peer is kept here. */
   readonly sessions: Map<Did, Session>;
-  readonly home: Pick<Acknowledging, 'twin'>;
+  readonly home: Pick<Acknowledging, 'duplicateKey'>;
   readonly conductReports: Pick<ConductReports, 'afterRemoteEffects' | 'onDisconnected'>;
   readonly byteQuotas: ByteQuotas;
   readonly send: Sending['send'];
@@ -139,7 +139,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     sessions,
     openSession,
     isStranger,
-    hasDuplicateKey: () => home.twin === 'met',
+    hasDuplicateKey: () => home.duplicateKey === 'met',
     onConnected(peer) {
       host.log('info', 'connected', { peer });
       foreigners.forget(peer);
