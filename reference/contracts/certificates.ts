@@ -306,7 +306,7 @@ export interface CouncilView {
   readonly voted: RecordId | undefined;
   /**
    * Whether binding votes are split so that no proposal with the next number can get a quorum, until the stewards
-   * reopen that number. See `modules/manual/stewards.md`.
+   * reopen that number. See `modules/manual/versions.md`.
    */
   readonly undecidable: boolean;
   readonly ordering: OrderingView;

@@ -32,7 +32,7 @@ test.each([
     }
     counts.push(starts);
   }
-  const row = pageOf('stewards')
+  const row = pageOf('ordering')
     .split('\n')
     .find((line) => line.startsWith(`| ${what}`));
   expect(row).toContain(`| ${certificates} | ${counts.join(' | ')} |`);

@@ -1,4 +1,4 @@
-/** The page on commands agrees with the code, and with the answers of real commands. */
+/** The pages on commands and their JSON agree with the code, and with the answers of real commands. */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -11,7 +11,7 @@ import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { plumbs } from '#reference/operations/plumbing/layers.ts';
 import { subcommand, type Subcommand } from '#reference/operations/subcommand.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import { EXIT, exitOf } from '#reference/terminal/exit.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
 import { cleanUp, inProcess, ROOT, start, temporary, until } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import {
@@ -22,10 +22,8 @@ import {
   pageOf,
   rowsUnder,
   sectionOf,
-  table,
   tablesIn,
   wordsOf,
-  type Row,
 } from './page.ts';
 import { startHere } from './worked.ts';
 
@@ -39,35 +37,35 @@ const formsOf = (name: string, command: Subcommand): (readonly [string, Subcomma
   ...Object.entries(command.verbs ?? {}).map(([verb, each]) => [`${name} ${verb}`, each] as const),
 ];
 
-const tablesOf = (group: { readonly [name: string]: Subcommand }): string => {
-  const rows = Object.entries(group)
-    .flatMap(([name, command]) => formsOf(name, command))
-    .map(([typed, { usage, summary, verbs }]): Row => [
-      code(verbs ? typed : `${typed} ${usage}`.trim()),
-      summary,
-    ]);
-  const words = Object.entries(group).flatMap(([name, command]) => {
-    const own = Object.entries(command.words).filter(([word]) => !(word in COMMON));
-    return own.length === 0 ? [] : [`Words of ${code(name)}:`, wordsOf(Object.fromEntries(own))];
-  });
-  return [table(['subcommand', 'what it does'], rows), ...words].join('\n\n');
+/** The forms of a subcommand, and below them its own words. */
+const entryOf = ([name, command]: readonly [string, Subcommand]): string => {
+  const forms = formsOf(name, command).map(
+    ([typed, { usage, summary, verbs }]) =>
+      `- **${code(verbs ? typed : `${typed} ${usage}`.trim())}** ${summary}`,
+  );
+  const own = Object.entries(command.words).filter(([word]) => !(word in COMMON));
+  if (own.length === 0) return forms.join('\n');
+  const heading = forms.length > 1 ? [`- Words of ${code(name)}:`] : [];
+  return [...forms, ...heading, wordsOf(Object.fromEntries(own)).replace(/^/gm, '  ')].join('\n');
 };
 
 hasTables('commands', {
   common: () => wordsOf(COMMON),
-  plumbing: () => wordsOf(plumbing.optionSpec),
   ...Object.fromEntries(
-    Object.entries(groups).map(([heading, group]) => [heading, () => tablesOf(group)]),
+    Object.entries(groups).map(([heading, group]) => [
+      heading,
+      () => Object.entries(group).map(entryOf).join('\n'),
+    ]),
   ),
 });
 
-it('has every exit code, with the statuses that lead to it', () => {
+describe('the page on JSON', () => {
+  hasTables('json', { plumbing: () => wordsOf(plumbing.optionSpec) });
+});
+
+it('has every exit code', () => {
   const rows = rowsUnder('commands', 'Exit codes');
   expect(rows.map(([exit]) => Number(exit))).toEqual(Object.values(EXIT));
-  for (const [exit, meaning = ''] of rows) {
-    for (const status of codesIn(meaning))
-      expect([status, exitOf(status)]).toEqual([status, Number(exit)]);
-  }
 });
 
 it('has every environment variable of the kit that a node command reads', () => {
@@ -87,7 +85,7 @@ it('has every older name', () => {
   const older = [...Object.keys(subcommands), ...Object.keys(methods)].flatMap(
     (name) => olderName(name) ?? [],
   );
-  const rows = rowsUnder('commands', 'Older names').map((row) => codesIn(row.join()));
+  const rows = rowsUnder('versions', 'Older names').map((row) => codesIn(row.join()));
   expect(new Set(rows)).toEqual(new Set(older.map((name) => [name, currentName(name)])));
 });
 
@@ -167,9 +165,9 @@ const RARE: { readonly [command: string]: readonly string[] } = {
   watch: [],
 };
 
-/** The items of the lists under "JSON": the commands in bold, and the fields that their text names. */
+/** The items of the lists under "Answers of node": the commands in bold, and the fields that their text names. */
 const ITEMS = [
-  ...sectionOf('commands', 'JSON').matchAll(/^- \*\*(.+?)\*\*: (.*(?:\n {2}.*)*)/gm),
+  ...sectionOf('json', 'Answers of node').matchAll(/^- \*\*(.+?)\*\*: (.*(?:\n {2}.*)*)/gm),
 ].map(([, commands = '', text = '']) => ({
   commands: codesIn(commands),
   fields: codesIn(text).filter((each) => /^\w+$/.test(each)),
@@ -346,9 +344,7 @@ describe('with real commands', () => {
   });
 
   it('shows real answers', async () => {
-    const shown = [
-      ...sectionOf('commands', 'JSON').matchAll(/^ {4}npm run -s node (.+) json\n {4}(.+)/gm),
-    ];
+    const shown = [...pageOf('json').matchAll(/^ {4}npm run -s node (.+) json\n {4}(.+)/gm)];
     expect(shown).toHaveLength(2);
     await ask('new', `init network coop members bob=${cleo.did}`);
     places.set('books.jsonl', join(root, 'books.jsonl'));
@@ -375,7 +371,7 @@ describe('with real commands', () => {
       ['validate', { genesis, records }],
     ];
     expect(new Set(inputs.map(([name]) => name))).toEqual(new Set(Object.keys(plumbing.commands)));
-    const [rows = []] = tablesIn(sectionOf('commands', 'Plumbing'));
+    const [rows = []] = tablesIn(sectionOf('json', 'Plumbing'));
     expect(rows.map(([name, , output = '']) => [name, new Set(codesIn(output))])).toEqual(
       inputs.map(([name, input]) => [code(name), new Set(Object.keys(plumb(name, input)))]),
     );
@@ -383,6 +379,6 @@ describe('with real commands', () => {
 });
 
 it('shows the real output of canon', () => {
-  const [, input = '', canonical] = /echo '(.+)' \| .* canon\n {4}(.+)/.exec(pageOf('commands'))!;
+  const [, input = '', canonical] = /echo '(.+)' \| .* canon\n {4}(.+)/.exec(pageOf('json'))!;
   expect(plumbs.canon(Buffer.from(input))).toEqual({ ok: true, value: { canonical } });
 });

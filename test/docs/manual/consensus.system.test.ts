@@ -22,27 +22,26 @@ import {
 } from '#reference/swarm/sizing/strategy.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { inProcessOf } from '#test/support/command.ts';
-import { code, fenced, hasTables, namesUnder, pageOf, sectionOf, table, wordsOf } from './page.ts';
+import {
+  code,
+  fenced,
+  hasTables,
+  listOf,
+  namesUnder,
+  pageOf,
+  sectionOf,
+  table,
+  wordsOf,
+} from './page.ts';
 
 const PAGE = 'consensus';
 const CHAPTER = 'modules/consensus.md';
 
 const ran = (words: string) => inProcessOf({ node: swarm, reportFailure })(...words.split(' '));
 const printed = async (words: string): Promise<string> => (await ran(words)).out.trimEnd();
-const shown = async (words: string): Promise<string> =>
-  fenced('text', `$ npm run swarm ${words}`, await printed(words));
-
-const example = await shown('7 algorithm raft leader silent seed 1');
-const advice = await shown('1000 advise delay 100 faults crash');
 
 hasTables(PAGE, {
-  example: () => example,
-  advice: () => advice,
-  laws: () =>
-    table(
-      ['law', 'what must hold'],
-      Object.entries(LAWS).map(([law, text]) => [code(law), text]),
-    ),
+  laws: () => listOf(Object.entries(LAWS)),
   algorithms: () =>
     table(
       ['name', 'source', 'replaces a faulty leader', 'agents in a run, at most'],
@@ -54,12 +53,10 @@ hasTables(PAGE, {
       ]),
     ),
   canaries: () =>
-    table(
-      ['canary', 'the bug', 'algorithms'],
+    listOf(
       Object.entries(CANARIES).map(([name, { summary, algorithms }]) => [
-        code(name),
-        summary,
-        algorithms.join(', '),
+        name,
+        `${summary} (${algorithms.join(', ')})`,
       ]),
     ),
   'algorithm words': () => wordsOf(algorithm.optionSpec),

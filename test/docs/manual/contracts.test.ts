@@ -3,14 +3,32 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { PARAMETER_TYPES, VALUE_DEPTH_MAX } from '#contracts/contract-language.ts';
+import {
+  DOCUMENT_BYTES_MAX,
+  FUEL_MAX,
+  NODES_MAX,
+  PARAMETER_TYPES,
+  VALUE_DEPTH_MAX,
+  VALUE_WEIGHT_MAX,
+} from '#contracts/contract-language.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
+import { MEMO_BYTES_MAX } from '#contracts/records.ts';
+import { grouped } from '#reference/commands/swarm/chart.ts';
 import { OPERATORS } from '#reference/operations/contract-language/operators.ts';
 import { decode } from '#reference/operations/contract-language/values.ts';
 import { ownCapability, readAgreement } from '#reference/operations/agreements/agreements.ts';
 import { resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
-import { codesIn, hasTables, namesUnder, pageOf, rowsUnder, sectionOf, tablesIn } from './page.ts';
+import {
+  codesIn,
+  hasTables,
+  namesUnder,
+  pageOf,
+  rowsUnder,
+  sectionOf,
+  table,
+  tablesIn,
+} from './page.ts';
 import { found, inOneLine, type Cooperative } from './worked.ts';
 
 type Fields = { readonly [key: string]: Json };
@@ -92,7 +110,22 @@ beforeAll(async () => {
 });
 afterAll(() => coop.close());
 
-hasTables(PAGE, { 'a run': () => run, 'a memo': () => `    ${memo}` });
+hasTables(PAGE, {
+  'a run': () => run,
+  'a memo': () => `    ${memo}`,
+  limits: () =>
+    table(
+      ['what', 'at most'],
+      [
+        ['the document', `${DOCUMENT_BYTES_MAX / 1_024} KiB`],
+        ['its expressions and statements', grouped(NODES_MAX)],
+        ['fuel of a run', grouped(FUEL_MAX)],
+        ['weight of a value, also of a state', grouped(VALUE_WEIGHT_MAX)],
+        ['levels of lists and maps', grouped(VALUE_DEPTH_MAX)],
+        ['the call in the memo', `${MEMO_BYTES_MAX / 1_024} KiB`],
+      ],
+    ),
+});
 
 it('has the fields of a document and of a rule', () => {
   const fields = [...Object.keys(example), ...Object.keys(example.rules[0]!)];
@@ -234,7 +267,7 @@ it('has every statement, in a form that runs', () => {
   });
 });
 
-it('has the weights of values, and their depth', () => {
+it('has the weights of values', () => {
   const section = sectionOf(PAGE, 'Fuel and weight');
   const empty: Fields = {
     ...SAMPLES,
@@ -249,7 +282,6 @@ it('has the weights of values, and their depth', () => {
   const length = Number(/each (\d+) characters/.exec(section)![1]);
   const weights = [length, length + 1].map((count) => weightOf({ string: 'a'.repeat(count) }));
   expect(weights).toEqual([2, 3]);
-  expect(section).toContain(`nested ${VALUE_DEPTH_MAX} deep`);
 });
 
 it('says how old the time of a call may be', () => {

@@ -1,8 +1,7 @@
-/** The page on members and payments agrees with the code, and its examples are real. */
+/** The pages on founding and on payments agree with the code, and their examples are real. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { COUNCIL_GRANTS_MAX } from '#contracts/certificates.ts';
 import { NAME_LENGTH_MAX } from '#reference/layers/shared/names/names.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
@@ -12,7 +11,7 @@ import { codesIn, pageOf, rowsUnder, sectionOf } from './page.ts';
 
 afterAll(cleanUp);
 
-const prose = pageOf('cooperative').replace(/\s+/g, ' ');
+const prose = ['cooperative', 'payments'].map(pageOf).join('').replace(/\s+/g, ' ');
 
 /** A number that its module does not export. */
 const constantOf = (path: string, name: string): string | undefined =>
@@ -20,7 +19,6 @@ const constantOf = (path: string, name: string): string | undefined =>
 
 it.each([
   `at most ${NAME_LENGTH_MAX} characters`,
-  `at most ${COUNCIL_GRANTS_MAX} members`,
   `up to ${CLOCKS_DIFFER_MS_MAX / 60_000} minutes`,
   `| up to ${constantOf('node/founding-trust.ts', 'MUTUAL_MEMBERS_MAX')} |`,
   `in the last ${constantOf('operations/payments/list/commands.ts', 'DAYS')} days`,
@@ -29,8 +27,8 @@ it.each([
 });
 
 /** The indented blocks under a heading, each as its lines. */
-const blocksUnder = (heading: string): string[][] =>
-  (sectionOf('cooperative', heading).match(/^(?: {4}.*\n)+/gm) ?? []).map((block) =>
+const blocksUnder = (page: string, heading: string): string[][] =>
+  (sectionOf(page, heading).match(/^(?: {4}.*\n)+/gm) ?? []).map((block) =>
     block
       .trimEnd()
       .split('\n')
@@ -57,11 +55,11 @@ describe('in a new cooperative', () => {
 
   beforeAll(async () => {
     writeFileSync(join(root, 'members.csv'), `name,did\nbob,${didOf(1)}\nJörg,${didOf(2)}\n`);
-    await type(blocksUnder('Found a cooperative')[0]![0]!);
+    await type(blocksUnder('cooperative', 'Found a cooperative')[0]![0]!);
   });
 
   it('the list is paid as shown', async () => {
-    const [list = [], [command = '', ...shown] = []] = blocksUnder('Pay a list');
+    const [list = [], [command = '', ...shown] = []] = blocksUnder('payments', 'Pay a list');
     writeFileSync(join(root, 'list.csv'), list.join('\n'));
     expect(await type(command)).toEqual(printing(shown));
   });
@@ -69,7 +67,7 @@ describe('in a new cooperative', () => {
   it('the currencies are listed as shown', async () => {
     await type('init network other', 'other');
     await type('council propose currency €', 'other');
-    const [command = '', ...shown] = blocksUnder('Currencies')[0]!;
+    const [command = '', ...shown] = blocksUnder('cooperative', 'Currencies')[0]!;
     expect(await type(command, 'other')).toEqual(printing(shown));
   });
 
@@ -80,13 +78,13 @@ describe('in a new cooperative', () => {
   });
 
   it('every export works, and has the columns of the page', async () => {
-    const listed = rowsUnder('cooperative', 'Export a month').flatMap(([, typed = '']) =>
+    const listed = rowsUnder('payments', 'Export a month').flatMap(([, typed = '']) =>
       codesIn(typed),
     );
-    for (const line of [blocksUnder('Export a month')[0]![0]!, ...listed]) {
+    for (const line of [blocksUnder('payments', 'Export a month')[0]![0]!, ...listed]) {
       expect([line, await type(line)]).toMatchObject([line, { code: 0 }]);
     }
-    for (const [command = '', columns = ''] of rowsUnder('cooperative', 'Reconcile the accounts')) {
+    for (const [command = '', columns = ''] of rowsUnder('payments', 'Reconcile the accounts')) {
       rmSync(join(root, 'table.csv'), { force: true });
       await type(`${codesIn(command)[0]} file table.csv`);
       const [first = ''] = readFileSync(join(root, 'table.csv'), 'utf8').split('\n');

@@ -1,7 +1,7 @@
 /** The pages on development and on benchmarks agree with the code. */
 import { expect, it } from 'vitest';
 import { textOf } from '#test/support/text.ts';
-import { code, rowsUnder, sectionOf, tablesIn } from './page.ts';
+import { rowsUnder, sectionOf, tablesIn } from './page.ts';
 
 interface Dependencies {
   readonly [name: string]: string;
@@ -45,8 +45,10 @@ it('names the licence of every package that these bring along', () => {
   expect(installed.filter(({ license }) => !named.includes(license))).toEqual([]);
 });
 
-it('lists the benchmarks that there are', () => {
+it('has figures only of benchmarks that there are', () => {
   const names = textOf('test/bench/main.ts').match(/(?<=^ {2})\w+(?=: async)/gm) ?? [];
-  const [listed = []] = tablesIn(sectionOf('benchmarks', 'Run them'));
-  expect(listed.map(([name]) => name)).toEqual(names.map(code));
+  const tables = ['Labs', 'A node'].map(
+    (heading) => tablesIn(sectionOf('benchmarks', heading))[0]!,
+  );
+  for (const [words = ''] of tables.flat()) expect(names).toContain(/\w+/.exec(words)![0]);
 });

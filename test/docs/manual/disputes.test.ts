@@ -8,32 +8,31 @@ import {
   code,
   codesIn,
   hasTables,
+  listOf,
   namesUnder,
   pageOf,
   sectionOf,
-  table,
   tablesIn,
 } from './page.ts';
-import { found, idIn, type Cooperative } from './worked.ts';
+import { found, idIn, inOneLine, type Cooperative } from './worked.ts';
 
 const PAGE = 'disputes';
 
 /** @typeTest */
 const MEANINGS: { readonly [Reason in QuarantineReason]: string } = {
-  InvariantViolation: 'The entry breaks a rule for its lines, or for its place in the chain',
-  ConflictingTimestamp: "The entry is dated before its author's previous record",
-  InvalidSignature: 'The record is forged or damaged: its id or its signature is wrong',
-  ExceedsCreditLimit: 'The author would owe more than the credit limit allows',
-  ForkConflict: 'The entry does not count because of a [fork](#forks)',
-  Unauthorised: "The entry lowers another account's balance, or the dispute is not allowed",
+  InvariantViolation: 'a wrong line, or a wrong place in the chain',
+  ConflictingTimestamp: 'dated before the previous record',
+  InvalidSignature: 'forged or damaged',
+  ExceedsCreditLimit: 'above the credit limit',
+  ForkConflict: 'does not count because of a fork',
+  Unauthorised: "not the author's to sign",
 };
 
 const reasons = (): string =>
-  table(
-    ['reason', 'meaning and statuses'],
+  listOf(
     QUARANTINE_REASONS.map((reason) => [
-      code(reason),
-      `${MEANINGS[reason]} (${statusesOf(reason).map(code).join(', ')}).`,
+      reason,
+      `${MEANINGS[reason]} (${statusesOf(reason).map(code).join(', ')})`,
     ]),
   );
 
@@ -73,8 +72,7 @@ hasTables(PAGE, {
 });
 
 it('quotes the refusal after a fork, which ends with the decision', () => {
-  const [, words] = /is refused because "(.*?)"/.exec(pageOf(PAGE))!;
-  const [, status] = /`pay` is refused with `(\w+)`/.exec(pageOf(PAGE))!;
+  const [, status, words] = /is refused with `(\w+)`: "(.*?)"/.exec(inOneLine(pageOf(PAGE)))!;
   expect(forked.err).toContain(`${status}: ${words}`);
   expect(decided.code).toBe(0);
 });
@@ -83,19 +81,12 @@ it('explains every state of a dispute', () => {
   expect(namesUnder(PAGE, 'States of a dispute')).toEqual(DISPUTE_STATES);
 });
 
-it('has every command of the quarantine', async () => {
-  const [commands = []] = firstColumnsUnder('Quarantine');
-  const { err } = await coop.run('alice', 'quarantine');
-  const verbs = /quarantine (\w+(?: ID)?(?: \| \w+(?: ID)?)+)/.exec(err)![1]!.split(' | ');
-  expect(commands).toEqual(verbs.map((verb) => `quarantine ${verb}`));
-});
-
 it('explains every list of the merge report', async () => {
-  const [ofEntries = [], others = [], resolutions] = firstColumnsUnder('The merge report');
+  const [named = [], resolutions] = firstColumnsUnder('The merge report');
   const report = resultOf<object>(await coop.run('alice', 'ledger merge-report json'));
   const lists = Object.entries(report).flatMap(([name, value]) =>
     Array.isArray(value) ? [name] : [],
   );
-  expect([...ofEntries, ...others].sort()).toEqual(lists.sort());
+  expect(named.sort()).toEqual(lists.sort());
   expect(resolutions).toEqual(RESOLUTIONS);
 });

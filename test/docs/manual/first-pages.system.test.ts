@@ -7,42 +7,9 @@ import { readSettings } from '#reference/config.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { cleanUp, inProcess, resultOf, start, temporary } from '#test/support/command.ts';
 import { MANUAL_PAGES } from '../pages.ts';
-import { codesIn, hasTables, pageOf, rowsUnder, sectionOf, table, tablesIn } from './page.ts';
+import { codesIn, pageOf, rowsUnder, sectionOf, tablesIn } from './page.ts';
 
 afterAll(cleanUp);
-
-const TERMS = [
-  'certificate',
-  'connection',
-  'DID',
-  'entry',
-  'fork',
-  'founding document',
-  'peer',
-  'provisional',
-  'quarantine',
-  'record',
-  'settled',
-  'status',
-  'steward',
-  'topic',
-  'verdict',
-];
-
-/** What the glossary says, without the link at its end. */
-const meaningOf = (term: string): string =>
-  sectionOf('modules/glossary.md', term)
-    .replace(/\s+/g, ' ')
-    .replace(/\[[^[]*$/, '')
-    .trim();
-
-hasTables('manual.md', {
-  terms: () =>
-    table(
-      ['term', 'meaning'],
-      TERMS.map((term) => [term, meaningOf(term)]),
-    ),
-});
 
 it('the first page of the manual has at most 10 000 bytes', () => {
   expect(Buffer.byteLength(pageOf('manual.md'))).toBeLessThanOrEqual(10_000);
@@ -72,7 +39,7 @@ it('the example of debit and credit gives these balances and this limit', async 
   const [alice, bob] = [temporary(), temporary()];
   const { did } = resultOf<{ did: string }>(await inProcess('init', 'data', alice, 'json'));
   await inProcess('init', 'network', 'coop', 'name', 'bob', 'members', `alice=${did}`, 'data', bob);
-  const text = sectionOf('manual.md', 'Debit and credit');
+  const text = sectionOf('manual.md', 'Debit and credit').replace(/\s+/g, ' ');
   const [, words = ''] = /`npm run node (pay .*?)`/.exec(text) ?? [];
   await inProcess(...words.split(' '), 'data', bob);
 

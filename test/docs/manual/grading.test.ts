@@ -1,4 +1,4 @@
-/** The page on grading agrees with the code. */
+/** The pages on grading, marking and their JSON agree with the code. */
 import { createHmac } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { questionsSeed, type ClassFile } from '#labs/harness/context/class-file.ts';
@@ -11,19 +11,23 @@ import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { exitCodeOf, type Replay } from '#labs/harness/grading/result.ts';
 import { LIMITS } from '#labs/harness/grading/wire.ts';
 import { textOf } from '#test/support/text.ts';
-import { code, hasTables, namesUnder, rowsUnder, sectionOf, table, wordsOf } from './page.ts';
-
-const PAGE = 'grading';
+import {
+  code,
+  hasTables,
+  listOf,
+  namesUnder,
+  rowsUnder,
+  sectionOf,
+  table,
+  wordsOf,
+} from './page.ts';
 
 const teachers = await Promise.all(
   Object.entries(TEACHERS).map(async ([name, load]) => [name, await load()] as const),
 );
 
 const gradeCommands = (): string =>
-  table(
-    ['`npm run grade ...`', 'what it does'],
-    teachers.map(([name, { usage, summary }]) => [code(`${name} ${usage}`), summary]),
-  );
+  listOf(teachers.map(([name, { usage, summary }]) => [`grade ${name} ${usage}`, summary]));
 
 const otherWords = Object.entries(student.words).filter(([word]) => !Object.hasOwn(FORMATS, word));
 
@@ -37,8 +41,11 @@ const formats = (): string =>
     ]),
   );
 
-hasTables(PAGE, {
-  'lab words': () => wordsOf(optionSpec),
+describe('the page on labs', () => {
+  hasTables('grading', { 'lab words': () => wordsOf(optionSpec) });
+});
+
+hasTables('marking', {
   'grade words': () => wordsOf(Object.fromEntries(otherWords)),
   formats,
   'grade commands': gradeCommands,
@@ -64,7 +71,7 @@ describe('its tables of fields', () => {
     name === '...more' ? ['class', 'due', 'student'] : name,
   );
   it.each([
-    ['The result', Object.keys(gradeSchema.unwrap().shape)],
+    ['Fields of a grade report', Object.keys(gradeSchema.unwrap().shape)],
     ['The class file', namesOf<ClassFile>({ schema: 0, class: 0, seed: 0, due: 0, labs: 0 })],
     ['Fields of a lab', Object.keys(resultSchema.shape)],
     ['Fields of a check', Object.keys(check.shape)],
@@ -89,28 +96,31 @@ describe('its tables of fields', () => {
     ['Fields of a gate', printedBy('gate.ts')],
     ['Fields of the capstone', printedBy('capstone.ts')],
   ])('%s', (heading, fields) => {
-    expect(namesUnder(PAGE, heading).sort()).toEqual(fields.toSorted());
+    const page = heading === 'The class file' ? 'marking' : 'json';
+    expect(namesUnder(page, heading).sort()).toEqual(fields.toSorted());
   });
 });
 
 it('lists every verdict with its exit code, in the order in which they decide', () => {
-  const verdicts = namesUnder(PAGE, 'Exit codes').map((name) => check.shape.verdict.parse(name));
+  const verdicts = namesUnder('grading', 'Exit codes').map((name) =>
+    check.shape.verdict.parse(name),
+  );
   expect(verdicts.toSorted()).toEqual(check.shape.verdict.options.toSorted());
   const checks = verdicts.map((verdict) => ({ verdict }));
-  expect(rowsUnder(PAGE, 'Exit codes').map(([, , exit]) => Number(exit))).toEqual(
+  expect(rowsUnder('grading', 'Exit codes').map(([, , exit]) => Number(exit))).toEqual(
     checks.map((_, first) => exitCodeOf({ checks: checks.slice(first) })),
   );
 });
 
 it('has the limits of the sandbox', () => {
-  expect(sectionOf(PAGE, 'The sandbox')).toContain(`${LIMITS.memoryMB} MB`);
-  expect(sectionOf(PAGE, 'The sandbox')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
+  expect(sectionOf('marking', 'The sandbox')).toContain(`${LIMITS.memoryMB} MB`);
+  expect(sectionOf('marking', 'The sandbox')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
 });
 
 it('says how the seed of a student is made', () => {
   const [, digits, purpose] =
     /first (\d+) hex[^]*HMAC-SHA256\(seed, JSON.stringify\(\["(.+)", name/.exec(
-      sectionOf(PAGE, 'The class file'),
+      sectionOf('marking', 'The class file'),
     )!;
   const seed = 'ab'.repeat(16);
   const mac = createHmac('sha256', seed).update(JSON.stringify([purpose, 'anna fink']));

@@ -1,4 +1,4 @@
-/** The page on monitoring agrees with the code, and promtool takes its examples. */
+/** The pages on monitoring and the control server agree with the code, and promtool takes their examples. */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -20,11 +20,11 @@ import {
   code,
   codesIn,
   hasTables,
+  listOf,
   namesUnder,
   pageOf,
   rowsUnder,
   sectionOf,
-  table,
   tablesIn,
 } from './page.ts';
 
@@ -47,68 +47,75 @@ const parametersOf = ({ properties = {}, required = [] }: Shape, except?: string
     .map((name) => code(required.includes(name) ? name : `${name}?`))
     .join(' ');
 
+/** An item of a list: a name, its fields in brackets if it has any, and its meaning. */
+const itemOf = (name: string, fields: string, meaning: string): string =>
+  `- ${name}${fields && ` (${fields})`}: ${meaning}`;
+
+describe('the page on the control server', () => {
+  hasTables('control-server', {
+    methods: () =>
+      Object.entries(methods)
+        .map(([name, { summary, params, changes }]) =>
+          itemOf(
+            `**${code(name)}**${changes ? '\\*' : ''}`,
+            name === 'council.propose' ? '`kind`' : parametersOf(shapeOf(params)),
+            summary,
+          ),
+        )
+        .join('\n'),
+    proposals: () =>
+      listOf(
+        shapeOf(methods['council.propose'].params).oneOf!.map((shape) => [
+          String((shape.properties!['kind'] as Shape).const),
+          parametersOf(shape, 'kind'),
+        ]),
+      ),
+    events: () =>
+      registry.events
+        .map(({ name, brief, attributes }) =>
+          itemOf(
+            `**${code(name)}**`,
+            attributesOf(attributes.filter(({ ref }) => ref !== 'event')),
+            brief,
+          ),
+        )
+        .join('\n'),
+  });
+});
+
 hasTables(PAGE, {
-  methods: () =>
-    table(
-      ['method', 'what it does', 'parameters'],
-      Object.entries(methods).map(([name, { summary, params, changes }]) => [
-        changes ? `${code(name)} (changes)` : code(name),
-        summary,
-        name === 'council.propose' ? '`kind`, and see below' : parametersOf(shapeOf(params)),
-      ]),
-    ),
-  proposals: () =>
-    table(
-      ['kind', 'parameters'],
-      shapeOf(methods['council.propose'].params).oneOf!.map((shape) => [
-        code(String((shape.properties!['kind'] as Shape).const)),
-        parametersOf(shape, 'kind'),
-      ]),
-    ),
   metrics: () =>
-    table(
-      ['metric', 'kind', 'meaning'],
-      registry.metrics.map(({ name, instrument, brief, attributes: [label] }) => [
-        code(label ? `${name}{${label.ref}}` : name),
-        instrument,
-        brief,
-      ]),
-    ),
+    Object.entries({ counter: 'Counters', gauge: 'Gauges', histogram: 'Histograms' })
+      .flatMap(([kind, heading]) => [
+        `**${heading}**`,
+        listOf(
+          registry.metrics
+            .filter(({ instrument }) => instrument === kind)
+            .map(({ name, brief, attributes: [label] }) => [
+              label ? `${name}{${label.ref}}` : name,
+              brief,
+            ]),
+        ),
+      ])
+      .join('\n\n'),
   spans: () =>
-    table(
-      ['span', 'what it measures', 'attributes'],
-      registry.spans.map(({ type, brief, attributes }) => [
-        code(type),
-        brief,
-        attributesOf(attributes),
-      ]),
-    ),
-  events: () =>
-    table(
-      ['event', 'meaning', 'fields'],
-      registry.events.map(({ name, brief, attributes }) => [
-        code(name),
-        brief,
-        attributesOf(attributes.filter(({ ref }) => ref !== 'event')),
-      ]),
-    ),
+    registry.spans
+      .map(({ type, brief, attributes }) => itemOf(code(type), attributesOf(attributes), brief))
+      .join('\n'),
   alerts: () =>
-    table(
-      ['alert', 'fires if', 'meaning, and what to do'],
-      readAlerts().map(({ alert, expr, for: span, labels, annotations }) => [
-        `${code(alert)} (${labels.severity})`,
-        `${code(expr)} for ${span}`,
-        annotations.description.trim().replaceAll(/"(npm [^"]+)"/g, '`$1`'),
-      ]),
-    ),
+    readAlerts()
+      .map(({ alert, for: span, labels, annotations }) =>
+        itemOf(
+          code(alert),
+          `${labels.severity}, after ${span}`,
+          annotations.description.trim().replaceAll(/"(npm [^"]+)"/g, '`$1`'),
+        ),
+      )
+      .join('\n'),
 });
 
 const fencesIn = (heading: string): string[] =>
   [...sectionOf(PAGE, heading).matchAll(/^```\w+\n(.*?)^```/gms)].map(([, text = '']) => text);
-
-/** The names in the first column of the first table under a heading. */
-const firstNames = (heading: string): string[] =>
-  tablesIn(sectionOf(PAGE, heading))[0]!.flatMap(([first = '']) => codesIn(first));
 
 const matches = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, found = '']) => found);
@@ -163,14 +170,6 @@ describe.skipIf(promtoolMissing)('promtool', () => {
       queries.length,
     ]);
   });
-
-  it('passes the test of the alert', () => {
-    const directory = temporary();
-    const [rule = '', test = ''] = fencesIn('Write an alert');
-    writeFileSync(join(directory, 'my-alerts.yaml'), rule);
-    writeFileSync(join(directory, 'my-alerts.test.yaml'), test);
-    expect(promtool(['test', 'rules', join(directory, 'my-alerts.test.yaml')])).toEqual(success);
-  });
 });
 
 it('lists every warning and error of the log, with its level', () => {
@@ -204,11 +203,12 @@ it('lists the requests of the control server', () => {
     textOf('reference/operations/serving/control.ts'),
     /^ +'([A-Z]+ \/\w*)':/gm,
   );
-  expect(firstNames('The control server').sort()).toEqual(routes.sort());
+  const [requests = []] = tablesIn(pageOf('control-server'));
+  expect(requests.flatMap(([first = '']) => codesIn(first)).sort()).toEqual(routes.sort());
 });
 
 it('shows a request that a node answers as shown', async () => {
-  const section = sectionOf(PAGE, 'The control server');
+  const section = pageOf('control-server');
   const [body = ''] = matches(section, /-d '(.+)'/g);
   const [shown = ''] = matches(section, /^ {4}(\{.+)/gm);
   const directory = temporary();

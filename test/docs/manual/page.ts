@@ -66,12 +66,15 @@ export const table = (headings: Row, rows: readonly Row[]): string =>
 export const fenced = (language: string, ...lines: readonly string[]): string =>
   [`\`\`\`${language}`, ...lines, '```'].join('\n');
 
+/** A list of names with their meanings. */
+export const listOf = (items: readonly Row[]): string =>
+  items.map(([name = '', meaning]) => `- ${code(name)}: ${meaning}`).join('\n');
+
 /** The words of a command, as its help explains them. */
 export const wordsOf = (words: OptionSpec): string =>
-  table(
-    ['word', 'what it does'],
+  listOf(
     Object.entries(words).map(([word, { value, summary, byDefault }]) => [
-      code(value === undefined ? word : `${word} ${value}`),
+      value === undefined ? word : `${word} ${value}`,
       byDefault === undefined ? summary : `${summary} (default: ${byDefault})`,
     ]),
   );

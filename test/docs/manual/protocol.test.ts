@@ -1,31 +1,26 @@
 /**
- * The page on the protocol agrees with the code. Its examples are computed here from the page's own descriptions, with
- * node:crypto, as another implementation would compute them. Then they are compared with the reference.
+ * The pages on records and protocols agree with the code. Their examples are computed here from their own descriptions,
+ * with node:crypto, as another implementation would compute them. Then they are compared with the reference.
  */
 import { createHash, createPrivateKey, createPublicKey, sign } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type * as z from 'zod';
 import * as certificates from '#contracts/certificates.ts';
-import { DEPTH_MAX } from '#contracts/content.ts';
-import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { PROVIDED_PER_LIMIT_UNIT, type Genesis } from '#contracts/genesis.ts';
 import type { Did, Json, NetworkId, RecordId } from '#contracts/identifiers.ts';
-import { LEDGER_STATUSES } from '#contracts/ledger.ts';
 import * as messages from '#contracts/messages.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
 import { epochOf, STEPS } from '#contracts/ordering.ts';
 import * as recordContract from '#contracts/records.ts';
 import type { Decision, Draft, RecordBodies, SignedRecord } from '#contracts/records.ts';
-import { READERS_MAX } from '#contracts/topics.ts';
-import { readSettings } from '#reference/config.ts';
+import { grouped } from '#reference/commands/swarm/chart.ts';
 import { checkpointOf } from '#reference/layers/council/checkpoint.ts';
 import { currencyKind } from '#reference/layers/council/currencies.ts';
 import { givenName, namingKind } from '#reference/layers/council/names.ts';
 import { NOTICE_HEADS_MAX, noticeIn } from '#reference/layers/council/notices.ts';
 import { replacementKind } from '#reference/layers/council/replacements.ts';
 import { recordsOf } from '#reference/host/mdns/service.ts';
-import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
 import { schemas } from '#reference/layers/frames/schemas.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import { GAP_MS_MAX } from '#reference/layers/gossip/retention/window.ts';
@@ -49,19 +44,7 @@ import { createContext } from '#reference/host/transport/webtransport/context.ts
 import { PATH } from '#reference/host/transport/webtransport/library.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
 import { textOf } from '#test/support/text.ts';
-import {
-  codesIn,
-  fenced,
-  hasTables,
-  namesUnder,
-  pageOf,
-  rowsUnder,
-  sectionOf,
-  table,
-  tablesIn,
-} from './page.ts';
-
-const PAGE = 'protocol';
+import { codesIn, fenced, hasTables, namesUnder, pageOf, sectionOf, tablesIn } from './page.ts';
 
 // --- Another implementation, from the page ---------------------------------------------------------
 
@@ -299,7 +282,7 @@ const announced = (certificate?: string) =>
     return line.replaceAll(alice.did.slice('did:key:'.length), 'KEY');
   });
 
-hasTables(PAGE, {
+const ofRecords = {
   'canonical JSON': () => labelled({ input: UNTIDY, canonical: canonical(JSON.parse(UNTIDY)) }),
   DIDs: () =>
     labelled({ "Alice's key": hex(alice.key), "Alice's DID": alice.did, "Bob's DID": bob.did }),
@@ -315,6 +298,9 @@ hasTables(PAGE, {
       canonical(notices.decision).replace(canonical(checkpoint), '{...}'),
     ),
   'private topic': () => labelled({ text: readerList, topic: privateTopic }),
+};
+
+const ofWire = {
   frame: () =>
     labelled({
       length: hex(frameOf(Buffer.from(pingBody)).subarray(0, 4)).replace(/..(?!$)/g, '$& '),
@@ -322,36 +308,23 @@ hasTables(PAGE, {
     }),
   'Hello proof': () => both(json(hello), labelled({ signature: proof })),
   bindings: () => labelled({ QUIC: quicBinding, HASH: CERTIFICATE_HASH, WebTransport: webBinding }),
-  digest: () => json({ type: 'digest', ...summary, nonce: nonceOf(3), version: 1 }),
+  mDNS: () => fenced('text', ...announced()),
+};
+
+const ofPulls = {
   filter() {
     const [filter, [first, second]] = [filterOf([entry.id]), salted(SALT, entry.id)];
     const places = placesOf(entry.id, filter.bits, filter.hashes).join(' ');
     return labelled({ id: entry.id, first, second, places, filter: canonical(filter) });
   },
   ranges: () => labelled({ 'branch of ""': branchOf([entry.id]), 'leaf of ""': leafOf([entry.id]) }), // prettier-ignore
-  mDNS: () => fenced('text', ...announced()),
-  bounds: () =>
-    table(
-      ['what', 'at most'],
-      Object.entries({
-        'bytes of the body of a frame': FRAME_BYTES_MAX,
-        'levels of nested arrays and objects': DEPTH_MAX,
-        'records or ids in one list of a message': messages.BATCH_MAX,
-        'topics in a message': messages.TOPICS_MAX,
-        'authors in a clock, or runs in a pull': messages.CLOCK_COMPONENTS_MAX,
-        '`bits` of a filter': messages.FILTER_BITS_MAX,
-        '`hashes` of a filter': messages.FILTER_HASHES_MAX,
-        'prefixes in `claims` or `differing`': messages.PREFIXES_MAX,
-        '`parents` of a record': recordContract.PARENTS_MAX,
-        'lines of an entry or a ruling': recordContract.LINES_MAX,
-        'bytes of a `memo` or a `reason`': recordContract.MEMO_BYTES_MAX,
-        'bytes of the `text` of a note': recordContract.NOTE_BYTES_MAX,
-        '`heads` of a checkpoint': certificates.HEADS_MAX,
-        '`grants` of a decision': certificates.COUNCIL_GRANTS_MAX,
-        stewards: certificates.STEWARDS_MAX,
-      }).map(([what, bound]) => [what, String(bound)]),
-    ),
-});
+};
+
+describe.each([
+  ['records', ofRecords],
+  ['protocol', ofWire],
+  ['pull-protocol', ofPulls],
+])('%s', (page, examples) => hasTables(page, examples));
 
 // --- The reference ---------------------------------------------------------------------------------
 
@@ -498,7 +471,7 @@ describe('notices', () => {
   });
 
   it('have their special reasons of disputes', () => {
-    const [about, ...others] = namesUnder(PAGE, 'Special reasons of a dispute');
+    const [about, ...others] = namesUnder('records', 'The verdict of a dispute');
     const disputeOf = (reason: string) => ({ entry: network as string as RecordId, reason });
     expect(meaningOf(disputeOf(about!.replace('ID', entry.id)))).toEqual({ entry: entry.id, reason: 'TEXT' }); // prettier-ignore
     expect(others.map((reason) => isObjection(disputeOf(reason)))).toEqual([false, false]);
@@ -507,9 +480,9 @@ describe('notices', () => {
 
 describe('the tables of fields', () => {
   /** The names in the second column, by the name in the first. */
-  const fieldsUnder = (heading: string) =>
+  const fieldsUnder = (heading: string, page = 'records') =>
     Object.fromEntries(
-      tablesIn(sectionOf(PAGE, heading))[0]!.map(([name = '', fields = '']) => [
+      tablesIn(sectionOf(page, heading))[0]!.map(([name = '', fields = '']) => [
         codesIn(name)[0]!,
         codesIn(fields),
       ]),
@@ -558,19 +531,26 @@ describe('the tables of fields', () => {
         .filter(([name]) => name !== 'type')
         .map(([name, field]) => (field.def.type === 'optional' ? `${name}?` : name)),
     ]);
-    expect(fieldsUnder('Messages')).toEqual(Object.fromEntries(fields));
-    expect(namesUnder(PAGE, 'Pull by filter')).toEqual(Object.keys(fill([], SALT)));
-    expect(namesUnder(PAGE, 'Subscribe and push')).toEqual(messages.SUBSCRIPTION_STATUSES);
+    const [digest, request, response] = tablesIn(sectionOf('pull-protocol', 'Messages')).map(
+      (rows) => rows.flatMap(([names = '']) => codesIn(names)),
+    );
+    expect({
+      ...fieldsUnder('Messages', 'protocol'),
+      digest,
+      'pull-request': request,
+      'pull-response': response,
+    }).toEqual(Object.fromEntries(fields));
+    expect(namesUnder('pull-protocol', 'The Bloom filter')).toEqual(Object.keys(fill([], SALT)));
   });
 
   it('of the founding document', () => {
-    expect(namesUnder(PAGE, 'The founding document')).toEqual(Object.keys(genesis));
+    expect(namesUnder('records', 'The founding document')).toEqual(Object.keys(genesis));
   });
 
   it('of a record', () => {
     const whole: Required<Draft> = { ...draft, floor: 1, certificate: entry.id };
     const fields = [...fieldsOf(whole, (each) => opens(signedByBob(each))), 'id', 'signature'];
-    expect(namesUnder(PAGE, 'Fields of a record').sort()).toEqual(fields.sort());
+    expect(namesUnder('records', 'Fields of a record').sort()).toEqual(fields.sort());
   });
 
   it('of bodies', () => {
@@ -597,42 +577,39 @@ describe('the tables of fields', () => {
       expect(carried.map(([kind]) => kind)).toEqual(kinds);
     }
   });
-
-  it('of verdicts', () => {
-    const verdicts = rowsUnder(PAGE, 'The verdict of an entry').map(([name = '']) => name);
-    expect(verdicts.flatMap(codesIn)).toEqual(LEDGER_STATUSES);
-  });
 });
 
 it('has the numbers and formulas of the code in its sentences', () => {
-  const { pingIntervalMs, pingMissesMax } = readSettings().session;
   const inSource = (path: string, pattern: RegExp): number =>
     Number(pattern.exec(textOf(`reference/${path}.ts`))![1]!.replaceAll('_', ''));
-  const page = pageOf(PAGE).replaceAll(/\s+/g, ' ');
+  const page = ['records', 'protocol', 'pull-protocol']
+    .map(pageOf)
+    .join('')
+    .replaceAll(/\s+/g, ' ');
   const claims = [
     `floor(provided / ${PROVIDED_PER_LIMIT_UNIT})`,
     `at most ${certificates.NAMES_MAX} names`,
     `checkpoint of at most ${NOTICE_HEADS_MAX} heads, or a ruling of at most 20 lines`,
-    `at most ${READERS_MAX} readers`,
     `waits ${GAP_MS_MAX / 1_000} s`,
     `more than ${inSource('layers/gossip/retention/window', /AHEAD_MS_MAX = (\w+)/) / 60_000} minutes ahead`,
     'above 1 KiB',
-    `at most ${RATIO_MAX} times`,
     `\`protocol\` \`${messages.PROTOCOL}\``,
     '"icn/v1/record:" + id',
     "QUIC: \"icn/link/1\" + dialler's key + listener's key + dialler's token + listener's token",
     '"icn/link/webtransport/1" + HASH + dialler\'s token + listener\'s token',
     `within ${inSource('node/peers/peering', /SIMULTANEOUS_MS = (\w+)/)} ms`,
-    `at most ${FILTER_IDS_MAX} records`,
-    `the other plus ${inSource('layers/reconciliation/filter', /COUNT_SLACK = (\w+)/)}`,
+    `is above ${grouped(FILTER_IDS_MAX)}`,
+    `at most ${grouped(messages.CLOCK_COMPONENTS_MAX)} DIDs`,
+    `from 64 to ${grouped(messages.FILTER_BITS_MAX)}`,
+    `for each id, 1 to ${messages.FILTER_HASHES_MAX}`,
+    `at most ${grouped(messages.PREFIXES_MAX)} prefixes`,
+    `2 * _n_ + ${inSource('layers/reconciliation/filter', /COUNT_SLACK = (\w+)/)}`,
     `1 to ${inSource('layers/reconciliation/id-tree', /LEAF_IDS_MAX = (\w+)/)} ids`,
     `after ${QUIC_SETTINGS.idleTimeoutMs} ms`,
     `every ${QUIC_SETTINGS.keepAliveMs} ms`,
     `path \`${PATH}\``,
     `more than ${CERTIFICATE_MS_MAX / 86_400_000} days`,
-    `more than ${WEBTRANSPORT_SETTINGS.unreadBytesMax / 2 ** 20} MiB`,
     `pieces of ${WEBTRANSPORT_SETTINGS.writeBytesMax / 2 ** 10} KiB`,
-    `${pingMissesMax} missed pings, which take ${(pingMissesMax * pingIntervalMs) / 1_000} s`,
     `The TTL is ${inSource('host/mdns/mdns', /ttlSeconds = (\w+)/)} s`,
     `\`addr\` is \`${/addr=(\S+) cert=HASH/.exec(announced('HASH').join('\n'))![1]}\``,
   ];
@@ -640,7 +617,7 @@ it('has the numbers and formulas of the code in its sentences', () => {
 });
 
 it('has the epoch of each step of ordering', () => {
-  const section = sectionOf(PAGE, 'Ordering');
+  const section = sectionOf('ordering', 'Records of ordering');
   const factor = Number(/`STEP \* (\d+) \+ INDEX`/.exec(section)![1]);
   const rows = [...section.matchAll(/^\| (\d) \| `(\w+)` \|/gm)];
   expect(rows.map(([, step, name]) => [name, Number(step) * factor + 7])).toEqual(

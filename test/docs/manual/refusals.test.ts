@@ -186,7 +186,6 @@ describe('the lists of the code', () => {
 
   it('have the first check of an attestation among the people', () => {
     expect(under('People and amounts')).toContain(ATTEST_STATUSES[0]);
-    expect(codesIn(sectionOf('refusals', 'Publishing and trusting'))).toContain(ATTEST_STATUSES[0]);
   });
 
   it('have each fault under commands or the data directory', () => {
@@ -232,14 +231,14 @@ describe('the sources', () => {
 });
 
 describe('the page', () => {
-  it('says of each status what it means and what to do', () => {
-    expect(rows.filter((row) => row.length !== 3 || row.includes(''))).toEqual([]);
+  it('explains each status', () => {
+    expect(rows.filter((row) => row.length !== 2 || row.includes(''))).toEqual([]);
   });
 
-  it('has the exit codes', () => {
+  it('agrees with the exit codes on the page of the commands', () => {
     // `pay from FILE` chooses this exit code by itself.
     const exit = (status: string) => (status === 'stopped' ? EXIT.interrupted : exitOf(status));
-    const shown = rowsUnder('refusals', 'How a refusal looks').flatMap(([code, statuses = '']) =>
+    const shown = rowsUnder('commands', 'Exit codes').flatMap(([code, statuses = '']) =>
       codesIn(statuses).map((status) => `${status} ${code}`),
     );
     const special = [...new Set(onPage)].filter((status) => exit(status) !== EXIT.failed);
@@ -250,18 +249,18 @@ describe('the page', () => {
     const [deeds = ''] = /^const DEEDS\b.*?^};/ms.exec(
       textOf('reference/node/peers/conduct-reports.ts'),
     )!;
-    const marked = rows.filter(([, meaning = '']) => meaning.includes('Lowers conduct.'));
-    expect(namesIn(marked).toSorted()).toEqual(deeds.match(/(?<=^ {2})\w+(?=: ')/gm)?.toSorted());
+    const marked = pageOf('refusals').match(/\w+(?=`\\\*)/g)!;
+    expect(marked.toSorted()).toEqual(deeds.match(/(?<=^ {2})\w+(?=: ')/gm)?.toSorted());
   });
 
-  it('has the error codes of JSON-RPC and HTTP', async () => {
+  it('links to the error codes of JSON-RPC and HTTP', async () => {
     const codeOf = async (body: string, method: RunMethod): Promise<string> => {
       const answer = (await answerBody(method, Buffer.from(body))) as { error: { code: number } };
       return String(answer.error.code);
     };
     const request = '{"jsonrpc":"2.0","id":1,"method":"any"}';
     const refusing = (status: string) => () => Promise.resolve(refused(status, ''));
-    const [, rpc = [], http = []] = tablesIn(sectionOf('refusals', 'Control server'));
+    const [rpc = [], http = []] = tablesIn(sectionOf('control-server', 'Errors'));
     expect(rpc.map(([code]) => code)).toEqual([
       await codeOf('{', refusing('busy')),
       await codeOf('[]', refusing('busy')),

@@ -4,27 +4,10 @@ import { END_MS_MAX } from '#reference/operations/daemon/daemon.ts';
 import { readSettings, settingsSchema } from '#reference/config.ts';
 import { COUNCIL_GRANTS_MAX, HEADS_MAX, NAMES_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
 import { CONTENT_BYTES_MAX, DEPTH_MAX } from '#contracts/content.ts';
-import {
-  DOCUMENT_BYTES_MAX,
-  FUEL_MAX,
-  NODES_MAX,
-  PARAMETERS_MAX,
-  PARTICIPANTS_MAX,
-  RULES_MAX,
-  STATES_MAX,
-  VALUE_DEPTH_MAX,
-  VALUE_WEIGHT_MAX,
-} from '#contracts/contract-language.ts';
 import { CANDIDATES_MAX } from '#contracts/discovery.ts';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { AMOUNT_MAX, PENDING_MAX } from '#contracts/ledger.ts';
-import {
-  BATCH_MAX,
-  CLOCK_COMPONENTS_MAX,
-  FILTER_BITS_MAX,
-  PREFIXES_MAX,
-  TOPICS_MAX,
-} from '#contracts/messages.ts';
+import { BATCH_MAX, TOPICS_MAX } from '#contracts/messages.ts';
 import { LINES_MAX, MEMO_BYTES_MAX, PARENTS_MAX, RECORD_BYTES_MAX } from '#contracts/records.ts';
 import {
   QUARANTINE_BYTES_MAX,
@@ -39,7 +22,6 @@ import {
   READER_LISTS_MAX,
   READERS_MAX,
   RETENTION_RECORDS_MAX,
-  SHARED_NAME_MAX,
   TOPICS_OPEN_MAX,
   TOPICS_OPENED_PER_HOUR_MAX,
 } from '#contracts/topics.ts';
@@ -59,7 +41,6 @@ import {
   FOREIGNERS_MAX,
 } from '#reference/node/peers/foreigners.ts';
 import { BASES_MAX, DELTA_SPACING_MS, DELTAS_MAX } from '#reference/node/peers/deltas.ts';
-import { strangersMaxOf } from '#reference/node/peers/peering.ts';
 import { BATCH_REQUESTS_MAX } from '#reference/operations/serving/json-rpc.ts';
 import {
   EVENT_BYTES_KEPT_MAX,
@@ -90,7 +71,6 @@ import { CURRENCIES_MAX } from '#reference/layers/council/currencies.ts';
 import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
 import { createPeers } from '#reference/layers/gossip/peers.ts';
 import { CURRENCY_LENGTH_MAX } from '#reference/layers/shared/names/currency.ts';
-import { NAME_LENGTH_MAX } from '#reference/layers/shared/names/names.ts';
 import {
   HISTORY_ROWS_MAX,
   LIST_PAYMENTS_MAX,
@@ -141,7 +121,6 @@ const constantIn = (file: string, name: string): number => {
 };
 
 interface Described {
-  readonly unit: string;
   readonly min: number;
   readonly max: number;
   readonly reason: string;
@@ -153,37 +132,27 @@ const defaults = readSettings();
 
 const lowered = (sentence: string): string => sentence[0]!.toLowerCase() + sentence.slice(1);
 
-const settingRow = (name: string): Row => {
+const settingItem = (name: string): string => {
   const schema = settingsSchema.shape[name as keyof typeof settingsSchema.shape];
-  const { unit, min, max, reason, tooLow, tooHigh } = schema.meta() as unknown as Described;
-  const value = schema.parse(undefined);
-  const readable = new Map(Object.entries({ ms: time, bytes })).get(unit)?.(value);
-  const isPlain = readable === undefined || readable === `${value} ${unit}`;
-  return [
-    code(name),
-    `${`${value} ${unit}`.trim()}${isPlain ? '' : ` (${readable})`}. Range: ${min} to ${max}`,
-    [
-      reason,
-      tooLow && `**Too low:** ${lowered(tooLow)}`,
-      tooHigh && `**Too high:** ${lowered(tooHigh)}`,
-    ]
-      .filter(Boolean)
-      .join(' '),
-  ];
+  const { min, max, reason, tooLow, tooHigh } = schema.meta() as unknown as Described;
+  const effects =
+    tooLow && tooHigh ? ` Too low: ${lowered(tooLow)} Too high: ${lowered(tooHigh)}` : '';
+  return `- **${code(name)}** (default ${schema.parse(undefined)}, from ${min} to ${max}): ${reason}${effects}`;
 };
 
 const settings =
   (...groups: readonly object[]) =>
   (): string =>
-    table(
-      ['setting', 'default and range', 'meaning'],
-      groups.flatMap((group) => Object.keys(group)).map(settingRow),
-    );
+    groups
+      .flatMap((group) => Object.keys(group))
+      .map(settingItem)
+      .join('\n');
 
 const limits = (rows: readonly Row[]) => (): string =>
-  table(['what', 'at most', 'beyond the limit'], rows);
+  table(['what', 'at most', 'beyond that'], rows);
 
 const TABLE = 'operations/read-table.ts';
+const OLDEST = 'The oldest is dropped.';
 
 const TABLES = {
   'settings of gossip': settings(defaults.gossip),
@@ -192,350 +161,163 @@ const TABLES = {
 
   payments: limits([
     [
-      'one amount, in minor units (such as cents)',
-      count(AMOUNT_MAX),
-      'A command refuses it as `amount_malformed`, and a ledger as `overflow`.',
+      'an amount, in minor units',
+      `2^${AMOUNT_MAX.toString(2).length} - 1`,
+      '`amount_malformed`, `overflow`',
     ],
+    ['a memo or reason', bytes(MEMO_BYTES_MAX), '`params_invalid`, `malformed`'],
+    ['lines of an entry or ruling', count(LINES_MAX), '`malformed`'],
+    ['payments in a list', count(LIST_PAYMENTS_MAX), 'Nothing is paid.'],
     [
-      'a memo, or the reason of a dispute',
-      bytes(MEMO_BYTES_MAX),
-      'A command refuses it as `params_invalid`, and a peer as `malformed`.',
-    ],
-    ['lines of an entry', count(LINES_MAX), '`malformed`'],
-    ['payments in one list', count(LIST_PAYMENTS_MAX), 'Nothing is paid. Split the list.'],
-    [
-      'a table of payments, members or students',
+      'a CSV table',
       `${bytes(constantIn(TABLE, 'BYTES_MAX'))}, ${count(constantIn(TABLE, 'ROWS_MAX'))} lines, ${count(constantIn(TABLE, 'COLUMNS_MAX'))} columns`,
-      'The file is refused. Split it.',
+      'refused',
     ],
-    ['entries in one page of `history`', count(HISTORY_ROWS_MAX), 'The rest is on the next page.'],
-    [
-      'entries of a ledger that wait for earlier entries',
-      count(PENDING_MAX),
-      'The oldest waiting entry is dropped.',
-    ],
+    ['a page of `history`', `${count(HISTORY_ROWS_MAX)} entries`, 'a next page'],
+    ['waiting entries of a ledger', count(PENDING_MAX), OLDEST],
   ]),
 
   members: limits([
     [
-      'the founding document, `network.json`',
+      '`network.json`',
       bytes(CONTENT_BYTES_MAX),
-      '`init` refuses it. Found with fewer members, and [add the others later](cooperative.md#the-members).',
+      '[Add members later](cooperative.md#the-members).',
     ],
-    ["characters of a member's name", count(NAME_LENGTH_MAX), 'The name is refused.'],
+    ['currencies', count(CURRENCIES_MAX), '`decision_invalid`'],
+    ["a currency's name", `${CURRENCY_LENGTH_MAX} characters`, 'refused'],
+    ['stewards', count(STEWARDS_MAX), 'refused'],
+    ['members in a grant', count(COUNCIL_GRANTS_MAX), '`params_invalid`'],
+    ['names in a certificate', `${NAMES_MAX}, fewer if long`, 'further certificates'],
     [
-      'currencies of a network',
-      count(CURRENCIES_MAX),
-      'A proposal for one more is refused: `decision_invalid`.',
-    ],
-    ["characters of a currency's name", count(CURRENCY_LENGTH_MAX), 'The name is refused.'],
-    [
-      'stewards at one time',
-      count(STEWARDS_MAX),
-      'The command is refused. Peers refuse such a proposal as `malformed`.',
-    ],
-    [
-      'members in one grant of credit',
-      count(COUNCIL_GRANTS_MAX),
-      '`params_invalid`. Propose several grants.',
-    ],
-    [
-      'members who get their names by one certificate',
-      `${NAMES_MAX}, fewer if the names are long`,
-      'The other members need further certificates.',
-    ],
-    [
-      'chains that one checkpoint settles',
-      `${HEADS_MAX}, or ${NOTICE_HEADS_MAX} in a currency that was added later`,
-      'The next checkpoint settles the other chains.',
+      'chains in a checkpoint',
+      `${HEADS_MAX}; ${NOTICE_HEADS_MAX} in an added currency`,
+      'further checkpoints',
     ],
   ]),
 
   topics: limits([
-    ['open topics of a node', count(TOPICS_OPEN_MAX), '`topics_full`'],
+    ['open topics', count(TOPICS_OPEN_MAX), '`topics_full`'],
+    ['topics opened in an hour', count(TOPICS_OPENED_PER_HOUR_MAX), '`topics_too_often`'],
+    ['a note', bytes(NOTE_BYTES_MAX), '`params_invalid`'],
     [
-      'topics that a node opens in one hour',
-      count(TOPICS_OPENED_PER_HOUR_MAX),
-      '`topics_too_often`',
+      'what a topic keeps',
+      `${count(RETENTION_RECORDS_MAX)} records, ${time(TOPIC_DAYS_MAX * DAY_MS)}`,
+      'refused',
     ],
-    [
-      'characters after the colon in the name of a shared topic',
-      count(SHARED_NAME_MAX),
-      '`topic_malformed`',
-    ],
-    ['the text of a note', bytes(NOTE_BYTES_MAX), '`params_invalid`'],
-    [
-      'records that a topic can be set to keep',
-      count(RETENTION_RECORDS_MAX),
-      'The topic is not opened.',
-    ],
-    [
-      'time for which a topic can be set to keep records',
-      time(TOPIC_DAYS_MAX * DAY_MS),
-      'The topic is not opened.',
-    ],
-    ['notes in one answer', count(NOTES_MAX), 'Only the newest notes are shown.'],
+    ['notes in an answer', count(NOTES_MAX), 'The newest are shown.'],
     ['readers of a private topic', count(READERS_MAX), '`readers_too_many`'],
+    ['its lists of readers', count(READER_LISTS_MAX), 'ignored'],
     [
-      'signed lists of readers of a private topic',
-      count(READER_LISTS_MAX),
-      'A further list is ignored.',
+      'waiting invitations',
+      `${INVITATIONS_MAX}; ${INVITATIONS_BY_ONE_MAX} from one member`,
+      "ignored, but a trusted peer's invitation can replace a stranger's",
     ],
-    [
-      'invitations to private topics that wait on a node',
-      count(INVITATIONS_MAX),
-      "A new invitation is ignored. Exception: a trusted peer's invitation replaces a stranger's.",
-    ],
-    [
-      'waiting invitations from one member',
-      count(INVITATIONS_BY_ONE_MAX),
-      'A new invitation from this member is ignored.',
-    ],
-  ]),
-
-  trust: limits([
-    [
-      'time for which a statement of trust is valid',
-      time(ATTESTATION_DAYS_MAX * DAY_MS),
-      'The statement is not signed.',
-    ],
-    [
-      'statements of trust by one author',
-      count(STATEMENTS_PER_AUTHOR_MAX),
-      'The oldest statement stops counting.',
-    ],
-    [
-      'untrusted authors whose statements of trust a node keeps',
-      count(STRANGERS_MAX),
-      'The statements of the earliest author are dropped.',
-    ],
-    ['peers whose conduct a node keeps', count(CONDUCTS_MAX), 'The oldest conduct is dropped.'],
-    ['rows in the list of trusted peers', count(TRUSTED_ROWS_MAX), 'The other rows are not shown.'],
+    ['life of a statement of trust', time(ATTESTATION_DAYS_MAX * DAY_MS), 'refused'],
+    ['statements by one author', count(STATEMENTS_PER_AUTHOR_MAX), OLDEST],
+    ['untrusted authors of statements', count(STRANGERS_MAX), OLDEST],
+    ['peers with a conduct', count(CONDUCTS_MAX), OLDEST],
+    ['rows of `trust`', count(TRUSTED_ROWS_MAX), 'not shown'],
   ]),
 
   storage: limits([
-    ['items in quarantine', count(QUARANTINE_ITEMS_MAX), 'The oldest item is dropped.'],
-    ['size of the quarantine', bytes(QUARANTINE_BYTES_MAX), 'The oldest item is dropped.'],
     [
-      'share of one author, or of one peer, in the quarantine',
-      `1/${QUARANTINE_SHARES}`,
-      'The oldest item of this author or peer is dropped.',
+      'the quarantine',
+      `${count(QUARANTINE_ITEMS_MAX)} items, ${bytes(QUARANTINE_BYTES_MAX)}, ${time(QUARANTINE_TTL_MS)}`,
+      OLDEST,
     ],
-    ['age of an item in quarantine', time(QUARANTINE_TTL_MS), 'The item expires.'],
+    ['the share of one author or peer in it', `1/${QUARANTINE_SHARES}`, 'Their oldest is dropped.'],
     [
-      'size of a snapshot',
-      bytes(SNAPSHOT_BYTES_MAX),
-      'The snapshot is not written. A larger file is read as `damaged`.',
+      'a snapshot',
+      `${bytes(SNAPSHOT_BYTES_MAX)}, ${count(SNAPSHOT_MEMBERS_MAX)} elements in a list`,
+      'not written; read as `damaged`',
     ],
-    [
-      'elements of one list in a snapshot',
-      count(SNAPSHOT_MEMBERS_MAX),
-      'The snapshot is not written. A file with more is read as `damaged`.',
-    ],
-    [
-      'time from the request to stop a node to the end of its process',
-      time(END_MS_MAX),
-      'The process ends with exit code 1.',
-    ],
-  ]),
-
-  contracts: limits([
-    ['the document of a contract', bytes(DOCUMENT_BYTES_MAX), '`document_invalid`'],
-    ['participants that a contract lists', count(PARTICIPANTS_MAX), '`malformed`'],
-    ['rules of a contract', count(RULES_MAX), '`malformed`'],
-    ['state values of a contract', count(STATES_MAX), '`malformed`'],
-    ['parameters of a rule', count(PARAMETERS_MAX), '`malformed`'],
-    ['expressions and statements of a contract', count(NODES_MAX), '`too_many_nodes`'],
-    ['steps in one run of a rule', count(FUEL_MAX), '`fuel_exhausted`'],
-    [
-      'weight of a value: the value and all values inside it',
-      count(VALUE_WEIGHT_MAX),
-      '`value_too_large`',
-    ],
-    ['levels of nested lists and maps in a value', count(VALUE_DEPTH_MAX), '`value_too_large`'],
-    [
-      'the arguments of one run, as the memo of its entry',
-      bytes(MEMO_BYTES_MAX),
-      '`argument_invalid`',
-    ],
+    ['a shutdown', time(END_MS_MAX), 'The process ends with exit code 1.'],
   ]),
 
   messages: limits([
-    ['the canonical text of a value', bytes(CONTENT_BYTES_MAX), '`too_large`'],
-    ['levels of nested arrays and objects', count(DEPTH_MAX), '`too_deep`'],
-    ['a signed record', bytes(RECORD_BYTES_MAX), '`malformed`'],
-    ['parents of a record', count(PARENTS_MAX), '`malformed`'],
-    ['the body of a frame', bytes(FRAME_BYTES_MAX), '`frame_too_large`, and the link ends.'],
+    ['a JSON value', `${bytes(CONTENT_BYTES_MAX)}, ${DEPTH_MAX} levels`, '`too_large`, `too_deep`'],
+    ['a record', `${bytes(RECORD_BYTES_MAX)}, ${PARENTS_MAX} parents`, '`malformed`'],
+    ["a frame's body", bytes(FRAME_BYTES_MAX), '`frame_too_large`'],
+    ['a body after decompression', `${RATIO_MAX} times its compressed size`, '`message_malformed`'],
     [
-      'a compressed body after it is unpacked',
-      `${RATIO_MAX} times its compressed size`,
+      'a list in a message',
+      `${BATCH_MAX} records or ids, ${TOPICS_MAX} topics`,
       '`message_malformed`',
     ],
-    ['records or ids in one message', count(BATCH_MAX), '`message_malformed`'],
-    ['topics in one subscription message', count(TOPICS_MAX), '`message_malformed`'],
-    ['authors in the clock of a message', count(CLOCK_COMPONENTS_MAX), '`message_malformed`'],
-    ['bits of a filter', count(FILTER_BITS_MAX), '`message_malformed`'],
-    ['prefixes in one comparison of ranges', count(PREFIXES_MAX), '`message_malformed`'],
-    [
-      'missing records of a topic that a node requests by id',
-      count(WANTS_MAX),
-      'Further records are found later, by a digest.',
-    ],
+    ['records of a topic that are requested by id', count(WANTS_MAX), 'A digest finds them.'],
   ]),
 
   peers: limits([
     [
-      'links with strangers',
-      `${strangersMaxOf(defaults.peering.linksMax)} with the default \`linksMax\``,
-      'The newest stranger is refused: `stranger_refused`.',
-    ],
-    [
-      'announcements to one peer about one topic',
+      'announcements to a peer about a topic',
       `one in ${time(ANNOUNCE_WINDOW_MS)}`,
-      'Further records are collected and sent in one message.',
+      'Records are batched, to stay within its rate.',
     ],
     [
-      'subscription messages from one peer',
+      'subscription messages of a peer',
       rate(SUBSCRIPTION_MESSAGES_MAX, SUBSCRIPTION_MESSAGE_SPACING_MS),
       '`rate_exceeded`',
     ],
     [
-      'Hellos, proofs, pings and pongs on one link',
+      'Hellos, proofs, pings and pongs',
       rate(CONTROL_MESSAGES_MAX, CONTROL_MESSAGE_SPACING_MS),
       '`session_too_often`',
     ],
+    ['deltas', rate(DELTAS_MAX, DELTA_SPACING_MS), '`session_too_often`'],
+    ['bases of deltas on a link', `${BASES_MAX} in each of ${TOPICS_MAX} topics`, OLDEST],
     [
-      'digests that are deltas, on one link',
-      rate(DELTAS_MAX, DELTA_SPACING_MS),
-      '`session_too_often`',
-    ],
-    [
-      'sent clocks that one link keeps as bases of deltas',
-      `${BASES_MAX} in each of ${TOPICS_MAX} topics`,
-      'The oldest is dropped.',
-    ],
-    [
-      'frames on one link that contain no valid message',
+      'malformed frames',
       rate(MALFORMED_MESSAGES_MAX, MALFORMED_MESSAGE_SPACING_MS),
       'The link ends.',
     ],
-    [
-      'peers that a node keeps from mDNS',
-      count(CANDIDATES_MAX),
-      'New peers are ignored until old ones expire.',
-    ],
-    [
-      'addresses that a node refreshes by mDNS',
-      count(RECORDS_MAX),
-      'Further addresses expire, unless they are announced again.',
-    ],
-    [
-      'nodes of other networks that a node keeps in memory',
-      count(FOREIGNERS_MAX),
-      'The node that was met longest ago is dropped.',
-    ],
-    [
-      'reports about nodes of other networks',
-      rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS),
-      'A node is reported when it is met again later.',
-    ],
+    ['peers from mDNS', count(CANDIDATES_MAX), 'ignored'],
+    ['addresses that mDNS refreshes', count(RECORDS_MAX), 'They expire unless announced.'],
+    ['known nodes of other networks', count(FOREIGNERS_MAX), OLDEST],
+    ['reports about them', rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS), 'reported later'],
   ]),
 
   transports: limits([
-    ['streams of a link', '1', 'A second stream is never opened.'],
+    ['QUIC: concurrent handshakes of one IP address', '16', 'The dialler tries again.'],
+    ['QUIC: unread bytes of a link', bytes(QUIC_SETTINGS.unreadBytesMax), 'The peer waits.'],
+    ['QUIC: unsent bytes', bytes(QUIC_SETTINGS.unsentBytesMax), 'queued, up to `queuedBytesMax`'],
+    ['WebTransport: concurrent handshakes', count(WEBTRANSPORT_SETTINGS.handshakesMax), 'closed'],
+    ['WebTransport: bytes in transit', bytes(WEBTRANSPORT_SETTINGS.windowBytes), 'The peer waits.'],
     [
-      'QUIC: handshakes of one IP address at one time',
-      '16',
-      'The binding refuses the next, and its dialler tries again.',
-    ],
-    [
-      'QUIC: time without any packet from a peer',
-      time(QUIC_SETTINGS.idleTimeoutMs),
-      'The link ends.',
-    ],
-    [
-      'QUIC: received bytes of a link that the node has not read',
-      bytes(QUIC_SETTINGS.unreadBytesMax),
-      'The peer must wait.',
-    ],
-    [
-      'QUIC: unsent bytes of a link',
-      bytes(QUIC_SETTINGS.unsentBytesMax),
-      'Further frames wait in the node, up to `queuedBytesMax`.',
-    ],
-    [
-      'WebTransport: connections in their handshake',
-      count(WEBTRANSPORT_SETTINGS.handshakesMax),
-      'A further connection is closed at once.',
-    ],
-    [
-      'WebTransport: bytes in transit on a link',
-      bytes(WEBTRANSPORT_SETTINGS.windowBytes),
-      'The peer must wait.',
-    ],
-    [
-      'WebTransport: bytes that arrive before the node starts to read a link',
+      'WebTransport: bytes before the first read',
       bytes(WEBTRANSPORT_SETTINGS.unreadBytesMax),
-      '`overflow`, and the link ends.',
+      '`overflow`',
     ],
   ]),
 
   'control server': limits([
+    ['connections', count(constantIn('operations/serving/guard.ts', 'CONNECTIONS_MAX')), 'closed'],
+    ["a request's body", bytes(BODY_BYTES_MAX), 'HTTP 413'],
+    ['requests in a batch', count(BATCH_REQUESTS_MAX), 'All are refused.'],
+    ['waiting changes', count(CHANGES_WAITING_MAX), '`busy`'],
+    ['time for a change', time(CHANGE_MS_MAX), '`deadline_exceeded`'],
+    ['watchers of events', count(STREAMS_MAX), 'HTTP 503'],
     [
-      'connections to the control server',
-      count(constantIn('operations/serving/guard.ts', 'CONNECTIONS_MAX')),
-      'A further connection is closed.',
-    ],
-    ['the body of an HTTP request', bytes(BODY_BYTES_MAX), 'HTTP 413'],
-    ['JSON-RPC requests in one batch', count(BATCH_REQUESTS_MAX), 'The whole batch is refused.'],
-    ['changes, such as payments, that wait for their turn', count(CHANGES_WAITING_MAX), '`busy`'],
-    [
-      'time from the request for a change to its answer',
-      time(CHANGE_MS_MAX),
-      '`deadline_exceeded`',
-    ],
-    ['watchers of the event stream', count(STREAMS_MAX), 'HTTP 503'],
-    [
-      'past events for watchers that reconnect',
-      `${count(EVENTS_KEPT_MAX)} events or ${bytes(EVENT_BYTES_KEPT_MAX)}`,
-      'The oldest events are dropped. The watcher gets the event `missed`.',
+      'events kept for a reconnection',
+      `${count(EVENTS_KEPT_MAX)}, or ${bytes(EVENT_BYTES_KEPT_MAX)}`,
+      'the event `missed`',
     ],
     [
-      'events that wait for a slow watcher',
-      `${count(EVENTS_WAITING_MAX)} events or ${bytes(EVENT_BYTES_WAITING_MAX)}`,
-      'Events are dropped. The watcher gets the event `overflow`.',
+      'events that wait for a watcher',
+      `${count(EVENTS_WAITING_MAX)}, or ${bytes(EVENT_BYTES_WAITING_MAX)}`,
+      'the event `overflow`',
     ],
-    [
-      'time that one event waits for a slow watcher',
-      time(EVENT_MS_MAX),
-      'The stream of this watcher ends.',
-    ],
-  ]),
-
-  telemetry: limits([
-    [
-      'values of one label of a metric',
-      count(LABEL_VALUES_MAX),
-      'Further values are added up as `other`.',
-    ],
-    [
-      'peers that a metric names',
-      count(PEERS_NAMED_MAX),
-      'The label `other` has the lowest value of the remaining peers.',
-    ],
-    ['spans of one name in memory', count(SPANS_MAX), 'The oldest span is dropped.'],
-    [
-      'log lines of one event',
-      `${LOG_LINES_MAX} in ${time(SPAN_MS)}`,
-      'Further lines are dropped and counted in `leftOut`.',
-    ],
+    ['the wait of one event', time(EVENT_MS_MAX), 'The stream ends.'],
+    ["values of a metric's label", count(LABEL_VALUES_MAX), 'added up as `other`'],
+    ['peers in a metric', count(PEERS_NAMED_MAX), '`other` has the lowest value of the rest.'],
+    ['spans of one name', count(SPANS_MAX), OLDEST],
+    ['log lines of one event', `${LOG_LINES_MAX} in ${time(SPAN_MS)}`, 'counted in `leftOut`'],
   ]),
 };
 
 hasTables(PAGE, TABLES);
 
-it('has a row for every setting', () => {
-  const rows = [...pageOf(PAGE).matchAll(/^\| `(\w+)` \|/gm)].map(([, name = '']) => name);
+it('has every setting', () => {
+  const rows = [...pageOf(PAGE).matchAll(/^- \*\*`(\w+)`/gm)].map(([, name = '']) => name);
   expect(rows.sort()).toEqual(Object.keys(settingsSchema.shape).sort());
 });
 
@@ -555,7 +337,7 @@ const examplesIn = (text: string) =>
 
 it('shows settings that a node takes, and what it answers to others', async () => {
   const examples = examplesIn(pageOf(PAGE));
-  expect(examples.map(({ answer }) => answer !== undefined)).toEqual([false, true, true]);
+  expect(examples.map(({ answer }) => answer !== undefined)).toEqual([false, true]);
   for (const { words, answer } of examples) {
     if (answer === undefined) {
       const pairs = words.flatMap((word, at) => (at % 2 === 0 ? [[word, words[at + 1]!]] : []));

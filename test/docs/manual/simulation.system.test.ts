@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ACCEPTANCE_RULES } from '#contracts/swarm.ts';
 import { SWARM_LIES } from '#reference/swarm/agents/adversaries.ts';
 import { optionSpec as demoWords } from '#reference/commands/demo.ts';
-import { EXITS as SIM_EXITS, sim } from '#reference/commands/sim/sim.ts';
+import { sim } from '#reference/commands/sim/sim.ts';
 import { ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
@@ -12,7 +12,7 @@ import {
   readPlan,
   optionSpec as swarmWords,
 } from '#reference/commands/swarm/plan.ts';
-import { EXITS as SWARM_EXITS, swarm } from '#reference/commands/swarm/swarm.ts';
+import { swarm } from '#reference/commands/swarm/swarm.ts';
 import { exitOfVerdict, VERDICTS } from '#reference/commands/swarm/verdict.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { LAWS } from '#reference/sim/checkers.ts';
@@ -32,61 +32,41 @@ import {
   code,
   codesIn,
   hasTables,
+  listOf,
   namesUnder,
   pageOf,
   rowsUnder,
   sectionOf,
-  table,
   wordsOf,
 } from './page.ts';
 
-const exitCodes = (exits: typeof SIM_EXITS) => () =>
-  table(['code', 'meaning'], Object.entries(exits));
+const summariesOf = (named: { readonly [name: string]: { readonly summary: string } }) => () =>
+  listOf(Object.entries(named).map(([name, { summary }]) => [name, summary]));
 
 hasTables('simulation', {
   'demo words': () => wordsOf(demoWords),
   'sim words': () => wordsOf(simWords),
   'ledgers words': () => wordsOf(ledgersSpec),
-  'ledgers laws': () =>
-    table(
-      ['law', 'what must hold'],
-      Object.entries(LEDGER_LAWS).map(([law, text]) => [code(law), text]),
-    ),
-  nemeses: () =>
-    table(
-      ['nemesis', 'what happens'],
-      Object.entries(NEMESES).map(([name, { summary }]) => [code(name), summary]),
-    ),
+  'ledgers laws': () => listOf(Object.entries(LEDGER_LAWS)),
+  nemeses: summariesOf(NEMESES),
   canaries: () =>
-    table(
-      ['canary', 'the bug', 'caught by'],
+    listOf(
       Object.entries(canaries).map(([name, { summary, laws }]) => [
-        code(name),
-        summary,
-        laws.map(code).join(', '),
+        name,
+        `${summary} (${laws.map(code).join(', ')})`,
       ]),
     ),
-  tactics: () =>
-    table(
-      ['tactic', 'what the liar does'],
-      Object.entries(TACTICS).map(([name, { summary }]) => [code(name), summary]),
-    ),
+  tactics: summariesOf(TACTICS),
   scenarios: () =>
-    table(
-      ['scenario', 'what happens', 'stewards, at least'],
+    listOf(
       Object.entries(SCENARIOS).map(([name, { summary, stewardsMin }]) => [
-        code(name),
-        summary,
-        String(stewardsMin),
+        name,
+        `${summary} (stewards: ${stewardsMin} or more)`,
       ]),
     ),
-  'sim exit codes': exitCodes(SIM_EXITS),
 });
 
-hasTables('swarm', {
-  'swarm words': () => wordsOf(swarmWords),
-  'swarm exit codes': exitCodes(SWARM_EXITS),
-});
+hasTables('swarm', { 'swarm words': () => wordsOf(swarmWords) });
 
 const printed = async (command: typeof sim, words: string): Promise<string> =>
   (await inProcessOf({ node: command, reportFailure })(...words.split(' '))).out;
@@ -155,13 +135,10 @@ describe('the swarm', () => {
     expect(sectionOf('swarm', 'Expected rounds')).toContain(
       'q = (s * e^-(1 - s))^k\n    chance that a run is more than x rounds late < x * q^(x - 1)\n',
     );
-    const rows = rowsUnder('swarm', 'Expected rounds').filter(([share]) => share!.startsWith('1/'));
-    expect(rows).toHaveLength(3);
-    for (const [share = '', shown] of rows) {
-      const s = 1 / Number(share.slice(2));
+    for (const s of [1 / 10, 1 / 3, 1 / 2]) {
       const spreading = { agents: 1e6, fanOut: 1, silentShare: s };
       const q = s * Math.exp(-(1 - s));
-      expect(idleChance(spreading).toFixed(2)).toBe(shown);
+      expect(idleChance(spreading)).toBeCloseTo(q, 5);
       expect(idleChance({ ...spreading, fanOut: 2 })).toBeCloseTo(q ** 2, 5);
       expect(lateChance(spreading, 3)).toBeCloseTo(3 * q ** 2, 5);
     }

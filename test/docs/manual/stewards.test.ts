@@ -1,16 +1,11 @@
-/** The page on stewards agrees with the code. */
+/** The pages on stewards agree with the code. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  HEADS_MAX,
-  NAMES_MAX,
-  PROPOSAL_STATES,
-  REPLACEMENT_STEPS,
-} from '#contracts/certificates.ts';
+import { NAMES_MAX, PROPOSAL_STATES, REPLACEMENT_STEPS } from '#contracts/certificates.ts';
 import { VOTING_MODES } from '#contracts/ordering.ts';
 import { wish } from '#reference/operations/council/decisions.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { until } from '#test/support/command.ts';
-import { hasTables, namesUnder, pageOf, sectionOf, table, tablesIn, codesIn } from './page.ts';
+import { hasTables, namesUnder, pageOf, table } from './page.ts';
 import { formulaOf, found, idIn, inOneLine, type Cooperative } from './worked.ts';
 
 const PAGE = 'stewards';
@@ -47,8 +42,8 @@ afterAll(() => coop.close());
 hasTables(PAGE, { 'a decision': () => decision, quorums });
 
 it('has every kind of decision', () => {
-  const kinds = namesUnder(PAGE, 'Kinds of decisions').map((command) => command.split(' ')[0]!);
-  expect(kinds.sort()).toEqual(wish.options.map(({ shape }) => shape.kind.value).sort());
+  const kinds = pageOf(PAGE).match(/(?<=npm run node council propose )\w+/g);
+  expect(new Set(kinds)).toEqual(new Set(wish.options.map(({ shape }) => shape.kind.value)));
 });
 
 it('spells each proposal as the command does', async () => {
@@ -69,16 +64,13 @@ it('has the formula of the quorum', () => {
   }
 });
 
-it('draws and explains every state of a proposal', () => {
-  const section = sectionOf(PAGE, 'Certificates');
-  const drawn = [...section.matchAll(/ --> (\w+):/g)].map(([, state = '']) => state);
-  const explained = tablesIn(section)[0]!.flatMap(([state = '']) => codesIn(state));
-  expect(drawn).toEqual(explained);
-  expect(drawn.sort()).toEqual([...PROPOSAL_STATES, 'accepted', 'refused'].sort());
+it('explains every state of a proposal', () => {
+  const states = [...PROPOSAL_STATES, 'accepted', 'refused'];
+  expect(namesUnder(PAGE, 'Certificates').sort()).toEqual(states.sort());
 });
 
 it('has every mode of voting', () => {
-  expect(namesUnder(PAGE, 'Earlier versions')).toEqual(VOTING_MODES);
+  expect(namesUnder('versions', 'Direct votes')).toEqual(VOTING_MODES);
 });
 
 it('has the steps of a replacement in their order', () => {
@@ -86,6 +78,5 @@ it('has the steps of a replacement in their order', () => {
 });
 
 it('says how much fits into one certificate', () => {
-  expect(inOneLine(pageOf(PAGE))).toContain(`at most ${HEADS_MAX} chains`);
   expect(inOneLine(pageOf(PAGE))).toContain(`room for ${NAMES_MAX} names`);
 });

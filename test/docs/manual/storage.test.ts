@@ -1,4 +1,4 @@
-/** The page on storage agrees with the code: its commands run, and its formats are those of real files. */
+/** The pages on backups and formats agree with the code: the commands run, and the formats are those of real files. */
 import { createDecipheriv, createHash, scryptSync } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,8 @@ import { textOf } from '#test/support/text.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
 import { codesIn, fenced, hasTables, namesUnder, pageOf, rowsUnder, sectionOf } from './page.ts';
 
-const PAGE = 'storage';
+const TASKS = 'storage';
+const PAGE = 'formats';
 const SEED = Buffer.alloc(32, 1);
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -24,7 +25,8 @@ const hash = (text: string): string => createHash('sha256').update(text).digest(
 const namesIn = (text: string): string[] =>
   [...text.matchAll(/"(\w+)":/g)].map(([, name]) => name!);
 /** The indented lines under a heading. */
-const blockUnder = (heading: string): string[] => sectionOf(PAGE, heading).match(/(?<=^ {4}).+/gm)!;
+const blockUnder = (heading: string, page = PAGE): string[] =>
+  sectionOf(page, heading).match(/(?<=^ {4}).+/gm)!;
 
 // Both examples are made as the page describes them, and compared with the reference below.
 const plainFields = { kind: 'murmuration/key/1', seed: SEED.toString('hex') };
@@ -105,14 +107,16 @@ it('lists every key of the store', () => {
 
 it('names only statuses, events and versions that the code has', () => {
   const sources = sourcesOf('contracts', 'host', 'node', 'operations');
-  const names = codesIn(pageOf(PAGE)).filter((name) => /^[a-z]+(_[a-z]+)+$|^icn\//.test(name));
+  const names = codesIn(pageOf(TASKS) + pageOf(PAGE)).filter((name) =>
+    /^[a-z]+(_[a-z]+)+$|^icn\//.test(name),
+  );
   const quoted = [
     ...names.map((name) => `'${name}'`),
     'this node signs nothing for now',
     'this node is still checking its older records',
   ];
   expect(quoted.filter((text) => !sources.includes(text))).toEqual([]);
-  expect(pageOf(PAGE)).toContain('`this node signs nothing for now`');
+  expect(pageOf(TASKS)).toContain('`this node signs nothing for now`');
 });
 
 describe('with real data directories', () => {
@@ -124,7 +128,7 @@ describe('with real data directories', () => {
   /** Runs the commands under a heading, except `start`. Gives what they print. */
   const follow = async (heading: string): Promise<string> => {
     let out = '';
-    for (const line of sectionOf(PAGE, heading).match(/(?<=^ {4,}npm run node )(?!start).+/gm)!) {
+    for (const line of sectionOf(TASKS, heading).match(/(?<=^ {4,}npm run node )(?!start).+/gm)!) {
       const ran = await run(line);
       expect({ line, code: ran.code, err: ran.err }).toEqual({ line, code: 0, err: '' });
       out += ran.out;
@@ -162,7 +166,7 @@ describe('with real data directories', () => {
 
   it('exports and imports', async () => {
     const out = await follow('Export and import');
-    expect(out.replaceAll(/\s+/g, ' ')).toContain(blockUnder('Export and import').at(-1));
+    expect(out.replaceAll(/\s+/g, ' ')).toContain(blockUnder('Export and import', TASKS).at(-1));
     const [record] = [...stored()].filter(([key]) => key.startsWith('record/'));
     expect(read('books.jsonl').toString()).toBe(`${record![1]}\n`);
   });

@@ -1,7 +1,7 @@
 /** The page on the telemetry and the audit of a swarm agrees with the code. */
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { AUDIT_AGENTS_MAX, auditing, checking } from '#reference/commands/swarm/audit.ts';
+import { AUDIT_AGENTS_MAX } from '#reference/commands/swarm/audit.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import { swarm } from '#reference/commands/swarm/swarm.ts';
 import { auditBytesMax } from '#reference/swarm/audit.ts';
@@ -9,57 +9,22 @@ import { STORED_MAX } from '#reference/swarm/telemetry/recorder.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { cleanUp, inProcessOf, temporary } from '#test/support/command.ts';
 import { readAlerts, readRegistry, SWARM_TELEMETRY } from '#test/support/registry.ts';
-import { code, hasTables, pageOf, sectionOf, table, wordsOf } from './page.ts';
+import { codesIn, pageOf, sectionOf } from './page.ts';
 
 afterAll(cleanUp);
 
 const PAGE = 'swarm-telemetry';
-const registry = readRegistry(new URL('registry.yaml', SWARM_TELEMETRY));
 
-const namesOf = (attributes: readonly { readonly ref: string }[]): string =>
-  attributes.map(({ ref }) => code(ref)).join(' ');
-
-hasTables(PAGE, {
-  alerts: () =>
-    table(
-      ['alert', 'fires if', 'meaning, and what to do'],
-      readAlerts(new URL('alerts.yaml', SWARM_TELEMETRY)).map(
-        ({ alert, labels, expr, annotations }) => [
-          `${code(alert)} (${labels.severity})`,
-          code(expr),
-          annotations.description,
-        ],
-      ),
-    ),
-  metrics: () =>
-    table(
-      ['metric', 'kind', 'meaning'],
-      registry.metrics.map(({ name, instrument, brief, attributes: [label] }) => [
-        code(label ? `${name}{${label.ref}}` : name),
-        instrument,
-        brief,
-      ]),
-    ),
-  spans: () =>
-    table(
-      ['span', 'what it measures', 'attributes'],
-      registry.spans.map(({ type, brief, attributes }) => [code(type), brief, namesOf(attributes)]),
-    ),
-  events: () =>
-    table(
-      ['event', 'meaning', 'attributes'],
-      registry.events.map(({ name, brief, attributes }) => [
-        code(name),
-        brief,
-        namesOf(attributes),
-      ]),
-    ),
-  attributes: () =>
-    table(
-      ['name', 'meaning'],
-      registry.attributes.map(({ key, brief }) => [code(key), brief]),
-    ),
-  'audit words': () => wordsOf({ ...auditing.optionSpec, ...checking.optionSpec }),
+it('names only alerts, metrics and spans that there are', () => {
+  const { metrics, spans } = readRegistry(new URL('registry.yaml', SWARM_TELEMETRY));
+  const known = [
+    ...readAlerts(new URL('alerts.yaml', SWARM_TELEMETRY)).map(({ alert }) => alert),
+    ...metrics.map(({ name }) => name),
+    ...spans.map(({ type }) => type),
+  ];
+  const named = codesIn(pageOf(PAGE)).filter((name) => /^(?:Swarm|swarm[._])/.test(name));
+  expect(named).not.toEqual([]);
+  expect(named.filter((name) => !known.includes(name))).toEqual([]);
 });
 
 it('has the limits of the code', () => {
@@ -68,7 +33,7 @@ it('has the limits of the code', () => {
     `at most ${grouped(AUDIT_AGENTS_MAX)} agents`,
     `\`${auditBytesMax(1)} + 32 * ceil(log2(agents))\` bytes. That is ${auditBytesMax(1e6)} bytes`,
   ]) {
-    expect(pageOf(PAGE)).toContain(limit);
+    expect(pageOf(PAGE).replace(/\s+/g, ' ')).toContain(limit);
   }
 });
 

@@ -23,13 +23,7 @@ const CHAPTER = 'modules/14-hierarchy-and-scale.md';
 const printed = async (words: string): Promise<string> =>
   (await inProcessOf({ node: swarm, reportFailure })(...words.split(' '))).out;
 
-const EXAMPLE = '400 world regions regions 4 peers nearest seed 1';
-const example = (await printed(EXAMPLE)).split('\ntrace ')[0]!;
-
-hasTables(PAGE, {
-  example: () => fenced('text', `$ npm run swarm ${EXAMPLE}`, example, '...'),
-  words: () => wordsOf(world.optionSpec),
-});
+hasTables(PAGE, { words: () => wordsOf(world.optionSpec) });
 
 it('lists all worlds and all choices of peers', () => {
   expect(namesUnder(PAGE, 'The two worlds')).toEqual(WORLDS);

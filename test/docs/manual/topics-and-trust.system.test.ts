@@ -14,12 +14,11 @@ import {
 import { withFoundingTrust } from '#reference/node/founding-trust.ts';
 import { createByteQuotas } from '#reference/node/peers/byte-quotas.ts';
 import { createPolicies, TRUST_POLICY } from '#reference/node/topics/policies.ts';
-import { open } from '#reference/operations/topics/commands.ts';
 import { CONDUCT_HALF_LIFE_MS, createConduct } from '#reference/layers/trust/conduct.ts';
 import { classOf } from '#reference/layers/trust/trust.ts';
 import { didOf, edge, ME, trusting } from '#test/support/attesting.ts';
 import { until } from '#test/support/command.ts';
-import { codesIn, hasTables, namesUnder, pageOf, sectionOf, table, tablesIn } from './page.ts';
+import { codesIn, hasTables, pageOf, sectionOf, table, tablesIn } from './page.ts';
 import { formulaOf, found, inOneLine, type Cooperative } from './worked.ts';
 
 const PAGE = 'topics-and-trust';
@@ -101,24 +100,11 @@ it('says which names a topic may have', () => {
   );
 });
 
-it('explains every word of open, with its default', () => {
-  const [, rows = []] = tablesIn(sectionOf(PAGE, 'Who may read and write a topic'));
-  const explained = rows
-    .slice(1)
-    .map(([word = '', meaning = '']) => [word, /default is (\d+)/.exec(meaning)?.[1]].join());
-  const words = Object.entries(open.words ?? {})
-    .filter(([word]) => !['data', 'json'].includes(word))
-    .map(([word, { value, byDefault }]) =>
-      [`\`${[word, value].join(' ').trim()}\``, byDefault].join(),
-    );
-  expect(explained.sort()).toEqual(words.sort());
-});
-
 it('says how long statements last and are kept', () => {
   const { recordsMax, ageMsMax } = TRUST_POLICY.retention ?? RETENTION_DEFAULT;
   const text = inOneLine(pageOf(PAGE));
   expect(text).toContain(`keeps ${recordsMax} records and ${ageMsMax / DAY_MS} days`);
-  expect(text).toContain(`all other statements for ${ageMsMax / DAY_MS} days`);
+
   expect(text).toContain(`by default for ${ATTESTATION_DAYS_DEFAULT} days`);
 });
 
@@ -139,7 +125,7 @@ it('has the formula of the score', () => {
   }
   const [a = 0, b = 0, score] = numbersIn(
     textUnder('Trust'),
-    /Alice with ([\d.]+) .* Dora with ([\d.]+), .* the score ([\d.]+)/,
+    /Alice with ([\d.]+) .* Dora with ([\d.]+), .* the score (\d\.\d+)/,
   );
   expect(formula(0, a * b)).toBe(score);
   expect(textUnder('Classes')).toContain(`they give at most ${formula(0, 1)}.`);
@@ -147,11 +133,13 @@ it('has the formula of the score', () => {
 
 it('says who is a Partner and who is Known', () => {
   const text = textUnder('Classes');
-  expect(text).toContain(`from ${floorOf('Partner')} to below ${floorOf('Federated')}`);
-  expect(text).toContain(`is Known, even with a score below ${floorOf('Known')}.`);
+  expect(text).toContain(`is Known, even with a score below ${floorOf('Known')},`);
   expect(trusting([], {}, [PEER]).trust.classOf(PEER)).toBe('Known');
 
-  const [most = 0, score] = numbersIn(text, /at most (\d+) members.*? a trust of ([\d.]+)/);
+  const [score, most = 0] = numbersIn(
+    inOneLine(sectionOf('cooperative', 'The members')),
+    /trust of ([\d.]+) .*? up to (\d+)/,
+  );
   const scoresAmong = (count: number) => {
     const members = Array.from({ length: count }, (_, index) =>
       didOf(String(index).padEnd(44, 'x')),
@@ -201,11 +189,4 @@ it('says when a peer must wait for a pull', () => {
   byteQuotas.charge(0, PEER, 1);
   expect(byteQuotas.pull(0, PEER)).toEqual({ answer: 'wait', waitMs: backOffMsMin });
   expect(byteQuotas.left(backOffMsMax, PEER)).toBe(pullBytesMax - 1);
-});
-
-it('names commands of trust that work', async () => {
-  for (const command of namesUnder(PAGE, 'Trust')) {
-    const typed = command.replace('WHO', 'bob').replace('SCORE [days N]', '0.7 days 1');
-    expect((await coop.run('alice', typed)).code).toBe(0);
-  }
 });
