@@ -34,11 +34,11 @@ export const createJudge = (correct: number, requested: ReadonlySet<string>): Ju
   const check = (agent: AgentNumber, value: string): Violation | undefined => {
     first ??= { agent, value };
     if (!requested.has(value)) {
-      const detail = `agent ${agent} decided "${value}", which the client never requested`;
+      const detail = `agent ${agent} decided ${JSON.stringify(value)}, which the client never requested`;
       return { law: 'validity', detail };
     }
     if (value === first.value) return undefined;
-    const detail = `agent ${first.agent} decided "${first.value}", and agent ${agent} decided "${value}"`;
+    const detail = `agent ${first.agent} decided ${JSON.stringify(first.value)}, and agent ${agent} decided ${JSON.stringify(value)}`;
     return { law: 'agreement', detail };
   };
 

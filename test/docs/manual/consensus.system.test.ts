@@ -89,6 +89,12 @@ it('shows three commands in which liars that tamper break validity', async () =>
   for (const words of commands) expect(await printed(words)).toContain('VALIDITY IS BROKEN');
 });
 
+it('shows the invisible character by which a tampered value differs from a request', async () => {
+  const out = await printed('4 algorithm raft lie tamper liars 1 seed 8');
+  expect(out).toContain('decided "\\u0003plan 0"');
+  expect(out).not.toContain('\u0003');
+});
+
 it.each([
   ['a run', 'algorithm raft'],
   ['many', '4 algorithm raft many 100 canary stale-leader seed 1'],

@@ -22,7 +22,7 @@ const actionOf = (
     case 'view':
       return `started ${view} ${happening.view}`;
     case 'decision':
-      return `decided "${happening.value}"`;
+      return `decided ${JSON.stringify(happening.value)}`;
     case 'crash':
       return 'crashed';
     case 'restart':
