@@ -53,7 +53,7 @@ const printConflicts = (proofs: ResultOf<'ledger.conflicts'>): readonly string[]
     ? [
         ...lines,
         'a steward proposes which one counts: npm run node council propose checkpoint deciding ID',
-        'if the key was stolen, a new one takes its place: npm run node council propose replace OLD by NEW',
+        'if the key was stolen, leave the fork undecided, and replace the key: npm run node council propose replace OLD by NEW',
       ]
     : lines;
 };
