@@ -78,10 +78,10 @@ describe('in a new cooperative', () => {
   });
 
   it('every export works, and has the columns of the page', async () => {
-    const listed = rowsUnder('payments', 'Export a month').flatMap(([, typed = '']) =>
+    const listed = rowsUnder('payments', 'Export a statement').flatMap(([, typed = '']) =>
       codesIn(typed),
     );
-    for (const line of [blocksUnder('payments', 'Export a month')[0]![0]!, ...listed]) {
+    for (const line of [blocksUnder('payments', 'Export a statement')[0]![0]!, ...listed]) {
       expect([line, await type(line)]).toMatchObject([line, { code: 0 }]);
     }
     for (const [command = '', columns = ''] of rowsUnder('payments', 'Reconcile the accounts')) {

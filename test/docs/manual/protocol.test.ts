@@ -324,7 +324,9 @@ describe.each([
   ['records', ofRecords],
   ['protocol', ofWire],
   ['pull-protocol', ofPulls],
-])('%s', (page, examples) => hasTables(page, examples));
+])('%s', (page, examples) => {
+  hasTables(page, examples);
+});
 
 // --- The reference ---------------------------------------------------------------------------------
 
