@@ -56,7 +56,7 @@ const summaryLines = (list: {
 };
 
 /** What each exit code of the command means. */
-export const EXITS: { readonly [code: number]: string } = {
+const EXITS: { readonly [code: number]: string } = {
   [EXIT.ok]: 'every law held, or the canary was caught',
   [EXIT.failed]: 'a law was broken, or a canary was not caught',
   [EXIT.inconclusive]: NOTHING_TRIED,

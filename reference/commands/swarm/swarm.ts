@@ -41,7 +41,7 @@ export const optionSpec: OptionSpec = Object.fromEntries(
 );
 
 /** What each exit code of the command means. */
-export const EXITS: { readonly [code: number]: string } = {
+const EXITS: { readonly [code: number]: string } = {
   [EXIT.ok]: 'all correct agents hold the same state, or the canary was caught',
   [EXIT.failed]:
     'correct agents accepted different states or a forged one, a canary was missed, or a proof was refused',

@@ -25,8 +25,7 @@ import type { Session } from './session.ts';
 const SIMULTANEOUS_MS = 500;
 
 /** Places for strangers with a proven DID: three of four, and at least one. */
-export const strangersMaxOf = (linksMax: number): number =>
-  Math.max(1, Math.floor((linksMax * 3) / 4));
+const strangersMaxOf = (linksMax: number): number => Math.max(1, Math.floor((linksMax * 3) / 4));
 /** How many links without a place may still be closing. */
 export const leaversMaxOf = (linksMax: number): number => Math.ceil(linksMax / 4);
 
