@@ -160,11 +160,7 @@ const TABLES = {
   'settings of stewards': settings(defaults.council),
 
   payments: limits([
-    [
-      'an amount, in minor units',
-      `2^${AMOUNT_MAX.toString(2).length} - 1`,
-      '`amount_malformed`, `overflow`',
-    ],
+    ['an amount, in minor units', count(AMOUNT_MAX), '`amount_malformed`, `overflow`'],
     ['a memo or reason', bytes(MEMO_BYTES_MAX), '`params_invalid`, `malformed`'],
     ['lines of an entry or ruling', count(LINES_MAX), '`malformed`'],
     ['payments in a list', count(LIST_PAYMENTS_MAX), 'Nothing is paid.'],
