@@ -8,6 +8,7 @@
  * package.json sets the number of workers: one for each core, and more for the system tests, which often wait.
  */
 import { defineConfig } from 'vitest/config';
+import { DEADLINE_MS } from './test/support/deadline.ts';
 import { startingWith } from './test/support/vitest/order.ts';
 import { plainImports } from './test/support/vitest/plain-imports.ts';
 
@@ -61,6 +62,7 @@ export default defineConfig({
     // because a shared machine was slow.
     testTimeout: 600_000,
     hookTimeout: 600_000,
+    expect: { poll: { timeout: DEADLINE_MS } },
     // A golden that is not there is a failing test, not a file to be written: `vitest run -u` writes it.
     update: 'none',
     // Packages are imported as Node.js imports them, without a proxy around each one.

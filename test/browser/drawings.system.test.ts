@@ -64,9 +64,7 @@ describe.skipIf(browserMissing)('the page of a timeline and a graph', () => {
 
   it.each([360, 1280])('fits %i pixels, and no arrow passes behind a box', async (width) => {
     await page.resize(width, 800);
-    await expect
-      .poll(() => page.evaluate(ARROWS), { timeout: 30_000 })
-      .toEqual({ touched: 4, crossed: 0 });
+    await expect.poll(() => page.evaluate(ARROWS)).toEqual({ touched: 4, crossed: 0 });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
   });
 

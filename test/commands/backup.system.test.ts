@@ -63,7 +63,7 @@ beforeAll(async () => {
   wanted = await selfOf('alice');
   await ask('alice', 'snapshot', 'save');
   made = await ask('alice', 'backup', backup);
-}, 90_000);
+});
 
 afterEach(() => vi.unstubAllEnvs());
 afterAll(cleanUp);

@@ -85,7 +85,7 @@ beforeAll(async () => {
   wanted = await balancesAt('anna');
   decided = `-${largest!.copy.slice(-1)}.00`;
   lines = (await say('anna', 'export')).out.trimEnd().split('\n');
-}, 120_000);
+});
 
 afterAll(cleanUp);
 

@@ -18,7 +18,7 @@ let [jorgsDid, evesDid, tomsDid] = ['', '', ''];
 beforeAll(async () => {
   [jorgsDid, evesDid, tomsDid] = [await didOf(jorg), await didOf(eve), await didOf(tom)];
   resultOf(await ask('init', 'network', 'coop', 'name', 'anna', 'members', `Jorg=${jorgsDid}`, 'json')); // prettier-ignore
-}, 60_000);
+});
 
 afterAll(cleanUp);
 

@@ -15,7 +15,7 @@ beforeAll(async () => {
   [old, by, other] = [await didOf(ben), await didOf(fresh), await didOf(stranger)];
   resultOf(await ask('init', 'network', 'coop', 'name', 'anna', 'members', `ben=${old}`, 'json'));
   resultOf(await ask('pay', 'ben', '50', 'json'));
-}, 60_000);
+});
 
 afterAll(cleanUp);
 

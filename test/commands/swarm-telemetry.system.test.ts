@@ -93,7 +93,7 @@ const record = async (words: string) => {
 const runs = new Map<string, Awaited<ReturnType<typeof record>>>();
 beforeAll(async () => {
   for (const words of Object.keys(RUNS)) runs.set(words, await record(words));
-}, 60_000);
+});
 
 const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].sort();
 const typeOf = (ref: string) => registry.attributes.find(({ key }) => key === ref)?.type as string;

@@ -160,7 +160,7 @@ describe('nodes in one process', () => {
     const ben = await spoiled(options, (given) => start(bensHome, given));
     expect(await ben.ask('currency.list')).toMatchObject([{ name: 'apples' }]);
     expect(existsSync(homeAt(bensHome).controlPath)).toBe(false);
-    await expect.poll(() => ann.ask('network.peers'), { timeout: 60_000 }).toHaveLength(1);
+    await expect.poll(() => ann.ask('network.peers')).toHaveLength(1);
   });
 
   it('pay once, if a program repeats a payment whose answer it has lost', async () => {

@@ -93,13 +93,9 @@ afterAll(async () => {
 });
 
 const linked = (): Promise<unknown> =>
-  until(
-    'all three to be linked',
-    () => {
-      return all.every(({ node }) => node.peers().length === 2) || undefined;
-    },
-    8_000,
-  );
+  until('all three to be linked', () => {
+    return all.every(({ node }) => node.peers().length === 2) || undefined;
+  });
 
 const pay = async (from: Real, to: Real, amount: bigint): Promise<void> => {
   const paid = await from.node.pay({ currency: 'hours', to: to.did, amount });
@@ -112,14 +108,10 @@ const balances = ({ node }: Real): readonly bigint[] =>
 
 /** Waits until everybody holds the same bytes and shows these balances. */
 const agree = (...expected: readonly bigint[]): Promise<unknown> =>
-  until(
-    `balances of ${expected.join(', ')} everywhere`,
-    () => {
-      const same = all.every((each) => exported(each) === exported(alice));
-      return (same && all.every((each) => balances(each).join() === expected.join())) || undefined;
-    },
-    8_000,
-  );
+  until(`balances of ${expected.join(', ')} everywhere`, () => {
+    const same = all.every((each) => exported(each) === exported(alice));
+    return (same && all.every((each) => balances(each).join() === expected.join())) || undefined;
+  });
 
 const count = (
   { node }: Real,

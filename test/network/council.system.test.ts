@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { Candidate } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import { readSettings } from '#reference/config.ts';
@@ -18,8 +18,6 @@ import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const SEED = 'council over quic';
 const directory = temporary();

@@ -4,7 +4,7 @@
  * lie than a quorum allows for, nodes may know different certificates, and even then no entry has two verdicts.
  */
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -12,8 +12,6 @@ import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { alice, build, dora, emil, genesis, movesOf, observe, type Move } from '#test/support/histories.ts'; // prettier-ignore
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const LENGTH = 20;
 const stewards = ['anna', 'ben', 'cleo', 'dan'].map((name) => `did:key:z6Mk-${name}` as Did);

@@ -12,8 +12,6 @@ import { create as createLedger } from '#reference/layers/ledger/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { genesis } from '#test/support/histories.ts';
 
-vi.setConfig({ testTimeout: 90_000 });
-
 const didOf = (name: string): Did => `did:key:z6Mk-${name}` as Did;
 const stewards = ['anna', 'ben', 'cleo', 'dan'].map(didOf);
 const [anna, ben, cleo] = stewards as [Did, Did, Did];

@@ -5,7 +5,7 @@
  * given the same ones in different orders, and asked everything.
  */
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Certified, Decision } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
@@ -27,8 +27,6 @@ import {
   pay,
   type Move,
 } from '#test/support/histories.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const LENGTH = 20;
 

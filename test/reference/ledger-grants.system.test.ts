@@ -6,7 +6,7 @@
  * order, no repetition and no withheld name may make one give more credit than another.
  */
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Certified, Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
@@ -28,8 +28,6 @@ import {
   sketch,
   type Move,
 } from '#test/support/histories.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const LENGTH = 24;
 const CERTIFICATES = 5;

@@ -3,7 +3,7 @@
  * records and certificates knows the same names and balances, in whatever order they came.
  */
 import * as fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { COUNCIL_TOPIC, type Certified, type Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -19,8 +19,6 @@ import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
 import { alice, bob, build, DIDS, emil, genesis, HOURS, movesOf, pay } from '#test/support/histories.ts'; // prettier-ignore
-
-vi.setConfig({ testTimeout: 90_000 });
 
 const content = createContent();
 const isDid = (text: string): boolean => text.startsWith('did:key:');

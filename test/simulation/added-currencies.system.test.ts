@@ -1,5 +1,5 @@
 /** A currency that the stewards added after the founding works like a founding one, beside nodes that do not know it. */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { NodePlace } from '#reference/sim/cluster.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import {
@@ -12,8 +12,6 @@ import {
 } from '#test/support/clusters.ts';
 import { addEur, decide, EUR, payEur, settle, ruleInEur } from '#test/support/currencies.ts';
 import { startMixed } from '#test/support/mixed.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 const fingerprintOf = (place: NodePlace): string | undefined =>
   nodeOf(place)

@@ -11,8 +11,6 @@ import { drawMixture, planOf } from '#reference/sim/nemesis/draw.ts';
 import type { FaultAction, Plan } from '#reference/sim/nemesis/plan.ts';
 import { simulate, type Progress, type SimulationOptions } from '#reference/sim/simulation.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
-
 type Step = readonly [atMs: number, deed: FaultAction];
 
 /** A plan for three founders and, if one joins, the newcomer at place 3. */

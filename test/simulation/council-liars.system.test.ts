@@ -3,7 +3,7 @@
  * halves, crashes between signing and sending, and loss. No two correct nodes accept different
  * checkpoints; whoever said two things is shown.
  */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   COUNCIL_TOPIC,
   type Checkpoint,
@@ -17,8 +17,6 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const STEWARDS = 4;
 const content = referenceLayers.content();

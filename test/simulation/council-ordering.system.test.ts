@@ -1,11 +1,9 @@
 /** Ordering on whole nodes, one situation at a time: what stewards type, and what they read. */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf, run, runUntil } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import { ann, ben, cleo, dan, eve, names, over, start } from '#test/support/stewards.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 describe('an approval', () => {
   test('that completes the quorum returns with the certificate, under the id that people know', async () => {

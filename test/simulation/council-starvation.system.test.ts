@@ -1,5 +1,5 @@
 /** One liar of four tries to keep decisions from being certified, with records that are well formed. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import { epochOf, type CouncilDraft, type Step } from '#contracts/ordering.ts';
@@ -11,8 +11,6 @@ import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf, run } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { ann, ben, cleo, dan, eve, start } from '#test/support/stewards.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const content = referenceLayers.content();
 const newKey = createSigner(new Uint8Array(32).fill(7)).did;

@@ -2,7 +2,7 @@
  * Certificates on whole nodes: stewards settle what is held, everybody recomputes it, and no liar within
  * the bound makes two correct nodes accept different ones.
  */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Certificate, CertificateFile, Decision } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -25,8 +25,6 @@ import type { MethodAnswer } from '#reference/operations/method.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { startDirect, startMixed } from '#test/support/mixed.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const proposeAt = async (cluster: Cluster, index: number, decided: readonly RecordId[] = []) => {
   const { council } = nodeOf(cluster.places[index]);

@@ -2,7 +2,7 @@
  * Grants by certificate on whole nodes: a newcomer is admitted by stewards, pays by what it names, and every
  * node comes to the same answer, whichever of the certificate and the payment reaches it first.
  */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -18,8 +18,6 @@ import {
   startCluster,
 } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const STEWARDS = 4;
 

@@ -1,13 +1,11 @@
 /** The journal of a currency that the stewards added: its lines come to the balances, also after a ruling. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { noticeOf } from '#reference/layers/council/notices.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC, type NodePlace } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { addEur, decide, EUR, payEur, ruleInEur } from '#test/support/currencies.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 test('a ruling in an added currency is in its journal, and in no other', async () => {
   const cluster = await startCluster('journal in eur', 4, { stewards: 1 });

@@ -2,7 +2,7 @@
  * A member who joins later has a name and credit after one vote of each steward. Founding names are written as people
  * write them, without any vote.
  */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Statement } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
@@ -12,8 +12,6 @@ import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import { allAgree, answerOf, nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts'; // prettier-ignore
 import { startDirect, startMixed } from '#test/support/mixed.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 const STEWARDS = 4;
 const credit = { currency: 'hours', baseline: 5_000, cap: 6_000 };

@@ -22,8 +22,6 @@ import { decideAlone, EUR, payEur } from '#test/support/currencies.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import { asJson } from '#test/support/village.ts';
 
-vi.setConfig({ testTimeout: 90_000 });
-
 const STEWARDS = 4;
 type Six = [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace];
 

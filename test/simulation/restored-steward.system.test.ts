@@ -1,5 +1,5 @@
 /** A steward whose directory may lack votes signs in the council only after enough other stewards have answered. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { COUNCIL_TOPIC, type Decision } from '#contracts/certificates.ts';
 import type { NodeLayers } from '#contracts/node.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
@@ -10,8 +10,6 @@ import { answerOf, nodeOf, problemsOf, run, runUntil } from '#test/support/clust
 import { startMixed, type MixedOptions } from '#test/support/mixed.ts';
 import { VERSIONS } from '#test/support/released.ts';
 import { over } from '#test/support/stewards.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 /** The first places are the stewards. The place `own` is the one that is restored. */
 const cooperative = async (nodes: number, options: MixedOptions, own = 0) => {

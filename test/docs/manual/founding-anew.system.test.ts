@@ -75,7 +75,7 @@ beforeAll(async () => {
   await type('alice', 'pay bob 1');
   await exchange(...OLD);
   for (const who of MEMBERS) await type(who, ...blocks[0]!);
-}, 60_000);
+});
 
 it('the council has stopped, and only the joined histories have all payments', async () => {
   expect((await attempt('alice', 'council propose checkpoint')).err).toContain('council_stopped');
@@ -118,4 +118,4 @@ it('the new cooperative has the agreed balances, and members can spend them', as
   await type('carol', 'pay bob 131.50 eur data ./new');
   await type('bob', 'pay carol 251 data ./new');
   expect(await attempt('bob', 'pay carol 0.01 data ./new')).toMatchObject({ code: 1 });
-}, 60_000);
+});

@@ -23,7 +23,7 @@ describe('a script for a worker', () => {
       "import { samples } from 'samples'; postMessage(await samples())",
     );
     expect(await messagesOf(script)).toEqual([await samples()]);
-  }, 60_000);
+  });
 
   it('has the licences of its packages', async () => {
     expect(await scriptOf("postMessage(Buffer.from('a'))")).toMatch(/With buffer:\s+The MIT/);

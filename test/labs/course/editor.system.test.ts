@@ -11,7 +11,6 @@ import { newCourse, npm, npmDone } from '#test/support/installed.ts';
 afterAll(cleanUp);
 
 const LAB = 'lab-01-content-address';
-const INSTALL_MS = 600_000;
 const place = temporary();
 const clone = join(place, 'my clone');
 beforeAll(() => cloneOf(clone, /^test\//));
@@ -63,7 +62,7 @@ describe.each([
     cwd = await create();
     await npm(cwd, 'run', 'lab', '01');
     file = join(cwd, mine, LAB, 'content.ts');
-  }, INSTALL_MS);
+  });
 
   const jsonOf = (name: string) => JSON.parse(readFileSync(join(cwd, name), 'utf8'));
 

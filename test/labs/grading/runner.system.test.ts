@@ -6,6 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { kitOf } from '#labs/harness/grading/kit.ts';
 import { createRunner, type Runner } from '#labs/harness/grading/runner.ts';
 import type { Reply } from '#labs/harness/grading/wire.ts';
+import { DEADLINE_MS } from '#test/support/deadline.ts';
 import { CHECKPOINT, makeEmptyFolder } from './fixture/lab.ts';
 
 const partsOf = (add: string) => ({
@@ -85,7 +86,7 @@ describe('a runner', () => {
     await setTimeout(300);
     expect(process.listenerCount('exit')).toBeGreaterThan(0);
     runner.close();
-    await vi.waitFor(() => expect(process.listenerCount('exit')).toBe(0), 10_000);
+    await vi.waitFor(() => expect(process.listenerCount('exit')).toBe(0), DEADLINE_MS);
   });
 
   it('does not blame the parts for what the kit does before them', async () => {

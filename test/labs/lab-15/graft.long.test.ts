@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { ROOT, temporary, until } from '#test/support/command.ts';
+import { DEADLINE_MS } from '#test/support/deadline.ts';
 import { edited, graft, mutant, verdictOf } from './cluster.ts';
 
 /** The solution, whose leader does this when it gets a command. */
@@ -115,7 +116,10 @@ it.each([
   process.kill(sign * child.pid!, signal);
   expect(await ended).toMatchObject({ code, err: '' });
   for (const [, pid] of out().matchAll(/ as process (\d+)/g)) {
-    await vi.waitFor(() => expect(() => process.kill(Number(pid), 0)).toThrow('ESRCH'), 60_000);
+    await vi.waitFor(
+      () => expect(() => process.kill(Number(pid), 0)).toThrow('ESRCH'),
+      DEADLINE_MS,
+    );
   }
   // After SIGKILL, a server that hangs or is slow cannot remove the folder.
   const left = readdirSync(TMPDIR).filter((name) => name.includes('graft'));

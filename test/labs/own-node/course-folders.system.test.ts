@@ -12,7 +12,6 @@ import {
   within,
   type Started,
 } from '#test/support/command.ts';
-import { DEADLINE_MS } from '#test/support/deadline.ts';
 import { KIT, newCourse, npmDone } from '#test/support/installed.ts';
 import { textOf } from '#test/support/text.ts';
 
@@ -25,7 +24,6 @@ const WHEATS = {
   'lab-09-merge-quarantine': 'no-rival',
 };
 const LEDGER = 'lab-05-mini-ledger/ledger.ts';
-const POLL = { timeout: DEADLINE_MS, interval: 100 };
 
 const folders: Record<string, string> = {};
 const nodes = new Map<string, Started & { readonly address: string }>();
@@ -106,7 +104,9 @@ const balancesOn = async (player: string): Promise<number[]> => {
 
 const expectBalances = async (balances: number[], players = PLAYERS): Promise<void> => {
   for (const player of players)
-    await expect.poll(() => balancesOn(player), { ...POLL, message: player }).toEqual(balances);
+    await expect
+      .poll(() => balancesOn(player), { interval: 100, message: player })
+      .toEqual(balances);
 };
 
 /** Changes a file of ann for one test, and gives the place of the change as `FILE:LINE`. */
