@@ -68,7 +68,7 @@ const signatureSince = (file, startedMs) =>
 const SCRIPT = 'program.mjs';
 
 /** Inputs of a build that are texts, not files. */
-const NO_FILE = /^(?:<program>$|at-first-call:)/;
+const NO_FILE = /^(?:<program>$|at-first-call:|required:)/;
 
 /**
  * The way to the project's root, as a script in that folder finds it: Node.js tells a script where it

@@ -77,6 +77,25 @@ const atFirstCall = {
 };
 
 /**
+ * Loads the compiler with `require`. For `import`, Node.js first searches its 9 MB for the names of the exports, which
+ * takes twice as long as loading it.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const requiredCompiler = {
+  name: 'required compiler',
+  setup(build) {
+    const [filter, namespace] = [/^typescript$/, 'required'];
+    build.onResolve({ filter }, ({ path: name, kind }) =>
+      kind === 'import-statement' ? { path: name, namespace } : undefined,
+    );
+    build.onLoad({ filter, namespace }, () => ({
+      contents: "module.exports = require('typescript');",
+    }));
+  },
+};
+
+/**
  * The first lines of each script. Packages written for `require` find it there.
  *
  * @param {string} toRoot
@@ -115,6 +134,6 @@ export const scriptOptions = (outdir, toRoot) =>
     external: EXTERNAL,
     // V8 builds the tables of such a literal when it reads the script; `new RegExp` waits until it is called.
     supported: { 'regexp-set-notation': false },
-    plugins: [ownPlaces, atFirstCall, oldPaths(ROOT)],
+    plugins: [ownPlaces, atFirstCall, requiredCompiler, oldPaths(ROOT)],
     banner: { js: bannerOf(toRoot) },
   });
