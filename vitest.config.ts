@@ -11,6 +11,7 @@ import { defineConfig } from 'vitest/config';
 import { DEADLINE_MS } from './test/support/deadline.ts';
 import { startingWith } from './test/support/vitest/order.ts';
 import { plainImports } from './test/support/vitest/plain-imports.ts';
+import { timesInto } from './test/support/vitest/times.ts';
 
 const SYSTEM = 'test/**/*.system.test.ts';
 const LONG = 'test/**/*.long.test.ts';
@@ -31,7 +32,8 @@ const ALONE = [
 /** The longest files. If one of them started last, it would leave a core idle. */
 const FIRST = [
   'test/labs/every-lab.test.ts',
-  'test/labs/matrix.system.test.ts',
+  'test/library/types.test.ts',
+  'test/labs/lab-07/matrix.system.test.ts',
   'test/commands/install.system.test.ts',
   'test/commands/installers.system.test.ts',
   'test/commands/course-words.system.test.ts',
@@ -49,6 +51,8 @@ const project = (name: string, include: string[], exclude: string[] = []) => ({
   test: { name, include, exclude, isolate: include === ALONE },
 });
 
+const timesFile = process.env['MURMURATION_TEST_TIMES'];
+
 export default defineConfig({
   plugins: [plainImports],
   test: {
@@ -63,14 +67,15 @@ export default defineConfig({
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: DEADLINE_MS } },
-    // A golden that is not there is a failing test, not a file to be written: `vitest run -u` writes it.
+    // A missing snapshot is a failing test. `npm run renew` writes it.
     update: 'none',
     // Packages are imported as Node.js imports them, without a proxy around each one.
     deps: { interopDefault: false },
-    globalSetup: 'test/support/vitest/run-folder.ts',
+    globalSetup: 'test/support/vitest/provided.ts',
     setupFiles: ['test/support/vitest/properties.ts', 'test/support/vitest/tidy.ts'],
     // Most code here runs too briefly to repay the compiler for inlining: this saves a tenth of the processor time.
     execArgv: ['--no-turbo-inlining'],
+    ...(timesFile && { reporters: ['default', timesInto(timesFile)] }),
     sequence: { sequencer: startingWith(FIRST) },
   },
 });

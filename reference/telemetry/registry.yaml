@@ -179,7 +179,7 @@ attributes:
     examples: [no space left on device]
 
 # The metrics are generated from reference/host/telemetry/instruments.ts. Edit that file, then run:
-#   UPDATE_MANUAL=1 npx vitest run test/docs/manual/registries.test.ts
+#   npm run renew manual
 metrics:
   - name: icn_gossip_announces_sent_total
     instrument: counter

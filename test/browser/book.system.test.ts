@@ -8,13 +8,6 @@ import { overflowPx, showing, textsOf } from '#test/support/live-page.ts';
 import { writtenSite } from '#test/docs/site.ts';
 
 const CHAPTER = 'course/09-pull-protocol.html';
-/** No name can match "Bloom filter" better than this one. */
-const API = {
-  path: 'bloom.md',
-  url: 'api/bloom.html',
-  title: 'Bloom filter',
-  text: '# Bloom filter',
-};
 
 describe.skipIf(browserMissing)('the site', () => {
   let root: string;
@@ -33,7 +26,7 @@ describe.skipIf(browserMissing)('the site', () => {
   const DEFINITION = '.definition:not([hidden])';
 
   beforeAll(async () => {
-    root = pathToFileURL(await writtenSite([API])).href;
+    root = pathToFileURL(await writtenSite()).href;
     page = await openPage(`${root}/search.html`, { offline: true });
     await arrival('search.html');
   });

@@ -9,6 +9,7 @@ import { messagesOf } from '#test/docs/playground/worker.ts';
 import { readContents } from '#labs/harness/book/contents.ts';
 import { ROOT } from '#start/built.mjs';
 import { writtenSite } from '#test/docs/site.ts';
+import { copyOf } from '#test/support/installed.ts';
 import type { Report } from '../../.docs/playground/predictions/prediction.ts';
 import { needsOf, scriptOf } from '../../.docs/playground/predictions/script.ts';
 import { sectionOf, type Section } from '../../.docs/playground/predictions/section.ts';
@@ -56,7 +57,8 @@ describe.skipIf(browserMissing)('the page of the predictions', () => {
   };
 
   beforeAll(async () => {
-    folder = join(await writtenSite(), 'playground');
+    // The last test changes a file.
+    folder = join(await copyOf(await writtenSite()), 'playground');
     const address = `${pathToFileURL(join(folder, 'predictions.html')).href}#08`;
     page = await openPage(address, { offline: true });
     await page.resize(360, 740);

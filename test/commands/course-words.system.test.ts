@@ -9,7 +9,7 @@ import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { COMMANDS } from '#labs/harness/course/folder.ts';
 import { sceneOf } from '#reference/operations/serving/client.ts';
 import { cleanUp, launch, until, within, type Started } from '#test/support/command.ts';
-import { KIT, newCourse, npmDone, textsIn } from '#test/support/installed.ts';
+import { KIT, installedCourse, textsIn } from '#test/support/installed.ts';
 
 let course: string;
 let kit: string;
@@ -17,8 +17,7 @@ let installed: ReturnType<typeof textsIn>;
 
 /** The learner has solved labs 01 and 07, but for one mistake in the vector clock. */
 beforeAll(async () => {
-  course = await newCourse();
-  await npmDone(course, 'install');
+  course = await installedCourse();
   kit = join(course, 'node_modules', KIT);
   installed = textsIn(kit);
   for (const lab of ['lab-01-content-address', 'lab-07-gossip-sync']) {

@@ -2,12 +2,14 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import ts from 'typescript';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { PACKAGE_FILES } from '#test/docs/files.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { showing } from '#test/support/live-page.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';
 import {
-  install,
+  installedCourse,
+  installedProject,
   KIT,
   nextVersion,
   npm,
@@ -23,32 +25,20 @@ let tarball: Tarball;
 let project: Project;
 beforeAll(async () => {
   tarball = await packedKit();
-  project = await install(tarball.file);
+  project = await installedProject();
 });
 afterAll(cleanUp);
 
-const MB = 1_000_000;
+/** Far above the real size: it catches a large file that is packed by mistake, and not ordinary growth. */
+const PACKED_BYTES_MAX = 8_000_000;
 
 describe('the package', () => {
-  it('has what is needed, and nothing else', () => {
-    const kinds = [
-      /^(?:LICENSE|README\.md|manual\.md|package\.json|tsconfig\.json)$/,
-      /^modules\/pictures\/[\w-]+\.(?:svg|webp)$/,
-      /^dist\/[\w.-]+\.mjs$/,
-      /^dist\/types\/(?:labs|reference)\/.+\.d\.m?ts(?:\.map)?$/,
-      /^(?:labs|modules|reference)\/.+\.(?:css|html|js|json|md|mjs|ts|tsx|yaml)$/,
-      /^solutions\/lab-\d\d-[\w-]+\/[\w-]+\.ts$/,
-      // Programs of the chapters compare these with the solution.
-      /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,
-    ];
-    const unwanted =
-      /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine)\/|(?:^|\/)(?:\.|key\.json)|(?<!\/stub\/example)\.test\.ts$|\.backup/;
-    const strange = tarball.names.filter(
-      (name) => unwanted.test(name) || !kinds.some((kind) => kind.test(name)),
-    );
-    expect(strange).toEqual([]);
-    expect(tarball.bytes).toBeLessThan(3.6 * MB);
-    expect(tarball.names.length).toBeLessThan(1_900);
+  // `test/docs/package.test.ts` has the allowed kinds of sources.
+  it('has the listed sources, its programs, and nothing else', () => {
+    const BUILT = /^dist\/(?:[\w.-]+\.mjs|types\/(?:labs|reference)\/.+\.d\.m?ts(?:\.map)?)$/;
+    const sources = tarball.names.filter((name) => !BUILT.test(name));
+    expect(sources.sort()).toEqual(PACKAGE_FILES.toSorted());
+    expect(tarball.bytes).toBeLessThan(PACKED_BYTES_MAX);
   });
 
   it('has what its sources import', () => {
@@ -192,9 +182,7 @@ describe('a course folder', () => {
     expect(await npm(folder, ...words)).toEqual({ code: 0, out: '', err: '' });
   };
   beforeAll(async () => {
-    await npmDone(project.folder, 'exec', '--offline', '--', KIT, 'new', 'my course');
-    folder = join(project.folder, 'my course');
-    await npmDone(folder, 'install');
+    folder = await installedCourse(project.folder);
   });
 
   it.skipIf(browserMissing)('opens a chapter with its diagrams, without a network', async () => {
@@ -252,9 +240,8 @@ describe('a course folder', () => {
     const other = temporary();
     const names = readdirSync(folder).filter((name) => name !== 'node_modules');
     for (const name of names) cpSync(join(folder, name), join(other, name), { recursive: true });
-    const place = dirname(project.folder);
     const texts = Object.entries(textsIn(other));
-    const naming = [place, tarball.file].flatMap((path) =>
+    const naming = [dirname(project.folder), inject('runFolder')].flatMap((path) =>
       texts.filter(([, text]) => text.includes(path)).map(([name]) => name),
     );
     expect(naming).toEqual([]);

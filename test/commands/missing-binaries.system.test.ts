@@ -28,7 +28,7 @@ const cloneWithout = (missing: string, copied: readonly string[] = []): string =
 };
 
 /** As npm installs it on a version of Node.js that Vite does not name. */
-const cloneWithoutViteBinary = () => cloneWithout('@rolldown', ['rolldown', 'vite', 'vitest']);
+const withoutViteBinary = cloneWithout('@rolldown', ['rolldown', 'vite', 'vitest']);
 
 const START = 'reference/start/start.mjs';
 const [MAIN, LAB] = [`${START} reference/main.ts`, `${START} labs/cli.ts`];
@@ -93,24 +93,24 @@ describe('without LevelDB', () => {
   });
 });
 
+const withOldVitest = cloneWithout('vitest');
+mkdirSync(join(withOldVitest, 'node_modules/vitest'));
+writeFileSync(join(withOldVitest, 'node_modules/vitest/package.json'), '{ "version": "3.2.4" }');
+
 describe.each([`${START} vitest`, `${LAB} 01 test`])('%s', (words) => {
   it('says how to get the binary of vitest', async () => {
-    const clone = cloneWithoutViteBinary();
-    expect(await type(clone, words)).toEqual(says(4, /binary[^]*npm ci/));
+    expect(await type(withoutViteBinary, words)).toEqual(says(4, /binary[^]*npm ci/));
   });
 
   it('names the vitest that it needs', async () => {
-    const clone = cloneWithout('vitest');
-    mkdirSync(join(clone, 'node_modules/vitest'));
-    writeFileSync(join(clone, 'node_modules/vitest/package.json'), '{ "version": "3.2.4" }');
-    expect(await type(clone, words)).toEqual(says(4, /3\.2\.4[^]*vitest@4/));
+    expect(await type(withOldVitest, words)).toEqual(says(4, /3\.2\.4[^]*vitest@4/));
   });
 });
 
 it.each(['21.7.3', '22.11.0'])(
   'on Node.js %s, the tests name the version that they need, and nodes and labs run',
   async (version) => {
-    const [clone, folder] = [cloneWithoutViteBinary(), temporary()];
+    const [clone, folder] = [withoutViteBinary, temporary()];
     const name = `node-${process.platform}-${process.arch}`;
     writeFileSync(join(folder, 'package.json'), '{}');
     await npmDone(folder, 'install', `${name}@${version}`);

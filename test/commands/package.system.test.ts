@@ -1,13 +1,5 @@
 /** How `murmuration-kit` starts where the kit is a package: before any of its programs runs. */
-import {
-  cpSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -20,7 +12,6 @@ import {
   within,
   type Ran,
 } from '#test/support/command.ts';
-import { PROGRAMS } from '../../.package/programs.ts';
 import { bundle } from '../../.package/scripts.ts';
 
 afterAll(cleanUp);
@@ -237,21 +228,4 @@ it('has no solution, test or package of others in its scripts', async () => {
   expect(
     files.filter((file) => /^(?:solutions|test|labs\/mine)\/|node_modules/.test(file)),
   ).toEqual([]);
-});
-
-it('has a script for each program that the code starts', () => {
-  const files = ['labs', 'reference']
-    .flatMap((folder) =>
-      readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
-        join(ROOT, folder, name),
-      ),
-    )
-    .filter((file) => file.endsWith('.ts') && !file.includes(join('labs', 'mine')));
-  const started = files
-    .map((file) => readFileSync(file, 'utf8'))
-    .filter((text) => /\bwordsToRun\(|\bimportProgram\b|\bcreateActor\(/.test(text))
-    .flatMap((text) => text.match(/(?<=')(?:labs|reference)\/[^'*]+\.ts(?=')/g) ?? []);
-  expect(started.length).toBeGreaterThan(0);
-  const command = 'labs/harness/course/command.ts';
-  expect([...new Set([...started, command])].sort()).toEqual([...PROGRAMS].sort());
 });

@@ -5,7 +5,7 @@
  *   <!-- excerpt: FILE#SYMBOL -->       the fence below stands in FILE, from the declaration of SYMBOL on;
  *                                       a line `// ...` in it leaves something out
  *   <!-- played: NAMES | STEPS -->      the fence below is that run of correct nodes, in the labs' words;
- *                                       `UPDATE_COURSE=1 npx vitest run test/docs` writes it
+ *                                       `npm run renew` writes it
  *   Change `FILE`: `SYMBOL` (N lines)   so long is that function in the plain solution
  *   | effect `NAME` | `FIELD` |         a lab page lists the fields of effects and messages; so with `message`
  *
@@ -13,8 +13,7 @@
  * The table of `modules/README.md` links to the chapters and labs that are there, and to no others.
  */
 import { readdirSync } from 'node:fs';
-import { readdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path/posix';
+import { readdir } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
@@ -23,6 +22,7 @@ import { readRequest } from '#labs/harness/commands/request.ts';
 import { readStep, type Name, type Step } from '#labs/harness/gossip-world/step.ts';
 import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { play } from '#labs/harness/gossip-world/world.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 import { MANUAL_PAGES } from './pages.ts';
 
@@ -209,12 +209,8 @@ describe('the plan of the course', () => {
   });
 });
 
-describe.each(pages)('%s', async (page) => {
-  let text = textOf(page);
-  if (process.env['UPDATE_COURSE'] !== undefined) {
-    text = text.replace(PLAYED, (_, names: string, steps: string) => blockOf(names, steps));
-    await writeFile(new URL(page, ROOT), text);
-  }
+describe.each(pages)('%s', (page) => {
+  const text = textOf(page);
 
   it('quotes code as it stands there', () => {
     const quotes = [...text.matchAll(EXCERPT)];
@@ -228,33 +224,19 @@ describe.each(pages)('%s', async (page) => {
 
   it('shows runs as they are', () => {
     const runs = [...text.matchAll(PLAYED)];
-    for (const [block, names = '', steps = ''] of runs) expect(block).toBe(blockOf(names, steps));
+    const made = text.replace(PLAYED, (_, names: string, steps: string) => blockOf(names, steps));
+    expectRecorded(page, made);
     expect(runs).toHaveLength(text.match(/<!-- played/g)?.length ?? 0);
   });
 
-  it('links to nothing and names no file that is not there', () => {
-    const links = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, path = '']) =>
-      join(dirname(page), path).replace(/\/$/, ''),
-    );
+  it('names no file that is not there', () => {
     // A learner's files begin as the stub's.
     const named = [...text.matchAll(/`([\w./-]+\.(?:ts|md))`/g)].map(([, path = '']) =>
       path.replace(/^labs\/mine\/([^/]+)/, 'labs/$1/stub'),
     );
     const isThere = (path: string): boolean =>
       everyFile.some((file) => file === path || (!path.includes('/') && file.endsWith(`/${path}`)));
-    expect(links.filter((path) => !everyFile.includes(path))).toEqual([]);
     expect(named.filter((path) => !isThere(path) && path !== FORMATS.markdown.file)).toEqual([]);
-  });
-
-  it('links to headings that are there', () => {
-    const headings = [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-      heading
-        .toLowerCase()
-        .replace(/[^\w -]/g, '')
-        .replaceAll(' ', '-'),
-    );
-    const anchors = [...text.matchAll(/\]\(#([^)]+)\)/g)].map(([, anchor = '']) => anchor);
-    expect(anchors.filter((anchor) => !headings.includes(anchor))).toEqual([]);
   });
 
   it('shows commands that there are', () => {

@@ -2,12 +2,13 @@
  * The figures in `modules/pictures/` are what `.docs/figures/` draws from today's code. After a change, draw them again
  * and look at them:
  *
- *     npx vitest run test/docs/figures --update
+ *     npm run renew figures
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ROOT } from '#test/support/command.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 import { PAGES } from './pages.ts';
 
@@ -27,7 +28,7 @@ describe.each(FIGURES)('the figure %s', (name) => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     onTestFinished(() => log.mockRestore());
     const { draw } = await import(join(ROOT, '.docs/figures', `${name}.ts`));
-    await expect(await draw()).toMatchFileSnapshot(join(ROOT, 'modules/pictures', `${name}.svg`));
+    expectRecorded(`modules/pictures/${name}.svg`, await draw());
   });
 
   it('stands in one page, with a text for those who cannot see it', () => {

@@ -6,12 +6,13 @@
  *   <!-- written: FILE | TEXT -->           the fence below takes the place of TEXT in the learner's file
  *   <!-- removed: FILE | TEXT -->           TEXT is gone from it
  *
- * `UPDATE_COURSE=1 npx vitest run test/docs` writes what commands print.
+ * `npm run renew` writes what commands print.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ROOT, cleanUp, launch, temporary, within } from '#test/support/command.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 
 const LAB = 'lab-01-content-address';
@@ -61,7 +62,6 @@ it.each([
       page = page.replace(block, () => `${lead}\`\`\`text\n${printed}\`\`\``);
     }
   }
-  if (process.env['UPDATE_COURSE'] !== undefined) writeFileSync(join(ROOT, pagePath), page);
-  expect(steady(textOf(pagePath))).toBe(steady(page));
+  expectRecorded(pagePath, page, steady);
   expect(page.match(/<!-- typed/g)).toHaveLength(outputs);
 });

@@ -3,12 +3,11 @@
  *
  *   <!-- ran: FILE -->   the fence below is what `npx tsx FILE` prints. After `ran, figures vary:`, digits are not compared
  *
- * `UPDATE_COURSE=1 npx vitest run test/docs` writes these fences.
+ * `npm run renew` writes these fences.
  */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { launch, ROOT, within } from '#test/support/command.ts';
+import { launch, within } from '#test/support/command.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 import { PAGES } from './pages.ts';
 
@@ -33,15 +32,9 @@ describe.each(PAGES.filter((page) => textOf(page).includes('<!-- ran')))('%s', (
     it(`shows what ${file} prints`, async () => {
       expect(textOf(page)).toContain(`npx tsx ${file}`);
       const printed = await printedBy(file, varies);
-      if (process.env['UPDATE_COURSE'] !== undefined) {
-        writeFileSync(
-          join(ROOT, page),
-          textOf(page).replace(block, () => printed),
-        );
-        return;
-      }
       const steady = (text: string) => (varies ? text.replace(/\d+/g, 'N') : text);
-      expect(steady(block)).toBe(steady(printed));
+      const made = textOf(page).replace(block, () => printed);
+      expectRecorded(page, made, steady);
     });
   }
 });

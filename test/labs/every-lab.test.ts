@@ -1,11 +1,16 @@
 /**
- * Every check of every lab, in this process and without the grader: the solution passes it, and the stub does not.
- * The matrix does the same in the sandbox, with every wheat and mutant.
+ * Every check of every lab, in this process and without the grader: the solution passes it, the stub is unfinished,
+ * and a mutant fails. The matrix does the same in the sandbox, with every wheat and mutant.
  */
+import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import type { Check, Parts } from '#labs/checkpoint.ts';
+import { createBundler } from '#labs/harness/grading/bundle.ts';
+import { folderSubject, type Edit, type Subject } from '#labs/harness/grading/subject.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
+import { NO_RESULT } from '#labs/harness/matrix/mutant.ts';
+import { mutantsOf, solutionOf } from '#labs/harness/matrix/subjects.ts';
 
 /** These measure costs on large inputs, and would take more than half of the time. */
 const LEFT_TO_MATRIX = ['02.8', '04.7', '05.8'];
@@ -18,11 +23,19 @@ const partsIn = async (folder: string, { files }: Lab): Promise<Parts> => {
   return Object.fromEntries(await Promise.all(files.map(load)));
 };
 
+/** The solution with these edits. */
+const editedParts = async (lab: Lab, edits: readonly Edit[]): Promise<Parts> => {
+  const bundler = await createBundler(folderSubject(lab, solutionOf(lab), edits) as Subject);
+  const bundle = await bundler.rebuild().finally(bundler.dispose);
+  if (!bundle.ok) throw new Error(bundle.problem.reason);
+  return runInThisContext(bundle.script)();
+};
+
 /** Inputs and observations are JSON, as between the grader and its child. */
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value) ?? 'null');
 
 const findingOf = async (check: Check, parts: Parts) => {
-  const inputs = check.inputs(drawFor(check, { seed: '1', ownSeed: '1' }));
+  const inputs = check.inputs(drawFor(check, { seed: '1', ownSeed: 'own1' }));
   expect(inputs).not.toHaveLength(0);
   for (const input of inputs) {
     const finding = check.judge(input, viaJson(await check.observe(parts, viaJson(input))));
@@ -40,11 +53,22 @@ describe.each(allLabs())('$name', async (lab) => {
     expect(checks.filter(({ hints }) => hints.includes('')).map(({ id }) => id)).toEqual([]);
   });
 
-  it.each(checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id)))(
-    '$id passes the solution, and finds the stub unfinished',
-    async (check) => {
-      expect(await findingOf(check, solution)).toBeUndefined();
-      await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
+  const quick = checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id));
+
+  it.each(quick)('$id passes the solution, and finds the stub unfinished', async (check) => {
+    expect(await findingOf(check, solution)).toBeUndefined();
+    await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
+  });
+
+  // Only these mutants reach a judge. A teacher's lab may have none.
+  const judged = (await mutantsOf(lab)).filter(
+    ({ diagnosis, remark }) => diagnosis !== NO_RESULT && !remark,
+  );
+  it.each(quick.flatMap(({ id }) => judged.find(({ killedBy }) => killedBy === id) ?? []))(
+    '$killedBy fails the mutant $name',
+    async ({ killedBy, edits }) => {
+      const check = checks.find(({ id }) => id === killedBy)!;
+      expect(await findingOf(check, await editedParts(lab, edits))).toHaveProperty('diagnosis');
     },
   );
 });

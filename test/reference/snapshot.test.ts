@@ -107,10 +107,10 @@ describe('a snapshot', () => {
   });
 
   it('is these bytes: they change with the version alone', () => {
-    expect(textOf(snapshot.encode(stateOf(1)))).toMatchInlineSnapshot(`
-      "{"magic":"murmuration/snapshot","version":1,"length":1085,"sha256":"267e399687aace0513039237130289c2264419bf3d50f1338552efd1fbeb278a"}
-      {"owner":"did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","topics":[{"topic":"garden:plans","access":{"access":"Public"},"scope":"network"},{"topic":"house:keys","access":{"access":"Private","allowed":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo"]},"scope":"local","retention":{"recordsMax":100,"ageMsMax":86400000}},{"topic":"tools:loans","access":{"access":"TrustGated","minTrust":"Partner"},"scope":"network","retention":{"recordsMax":10000,"ageMsMax":2592000000}}],"subscriptions":{"garden:plans":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo"],"house:keys":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76"]},"clocks":{"garden:plans":{"did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76":1},"tools:loans":{"did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo":7}},"ownTips":{"garden:plans":{"sequence":1,"id":"abababababababababababababababababababababababababababababababab","timestamp":1767225600000}}}"
-    `);
+    expect(textOf(snapshot.encode(stateOf(1))).split('\n')).toEqual([
+      '{"magic":"murmuration/snapshot","version":1,"length":1085,"sha256":"267e399687aace0513039237130289c2264419bf3d50f1338552efd1fbeb278a"}',
+      '{"owner":"did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","topics":[{"topic":"garden:plans","access":{"access":"Public"},"scope":"network"},{"topic":"house:keys","access":{"access":"Private","allowed":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo"]},"scope":"local","retention":{"recordsMax":100,"ageMsMax":86400000}},{"topic":"tools:loans","access":{"access":"TrustGated","minTrust":"Partner"},"scope":"network","retention":{"recordsMax":10000,"ageMsMax":2592000000}}],"subscriptions":{"garden:plans":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76","did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo"],"house:keys":["did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76"]},"clocks":{"garden:plans":{"did:key:z6MkeXBLjYiSvqnhFb6D7sHm8yKm4jV45wwBFRaatf1cfZ76":1},"tools:loans":{"did:key:z6Mkeb6dsrBTX95vPgLiZAcgRr6XJthFm1czoqFEx34DQtRo":7}},"ownTips":{"garden:plans":{"sequence":1,"id":"abababababababababababababababababababababababababababababababab","timestamp":1767225600000}}}',
+    ]);
   });
 
   it('has a checksum that a shell can compute', () => {

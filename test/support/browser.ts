@@ -17,7 +17,10 @@ const found = NAMES.find((name) => spawnSync(name, ['--version']).status === 0);
 export const browserMissing: string | undefined =
   found === undefined ? 'no browser is here: apt-get install chromium' : undefined;
 
-if (browserMissing !== undefined) process.stderr.write(`skipped: ${browserMissing}\n`);
+if (browserMissing !== undefined) {
+  if (process.env['CI'] === 'true') throw new Error(browserMissing);
+  process.stderr.write(`skipped: ${browserMissing}\n`);
+}
 
 interface Answer {
   readonly id?: number;

@@ -1,18 +1,10 @@
 /** npm as a stranger uses it: packs the kit, installs it in new projects, and starts its commands there. */
 import { execFileSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
-import { join, relative } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { inject } from 'vitest';
-import { launch, ROOT, startable, temporary, until, within, type Ran } from './command.ts';
+import { launch, ROOT, startable, temporary, within, type Ran } from './command.ts';
+import { shared } from './shared.ts';
 
 /** The name of the package, and of its command. */
 export const KIT = 'murmuration-kit';
@@ -86,24 +78,9 @@ const packInto = async (
 export const pack = (folder: string, ...more: readonly string[]): Promise<Tarball> =>
   packInto(temporary(), folder, ...more);
 
-/**
- * This kit, packed once for all test files of a run. Packing takes half a minute, and two at once would remove each
- * other's `dist/`.
- */
-export const packedKit = async (): Promise<Tarball> => {
-  const folder = join(inject('runFolder'), 'packed');
-  const note = join(folder, 'tarball.json');
-  // Only the first caller makes the folder, and gets its name back.
-  if (mkdirSync(folder, { recursive: true }) !== undefined) {
-    const packed = await packInto(folder, ROOT).catch((error) => ({ error: String(error) }));
-    writeFileSync(`${note}.new`, JSON.stringify(packed));
-    renameSync(`${note}.new`, note);
-  }
-  await until('the kit to be packed', () => existsSync(note) || undefined, NPM_MS);
-  const packed = JSON.parse(readFileSync(note, 'utf8'));
-  if (packed.error) throw new Error(packed.error);
-  return packed;
-};
+/** This kit, packed once. Packing takes half a minute, and two at once would remove each other's `dist/`. */
+export const packedKit = (): Promise<Tarball> =>
+  shared('package', (folder) => packInto(folder, ROOT));
 
 /** The address of a new repository that has what git would take of this folder now. */
 export const repository = (): string => {
@@ -125,13 +102,14 @@ export const repository = (): string => {
 
 /** The texts of the files in a folder, by name; without what npm has installed there. */
 export const textsIn = (folder: string): { readonly [name: string]: string } => {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  const files = entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .filter((file) => !relative(folder, file).startsWith('node_modules'));
+  const filesIn = (place: string): string[] =>
+    readdirSync(place, { withFileTypes: true }).flatMap((entry) => {
+      const path = join(place, entry.name);
+      if (entry.isFile()) return [path];
+      return entry.isDirectory() && path !== join(folder, 'node_modules') ? filesIn(path) : [];
+    });
   return Object.fromEntries(
-    files.map((file) => [relative(folder, file), readFileSync(file, 'latin1')]),
+    filesIn(folder).map((file) => [relative(folder, file), readFileSync(file, 'latin1')]),
   );
 };
 
@@ -144,25 +122,50 @@ export interface Project {
   run(...words: readonly string[]): Promise<Ran>;
 }
 
+const projectAt = (folder: string): Project => ({
+  folder,
+  kit: join(folder, 'node_modules', KIT),
+  run: (...words) => npm(folder, 'exec', '--offline', '--', KIT, ...words),
+});
+
 /** Makes a project, and installs the kit there from a file or an address. */
-export const install = async (from: string): Promise<Project> => {
-  const folder = join(temporary(), 'my work, Größe 1');
+export const install = async (from: string, parent = temporary()): Promise<Project> => {
+  const folder = join(parent, 'my work, Größe 1');
   mkdirSync(folder);
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
   await npmDone(folder, 'install', from);
-  return {
-    folder,
-    kit: join(folder, 'node_modules', KIT),
-    run: (...words) => npm(folder, 'exec', '--offline', '--', KIT, ...words),
-  };
+  return projectAt(folder);
 };
 
+/** The folder of a project with the packed kit, installed once. No test changes it. */
+const sharedProject = (): Promise<string> =>
+  shared('project', async (parent) => (await install((await packedKit()).file, parent)).folder);
+
 /** A new course folder of the packed kit, in which nothing is installed yet. */
-export const newCourse = async (): Promise<string> => {
-  const { folder } = await install((await packedKit()).file);
-  const course = join(temporary(), 'my course');
-  await npmDone(folder, 'exec', '--offline', '--', KIT, 'new', course);
+export const newCourse = async (parent = temporary()): Promise<string> => {
+  const course = join(parent, 'my course');
+  await npmDone(await sharedProject(), 'exec', '--offline', '--', KIT, 'new', course);
   return course;
+};
+
+/** A copy of a folder with its packages. With so many files, `cp` is several times faster than Node.js. */
+export const copyOf = async (folder: string, parent = temporary()): Promise<string> => {
+  await doneIn(parent, ['cp', '-a', folder, '.']);
+  return join(parent, basename(folder));
+};
+
+/** The caller's own copy of a project with the packed kit. */
+export const installedProject = async (): Promise<Project> =>
+  projectAt(await copyOf(await sharedProject()));
+
+/** The caller's own copy of a new course folder after `npm install`. */
+export const installedCourse = async (parent = temporary()): Promise<string> => {
+  const installed = await shared('course', async (folder) => {
+    const course = await newCourse(folder);
+    await npmDone(course, 'install');
+    return course;
+  });
+  return copyOf(installed, parent);
 };
 
 /** The same package with a higher version. */

@@ -100,6 +100,12 @@ const mutantProblems =
     return isShown ? [] : [`shows ${file} ${symbol}; declared is ${place.file} ${place.symbol}`];
   };
 
+/** A mutant of the answers has the code of the solution, which is not graded a second time. */
+const checksFor = ({ edits, killedBy }: Mutant, checks: readonly Check[]): readonly Check[] =>
+  edits.every(({ file }) => file === 'answers.ts')
+    ? checks.filter(({ id, verb }) => verb !== 'implement' || id === killedBy)
+    : checks;
+
 /** One subject before it is graded. */
 interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
   readonly checks: readonly Check[];
@@ -173,6 +179,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
         },
         {
           seeds: mutantSeeds,
+          checks: checksFor(mutant, checks),
           untilFirst: mutant.isSlip !== true,
           shares: mutant.diagnosis !== NO_RESULT,
           claimedBy: mutant.killedBy,

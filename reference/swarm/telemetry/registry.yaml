@@ -101,7 +101,7 @@ attributes:
     stability: development
 
 # The metrics are generated from signals.ts. Edit that file, then run:
-#   UPDATE_MANUAL=1 npx vitest run test/docs/manual/registries.test.ts
+#   npm run renew manual
 metrics:
   - name: swarm_informed_ratio
     instrument: gauge

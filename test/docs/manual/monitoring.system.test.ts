@@ -1,150 +1,26 @@
-/** The pages on monitoring and the control server agree with the code, and promtool takes their examples. */
-import { readdirSync, writeFileSync } from 'node:fs';
+/** The examples of the pages on monitoring and the control server work with promtool and a real server. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import * as z from 'zod';
-import { HOME_STATUSES } from '#contracts/acknowledged.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { WARNINGS } from '#reference/node/operator/events.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import { methods } from '#reference/operations/methods.ts';
 import { startControl } from '#reference/operations/serving/control.ts';
-import { cleanUp, inProcess, ROOT, temporary } from '#test/support/command.ts';
+import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
 import { promtool, promtoolMissing } from '#test/support/promtool.ts';
-import { readAlerts, readRegistry, TELEMETRY } from '#test/support/registry.ts';
-import { textOf } from '#test/support/text.ts';
-import {
-  code,
-  codesIn,
-  hasTables,
-  listOf,
-  namesUnder,
-  pageOf,
-  rowsUnder,
-  sectionOf,
-  tablesIn,
-} from './page.ts';
+import { readAlerts, TELEMETRY } from '#test/support/registry.ts';
+import { matches, pageOf, sectionOf } from './page.ts';
 
 const PAGE = 'monitoring';
-const registry = readRegistry();
 
 afterAll(cleanUp);
-
-const attributesOf = (attributes: readonly { readonly ref: string }[]): string =>
-  attributes.map(({ ref }) => code(ref)).join(' ');
-
-type Shape = z.core.JSONSchema.JSONSchema;
-
-const shapeOf = (params: z.ZodType): Shape =>
-  z.toJSONSchema(params, { io: 'input', unrepresentable: 'any' });
-
-const parametersOf = ({ properties = {}, required = [] }: Shape, except?: string): string =>
-  Object.keys(properties)
-    .filter((name) => name !== except)
-    .map((name) => code(required.includes(name) ? name : `${name}?`))
-    .join(' ');
-
-/** An item of a list: a name, its fields in brackets if it has any, and its meaning. */
-const itemOf = (name: string, fields: string, meaning: string): string =>
-  `- ${name}${fields && ` (${fields})`}: ${meaning}`;
-
-describe('the page on the control server', () => {
-  hasTables('control-server', {
-    methods: () =>
-      Object.entries(methods)
-        .map(([name, { summary, params, changes }]) =>
-          itemOf(
-            `**${code(name)}**${changes ? '\\*' : ''}`,
-            name === 'council.propose' ? '`kind`' : parametersOf(shapeOf(params)),
-            summary,
-          ),
-        )
-        .join('\n'),
-    proposals: () =>
-      listOf(
-        shapeOf(methods['council.propose'].params).oneOf!.map((shape) => [
-          String((shape.properties!['kind'] as Shape).const),
-          parametersOf(shape, 'kind'),
-        ]),
-      ),
-    events: () =>
-      registry.events
-        .map(({ name, brief, attributes }) =>
-          itemOf(
-            `**${code(name)}**`,
-            attributesOf(attributes.filter(({ ref }) => ref !== 'event')),
-            brief,
-          ),
-        )
-        .join('\n'),
-  });
-});
-
-hasTables(PAGE, {
-  metrics: () =>
-    Object.entries({ counter: 'Counters', gauge: 'Gauges', histogram: 'Histograms' })
-      .flatMap(([kind, heading]) => [
-        `**${heading}**`,
-        listOf(
-          registry.metrics
-            .filter(({ instrument }) => instrument === kind)
-            .map(({ name, brief, attributes: [label] }) => [
-              label ? `${name}{${label.ref}}` : name,
-              brief,
-            ]),
-        ),
-      ])
-      .join('\n\n'),
-  spans: () =>
-    registry.spans
-      .map(({ type, brief, attributes }) => itemOf(code(type), attributesOf(attributes), brief))
-      .join('\n'),
-  alerts: () =>
-    readAlerts()
-      .map(({ alert, for: span, labels, annotations }) =>
-        itemOf(
-          code(alert),
-          `${labels.severity}, after ${span}`,
-          annotations.description.trim().replaceAll(/"(npm [^"]+)"/g, '`$1`'),
-        ),
-      )
-      .join('\n'),
-});
 
 const fencesIn = (heading: string): string[] =>
   [...sectionOf(PAGE, heading).matchAll(/^```\w+\n(.*?)^```/gms)].map(([, text = '']) => text);
 
-const matches = (text: string, pattern: RegExp): string[] =>
-  [...text.matchAll(pattern)].map(([, found = '']) => found);
-
 const queries = matches(sectionOf(PAGE, 'Useful queries'), /^ {4}(.+)/gm);
-
-it('names only metrics that a node has, and explains their labels', () => {
-  const series = registry.metrics.flatMap(({ name, instrument }) =>
-    instrument === 'histogram' ? [name, `${name}_bucket`] : [name],
-  );
-  const named = matches(pageOf(PAGE), /\b((?:icn|process|nodejs)_\w+)/g);
-  expect(named.filter((name) => !series.includes(name))).toEqual([]);
-  const labels = registry.metrics.flatMap(({ attributes }) => attributes.map(({ ref }) => ref));
-  expect(new Set(namesUnder(PAGE, 'Labels'))).toEqual(new Set(labels));
-});
-
-it('asks a metric only for its own label', () => {
-  const uses = [...queries.join('\n').matchAll(/by \((\w+)\).*?(icn_\w+)/g)];
-  expect(uses).not.toEqual([]);
-  for (const [, label, metric] of uses) {
-    expect(registry.metrics.find(({ name }) => name === metric)?.attributes[0]?.ref).toBe(label);
-  }
-});
-
-it('names commands that there are', async () => {
-  for (const name of namesUnder(PAGE, 'See what a node does')) {
-    expect((await inProcess(name, 'help')).out).toContain(`npm run node ${name}`);
-  }
-});
 
 describe.skipIf(promtoolMissing)('promtool', () => {
   const success = { code: 0, said: expect.stringContaining('SUCCESS') };
@@ -170,41 +46,6 @@ describe.skipIf(promtoolMissing)('promtool', () => {
       queries.length,
     ]);
   });
-});
-
-it('lists every warning and error of the log, with its level', () => {
-  const source = ['node', 'host', 'operations']
-    .flatMap((folder) =>
-      readdirSync(join(ROOT, 'reference', folder), { recursive: true, encoding: 'utf8' })
-        .filter((file) => file.endsWith('.ts'))
-        .map((file) => textOf(`reference/${folder}/${file}`)),
-    )
-    .join('\n');
-  const errors = matches(source, /\b(?:log|tell)\(\s*'error',\s*'(\w+)'/g);
-  const warnings = [
-    ...matches(source, /(?:\b(?:log|tell)\(\s*'warn',|(?<!\.)\bwarn\()\s*'(\w+)'/g),
-    ...matches(textOf('reference/host/transport/webtransport/keeping.ts'), /\btell\(\s*'(\w+)'/g),
-    // The names of these are computed: a status of the data directory, a counted event, and one of the supervisor.
-    ...HOME_STATUSES,
-    ...WARNINGS,
-    'component_failed',
-    'component_lost',
-  ];
-  const heading = 'Warnings and errors in the log';
-  expect(new Set(namesUnder(PAGE, heading))).toEqual(new Set([...errors, ...warnings]));
-  const marked = rowsUnder(PAGE, heading).flatMap(([first = '']) =>
-    matches(first, /`(\w+)` \(error\)/g),
-  );
-  expect(new Set(marked)).toEqual(new Set(errors));
-});
-
-it('lists the requests of the control server', () => {
-  const routes = matches(
-    textOf('reference/operations/serving/control.ts'),
-    /^ +'([A-Z]+ \/\w*)':/gm,
-  );
-  const [requests = []] = tablesIn(pageOf('control-server'));
-  expect(requests.flatMap(([first = '']) => codesIn(first)).sort()).toEqual(routes.sort());
 });
 
 it('shows a request that a node answers as shown', async () => {

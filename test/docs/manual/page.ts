@@ -1,10 +1,10 @@
 /**
  * A page of the manual, as its test reads it. A table between `<!-- from the code: NAME -->` and `<!-- end -->` is made
- * from the code: `UPDATE_MANUAL=1 npx vitest run test/docs/manual` writes it into its page.
+ * from the code: `npm run renew` writes it into its page.
  */
-import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { OptionSpec } from '#reference/terminal/words.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 
 export type Row = readonly string[];
@@ -47,9 +47,12 @@ export const tablesIn = (text: string): Row[][] =>
 export const rowsUnder = (page: string, heading: string): Row[] =>
   tablesIn(sectionOf(page, heading)).flat();
 
+/** The first group of each match. */
+export const matches = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, found = '']) => found);
+
 /** What a text has between backticks. */
-export const codesIn = (text: string): string[] =>
-  [...text.matchAll(/`([^`\n]+)`/g)].map(([, inside = '']) => inside);
+export const codesIn = (text: string): string[] => matches(text, /`([^`\n]+)`/g);
 
 /** The names in the first column of the tables under a heading: a test compares them with a list of the code. */
 export const namesUnder = (page: string, heading: string): string[] =>
@@ -88,7 +91,5 @@ export const hasTables = (page: string, tables: { readonly [name: string]: () =>
       BLOCK,
       (_, name: string) => `<!-- from the code: ${name} -->\n\n${tables[name]!()}\n\n<!-- end -->`,
     );
-    if (process.env['UPDATE_MANUAL'] !== undefined)
-      writeFileSync(new URL(`../../../${pathOf(page)}`, import.meta.url), made);
-    expect(pageOf(page)).toBe(made);
+    expectRecorded(pathOf(page), made);
   });

@@ -1,8 +1,4 @@
-/**
- * The metrics in both files `registry.yaml` are generated from the TypeScript tables. After a change of a table,
- * `UPDATE_MANUAL=1` writes them again. The pages are made from these files, so they follow in a second run.
- */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** The metrics in both files `registry.yaml` are generated from the TypeScript tables. */
 import { expect, it } from 'vitest';
 import {
   counters,
@@ -11,7 +7,8 @@ import {
   type Instrument,
 } from '#reference/host/telemetry/instruments.ts';
 import { COUNTERS, GAUGES, HISTOGRAMS } from '#reference/swarm/telemetry/signals.ts';
-import { SWARM_TELEMETRY, TELEMETRY } from '#test/support/registry.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
+import { textOf } from '#test/support/text.ts';
 
 interface Metric extends Instrument {
   readonly name: string;
@@ -30,7 +27,7 @@ const METRICS = /^metrics:\n(?: .*\n)*/m;
 it.each([
   {
     of: 'a node',
-    folder: TELEMETRY,
+    file: 'reference/telemetry/registry.yaml',
     metrics: [
       ...metricsOf('counter', counters),
       ...metricsOf('histogram', histograms),
@@ -40,7 +37,7 @@ it.each([
   },
   {
     of: 'a swarm',
-    folder: SWARM_TELEMETRY,
+    file: 'reference/swarm/telemetry/registry.yaml',
     metrics: [
       ...metricsOf('gauge', GAUGES),
       ...metricsOf('counter', COUNTERS),
@@ -48,7 +45,7 @@ it.each([
     ],
     attributes: (label: string) => ` [{ ref: ${label} }]`,
   },
-])('the registry of $of has the metrics of the code', ({ folder, metrics, attributes }) => {
+])('the registry of $of has the metrics of the code', ({ file, metrics, attributes }) => {
   const lines = metrics.flatMap(({ name, instrument, unit, brief, label }) => [
     `  - name: ${name}`,
     `    instrument: ${instrument}`,
@@ -57,10 +54,8 @@ it.each([
     '    stability: development',
     ...(label === undefined ? [] : [`    attributes:${attributes(label)}`]),
   ]);
-  const file = new URL('registry.yaml', folder);
-  const text = readFileSync(file, 'utf8');
+  const text = textOf(file);
   expect(text).toMatch(METRICS);
   const made = text.replace(METRICS, () => `metrics:\n${lines.join('\n')}\n`);
-  if (process.env['UPDATE_MANUAL'] !== undefined) writeFileSync(file, made);
-  expect(readFileSync(file, 'utf8')).toBe(made);
+  expectRecorded(file, made);
 });

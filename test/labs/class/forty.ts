@@ -18,23 +18,12 @@ const SPECIAL = [
   ['Jean-Luc Picault', 'copied seed'],
   ['Åsa Sjöberg', 'no name typed'],
 ] as const;
-/** Stubs are not run, so they keep the class quick to grade. */
-const ORDINARY = [
-  'solution',
-  'stub',
-  'stub',
-  'stub',
-  'no answers',
-  'stub',
-  'stub',
-  'stub',
-] as const;
+/** All further students hand in the stub. It is not run, which keeps the class quick to grade. */
+const ORDINARY = ['solution', 'no answers'] as const;
 
 export const FORTY = [
   ...SPECIAL,
-  ...NAMES.slice(SPECIAL.length).map(
-    (name, at) => [name, ORDINARY[at % ORDINARY.length]!] as const,
-  ),
+  ...NAMES.slice(SPECIAL.length).map((name, at) => [name, ORDINARY[at] ?? 'stub'] as const),
 ].map(([name, kind], at) => ({
   name,
   kind,

@@ -3,6 +3,8 @@ import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { git, listed } from '#labs/harness/class/handout/git.ts';
+import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
+import { checkStarts } from '#labs/harness/class/handout/start-check.ts';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { cloneOf, make, write } from './clone.ts';
@@ -11,6 +13,7 @@ afterAll(cleanUp);
 
 const place = temporary();
 const clone = join(place, 'clone');
+const draft = temporary();
 const LAB = 'labs/lab-90-own';
 const CHECKPOINT = "export { checkpoint } from '../lab-02-frames/checkpoint.ts';\n";
 const SOLUTION = textOf('solutions/lab-02-frames/frames.ts');
@@ -41,10 +44,12 @@ const forget = (path: string): void => void git(clone, 'rm', '-rf', '--cached', 
 beforeAll(() => {
   cloneOf(clone, /^test\/|^\.docs\/|^modules\/manual\/|\/mutants\//);
   symlinkSync(join(ROOT, 'node_modules'), join(clone, 'node_modules'), 'junction');
+  for (const file of kitFiles(clone).files) write(draft, file, readFileSync(join(clone, file)));
 });
 
 beforeEach(() => {
   add(FILES);
+  for (const [file, text] of Object.entries(FILES)) write(draft, file, text);
   rmSync(join(clone, 'class.json'), { force: true });
 });
 
@@ -57,11 +62,30 @@ const refusal = async (): Promise<string> => {
   return (error as Error).message;
 };
 
-it.each([LAB, `${LAB}/later.ts`, `${LAB}/stub`, `${LAB}/stub/helper.ts`, 'modules/90-own.md'])(
+it('is refused if git does not know the lab', async () => {
+  forget(LAB);
+  expect(await refusal()).toMatch(new RegExp(`Type: git add ${LAB}$`));
+});
+
+/** Why `draft` would not start. The command makes such a copy each time, which takes longer than the check. */
+const objection = async (): Promise<string> => {
+  const copy = {
+    kind: 'handout',
+    root: clone,
+    folder: draft,
+    programs: ['labs/catalog.ts'],
+  } as const;
+  const error = await checkStarts(copy).catch((thrown: unknown) => thrown);
+  expect(error).toMatchObject({ code: 'usage' });
+  return (error as Error).message;
+};
+
+it.each([`${LAB}/later.ts`, `${LAB}/stub`, `${LAB}/stub/helper.ts`, 'modules/90-own.md'])(
   'is refused if git does not know %s',
   async (path) => {
     forget(path);
-    expect(await refusal()).toMatch(new RegExp(`Type: git add ${path}$`));
+    rmSync(join(draft, path), { recursive: true });
+    expect(await objection()).toMatch(new RegExp(`Type: git add ${path}$`));
   },
 );
 
@@ -80,8 +104,8 @@ it.each([
   ],
 ])('is refused if the checkpoint has the line %s', async (line, reason) => {
   write(clone, `${LAB}/data.txt`, '1');
-  write(clone, `${LAB}/checkpoint.ts`, `${CHECKPOINT}${line}\n`);
-  expect(await refusal()).toMatch(reason);
+  write(draft, `${LAB}/checkpoint.ts`, `${CHECKPOINT}${line}\n`);
+  expect(await objection()).toMatch(reason);
 });
 
 it('is refused with a copy of a solution that no lab needs', async ({ onTestFinished }) => {

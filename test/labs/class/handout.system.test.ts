@@ -1,7 +1,7 @@
 /** The kit as a class gets it. `test/labs/class/handout-commands.system.test.ts` runs its commands. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { classOf } from '#labs/harness/class/handout/class-of.ts';
@@ -116,25 +116,10 @@ describe('a handout', () => {
     expect(files).not.toContain('.docs/pictures');
   });
 
-  it('speaks of nothing that students do not have', () => {
-    const isThere = (path: string): boolean => path === '.' || files.includes(path);
-    const pages = files.filter((file) => file.endsWith('.md'));
-    for (const page of pages) {
-      const text = read(page);
-      expect(text).not.toMatch(/npm run (?:bench|matrix|ci)\b|of solution|`solutions\//);
-      for (const [, link = '', anchor] of text.matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g)) {
-        const path = link === '' ? page : posix.join(posix.dirname(page), link).replace(/\/$/, '');
-        expect(isThere(path), `${page} links to ${path}`).toBe(true);
-        if (anchor === undefined || !path.endsWith('.md')) continue;
-        const anchors = [...read(path).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-          heading
-            .toLowerCase()
-            .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-            .replaceAll(' ', '-'),
-        );
-        expect(anchors, `${page} links to ${path}`).toContain(anchor);
-      }
-    }
+  // `test/docs/links.test.ts` reads all pages.
+  it('has no passages and scripts for teachers', () => {
+    expect(read('manual.md')).toContain('modules/manual/payments.md');
+    expect(read('manual.md')).not.toContain('modules/teaching.md');
     const { scripts } = JSON.parse(read('package.json')) as { scripts: object };
     expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['lab', 'grade', 'test', 'check']));
     expect(Object.keys(scripts)).not.toContain('matrix');

@@ -11,8 +11,6 @@ import { FORTY, LAB, makeForty } from './forty.ts';
 
 afterAll(cleanUp);
 
-const HANGING_MS = 600_000;
-
 const run = (program: string, ...words: string[]) =>
   launch(process.execPath, [join(ROOT, 'reference/start/start.mjs'), program, ...words]).ended;
 const cohort = (folder: string, ...words: string[]) =>
@@ -67,7 +65,7 @@ const markForty = async (platform: 'moodle' | 'canvas', key: 'email' | 'login') 
   return folder;
 };
 
-describe('a class of forty', { timeout: HANGING_MS }, () => {
+describe('a class of forty', () => {
   // The rules are those of importgradeslib.php and grade/import/csv/classes/load_data.php.
   test('goes back to Moodle as a worksheet, or by e-mail addresses', async () => {
     const folder = await markForty('moodle', 'email');
@@ -132,47 +130,42 @@ const withTrace = (answer: string): Files => ({
   'answers.ts': `${solution['answers.ts']!.replace('export const trace', 'const computed')}\nexport const trace = ${answer};`,
 });
 
-test(
-  'typed answers count for their author and a partner, and not for a copier',
-  { timeout: HANGING_MS },
-  async () => {
-    const telling = withTrace(
-      '(question) => { throw new Error(JSON.stringify(computed(question))); }',
-    );
-    const asked = classOf('name\nbenny', below('benny', telling));
-    await cohort(asked);
-    const { reason } = gradeOf(asked, 'benny').labs[0]!.checks.find(({ id }) => id === '02.9')!;
-    const typed = withTrace(/\[.*\]/.exec(reason!)![0]);
-    const seeded = { ...typed, 'seed.txt': questionsSeed(CLASS, 'benny') };
+test('typed answers count for their author and a partner, and not for a copier', async () => {
+  const telling = withTrace(
+    '(question) => { throw new Error(JSON.stringify(computed(question))); }',
+  );
+  const asked = classOf('name\nbenny', below('benny', telling));
+  await cohort(asked);
+  const { reason } = gradeOf(asked, 'benny').labs[0]!.checks.find(({ id }) => id === '02.9')!;
+  const typed = withTrace(/\[.*\]/.exec(reason!)![0]);
+  const seeded = { ...typed, 'seed.txt': questionsSeed(CLASS, 'benny') };
 
-    const alias = classOf('name,also\nben,benny\ncleo,', {
-      ...below('ben', seeded),
-      ...below('cleo', seeded),
-    });
-    await cohort(alias);
-    expect(tableIn(alias, 'marks.csv')).toMatchObject([
-      { points: '100' },
-      { points: String(100 - TRACE) },
-    ]);
+  const alias = classOf('name,also\nben,benny\ncleo,', {
+    ...below('ben', seeded),
+    ...below('cleo', seeded),
+  });
+  await cohort(alias);
+  expect(tableIn(alias, 'marks.csv')).toMatchObject([
+    { points: '100' },
+    { points: String(100 - TRACE) },
+  ]);
 
-    // The copier's seed.txt would pass, so the replay shows that the report keeps the questions that were asked.
-    const { token, finding } = gradeOf(alias, 'cleo').labs[0]!.checks.find(
-      ({ id }) => id === '02.9',
-    )!;
-    const of = ['of', join(alias, 'out/students/cleo'), 'json'];
-    const again = await run('labs/cli.ts', 'replay', token!, ...of);
-    expect(again).toMatchObject({ code: 1, out: expect.stringContaining(finding!.headline) });
+  // The copier's seed.txt would pass, so the replay shows that the report keeps the questions that were asked.
+  const { token, finding } = gradeOf(alias, 'cleo').labs[0]!.checks.find(
+    ({ id }) => id === '02.9',
+  )!;
+  const of = ['of', join(alias, 'out/students/cleo'), 'json'];
+  const again = await run('labs/cli.ts', 'replay', token!, ...of);
+  expect(again).toMatchObject({ code: 1, out: expect.stringContaining(finding!.headline) });
 
-    const pair = classOf('name\nanna\nbenny', {
-      ...below('submission_1', typed),
-      'submission_metadata.yml':
-        'submission_1:\n  :submitters:\n  - :name: anna\n  - :name: benny\n',
-    });
-    await cohort(pair);
-    expect(tableIn(pair, 'marks.csv')).toMatchObject([{ points: '100' }, { points: '100' }]);
-    expect((await cohort(pair)).out).toContain('2 results of an earlier run did not change');
-  },
-);
+  const pair = classOf('name\nanna\nbenny', {
+    ...below('submission_1', typed),
+    'submission_metadata.yml': 'submission_1:\n  :submitters:\n  - :name: anna\n  - :name: benny\n',
+  });
+  await cohort(pair);
+  expect(tableIn(pair, 'marks.csv')).toMatchObject([{ points: '100' }, { points: '100' }]);
+  expect((await cohort(pair)).out).toContain('2 results of an earlier run did not change');
+});
 
 test('a student without a submission has no mark while a file may be theirs', async () => {
   const folder = classOf('name\nanna\nben', { ...below('anna', solution), 'work.7z': '7z' });

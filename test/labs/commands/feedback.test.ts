@@ -6,6 +6,7 @@ import { fitTerminal, paintFor, plain, wrap } from '#labs/harness/context/layout
 import { replayLines } from '#labs/harness/commands/replay.ts';
 import { typeLines } from '#labs/harness/commands/verdict/types.ts';
 import type { Replay } from '#labs/harness/grading/result.ts';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { context, results } from './results.ts';
 
 const BANNED = /\b(?:just|simply|obviously|easy|easily|you forgot)\b/i;
@@ -45,8 +46,8 @@ const texts: { readonly [name: string]: readonly string[] } = {
 };
 
 describe.each(Object.entries(texts))('feedback: %s', (name, lines) => {
-  it('says this', async () => {
-    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`goldens/${name}.txt`);
+  it('says this', () => {
+    expectRecorded(`test/labs/commands/goldens/${name}.txt`, `${lines.join('\n')}\n`);
   });
 
   it('is short and narrow, without colour, blame or the insides of the kit', () => {

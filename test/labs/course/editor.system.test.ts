@@ -6,7 +6,7 @@ import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cloneOf, make, write } from '#test/labs/class/clone.ts';
 import { cleanUp, launch, ROOT, temporary, until, within } from '#test/support/command.ts';
-import { newCourse, npm, npmDone } from '#test/support/installed.ts';
+import { installedCourse, npm, npmDone } from '#test/support/installed.ts';
 
 afterAll(cleanUp);
 
@@ -25,12 +25,6 @@ const handout = async (): Promise<string> => {
   const kit = withPackages(join(place, 'my class'));
   await npmDone(kit, 'run', 'lab', 'name', 'ann');
   return kit;
-};
-
-const courseFolder = async (): Promise<string> => {
-  const course = await newCourse();
-  await npmDone(course, 'install');
-  return course;
 };
 
 /** Opens a file in tsserver, and returns the answers to these commands about it. */
@@ -54,7 +48,7 @@ const askServer = async (file: string, commands: readonly string[]): Promise<unk
 describe.each([
   ['a clone', 'labs/mine', 'labs/tsconfig.json', async () => withPackages(clone)],
   ['a handout', 'labs/mine', 'labs/tsconfig.json', handout],
-  ['a course folder', '.', 'tsconfig.json', courseFolder],
+  ['a course folder', '.', 'tsconfig.json', installedCourse],
 ])('in %s', (_, mine, tsconfig, create) => {
   let cwd: string;
   let file: string;

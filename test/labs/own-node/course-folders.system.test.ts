@@ -8,11 +8,10 @@ import {
   launch,
   resultOf,
   ROOT,
-  temporary,
   within,
   type Started,
 } from '#test/support/command.ts';
-import { KIT, newCourse, npmDone } from '#test/support/installed.ts';
+import { copyOf, KIT, newCourse, npmDone } from '#test/support/installed.ts';
 import { textOf } from '#test/support/text.ts';
 
 const PLAYERS = ['ann', 'ben', 'cleo'];
@@ -127,8 +126,7 @@ const copyPrograms = (from: string, to: string): void => {
 beforeAll(async () => {
   folders.ann = folders.cleo = await newCourse();
   await npmDone(folders.ann, 'install', '--omit=dev');
-  folders.ben = join(temporary(), 'course');
-  cpSync(folders.ann, folders.ben, { recursive: true, verbatimSymlinks: true });
+  folders.ben = await copyOf(folders.ann);
   const courses = [folders.ann, folders.ben];
   for (const [lab, wheat] of Object.entries(WHEATS)) {
     for (const course of courses) copyPrograms(join(ROOT, 'solutions', lab), join(course, lab));

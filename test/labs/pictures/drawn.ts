@@ -4,6 +4,7 @@ import { findLab } from '#labs/catalog.ts';
 import { gradeCheck } from '#labs/harness/grading/check.ts';
 import { illustrate } from '#labs/harness/grading/illustration.ts';
 import { inputOf } from '#labs/harness/grading/replay.ts';
+import type { CheckResult } from '#labs/harness/grading/result.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
 import { drawFor, type Loaded, type Source } from '#labs/harness/grading/target.ts';
 import { readToken } from '#labs/harness/grading/token.ts';
@@ -39,9 +40,9 @@ export const openPictures = async (number: string, seed = '1') => {
   };
 
   /** The smallest failing input of a check, for the solution with these edits; undefined if the check passes. */
-  const failure = (id: string, edits: readonly Edit[]) =>
+  const failure = (id: string, edits: readonly Edit[], known?: CheckResult) =>
     using({ ...solution, edits }, async (loaded) => {
-      const { token } = await gradeCheck(loaded, checkOf(id), seeds);
+      const { token } = known ?? (await gradeCheck(loaded, checkOf(id), seeds));
       const terms = { lab, subject: 'drawn', ...solution, ...seeds };
       if (token === undefined) return undefined;
       return drawn(loaded, id, inputOf(checkOf(id), readToken(token), terms));

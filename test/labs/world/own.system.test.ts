@@ -88,29 +88,10 @@ describe('steps as numbers', () => {
   });
 
   it('keep their numbers from version to version', () => {
-    expect(steps.map(numberOf)).toMatchInlineSnapshot(`
-      [
-        1,
-        2,
-        160,
-        1152000,
-        99,
-        4,
-        69,
-        134,
-        39,
-        456,
-        105,
-        138,
-        650,
-        4139,
-        76,
-        5997,
-        142,
-        655,
-        511999855,
-      ]
-    `);
+    expect(steps.map(numberOf)).toEqual([
+      1, 2, 160, 1152000, 99, 4, 69, 134, 39, 456, 105, 138, 650, 4139, 76, 5997, 142, 655,
+      511999855,
+    ]);
   });
 
   it('name a whole schedule', () => {

@@ -34,9 +34,7 @@ describe('the id of a state', () => {
 
   it('never changes what a state means: old names stay', () => {
     expect(stateBytes(first)).toHaveLength(110);
-    expect(first.id).toMatchInlineSnapshot(
-      `"13c2ea28f58a53d09ca38660f6cab78d54b7c31d72d306dce7ba5db651523e50"`,
-    );
+    expect(first.id).toBe('13c2ea28f58a53d09ca38660f6cab78d54b7c31d72d306dce7ba5db651523e50');
   });
 
   it('is none for fields that the layout cannot hold', () => {

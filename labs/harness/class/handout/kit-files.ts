@@ -54,12 +54,15 @@ const WITHOUT = [
   'test/support/processes.ts',
   'test/support/released-commands.ts',
   'test/support/released.ts',
+  'test/support/vitest/renew.config.ts',
 ];
 
 /** Students get the tests of `npm test`. */
 const SLOW_TEST = /\.(?:system|long)\.test\.ts$/;
 
-const isForStudents = (path: string): boolean =>
+/** Whether a handout has this file of the kit, named from its root. */
+export const isForStudents = (path: string): boolean =>
+  PARTS.some((part) => `${path}/`.startsWith(`${part}/`)) &&
   !SLOW_TEST.test(path) &&
   !WITHOUT.some((left) => (left.endsWith('/') ? path.startsWith(left) : path === left));
 

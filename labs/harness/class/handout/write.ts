@@ -25,6 +25,20 @@ const firstPage = (root: string, page: string, { class: name, due, labs }: Class
   return replaceSection(page, 'Get it', `${section}\n`);
 };
 
+/** The pages among these files as students read them, by their paths. */
+export const studentPages = (
+  root: string,
+  files: readonly string[],
+  classFile: ClassFile,
+): ReadonlyMap<string, string> => {
+  const paths = new Set([...files, ...files.flatMap(foldersOf)]);
+  const textOf = (path: string): string => {
+    const page = pageFor(path, readFileSync(join(root, path), 'utf8'), (to) => paths.has(to));
+    return path === 'README.md' ? firstPage(root, page, classFile) : page;
+  };
+  return new Map(files.filter((path) => path.endsWith('.md')).map((path) => [path, textOf(path)]));
+};
+
 /**
  * @param root of the teacher's kit
  * @param files of it, as `kitFiles` gives them
@@ -40,18 +54,16 @@ export const writeKit = async (
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   };
-  const folders = new Set(files.flatMap((file) => foldersOf(file)));
-  const isThere = (path: string): boolean => files.includes(path) || folders.has(path);
+  const pages = studentPages(root, files, classFile);
   for (const path of files) {
     const from = join(root, path);
-    if (path.endsWith('.md')) {
-      const text = readFileSync(from, 'utf8');
-      const page = pageFor(path, text, isThere);
-      const whole = path === 'README.md' ? firstPage(root, page, classFile) : page;
+    const page = pages.get(path);
+    if (page !== undefined) {
+      const isCopy = page === readFileSync(from, 'utf8');
       // Tables without one of their rows have other widths.
       const style = { ...(await resolveConfig(from)), filepath: from };
       const { ignored } = await getFileInfo(from, { ignorePath: join(root, '.prettierignore') });
-      write(path, ignored || whole === text ? whole : await format(whole, style));
+      write(path, ignored || isCopy ? page : await format(page, style));
     } else {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       copyFileSync(from, join(folder, path));

@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ROOT } from '#start/built.mjs';
+import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 import { complaintsAbout, exportsOf, LIBRARY, withoutUndefined } from './compiler.ts';
 import { examples } from './examples.ts';
@@ -23,17 +24,14 @@ describe('the promise of the library', () => {
     expect(LIBRARY).toEqual(expect.arrayContaining(promised));
   });
 
-  it.each(LIBRARY)(
-    'keeps what murmuration-kit/%s exports (to promise more: npx vitest run test/library -u)',
-    async (name) => {
-      const file = `${SURFACE}/${name}.txt`;
-      const surface = surfaceOf(name);
-      const promised = existsSync(path.join(ROOT, file)) ? textOf(file) : '';
-      const breaks = breaksBetween(promised, surface);
-      expect(breaks.length > 0 ? [...breaks, ifBroken(file)] : []).toEqual([]);
-      await expect(surface).toMatchFileSnapshot(`surface/${name}.txt`);
-    },
-  );
+  it.each(LIBRARY)('keeps what murmuration-kit/%s exports', (name) => {
+    const file = `${SURFACE}/${name}.txt`;
+    const surface = surfaceOf(name);
+    const promised = existsSync(path.join(ROOT, file)) ? textOf(file) : '';
+    const breaks = breaksBetween(promised, surface);
+    expect(breaks.length > 0 ? [...breaks, ifBroken(file)] : []).toEqual([]);
+    expectRecorded(file, surface);
+  });
 
   it.each(LIBRARY)('exports every type that a signature of murmuration-kit/%s names', (name) => {
     expect(unnamedIn(surfaceOf(name))).toEqual([]);

@@ -1,4 +1,4 @@
-/** Runs once before all test files: a folder that they share, as `inject('runFolder')`. */
+/** Runs once before all test files: provides what they can `inject`. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,12 +6,16 @@ import type { TestProject } from 'vitest/node';
 
 declare module 'vitest' {
   interface ProvidedContext {
+    /** A folder that all test files share. */
     runFolder: string;
+    /** Whether vitest was started with `--update`. */
+    isRenewing: boolean;
   }
 }
 
 export const setup = (project: TestProject) => {
   const folder = mkdtempSync(join(tmpdir(), 'murmuration-tests-'));
   project.provide('runFolder', folder);
+  project.provide('isRenewing', project.globalConfig.snapshotOptions.updateSnapshot === 'all');
   return () => rmSync(folder, { recursive: true, force: true });
 };

@@ -1,0 +1,74 @@
+/** The pages on commands and their JSON agree with the code. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { groups, subcommands } from '#reference/commands/node.ts';
+import { methods } from '#reference/operations/methods.ts';
+import { currentName, olderName } from '#reference/operations/old-names.ts';
+import { plumbing } from '#reference/operations/plumbing/commands.ts';
+import { plumbs } from '#reference/operations/plumbing/layers.ts';
+import { subcommand, type Subcommand } from '#reference/operations/subcommand.ts';
+import { EXIT } from '#reference/terminal/exit.ts';
+import { ROOT } from '#test/support/command.ts';
+import { textOf } from '#test/support/text.ts';
+import { code, codesIn, hasTables, namesUnder, pageOf, rowsUnder, wordsOf } from './page.ts';
+import { formsOf } from './forms.ts';
+
+const COMMON = subcommand({ summary: '', run: () => Promise.resolve(EXIT.ok) }).words;
+
+/** The forms of a subcommand, and below them its own words. */
+const entryOf = ([name, command]: readonly [string, Subcommand]): string => {
+  const forms = formsOf(name, command).map(
+    ([typed, { usage, summary, verbs }]) =>
+      `- **${code(verbs ? typed : `${typed} ${usage}`.trim())}** ${summary}`,
+  );
+  const own = Object.entries(command.words).filter(([word]) => !(word in COMMON));
+  if (own.length === 0) return forms.join('\n');
+  const heading = forms.length > 1 ? [`- Words of ${code(name)}:`] : [];
+  return [...forms, ...heading, wordsOf(Object.fromEntries(own)).replace(/^/gm, '  ')].join('\n');
+};
+
+hasTables('commands', {
+  common: () => wordsOf(COMMON),
+  ...Object.fromEntries(
+    Object.entries(groups).map(([heading, group]) => [
+      heading,
+      () => Object.entries(group).map(entryOf).join('\n'),
+    ]),
+  ),
+});
+
+describe('the page on JSON', () => {
+  hasTables('json', { plumbing: () => wordsOf(plumbing.optionSpec) });
+});
+
+it('has every exit code', () => {
+  const rows = rowsUnder('commands', 'Exit codes');
+  expect(rows.map(([exit]) => Number(exit))).toEqual(Object.values(EXIT));
+});
+
+it('has every environment variable of the kit that a node command reads', () => {
+  const sources = readdirSync(join(ROOT, 'reference/operations'), {
+    recursive: true,
+    encoding: 'utf8',
+  })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => textOf(`reference/operations/${name}`));
+  const read = [...sources, textOf('reference/main.ts')]
+    .join()
+    .match(/(?<=process\.env\[')[A-Z_]+/g);
+  expect(new Set(namesUnder('commands', 'Environment variables'))).toEqual(new Set(read));
+});
+
+it('has every older name', () => {
+  const older = [...Object.keys(subcommands), ...Object.keys(methods)].flatMap(
+    (name) => olderName(name) ?? [],
+  );
+  const rows = rowsUnder('versions', 'Older names').map((row) => codesIn(row.join()));
+  expect(new Set(rows)).toEqual(new Set(older.map((name) => [name, currentName(name)])));
+});
+
+it('shows the real output of canon', () => {
+  const [, input = '', canonical] = /echo '(.+)' \| .* canon\n {4}(.+)/.exec(pageOf('json'))!;
+  expect(plumbs.canon(Buffer.from(input))).toEqual({ ok: true, value: { canonical } });
+});
