@@ -15,6 +15,12 @@ jobs:
       contents: read
     uses: ./.github/workflows/test.yml
 
+  system:
+    name: System tests
+    permissions:
+      contents: read
+    uses: ./.github/workflows/system.yml
+
   installation:
     name: Installation
     permissions:
@@ -23,7 +29,7 @@ jobs:
 
   publish:
     name: Stage
-    needs: [tests, installation]
+    needs: [tests, system, installation]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -44,7 +44,16 @@ it.each([
   expect(unconditional?.map(({ run }) => run)).toContain(command);
 });
 
-it('publishes only after the tests and the installation have passed', () => {
+it('runs every shard of the system tests for a pull request', () => {
+  const { on, jobs } = parse(textOf(`${OWN}/system.yml`));
+  expect(Object.keys(on)).toEqual(['push', 'pull_request', 'workflow_call']);
+  expect(commandsOf(jobs.system)).toContain('bash .ci/run ${{ matrix.parts }}');
+  const shards = jobs.system.strategy.matrix.parts.filter((part) => part.startsWith('system'));
+  expect(shards.length).toBeGreaterThan(1);
+  expect(shards).toEqual(shards.map((_, index) => `system ${index + 1}/${shards.length}`));
+});
+
+it('publishes only after all tests and the installation have passed', () => {
   const { jobs } = workflow('publish.yml');
   const publishing = Object.values(jobs).filter((job) =>
     commandsOf(job).some((command) => /\bnpm (?:stage )?publish\b/.test(command)),
@@ -52,7 +61,7 @@ it('publishes only after the tests and the installation have passed', () => {
   expect(publishing).toHaveLength(1);
   const { needs = [], if: condition } = publishing[0]!;
   expect([needs].flat().map((name) => jobs[name]?.uses)).toEqual(
-    expect.arrayContaining([`./${OWN}/test.yml`, `./${OWN}/install.yml`]),
+    expect.arrayContaining(['test', 'system', 'install'].map((name) => `./${OWN}/${name}.yml`)),
   );
   // With a condition such as `always()`, a job runs although one that it needs has failed.
   expect(condition).toBeUndefined();

@@ -1,0 +1,47 @@
+/** `.ci/run` with real npm and vitest, in a project that has two small tests in place of the kit's. */
+import { cpSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { write } from '#test/labs/class/clone.ts';
+import { launch, ROOT, temporary } from '#test/support/command.ts';
+
+const project = temporary();
+for (const name of ['.ci', 'test/support', 'vitest.config.ts']) {
+  cpSync(join(ROOT, name), join(project, name), { recursive: true });
+}
+symlinkSync(join(ROOT, 'node_modules'), join(project, 'node_modules'));
+const scripts = { test: 'vitest run --project quick small', check: 'test "$RED" != check' };
+write(project, 'package.json', JSON.stringify({ type: 'module', scripts }));
+write(
+  project,
+  'test/small.test.ts',
+  `import { expect, it } from 'vitest';
+   it.each(['test', 'other'])('%s', (name) => expect(process.env.RED).not.toBe(name));`,
+);
+
+const ci = (words: string, RED = '') =>
+  launch('bash', ['.ci/run', ...words.split(' ')], { cwd: project, env: { RED } }).ended;
+
+it('runs the named parts in its own order, and lists the times', async () => {
+  const { code, out } = await ci('check test');
+  expect(out).toMatch(/slowest files\n +\d+ s {2}test\/small\.test\.ts \(test\)\n/);
+  expect(out).toMatch(/in all\n +\d+ s {2}test\n +\d+ s {2}check\n2 passed, 0 failed\n$/);
+  expect(code).toBe(0);
+});
+
+it.each([
+  ['test', 1],
+  ['check', 2],
+])('ends after a red "%s", and names what did not run', async (part, passed) => {
+  const { code, out } = await ci('system 2/4 check test', part);
+  expect(out).toContain(`failed with exit code 1: ${part}`);
+  expect(out).toMatch(new RegExp(`not run {2}system\\n${passed} passed, 1 failed\\n$`));
+  expect(code).toBe(1);
+});
+
+it.each(['sytem', 'test 1/4', 'system 5/4', 'system 0/4', 'system 1/4 system 2/4'])(
+  'refuses "%s" before anything runs',
+  async (words) => {
+    expect(await ci(words)).toEqual({ code: 64, out: '', err: expect.stringContaining('usage:') });
+  },
+);
