@@ -8,7 +8,10 @@ const SEEDS = Array.from({ length: 24 }, (_, index) => `${seedFrom('SIM_SEED')}-
 
 describe.each(VERSIONS)('nodes of %s and new nodes', (version) => {
   it.each(SEEDS)('hold every law (seed %s)', async (seed) => {
-    const verdict: unknown = expect.stringMatching(/^(?:held|unknown)$/);
-    expect(await underFaults(version, seed)).toEqual({ verdict, violations: [], refusals: [] });
+    expect(await underFaults(version, seed)).toEqual({
+      verdict: 'held',
+      violations: [],
+      refusals: [],
+    });
   });
 });

@@ -16,9 +16,8 @@ import { underFaults } from './under-faults.ts';
 
 describe.each(VERSIONS)('nodes of %s and new nodes', (version) => {
   it('hold every law with a crash, a failing disk, a partition and a liar', async () => {
-    const verdict: unknown = expect.stringMatching(/^(?:held|unknown)$/);
     expect(await underFaults(version, 'mixed 34')).toEqual({
-      verdict,
+      verdict: 'held',
       violations: [],
       refusals: [],
     });

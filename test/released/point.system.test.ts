@@ -367,10 +367,10 @@ describe('other programs', () => {
     const before = shown(node);
     await node.start('127.0.0.1:0', []);
     await node.stop();
-    // If this differs, raise POINT_VERSION in point.ts, add a sample, and keep the rest of this test.
-    await expect(`${JSON.stringify(await pointIn(first), null, 2)}\n`).toMatchFileSnapshot(SAMPLE);
-
     const sample = JSON.parse(readFileSync(SAMPLE, 'utf8')) as { [key: string]: string };
+    // If this differs, raise POINT_VERSION in point.ts, add a sample, and keep the rest of this test.
+    expect(await pointIn(first)).toEqual(sample);
+
     await change(second, () => Object.entries(sample).map(([key, value]) => ({ key, value })));
     const resumed = await open(second);
     expect([resumed.read, shown(resumed.node)]).toEqual([0, before]);
