@@ -41,12 +41,7 @@ describe.each(releasesWith('teacher-labs.tgz'))('labs written for %s', (version)
     expect([code, JSON.parse(out)]).toMatchObject([0, { lab: '90', points: 100 }]);
   });
 
-  it('pass the matrix of lab 14, with both mutants caught', async () => {
-    const { code, out } = await npm(kit, 'run', '-s', 'matrix', 'lab', '14', 'seeds', '1');
-    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('mutants 2/2') });
-  });
-
-  it('may name moved files by a relative path, and in their row', async () => {
+  it('pass the matrix of lab 14, also if they name moved files by a relative path and in their row', async () => {
     const edit = (file: string, change: (text: string) => string): void =>
       writeFileSync(join(kit, file), change(readFileSync(join(kit, file), 'utf8')));
     edit(
