@@ -4,7 +4,7 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { answerOf, run } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
-import { VERSIONS, type Version } from '#test/support/released.ts';
+import { ORDERING_RELEASES, VERSIONS, type Version } from '#test/support/released.ts';
 import { ann, ben, cleo, names, over } from '#test/support/stewards.ts';
 
 /** Ann and Ben have certified one grant. */
@@ -25,7 +25,8 @@ const council = async (version: Version, stewards: number, away: readonly number
 };
 
 describe.each(VERSIONS)('with a steward of %s', (version) => {
-  const canOrder = version === '9d15d83';
+  const canOrder = ORDERING_RELEASES.includes(version);
+  const knowsWithdrawals = VERSIONS.indexOf(version) >= VERSIONS.indexOf('80a13833');
 
   test.each([2, 3])('two of %i settle entries and admit a member', async (stewards) => {
     const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(version, stewards, [cleo]); // prettier-ignore
@@ -57,8 +58,9 @@ describe.each(VERSIONS)('with a steward of %s', (version) => {
     // Ann needs Ben's node if it can order. If not, his one vote is used up, and she needs Cleo.
     const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } = await council(version, 3, canOrder ? [cleo] : []); // prettier-ignore
     const typo = await grant(ann, 900);
-    expect((await withdraw(ann, typo)).notes.join()).toContain('not to vote for it: ben');
-    expect(await benVotes(typo)).toBe(true);
+    const { notes } = await withdraw(ann, typo);
+    expect(notes.join().includes('not to vote for it: ben')).toBe(!knowsWithdrawals);
+    expect(await benVotes(typo)).toBe(!knowsWithdrawals);
     expect(await accepted()).toEqual([1]);
     for (const number of [2, 3, 4]) {
       const id = await grant(ann, 100 * number);

@@ -6,10 +6,12 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { findLab } from '#labs/catalog.ts';
 import type { Grade } from '#labs/harness/class/document.ts';
+import { editionOf } from '#labs/harness/context/edition.ts';
 import { launch, temporary, within, type Ran } from '#test/support/command.ts';
 import { npm, npmDone, packedKit, textsIn, type Tarball } from '#test/support/installed.ts';
-import { RELEASED, releasesWith, storedJson } from '#test/support/released.ts';
+import { RELEASED, releasesWith, storedJson, type StoredFile } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
 import { importsOf, typeErrors, type Names } from './type-errors.ts';
 
@@ -30,6 +32,9 @@ beforeAll(async () => {
 });
 
 describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (version) => {
+  const has = (file: StoredFile): boolean => releasesWith(file).includes(version);
+  /** Its package.json has no vitest, and its release had no elective. */
+  const isOldest = version === releasesWith('course.tgz')[0];
   let course: string;
   let before: ReturnType<typeof textsIn>;
   const reported = (): Grade => JSON.parse(before[join('reports', 'grade.json')]!) as Grade;
@@ -48,18 +53,26 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     before = textsIn(course);
     copyFileSync(tarball.file, join(course, 'new-kit.tgz'));
     await npmDone(course, 'install', './new-kit.tgz');
-    unpack(join(RELEASED, version, 'library-programs.tgz'), course);
+    for (const archive of ['library-programs.tgz', 'checker.tgz'] as const) {
+      if (has(archive)) unpack(join(RELEASED, version, archive), course);
+    }
   });
 
   it('has the same progress, and every file of the learner', async () => {
     const { code, out } = await type('lab', 'json');
     const { student, labs } = JSON.parse(out) as {
       readonly student: string;
-      readonly labs: readonly { points: number }[];
+      readonly labs: readonly { points: number; byEarlierChecks?: boolean }[];
     };
     expect({ code, student }).toEqual({ code: 0, student: reported().student });
-    const begun = reported().labs.map(({ points }) => ({ points, byEarlierChecks: true }));
-    expect(labs.filter(({ points }) => points > 0)).toMatchObject(begun);
+    // Points are marked only if the checks of their lab have changed. A new version number is no such change.
+    const state = before[join('.state', 'labs.json')]!;
+    const begun = reported().labs.map(({ lab, points }) => ({
+      points,
+      byEarlierChecks: !state.includes(editionOf(findLab(lab)!.name)),
+    }));
+    const shown = labs.filter(({ points }) => points > 0);
+    expect(shown.map((lab) => ({ byEarlierChecks: false, ...lab }))).toMatchObject(begun);
 
     const isOfLearner = (name: string): boolean =>
       !/^(?:package(?:-lock)?\.json$|\.state)/.test(name);
@@ -85,18 +98,25 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     ]);
   });
 
-  it('gets no example test while it lacks vitest, and is told how to install that', async () => {
-    for (const lab of [reported().labs[0]!.lab, '13']) await type('lab', lab);
-    const files = readdirSync(course)
-      .filter((name) => name.startsWith('lab-'))
-      .flatMap(filesIn);
-    expect(files).toContain('lab-13-hierarchical-swarm/answers.ts');
-    expect(files.filter((name) => name.endsWith('.test.ts'))).toEqual([]);
-    const { code, out } = await type('lab', 'test');
-    expect([code, out]).toEqual([4, expect.stringContaining('npm install --save-dev')]);
+  it.runIf(!isOldest)('passes its example tests', async () => {
+    expect(await type('lab', '15', 'test')).toMatchObject({ code: 0 });
   });
 
-  it('begins an elective, and grades its solution and its reference', async () => {
+  it.runIf(isOldest)(
+    'gets no example test while it lacks vitest, and is told how to install that',
+    async () => {
+      for (const lab of [reported().labs[0]!.lab, '13']) await type('lab', lab);
+      const files = readdirSync(course)
+        .filter((name) => name.startsWith('lab-'))
+        .flatMap(filesIn);
+      expect(files).toContain('lab-13-hierarchical-swarm/answers.ts');
+      expect(files.filter((name) => name.endsWith('.test.ts'))).toEqual([]);
+      const { code, out } = await type('lab', 'test');
+      expect([code, out]).toEqual([4, expect.stringContaining('npm install --save-dev')]);
+    },
+  );
+
+  it.runIf(isOldest)('begins an elective, and grades its solution and its reference', async () => {
     expect(await type('lab', '15')).toMatchObject({ code: 3 });
     for (const subject of ['solution', 'reference']) {
       expect(await type('lab', '15.1', 'of', subject)).toMatchObject({ code: 0 });
@@ -120,50 +140,73 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     expect(errors).toEqual([]);
   });
 
-  it('compiles its labs and programs, and finds every name that a release exported', () => {
-    const imports = releasesWith('exports.json').map((each) => {
-      writeFileSync(join(course, `${each}.ts`), importsOf(storedJson<Names>(each, 'exports.json')));
-      return `${each}.ts`;
+  it('compiles its labs and programs, and finds every released name, also by an old path', () => {
+    const modules = releasesWith('exports.json').map((each) =>
+      storedJson<Names>(each, 'exports.json'),
+    );
+    // Only a teacher's lab imports these, and it needs a clone.
+    const onlyInClone = /^#labs\/(?:commands|grading|graft|matrix)\//;
+    for (const each of releasesWith('imports.json')) {
+      const paths = Object.entries(storedJson<Names>(each, 'imports.json'));
+      modules.push(Object.fromEntries(paths.filter(([path]) => !onlyInClone.test(path))));
+    }
+    const imports = modules.map((names, index) => {
+      writeFileSync(join(course, `names-${index}.ts`), importsOf(names));
+      return `names-${index}.ts`;
     });
     const labs = readdirSync(course).filter((name) => name.startsWith('lab-'));
+    const files = [...labs, 'modules/run'].flatMap(filesIn);
     // `programs/list.mts` is left out, because it had a type error in its own release.
-    const files = [...[...labs, 'modules/run'].flatMap(filesIn), 'programs/embed.mts'];
+    if (has('library-programs.tgz')) files.push('programs/embed.mts');
+    if (has('checker.tgz')) files.push('checker/check.mts');
     expect(typeErrors(course, [...files, ...imports])).toEqual([]);
   });
 
-  it('finds the files of the package by their old paths, with the names that they had', () => {
-    // Only a teacher's lab imports these, and it needs a clone.
-    const onlyInClone = /^#labs\/(?:commands|grading|graft|matrix)\//;
-    const names = Object.entries(storedJson<Names>(version, 'imports.json')).filter(
-      ([path]) => !onlyInClone.test(path),
-    );
-    writeFileSync(join(course, 'old-paths.ts'), importsOf(Object.fromEntries(names)));
-    expect(typeErrors(course, ['old-paths.ts'])).toEqual([]);
-  });
+  it.runIf(has('checker.tgz'))(
+    'gets the same results from the linearizability checker',
+    async () => {
+      const { code, out, err } = await run('checker/check.mts');
+      expect({ code, err }).toEqual({ code: 0, err: '' });
+      const printed = readFileSync(join(course, 'checker/printed.json'), 'utf8');
+      expect(JSON.parse(out)).toMatchObject(JSON.parse(printed));
+    },
+  );
 
-  it.each(CHEAP)('runs modules/run/%s', async (name) => {
+  it.runIf(isOldest).each(CHEAP)('runs modules/run/%s', async (name) => {
     expect(await run(`modules/run/${name}`)).toMatchObject({ code: 0, err: '' });
   });
 
-  it('runs a program with two nodes of the library', async () => {
-    const { code, out, err } = await run('programs/embed.mts');
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    // The program prints the code of each refusal, and at last the entry of its one payment.
-    expect(out.match(/\b[a-z]+_[a-z]+(?=: )/g)).toEqual([
-      'paid_already',
-      'over_limit',
-      'params_invalid',
-      'store_locked',
-      'paid_already',
-      'network_other',
-    ]);
-    expect(out).toMatch(/balance: '\+3\.00',[^]*memo: 'invoice 7'/);
-  });
+  it.runIf(has('library-programs.tgz'))(
+    'runs a program with two nodes of the library',
+    async () => {
+      const { code, out, err } = await run('programs/embed.mts');
+      expect({ code, err }).toEqual({ code: 0, err: '' });
+      // The program prints the code of each refusal, and at last the entry of its one payment.
+      expect(out.match(/\b[a-z]+_[a-z]+(?=: )/g)).toEqual([
+        'paid_already',
+        'over_limit',
+        'params_invalid',
+        'store_locked',
+        'paid_already',
+        'network_other',
+      ]);
+      expect(out).toMatch(/balance: '\+3\.00',[^]*memo: 'invoice 7'/);
+    },
+  );
 
-  it('runs a program with two replicas of the library', async () => {
-    const { code, out, err } = await run('programs/list.mts');
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    // After each step, the program prints how many records each replica has.
-    expect(out.match(/(?<= ms )\d+ \d+/g)).toEqual(['1 1', '2 2', '5 5', '1005 1005', '1305 1305']);
-  });
+  it.runIf(has('library-programs.tgz'))(
+    'runs a program with two replicas of the library',
+    async () => {
+      const { code, out, err } = await run('programs/list.mts');
+      expect({ code, err }).toEqual({ code: 0, err: '' });
+      // After each step, the program prints how many records each replica has.
+      expect(out.match(/(?<= ms )\d+ \d+/g)).toEqual([
+        '1 1',
+        '2 2',
+        '5 5',
+        '1005 1005',
+        '1305 1305',
+      ]);
+    },
+  );
 });

@@ -9,6 +9,7 @@ const OF_EVERY_RELEASE = [
   'solutions.tar.br',
   'stubs.tar.br',
   'layout.json',
+  'lists.json',
   'balances.txt',
 ];
 

@@ -1,122 +1,23 @@
 /** The data directories and the export of each release open whole, and go on. */
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
-import type { CouncilStatus } from '#test/support/processes.ts';
-import { RELEASED, upTo, VERSIONS, type Version } from '#test/support/released.ts';
-import {
-  ownedHome,
-  releasedCommands,
-  releasedHomes,
-  runIn,
-  stoppedAtMs,
-  today,
-} from '#test/support/released-commands.ts';
-
-/** Together they show everything that a home holds. A release is also asked those of earlier releases. */
-const QUESTIONS = {
-  '5a07bab': [
-    'balances',
-    'history alice',
-    'history bob',
-    'history charlie',
-    'verify',
-    'topics',
-    'trust',
-    'disputes',
-    'ledger merge-report',
-    'ledger conflicts',
-    'quarantine list',
-    'consensus status',
-    'consensus verify',
-    'snapshot verify',
-  ],
-  ca7307d: ['currencies', 'balances eur', 'history all currency eur', 'invitations'],
-  '9d15d83': [],
-};
-
-/** The members whose notes in `garden:plans` are compared too. In 9d15d83, only Alice has opened that topic. */
-const GARDENERS: { readonly [Each in Version]: readonly string[] } = {
-  '5a07bab': [],
-  ca7307d: ['alice', 'bob', 'charlie'],
-  '9d15d83': ['alice'],
-};
-
-/** What a program answered, without the sentences in it: those may be written better. */
-const factsOf = (answer: unknown): unknown =>
-  JSON.parse(JSON.stringify(answer), (name, value: unknown) =>
-    name === 'reason' || name === 'gist' ? undefined : value,
-  );
-
-const balancesIn = async (home: string, run = inProcess): Promise<readonly string[]> => {
-  const answer = await run('balances', 'json', 'data', home);
-  const { accounts } = resultOf<{ readonly accounts: readonly { balance: string }[] }>(answer);
-  return accounts.map(({ balance }) => balance).sort();
-};
-
-afterEach(() => void vi.useRealTimers());
-afterAll(cleanUp);
+import { describe, expect, it } from 'vitest';
+import { inProcess, resultOf, temporary } from '#test/support/command.ts';
+import { releasedHomes } from '#test/support/released-commands.ts';
+import { VERSIONS } from '#test/support/released.ts';
+import { balancesIn, balancesOf, expectUpgradable, MEMBERS, NIGHTLY } from './homes.ts';
 
 describe.each(VERSIONS)('homes of %s', (version) => {
-  const balances = readFileSync(join(RELEASED, version, 'balances.txt'), 'utf8')
-    .match(/[+-]?\d+\.\d+/g)!
-    .sort();
-  const members = readdirSync(releasedHomes(version)).filter((name) => !name.includes('.'));
+  const members = MEMBERS.filter((member) => !NIGHTLY[version]?.includes(member));
 
-  it.each(members)('%s opens whole, goes on, and could go back', async (member) => {
-    const released = await releasedCommands(version);
-    const [home, untouched] = [await ownedHome(version, member), await ownedHome(version, member)];
-    const ask = async <Result>(words: string): Promise<Result> =>
-      resultOf(await inProcess(...words.split(' '), 'json', 'data', home));
-
-    vi.setSystemTime(stoppedAtMs(version));
-    const [ours, theirs] = [await runIn(today, home), await runIn(released, untouched)];
-    expect(await balancesIn(home)).toEqual(balances);
-    const notes = GARDENERS[version].includes(member) ? ['read garden:plans'] : [];
-    for (const question of [...upTo(version, QUESTIONS), ...notes]) {
-      const words = [...question.split(' '), 'json', 'data', untouched];
-      const then = factsOf(resultOf(await inProcessOf(released)(...words)));
-      const now = factsOf(await ask(question));
-      if (question === 'disputes') {
-        // The releases called a dispute open although its filer had given everything back.
-        for (const [at, { gave, givenBack }] of now.entries()) {
-          if (Number(gave) > 0 && givenBack === gave) then[at].state = 'settled';
-        }
-      }
-      expect({ question, answer: now }).toMatchObject({ question, answer: then });
-    }
-    // Since the first release, an export has the council's records too, before those of the ledger.
-    const [then, now] = [await inProcessOf(released)('export', 'data', untouched), await inProcess('export', 'data', home)]; // prettier-ignore
-    expect(then.out).not.toBe('');
-    expect(now.out.endsWith(then.out)).toBe(true);
-    await theirs.stop();
-
-    vi.useRealTimers();
-    await ask(`pay ${members.find((name) => name !== member)} 1 hours`);
-    const { isSteward, stewards } = await ask<CouncilStatus>('consensus status');
-    // One of several stewards waits for a peer after its start, and this node has none.
-    if (isSteward && stewards.length > 1) await ask('claim anyway');
-    if (isSteward) await ask('consensus propose checkpoint');
-    const opened = await ask<readonly { readonly topic: string }[]>('topics');
-    if (!opened.some(({ topic }) => topic === 'garden:plans')) await ask('open garden:plans');
-    await ask('publish garden:plans carrots');
-    expect(JSON.stringify(await ask('read garden:plans'))).toContain('carrots');
-    await ours.stop();
-
-    const after = await balancesIn(home);
-    expect(after).not.toEqual(balances);
-    expect(await balancesIn(home, inProcessOf(released))).toEqual(after);
-    for (const run of [inProcess, inProcessOf(released)]) {
-      expect(resultOf(await run('verify', 'json', 'data', home))).toMatchObject({ problems: [] });
-    }
-  });
+  it.each(members)('%s opens whole, goes on, and could go back', (member) =>
+    expectUpgradable(version, member),
+  );
 
   it('are imported from an export into a fresh one, with the same balances', async () => {
     const [homes, fresh] = [releasedHomes(version), temporary()];
-    const network = join(homes, members[0]!, 'network.json');
+    const network = join(homes, 'alice/network.json');
     resultOf(await inProcess('join', network, 'json', 'data', fresh));
     resultOf(await inProcess('import', join(homes, 'export.jsonl'), 'json', 'data', fresh));
-    expect(await balancesIn(fresh)).toEqual(balances);
+    expect(await balancesIn(fresh)).toEqual(balancesOf(version));
   });
 });

@@ -2,7 +2,7 @@
  * The subcommands of `node` keep the words, exit codes, statuses and JSON fields of each release: names may be added,
  * and none may go. The stored program itself shows what it promised.
  */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { OptionSpec } from '#reference/terminal/words.ts';
@@ -15,18 +15,40 @@ import {
   today,
   type Commands,
 } from '#test/support/released-commands.ts';
-import { releasedFolder, upTo, VERSIONS, type Version } from '#test/support/released.ts';
+import {
+  ORDERING_RELEASES,
+  releasedFolder,
+  upTo,
+  VERSIONS,
+  type Version,
+} from '#test/support/released.ts';
 import { lost, namesIn } from './json-names.ts';
 
-/** A contract, in the archive of a release. */
-const GARDEN = 'reference/contract-language/examples/shared-garden.json';
+/** The example contract, from the archive of a release. Later releases have it in another folder. */
+const gardenOf = (version: Version): string =>
+  ['reference', 'reference/operations']
+    .map((folder) =>
+      join(releasedFolder(version), folder, 'contract-language/examples/shared-garden.json'),
+    )
+    .find((file) => existsSync(file))!;
+
+/**
+ * The release whose homes each release is asked in. Today's program is asked once in each of these. The homes of
+ * 9d15d83 have three stewards too, but thousands of entries, which cost time and show no further field.
+ */
+const HOMES: { readonly [Each in Version]: Version } = {
+  '5a07bab': '5a07bab',
+  ca7307d: 'ca7307d',
+  '9d15d83': '80a13833',
+  '80a13833': '80a13833',
+};
 
 const linesOf = (text: string): readonly string[] => text.trim().split('\n');
 
 /**
  * What is typed in Alice's home while she and Bob run: every subcommand, right and wrong. ENTRY is one that she
- * may dispute, FILE is written and read, FRESH is an empty directory. A release is also given the lines of earlier
- * releases.
+ * may dispute, PROPOSAL is an open one of hers, FILE is written and read, FRESH is a directory with two lists. A
+ * release is also given the lines of earlier releases.
  */
 const TYPED = {
   '5a07bab': linesOf(`
@@ -126,6 +148,13 @@ council propose currency beans decimals 0
 freeze account
 `),
   '9d15d83': ['council reopen', 'council reopen anyway quorum 2'],
+  '80a13833': linesOf(`
+council withdraw PROPOSAL
+council withdraw ${'0'.repeat(64)}
+pay from FRESH/dated.csv
+pay from FRESH/dated.csv as-paid 2
+pay from FRESH/dated.csv as-new all
+`),
 };
 
 /** They do not end by themselves, and have tests of their own. */
@@ -138,38 +167,50 @@ const seenBy = ({ code, out }: Ran) => {
   return { code, status: answer.status, names: namesIn(answer) };
 };
 
-/** True once no proposal is open, and every certificate is accepted. */
+/** True once no checkpoint is open, and every certificate is accepted. */
 const isDecided = async (run: ReturnType<typeof inProcessOf>, home: string) => {
   type Status = {
-    readonly open: readonly unknown[];
+    readonly open: readonly { readonly kind: string }[];
     readonly certified: number;
     readonly accepted: number;
   };
   const { open, certified, accepted } = resultOf<Status>(
     await run('consensus', 'status', 'json', 'data', home),
   );
-  return (open.length === 0 && certified === accepted) || undefined;
+  return (open.every(({ kind }) => kind !== 'checkpoint') && certified === accepted) || undefined;
 };
+
+/** Proposes more credit for Alice, and gives the id. After a start, she signs only when a peer has answered. */
+const proposeIn = (run: ReturnType<typeof inProcessOf>, home: string): Promise<string> =>
+  until('an answer from Bob', async () => {
+    const ran = await run(...'council propose grant alice baseline 120 json data'.split(' '), home);
+    return ran.out.includes('council_unheard') ? undefined : resultOf<{ id: string }>(ran).id;
+  });
 
 /** Types all of it to one program, and gives what is seen. */
 const typeAll = async (version: Version, program: Commands) => {
-  const [home, fresh] = [await ownedHome(version, 'alice'), temporary()];
+  const homes = HOMES[version];
+  const [home, fresh] = [await ownedHome(homes, 'alice'), temporary()];
   writeFileSync(join(fresh, 'list.csv'), 'to,amount,memo\nbob,2,seeds\n');
+  writeFileSync(join(fresh, 'dated.csv'), 'to,amount,memo,date\nbob,2,seeds,2027-01-05\n');
   const run = inProcessOf(program);
-  const bob = await runIn(program, await ownedHome(version, 'bob'));
+  const bob = await runIn(program, await ownedHome(homes, 'bob'));
   const alice = await runIn(program, home, [bob.address]);
   await until('a link', () => alice.node.peers().length > 0 || undefined);
   const entry = [...alice.node.exported('ledger:hours')]
     .map((line) => JSON.parse(line) as { readonly id: string; readonly author: string })
     .find(({ author }) => author === bob.node.did)!;
+  // It stays open, because it needs the vote of a second steward.
+  const proposal = ORDERING_RELEASES.includes(version) ? await proposeIn(run, home) : '';
   const seen = new Map<string, ReturnType<typeof seenBy>>();
   for (const typed of upTo(version, TYPED)) {
     const words = typed.split(' ').map((word) =>
       word
         .replace(/^ENTRY/, entry.id)
+        .replace(/^PROPOSAL/, proposal)
         .replace(/^FILE/, join(fresh, 'file'))
         .replace(/^FRESH/, fresh)
-        .replace(/^GARDEN/, join(releasedFolder(version), GARDEN)),
+        .replace(/^GARDEN/, gardenOf(homes)),
     );
     const data = words.includes('data') ? [] : ['data', home];
     seen.set(typed, seenBy(await run(...words, 'json', ...data)));
@@ -178,6 +219,13 @@ const typeAll = async (version: Version, program: Commands) => {
   }
   await Promise.all([alice.stop(), bob.stop()]);
   return seen;
+};
+
+const seenToday = new Map<Version, ReturnType<typeof typeAll>>();
+
+const typeAllToday = (homes: Version): ReturnType<typeof typeAll> => {
+  if (!seenToday.has(homes)) seenToday.set(homes, typeAll(homes, today));
+  return seenToday.get(homes)!;
 };
 
 /** A word, and whether a value follows it. */
@@ -204,14 +252,15 @@ describe.each(VERSIONS)('of %s', (version) => {
     expect(today.EXIT).toMatchObject(released.EXIT);
   });
 
-  it('every command ends as it did, and its answer has every name that it had', async () => {
+  it(`every command ends as it did, with every name in its answer, in homes of ${HOMES[version]}`, async () => {
     const released = await releasedCommands(version);
     const tried = new Set(upTo(version, TYPED).map((typed) => typed.split(' ', 1)[0]));
     const all = Object.keys(released.subcommands).filter((name) => !ENDLESS.includes(name));
     expect(all.filter((name) => !tried.has(name))).toEqual([]);
 
     const then = await typeAll(version, released);
-    const now = await typeAll(version, today);
+    const now = await typeAllToday(HOMES[version]);
+    expect(then.get('contract check GARDEN')).toMatchObject({ code: 0 });
     for (const [typed, { code, status, names }] of then) {
       const seen = now.get(typed)!;
       const kept = { typed, code: seen.code, status: seen.status, lost: lost(names, seen.names) };

@@ -23,6 +23,7 @@ const OUTPUTS = {
     'swarm 10 seed 1 audit 1 proof',
   ],
   '9d15d83': [],
+  '80a13833': [],
 };
 const BOB = 'did:key:z6MkiTBz1ymuepAQ4HEHYSF1H8quG5GLVVQR3djdX3mDooWp';
 

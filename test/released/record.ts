@@ -1,14 +1,18 @@
 /**
- * Records what a release answers and exports, as `answers.json` and `exports.json` in its folder. It is run once for a
- * release, on a clone of it in which `npm ci` was run:
+ * Records `lists.json`, `exports.json` and `answers.json` in the folder of a release: those that the last words name.
+ * It is run once for a release, on a clone of it in which `npm ci` was run:
  *
- *   npx tsx test/released/record.ts CLONE test/released/COMMIT
+ *   npx tsx test/released/record.ts CLONE test/released/COMMIT lists exports answers
  */
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
+import { releasesWith, storedJson } from '#test/support/released.ts';
 import { answerTo, scriptsOf } from './answers.ts';
+import { lost } from './json-names.ts';
+import type { Names } from './type-errors.ts';
 
 const SEED = '01'.repeat(32);
 
@@ -71,7 +75,10 @@ const answers = () => {
 const promisedImports = (): readonly (readonly [string, string])[] => {
   const namesBelow = (path: string): readonly string[] =>
     existsSync(join(clone, path)) ? readdirSync(join(clone, path)) : [];
-  const library = namesBelow('reference/library').filter((name) => name.endsWith('.ts'));
+  const { exports = {} } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
+  const library = namesBelow('reference/library').filter(
+    (name) => `./${name.slice(0, -3)}` in exports,
+  );
   return [
     ['#checkpoint', 'labs/checkpoint.ts'],
     ['#given', 'labs/given.ts'],
@@ -105,5 +112,27 @@ const exported = () => {
   return Object.fromEntries(imports.map(([name, file]) => [name, namesOf(file)]));
 };
 
-write('answers.json', answers());
-write('exports.json', exported());
+/** Leaves out the names that are recorded for another release. */
+const onlyNew = (modules: Names): Names => {
+  const recorded = releasesWith('exports.json')
+    .filter((version) => version !== basename(folder))
+    .map((version) => storedJson<Names>(version, 'exports.json'));
+  const added = Object.entries(modules).map(([path, names]) => {
+    const known = recorded.flatMap((each) => each[path] ?? []);
+    return [path, lost(names, known)] as const;
+  });
+  return Object.fromEntries(added.filter(([, names]) => names.length > 0));
+};
+
+/** The lists that the contracts export, such as those of statuses and events. */
+const lists = async () => {
+  const contracts = promisedImports().filter(([name]) => name.startsWith('#contracts/'));
+  const modules = await Promise.all(contracts.map(([, file]) => import(pathToFileURL(file).href)));
+  const values = modules.flatMap((module) => Object.entries(module));
+  return Object.fromEntries(values.filter(([, value]) => Array.isArray(value)));
+};
+
+const wanted = process.argv.slice(4);
+if (wanted.includes('lists')) write('lists.json', await lists());
+if (wanted.includes('answers')) write('answers.json', answers());
+if (wanted.includes('exports')) write('exports.json', onlyNew(exported()));

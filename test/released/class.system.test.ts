@@ -1,0 +1,86 @@
+/** A teacher upgrades the kit, and grades a class again into the folder with the marks of a release. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { readGrade } from '#labs/harness/class/document.ts';
+import { ROOT, temporary, type Ran } from '#test/support/command.ts';
+import { npm } from '#test/support/installed.ts';
+import { RELEASED, releasesWith } from '#test/support/released.ts';
+import { unpack } from './archive.ts';
+import { lost, namesIn } from './json-names.ts';
+
+type Row = { readonly [column: string]: string };
+
+/** The columns of each table that keep their values. The others have sentences, which may be written better. */
+const FACTS = {
+  'marks.csv': /^(?!notes$)/,
+  'checks.csv': /^(?!message$|place$)/,
+  'misconceptions.csv': /^(?:check|diagnosis|students|names)$/,
+};
+
+const textIn = (folder: string, file: string): string =>
+  readFileSync(join(folder, 'marks', file), 'utf8');
+const rowsIn = (folder: string, table: string) =>
+  parse<Row>(textIn(folder, table), { bom: true, columns: true });
+
+describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version) => {
+  let then: string;
+  let now: string;
+  let ran: Ran;
+  const unpacked = (): string => {
+    const folder = temporary();
+    unpack(join(RELEASED, version, 'class.tgz'), folder);
+    return join(folder, 'class');
+  };
+
+  beforeAll(async () => {
+    [then, now] = [unpacked(), unpacked()];
+    ran = await npm(
+      ROOT,
+      'run',
+      '-s',
+      'grade',
+      'cohort',
+      join(now, 'submissions'),
+      join(now, 'marks'),
+      'json',
+    );
+    if (ran.code !== 0)
+      throw new Error(`grade cohort ended with ${ran.code}:\n${ran.out}${ran.err}`);
+  });
+
+  it('gets the same marks, and a note only where it had one', () => {
+    const students = rowsIn(then, 'marks.csv').map((row) => ({
+      student: row['student'],
+      points: Number(row['points']),
+      pointsMax: Number(row['points max']),
+      complete: true,
+      notes: row['notes'] === '' ? [] : [expect.any(String)],
+    }));
+    const result = { report: expect.any(String), students, strays: [], replaced: true };
+    expect(JSON.parse(ran.out)).toMatchObject({ ok: true, result });
+  });
+
+  it.each(Object.entries(FACTS))('keeps the columns and the facts of %s', (table, isFact) => {
+    const rows = rowsIn(then, table).map((row) =>
+      Object.fromEntries(
+        Object.entries(row).map(([column, cell]) => [
+          column,
+          isFact.test(column) ? cell : expect.any(String),
+        ]),
+      ),
+    );
+    expect(rowsIn(now, table)).toMatchObject(rows);
+  });
+
+  it('has results that are read whole, and are written again with every field', () => {
+    for (const { student } of rowsIn(then, 'marks.csv')) {
+      const file = `students/${student}/grade.json`;
+      const [old, fresh] = [then, now].map((folder) => JSON.parse(textIn(folder, file)));
+      expect(readGrade(textIn(then, file))).toEqual(old);
+      expect(fresh.kit.version).not.toBe(old.kit.version);
+      expect(lost(namesIn(old), namesIn(fresh))).toEqual([]);
+    }
+  });
+});
