@@ -60,9 +60,11 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
 
   it('has the same progress, and every file of the learner', async () => {
     const { code, out } = await type('lab', 'json');
-    const { student, labs } = JSON.parse(out) as {
+    type Labs = readonly { points: number; byEarlierChecks?: boolean }[];
+    const { student, labs, electives } = JSON.parse(out) as {
       readonly student: string;
-      readonly labs: readonly { points: number; byEarlierChecks?: boolean }[];
+      readonly labs: Labs;
+      readonly electives: Labs;
     };
     expect({ code, student }).toEqual({ code: 0, student: reported().student });
     // Points are marked only if the checks of their lab have changed. A new version number is no such change.
@@ -71,7 +73,7 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
       points,
       byEarlierChecks: !state.includes(editionOf(findLab(lab)!.name)),
     }));
-    const shown = labs.filter(({ points }) => points > 0);
+    const shown = [...labs, ...electives].filter(({ points }) => points > 0);
     expect(shown.map((lab) => ({ byEarlierChecks: false, ...lab }))).toMatchObject(begun);
 
     const isOfLearner = (name: string): boolean =>

@@ -9,9 +9,10 @@ import { balancesIn, balancesOf, expectUpgradable, MEMBERS, NIGHTLY } from './ho
 describe.each(VERSIONS)('homes of %s', (version) => {
   const members = MEMBERS.filter((member) => !NIGHTLY[version]?.includes(member));
 
-  it.each(members)('%s opens whole, goes on, and could go back', (member) =>
-    expectUpgradable(version, member),
-  );
+  it.each(members)('%s opens whole, goes on, and could go back', async (member) => {
+    expect.hasAssertions();
+    await expectUpgradable(version, member);
+  });
 
   it('are imported from an export into a fresh one, with the same balances', async () => {
     const [homes, fresh] = [releasedHomes(version), temporary()];

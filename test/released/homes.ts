@@ -55,7 +55,7 @@ const GARDENERS: { readonly [Each in Version]: readonly string[] } = {
 };
 
 /** What a program answered, without the sentences in it: those may be written better. */
-const factsOf = (answer: unknown): unknown =>
+const factsOf = (answer: unknown) =>
   JSON.parse(JSON.stringify(answer), (name, value: unknown) =>
     name === 'reason' || name === 'gist' ? undefined : value,
   );
