@@ -7,6 +7,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
+import type { Check } from '#labs/checkpoint.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { TYPE_ROWS } from '#labs/harness/commands/verdict/types.ts';
 import { plain } from '#labs/harness/context/layout.ts';
@@ -15,12 +16,29 @@ import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.t
 import { runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import type { CheckResult, Remark } from '#labs/harness/grading/result.ts';
+import { drawFor } from '#labs/harness/grading/target.ts';
 import { expectRecorded } from '#test/support/recorded.ts';
 import { context, results } from './commands/results.ts';
 import { onScreen, squeezed } from './commands/screen.ts';
 import { describePictures } from './pictures/every-lab.ts';
 
-export const TERMS = { seeds: 1, mutantSeeds: 1, atOnce: 2 };
+/** The check with all of its fixed inputs, and every fifth random one. `npm run matrix` tries all, every night. */
+const sample = (check: Check): Check => ({
+  ...check,
+  inputs(draw) {
+    const others = check.inputs(drawFor(check, { seed: 'other', ownSeed: 'own1' }));
+    const fixed = new Set(others.map((input) => JSON.stringify(input)));
+    let drawn = 0;
+    return check
+      .inputs(draw)
+      .filter((input) => fixed.has(JSON.stringify(input)) || drawn++ % 5 === 0);
+  },
+  // The words of a pass may need all inputs.
+  proves: () => 'a sample',
+  goal: undefined,
+});
+
+export const TERMS = { seeds: 1, mutantSeeds: 1, sample, atOnce: 2 };
 
 /** A lab is graded when the first test asks for it. */
 const matrices = new Map<Lab, Promise<Matrix>>();

@@ -41,6 +41,8 @@ export interface MatrixTerms {
   readonly seeds: number;
   /** Seeds of mutants. */
   readonly mutantSeeds: number;
+  /** Gives a check fewer inputs, for mutants that another check claims. Slips and correct programs get all inputs. */
+  readonly sample?: (check: Check) => Check;
   /** Checks that are left out: the red control. */
   readonly without?: readonly string[];
   /** Whom to grade; everybody, if not said. */
@@ -100,11 +102,18 @@ const mutantProblems =
     return isShown ? [] : [`shows ${file} ${symbol}; declared is ${place.file} ${place.symbol}`];
   };
 
-/** A mutant of the answers has the code of the solution, which is not graded a second time. */
-const checksFor = ({ edits, killedBy }: Mutant, checks: readonly Check[]): readonly Check[] =>
-  edits.every(({ file }) => file === 'answers.ts')
-    ? checks.filter(({ id, verb }) => verb !== 'implement' || id === killedBy)
-    : checks;
+/** The checks that a mutant meets. `sampled` has each of `checks` with fewer inputs. */
+const checksFor = (
+  { edits, killedBy, isSlip }: Mutant,
+  checks: readonly Check[],
+  sampled: readonly Check[],
+): readonly Check[] => {
+  // A mutant of the answers has the code of the solution, which is not graded a second time.
+  const hasOwnCode = edits.some(({ file }) => file !== 'answers.ts');
+  return checks
+    .map((check, place) => (isSlip || check.id === killedBy ? check : sampled[place]!))
+    .filter(({ id, verb }) => hasOwnCode || verb !== 'implement' || id === killedBy);
+};
 
 /** One subject before it is graded. */
 interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
@@ -122,6 +131,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
   const checkpoint = await lab.checkpoint();
   const checks = checkpoint.checks.filter(({ id }) => !without.includes(id));
   const implement = checks.filter(({ verb }) => verb === 'implement');
+  const sampled = terms.sample ? checks.map(terms.sample) : checks;
   const solution = solutionOf(lab);
   // It loads a compiler, which nobody waits for who mistyped a word.
   const { editedBy } = await import('./edited.ts');
@@ -179,7 +189,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
         },
         {
           seeds: mutantSeeds,
-          checks: checksFor(mutant, checks),
+          checks: checksFor(mutant, checks, sampled),
           untilFirst: mutant.isSlip !== true,
           shares: mutant.diagnosis !== NO_RESULT,
           claimedBy: mutant.killedBy,
