@@ -64,8 +64,8 @@ export default defineConfig({
     ],
     // They end what hangs, after the deadline of a single wait (test/support/deadline.ts). No test fails
     // because a shared machine was slow.
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
+    testTimeout: 3 * DEADLINE_MS,
+    hookTimeout: 3 * DEADLINE_MS,
     expect: { poll: { timeout: DEADLINE_MS } },
     // A missing snapshot is a failing test. `npm run renew` writes it.
     update: 'none',

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, until } from '#test/support/command.ts';
 import { overflowPx, showing, textsOf } from '#test/support/live-page.ts';
-import { writtenSite } from '#test/docs/site.ts';
+import { API, writtenSite } from '#test/docs/site.ts';
 
 const CHAPTER = 'course/09-pull-protocol.html';
 

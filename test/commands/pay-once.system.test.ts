@@ -210,7 +210,8 @@ it('a quoted cell of several lines is one cell, unless a line in it pays a membe
   expect(err).toMatch(/line 2: a quotation mark is not closed, .* a payment to "Cleo"/);
 });
 
-describe.each(VERSIONS)('the release %s', (version) => {
+// Later releases know tags.
+describe.each(VERSIONS.slice(0, 3))('the release %s', (version) => {
   it('opens a store with tags, and pays no list of today while it runs', async () => {
     const { home, ask, pay } = await found();
     await pay(week(14));

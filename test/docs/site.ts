@@ -5,7 +5,7 @@ import { shared } from '#test/support/shared.ts';
 import { makeSite } from '../../.docs/site.ts';
 
 /** A page of the API, for the search: no name can match "Bloom filter" better than this one. */
-const API = {
+export const API = {
   path: 'bloom.md',
   url: 'api/bloom.html',
   title: 'Bloom filter',

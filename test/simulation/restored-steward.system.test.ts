@@ -240,18 +240,26 @@ test('"claim anyway" ends the wait, also for later starts', async () => {
   expect(await propose()).toBe('signed');
 });
 
-test.each(VERSIONS)('stewards of %s answer, and it opens a home that waits', async (version) => {
-  const old = new Set([1, 2]);
-  const isOld = (index: number): boolean => old.has(index);
-  const { meet, backup, propose, awaited } = await cooperative(3, { stewards: 3, isOld, version });
-  const restore = backup();
-  restore();
-  await meet(0, 1, 2);
-  expect(awaited()).toBe('nobody');
-  restore();
-  await meet(0, 1);
-  expect(awaited()).toBe('1 of 2');
-  old.add(0);
-  await meet(0, 1);
-  expect(await propose()).toBe('signed');
-});
+// In later releases, a restored steward waits too.
+test.each(VERSIONS.slice(0, 3))(
+  'stewards of %s answer, and it opens a home that waits',
+  async (version) => {
+    const old = new Set([1, 2]);
+    const isOld = (index: number): boolean => old.has(index);
+    const { meet, backup, propose, awaited } = await cooperative(3, {
+      stewards: 3,
+      isOld,
+      version,
+    });
+    const restore = backup();
+    restore();
+    await meet(0, 1, 2);
+    expect(awaited()).toBe('nobody');
+    restore();
+    await meet(0, 1);
+    expect(awaited()).toBe('1 of 2');
+    old.add(0);
+    await meet(0, 1);
+    expect(await propose()).toBe('signed');
+  },
+);

@@ -5,12 +5,13 @@ import { basename, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launch, ROOT, startable, temporary, within, type Ran } from './command.ts';
 import { shared } from './shared.ts';
+import { DEADLINE_MS } from './deadline.ts';
 
 /** The name of the package, and of its command. */
 export const KIT = 'murmuration-kit';
 
 /** For what hangs: an installation from a git address compiles the kit. */
-const NPM_MS = 500_000;
+const NPM_MS = 2 * DEADLINE_MS;
 
 /** What npm has fetched before it need not ask for again. */
 const SETTINGS = {

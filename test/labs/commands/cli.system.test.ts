@@ -129,7 +129,7 @@ describe('a lab that is done', () => {
   });
 
   it('takes other chance if it is told to', async () => {
-    const { out } = await run('07 seed envelope json');
+    const { out } = await run('07 07.1 seed envelope json');
     expect((JSON.parse(out) as Result).seed).toBe('envelope');
   });
 });

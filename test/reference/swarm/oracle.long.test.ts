@@ -18,15 +18,15 @@ describe('every run is near the oracle', () => {
     [1_000, 60],
     [10_000, 6],
     [100_000, 2],
-  ])('%i agents, %i runs of each kind', { timeout: 600_000 }, (agents, runs) => {
+  ])('%i agents, %i runs of each kind', (agents, runs) => {
     expect(allOracleBreaches(agents, [1, 2, 3, 4], SILENT, runs, FIRST_SEED)).toEqual([]);
   });
 
-  it('1 000 000 agents, flat, silent by a third too', { timeout: 600_000 }, () => {
+  it('1 000 000 agents, flat, silent by a third too', () => {
     expect(allOracleBreaches(1_000_000, [1, 3], [0, 1 / 3], 1, FIRST_SEED)).toEqual([]);
   });
 
-  it('and at most what the course says', { timeout: 600_000 }, () => {
+  it('and at most what the course says', () => {
     for (const [agents, roundsMax] of SEED_TABLE.filter(([agents]) => agents <= 100_000)) {
       for (const fanOut of [3, 4]) {
         const rounds = roundsOf({ agents, fanOut, silentShare: 0 }, 10, FIRST_SEED);
@@ -40,7 +40,7 @@ describe('a hundred thousand agents in groups of a hundred', () => {
   it.each([
     [1, 0.6, 0.95],
     [5, 0.999, 1],
-  ])('%i ambassadors, a tenth silent', { timeout: 600_000 }, (ambassadors, least, most) => {
+  ])('%i ambassadors, a tenth silent', (ambassadors, least, most) => {
     const agents = 100_000;
     const coverages = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((seed) => {
       const overlay = hierarchyOf(blake3).overlay({ agents, groupSize: 100, ambassadors, seed });
