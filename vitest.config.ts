@@ -40,6 +40,8 @@ const FIRST = [
   'test/labs/own-node/course-folders.system.test.ts',
   'test/labs/gate.system.test.ts',
   'test/labs/capstone.system.test.ts',
+  'test/released/solutions.system.test.ts',
+  'test/labs/lab-15/matrix.system.test.ts',
   'test/labs/small-lab.long.test.ts',
   'test/reference/kill.long.test.ts',
   'test/labs/capstone.long.test.ts',

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Rule } from '#given/lab-09-merge-quarantine';
 import { findLab } from '#labs/catalog.ts';
-import { NO_RESULT } from '#labs/harness/matrix/mutant.ts';
+import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import { loadMutants, wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { differenceAtForks } from '#labs/harness/own-node/forks.ts';
 import { exportOf } from '#test/support/clusters.ts';
@@ -37,7 +37,10 @@ describe.each(['01', '02', '04', '05', '06', '07', '08', '09'])('lab %s', async 
   const returning = (await loadMutants(lab)).mutants.filter(
     ({ diagnosis }) => diagnosis !== NO_RESULT,
   );
-  const oneForEachCheck = new Map(returning.toReversed().map((each) => [each.killedBy, each]));
+  // A node uses no answers, so all mutants of these are the same program there.
+  const kindOf = ({ edits, killedBy }: Mutant): string =>
+    edits.every(({ file }) => file === 'answers.ts') ? 'answers' : killedBy;
+  const oneForEachCheck = new Map(returning.toReversed().map((each) => [kindOf(each), each]));
   it.each([...oneForEachCheck.values()])('keeps the home whole with $name', async ({ edits }) => {
     const life = await live([await load(lab, edits)]);
     await expect(life.expectWhole()).resolves.toBeUndefined();
