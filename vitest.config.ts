@@ -33,6 +33,8 @@ const ALONE = [
 const FIRST = [
   'test/labs/every-lab.test.ts',
   'test/library/types.test.ts',
+  'test/network/demo.test.ts',
+  'test/labs/lab-07/command.test.ts',
   'test/labs/lab-07/matrix.system.test.ts',
   'test/commands/install.system.test.ts',
   'test/commands/installers.system.test.ts',

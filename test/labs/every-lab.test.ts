@@ -26,7 +26,8 @@ const partsIn = async (folder: string, { files }: Lab): Promise<Parts> => {
 /** The solution with these edits. */
 const editedParts = async (lab: Lab, edits: readonly Edit[]): Promise<Parts> => {
   const bundler = await createBundler(folderSubject(lab, solutionOf(lab), edits) as Subject);
-  const bundle = await bundler.rebuild().finally(bundler.dispose);
+  const bundle = await bundler.rebuild();
+  await bundler.dispose();
   if (!bundle.ok) throw new Error(bundle.problem.reason);
   return runInThisContext(bundle.script)();
 };
