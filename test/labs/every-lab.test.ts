@@ -1,10 +1,10 @@
 /**
- * Every check of every lab, in this process and without the grader: the solution passes it, the stub is unfinished,
- * and a mutant fails. The matrix does the same in the sandbox, with every wheat and mutant.
+ * Every check of every lab, in this process and without the grader: the solution passes it, and the stub does not.
+ * The matrix does the same in the sandbox, with every wheat and mutant.
  */
 import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { allLabs, type Lab } from '#labs/catalog.ts';
+import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { Check, Parts } from '#labs/checkpoint.ts';
 import { createBundler } from '#labs/harness/grading/bundle.ts';
 import { folderSubject, type Edit, type Subject } from '#labs/harness/grading/subject.ts';
@@ -54,22 +54,25 @@ describe.each(allLabs())('$name', async (lab) => {
     expect(checks.filter(({ hints }) => hints.includes('')).map(({ id }) => id)).toEqual([]);
   });
 
-  const quick = checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id));
+  it.each(checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id)))(
+    '$id passes the solution, and finds the stub unfinished',
+    async (check) => {
+      expect(await findingOf(check, solution)).toBeUndefined();
+      await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
+    },
+  );
+});
 
-  it.each(quick)('$id passes the solution, and finds the stub unfinished', async (check) => {
-    expect(await findingOf(check, solution)).toBeUndefined();
-    await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
-  });
-
-  // Only these mutants reach a judge. A teacher's lab may have none.
+// A judge that accepts everything would pass the tests above.
+describe('the judges of lab 07', async () => {
+  const lab = findLab('07')!;
+  const { checks } = await lab.checkpoint();
   const judged = (await mutantsOf(lab)).filter(
     ({ diagnosis, remark }) => diagnosis !== NO_RESULT && !remark,
   );
-  it.each(quick.flatMap(({ id }) => judged.find(({ killedBy }) => killedBy === id) ?? []))(
-    '$killedBy fails the mutant $name',
-    async ({ killedBy, edits }) => {
-      const check = checks.find(({ id }) => id === killedBy)!;
-      expect(await findingOf(check, await editedParts(lab, edits))).toHaveProperty('diagnosis');
-    },
-  );
+
+  it.each(checks)('$id fails its first mutant', async (check) => {
+    const { edits } = judged.find(({ killedBy }) => killedBy === check.id)!;
+    expect(await findingOf(check, await editedParts(lab, edits))).toBeDefined();
+  });
 });

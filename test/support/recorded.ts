@@ -1,6 +1,6 @@
 /** Files that tests make from the code, in whole or in part. `npm run renew` writes them again. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { expect, inject } from 'vitest';
 import { textOf } from './text.ts';
 
@@ -15,9 +15,10 @@ export const expectRecorded = (path: string, text: string, steady = (all: string
   const file = new URL(`../../${path}`, import.meta.url);
   const recorded = () => (existsSync(file) ? steady(textOf(path)) : undefined);
   if (inject('isRenewing') && recorded() !== steady(text)) writeFileSync(file, text);
-  const test = relative('.', expect.getState().testPath!).replaceAll('\\', '/');
+  // Other tests of this folder may make their records from this one.
+  const folder = relative('.', dirname(expect.getState().testPath!)).replaceAll('\\', '/');
   expect(
     steady(text),
-    `${path} differs from what the code gives. If the code is right, type "npm run renew ${test}"`,
+    `${path} differs from what the code gives. If the code is right, type "npm run renew ${folder}"`,
   ).toBe(recorded());
 };

@@ -12,7 +12,7 @@ const files = readdirSync('test', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts') && RECORDS.test(textOf(file)));
 
 /** Other tests read what these write: the lists of metrics, and the grader's feedback. */
-const first = files.filter((file) => /\/registries\.|\/lab-\d+\/matrix\./.test(file));
+const first = files.filter((file) => /\/(?:registries|matrix)\./.test(file)).sort();
 
 export default defineConfig({
   ...config,

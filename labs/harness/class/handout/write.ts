@@ -2,6 +2,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { format, getFileInfo, resolveConfig } from 'prettier';
+import { readText } from '../../book/contents.ts';
 import { listed } from '../../context/layout.ts';
 import { CLASS_FILE, type ClassFile } from '#labs/harness/context/class-file.ts';
 import { writtenClassFile } from './class-of.ts';
@@ -33,7 +34,7 @@ export const studentPages = (
 ): ReadonlyMap<string, string> => {
   const paths = new Set([...files, ...files.flatMap(foldersOf)]);
   const textOf = (path: string): string => {
-    const page = pageFor(path, readFileSync(join(root, path), 'utf8'), (to) => paths.has(to));
+    const page = pageFor(path, readText(root, path), (to) => paths.has(to));
     return path === 'README.md' ? firstPage(root, page, classFile) : page;
   };
   return new Map(files.filter((path) => path.endsWith('.md')).map((path) => [path, textOf(path)]));
