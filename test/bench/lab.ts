@@ -33,22 +33,6 @@ const CONFIG = `export default { test: { root: ${JSON.stringify(EMPTY)}, include
 const command = (...words: readonly string[]): Promise<number> =>
   timedAsync(() => run('npm', ['run', ...words], { cwd: ROOT }).catch(() => {}));
 
-/** Medians of whole commands, which run in turn. */
-const cold = async (lab: Lab, repetitions: number) => {
-  const rounds: (readonly number[])[] = [];
-  for (let repetition = 0; repetition <= repetitions; repetition++) {
-    rounds.push([
-      await command('lab', lab.number, 'of', solutionOf(lab)),
-      await command('lab', lab.number, 'of', stubOf(lab)),
-      await command('test', '--', '--config', join(EMPTY, 'vitest.config.mjs')),
-      await command('no-such-script', '--if-present'),
-    ]);
-  }
-  // The first of each builds what the others find.
-  const of = (place: number): number => median(rounds.slice(1).map((times) => times[place]!));
-  return { solutionMs: of(0), stubMs: of(1), emptyMs: of(2), npmMs: of(3) };
-};
-
 /** Mistakes in the code of a lab, evenly spread over its checks. */
 const mistakesOf = async (lab: Lab, count: number): Promise<(readonly Edit[])[]> => {
   const all = (await mutantsOf(lab))
@@ -58,6 +42,47 @@ const mistakesOf = async (lab: Lab, count: number): Promise<(readonly Edit[])[]>
     { length: count },
     (_, index) => all[Math.floor(((index + 0.5) * all.length) / count)]!,
   );
+};
+
+/** Writes these files of the solution into a folder, with these edits. */
+const writeEdited = (
+  lab: Lab,
+  folder: string,
+  files: readonly string[],
+  edits: readonly Edit[],
+): void => {
+  for (const file of new Set(files)) {
+    const right = readFileSync(join(solutionOf(lab), file), 'utf8');
+    const edited = edits
+      .filter((edit) => edit.file === file)
+      .reduce((source, { find, replace }) => source.replace(find, () => replace), right);
+    writeFileSync(join(folder, file), edited);
+  }
+};
+
+/** Medians of whole commands, which run in turn. */
+const cold = async (lab: Lab, repetitions: number) => {
+  const rounds: (readonly number[])[] = [];
+  const wrong = join(EMPTY, lab.name);
+  for (const edits of await mistakesOf(lab, repetitions + 1)) {
+    cpSync(solutionOf(lab), wrong, { recursive: true });
+    writeEdited(
+      lab,
+      wrong,
+      edits.map(({ file }) => file),
+      edits,
+    );
+    rounds.push([
+      await command('lab', lab.number, 'of', solutionOf(lab)),
+      await command('lab', lab.number, 'of', stubOf(lab)),
+      await command('test', '--', '--config', join(EMPTY, 'vitest.config.mjs')),
+      await command('no-such-script', '--if-present'),
+      await command('lab', lab.number, 'of', wrong),
+    ]);
+  }
+  // The first of each builds what the others find.
+  const of = (place: number): number => median(rounds.slice(1).map((times) => times[place]!));
+  return { solutionMs: of(0), stubMs: of(1), emptyMs: of(2), npmMs: of(3), failureMs: of(4) };
 };
 
 /** The first line about a check, and the last line of a verdict. */
@@ -76,18 +101,11 @@ const watched = async (lab: Lab, count: number) => {
   const until = async (line: RegExp): Promise<void> => {
     while (!line.test(text)) await once(child.stdout, 'data');
   };
-  /** Writes these files of the solution, with these edits. */
   const save = async (files: readonly string[], edits: readonly Edit[]) => {
     await sleep(PAUSE_MS);
     text = '';
     const savedAtMs = performance.now();
-    for (const file of new Set(files)) {
-      const right = readFileSync(join(solutionOf(lab), file), 'utf8');
-      const edited = edits
-        .filter((edit) => edit.file === file)
-        .reduce((source, { find, replace }) => source.replace(find, () => replace), right);
-      writeFileSync(join(folder, file), edited);
-    }
+    writeEdited(lab, folder, files, edits);
     await until(CHECK_LINE);
     const redMs = performance.now() - savedAtMs;
     await until(LAST_LINE);
@@ -112,7 +130,7 @@ const watched = async (lab: Lab, count: number) => {
 
 /** The figures of one lab; `isBrief` leaves out those without a bar. */
 const figuresOf = async (lab: Lab, repetitions: number, isBrief: boolean): Promise<Figure[]> => {
-  const { solutionMs, stubMs, emptyMs, npmMs } = await cold(lab, repetitions);
+  const { solutionMs, stubMs, emptyMs, npmMs, failureMs } = await cold(lab, repetitions);
   const saves = await watched(lab, repetitions);
   const verdicts = saves.map(({ verdictMs }) => verdictMs);
   const reds = saves.map(({ redMs }) => redMs);
@@ -123,6 +141,7 @@ const figuresOf = async (lab: Lab, repetitions: number, isBrief: boolean): Promi
     { name: 'save to the red check', value: median(reds), valueMax: BARS.redMs },
   ];
   const more = [
+    { name: 'verdict of a mistake', value: failureMs, limit: solutionMs },
     { name: 'slowest save', value: Math.max(...verdicts) },
     { name: 'slowest red check', value: Math.max(...reds) },
     { name: 'save of a mistake', value: median(saves.map(({ mistakeMs }) => mistakeMs)) },
@@ -153,6 +172,7 @@ export const lab: Bench = {
         name: 'lab',
         about: [
           `npm run lab ${full ? 'NN' : '07'} with the solution and with the stub, beside npm test of an empty file; medians of ${repetitions}`,
+          `a mistake: the whole command with its type check, beside the solution; median of ${repetitions} different mistakes`,
           `watch: the solution is saved ${PAUSE_MS / 1_000} s after the verdict of a mistake; medians of ${repetitions} different mistakes`,
         ],
         figures,

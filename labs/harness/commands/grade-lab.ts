@@ -23,7 +23,13 @@ import { afterPass } from './map.ts';
 import { reasonOf } from './reason.ts';
 import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
 import { rowsOf, screenRows } from './verdict/room.ts';
-import { startTypes, TYPE_ROWS, typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
+import {
+  createTypeCheck,
+  TYPE_ROWS,
+  typeLines,
+  wantsTypes,
+  type TypeCheck,
+} from './verdict/types.ts';
 
 /** Every check passed. */
 const isPass = ({ checks, problem }: Result): boolean =>
@@ -175,14 +181,10 @@ export const gradeOnce = async (
   return result;
 };
 
-/** Starts the compiler beside a result that types may explain. From a copy, it would not find the kit by a path. */
-export const typesBeside = (
-  { lab, subject }: Grading,
-  result: Result,
-  watching: boolean,
-): TypeCheck | undefined =>
-  subject.folder !== undefined && !subject.isCopy && wantsTypes(result)
-    ? startTypes(lab, subject.folder, result, watching)
+/** The type check for one grading. In a copy, the compiler would not find the kit by a path. */
+export const typeCheckOf = ({ lab, subject }: Grading, watching: boolean): TypeCheck | undefined =>
+  subject.folder !== undefined && !subject.isCopy
+    ? createTypeCheck(lab, subject.folder, watching)
     : undefined;
 
 /** Grades a lab and prints the verdict, or the result as JSON. The exit code is the result's. */
@@ -194,8 +196,9 @@ export const gradeLab = async (
 ): Promise<number> => {
   const { subject } = grading;
   const grader = await open({ ...grading, withProgress: !json });
+  const types = json ? undefined : typeCheckOf(grading, false);
   try {
-    const result = await gradeOnce(grader, grading, context);
+    const result = await gradeOnce(grader, grading, context, types && { onCheck: types.onCheck });
     if (json) {
       if (subject.name === 'mine') noteUpgrade(grading.lab, result, context);
       printJson(result, context.say, 2);
@@ -203,11 +206,10 @@ export const gradeLab = async (
       return exitCodeOf(result);
     }
     const lines = linesOf(grading, result, context, false);
-    // The compiler takes seconds, a verdict half of one: who passed is not kept waiting; `watch` looks.
-    const hasPassed = exitCodeOf(result) === EXIT.ok;
-    const types = hasPassed ? undefined : typesBeside(grading, result, false);
     context.say(...lines.slice(0, -1));
-    const problem = await types?.problem;
+    // A pass does not wait for the compiler. `watch` shows its type errors.
+    const isWanted = exitCodeOf(result) !== EXIT.ok && wantsTypes(result);
+    const problem = isWanted ? await types?.problemOf(result) : undefined;
     const rowsMax = rowsBelow(grading, [...(context.noted ?? []), ...lines]);
     if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
     const offer = problem ? [] : await pictureLines(grading, result);
@@ -216,6 +218,7 @@ export const gradeLab = async (
     context.say(...lines.slice(-1));
     return exitCodeOf(result);
   } finally {
+    types?.stop();
     await grader.close();
   }
 };

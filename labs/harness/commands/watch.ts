@@ -8,11 +8,11 @@ import type { CommandContext } from '../context/context.ts';
 import { shown } from '../context/places.ts';
 import { watchFolder } from '../context/saves.ts';
 import { restoreMissing } from './files.ts';
-import { gradeOnce, linesOf, rowsBelow, typesBeside, UNTRIED } from './grade-lab.ts';
+import { gradeOnce, linesOf, rowsBelow, typeCheckOf, UNTRIED } from './grade-lab.ts';
 import { firstOpen } from './verdict/feedback.ts';
 import type { Grading, OpenGrader } from './verdict/grader.ts';
 import { firstLines } from './verdict/headline.ts';
-import { typeLines, type TypeCheck } from './verdict/types.ts';
+import { typeLines, wantsTypes, type TypeCheck } from './verdict/types.ts';
 
 /** Some editors remove a file and write it anew: the time in which it may be absent. */
 const ABSENT_MS_MAX = 300;
@@ -77,8 +77,8 @@ export const watch = async (
     report.say(...notes.splice(0), ...linesOf(grading, result, { ...context, noted }, true));
     if (!result.problem) red = firstOpen(result.checks)?.id;
     grader.prepare();
-    types = typesBeside(grading, result, true);
-    void types?.problem.then((problem) => {
+    types = wantsTypes(result) ? typeCheckOf(grading, true) : undefined;
+    void types?.problemOf(result).then((problem) => {
       const rowsMax = rowsBelow(grading, report.above());
       if (problem) report.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
     });

@@ -4,28 +4,38 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { startTypes } from '#labs/harness/commands/verdict/types.ts';
-import type { Result } from '#labs/harness/grading/result.ts';
+import { createTypeCheck } from '#labs/harness/commands/verdict/types.ts';
+import type { CheckResult, Result } from '#labs/harness/grading/result.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'murmuration-types-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it('is shown for the file in which the failure lies, and for no other one', async () => {
+const failedIn = (file: string) => ({ verdict: 'fail', where: { file, line: 1 } }) as CheckResult;
+
+/** The checks fail in this order, and the verdict shows the last of them. */
+const problemAfter = (...files: string[]) => {
+  const types = createTypeCheck(findLab('07')!, folder);
+  const checks = files.map(failedIn);
+  for (const check of checks) types.onCheck(check);
+  const result = { checks: checks.toReversed() } as unknown as Result;
+  return types.problemOf(result).finally(() => types.stop());
+};
+
+it('is shown for the file of the shown failure, whichever check failed first', async () => {
   writeFileSync(join(folder, 'clock.ts'), "export const count: number = 'three';\n");
   writeFileSync(join(folder, 'log.ts'), 'export const size = 3;\n');
-  const problemFor = (file: string) => {
-    const checks = [{ verdict: 'fail', where: { file, line: 1 } }];
-    return startTypes(findLab('07')!, folder, { checks } as unknown as Result).problem;
-  };
-  expect(await Promise.all(['clock.ts', 'log.ts'].map(problemFor))).toEqual([
-    { file: 'clock.ts', line: 1, text: "Type 'string' is not assignable to type 'number'." },
-    undefined,
-  ]);
+  expect(await problemAfter('log.ts', 'clock.ts')).toEqual({
+    file: 'clock.ts',
+    line: 1,
+    text: "Type 'string' is not assignable to type 'number'.",
+  });
+  expect(await problemAfter('clock.ts', 'log.ts')).toBeUndefined();
 });
 
 it('is none that only the encoding of the file makes', async () => {
-  writeFileSync(join(folder, 'clock.ts'), '// größe\nexport const count = /a/;\n', 'utf16le');
-  const checks = [{ verdict: 'fail', where: { file: 'clock.ts', line: 1 } }];
-  const { problem } = startTypes(findLab('07')!, folder, { checks } as unknown as Result);
-  expect(await problem).toBeUndefined();
+  writeFileSync(join(folder, 'clock.ts'), '// größe\nexport const count: 1 = 2;\n', 'utf16le');
+  expect(await problemAfter('clock.ts')).toMatchObject({
+    line: 2,
+    text: "Type '2' is not assignable to type '1'.",
+  });
 });

@@ -27,8 +27,8 @@ export interface Grading extends Pick<Terms, 'withProgress'> {
   readonly others?: readonly Written[];
 }
 
-/** What `watch` adds to one grading. */
-export type Watching = Pick<Terms, 'first' | 'signal'>;
+/** How a command follows one grading while it runs. */
+export type Watching = Pick<Terms, 'first' | 'onCheck' | 'signal'>;
 
 export interface Grader {
   grade(watching?: Watching): Promise<Result>;

@@ -1,9 +1,10 @@
 /**
- * The compiler beside the run: prints the type error that says most about a learner's file as one line of JSON, or
- * nothing. Started with the folder and the names of the files; see types.ts.
+ * The compiler beside the run, started with a learner's folder. Each line of its input names some files as JSON. It
+ * answers with one line of JSON: the type error that says most about them, or null. See types.ts.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import ts from 'typescript';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { ROOT } from '#start/built.mjs';
@@ -50,14 +51,28 @@ const linesOf = ({ messageText }: ts.Diagnostic): readonly string[] =>
 const reasonOf = (diagnostic: ts.Diagnostic): string =>
   (linesOf(diagnostic).findLast((line) => !line.includes('[brand]')) ?? '').trim();
 
-const firstProblem = (folder: string, files: readonly string[]): TypeProblem | undefined => {
-  const options = readOptions();
-  const roots = files.map((file) => join(folder, file));
+const [folder = ''] = process.argv.slice(2);
+const options = readOptions();
+
+/** Parses each file once, also if a second question needs it. */
+const createHost = (): ts.CompilerHost => {
   const host = ts.createCompilerHost(options);
-  const { readFile } = host;
+  const { getSourceFile } = host;
+  const parsed = new Map<string, ts.SourceFile | undefined>();
+  host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
   // The compiler takes UTF-16 without a mark for UTF-8.
   host.readFile = (path) =>
-    roots.includes(path) ? unmarked(readFileSync(path)).toString() : readFile(path);
+    existsSync(path) ? unmarked(readFileSync(path)).toString() : undefined;
+  host.getSourceFile = (path, ...rest) => {
+    if (!parsed.has(path)) parsed.set(path, getSourceFile(path, ...rest));
+    return parsed.get(path);
+  };
+  return host;
+};
+const host = createHost();
+
+const firstProblem = (files: readonly string[]): TypeProblem | undefined => {
+  const roots = files.map((file) => join(folder, file));
   const program = ts.createProgram(roots, options, host);
   for (const [index, file] of files.entries()) {
     const source = program.getSourceFile(roots[index]!);
@@ -75,6 +90,6 @@ const firstProblem = (folder: string, files: readonly string[]): TypeProblem | u
   return undefined;
 };
 
-const [folder = '', ...files] = process.argv.slice(2);
-const problem = firstProblem(folder, files);
-if (problem) process.stdout.write(`${JSON.stringify(problem)}\n`);
+for await (const line of createInterface(process.stdin)) {
+  console.log(JSON.stringify(firstProblem(JSON.parse(line) as string[]) ?? null));
+}

@@ -1,14 +1,16 @@
 /**
  * Type errors in words. The loader strips types and never reads them; so when something failed, or all
- * passed, the compiler looks at the learner's files in a process of its own, after the verdict was printed.
+ * passed, the compiler looks at the learner's files in a process of its own. The verdict is printed meanwhile.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
+import { text as readAll } from 'node:stream/consumers';
 import { wordsToRun } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import type { Result } from '../../grading/result.ts';
+import type { CheckResult, Result } from '../../grading/result.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { wideLines } from './room.ts';
 import { missingTools } from './tools.ts';
@@ -26,9 +28,16 @@ export interface NoCompiler {
   readonly command: string;
 }
 
+export type TypeFinding = TypeProblem | NoCompiler;
+
 export interface TypeCheck {
-  /** What there is to say; undefined if there is no type error, or the compiler was stopped. */
-  readonly problem: Promise<TypeProblem | NoCompiler | undefined>;
+  /** Starts the compiler at the first failed check, while the other checks still run. */
+  readonly onCheck: (check: CheckResult) => void;
+  /**
+   * The type error in the file that is shown with the failure, or else in any file. undefined: there is none, or the
+   * compiler was stopped. It can be asked once.
+   */
+  problemOf(result: Result): Promise<TypeFinding | undefined>;
   stop(): void;
 }
 
@@ -53,48 +62,78 @@ const stepBack = ({ pid }: ChildProcess): void => {
   }
 };
 
-/**
- * Starts the compiler over the learner's files in that folder. After a failure, over the file that is shown with it.
- */
-export const startTypes = (
-  { files: all }: Lab,
+interface Compiler {
+  readonly input: NodeJS.WritableStream;
+  /** Its last answer, after the end of the input. */
+  readonly answer: Promise<TypeProblem | undefined>;
+}
+
+const startCompiler = async (
   folder: string,
-  { checks }: Result,
+  signal: AbortSignal,
+  isInBackground: boolean,
+): Promise<Compiler> => {
+  // Nobody reads its stacks, and it ends before optimized code would repay its cost.
+  const program = (await wordsToRun(CHILD)).filter((word) => word !== '--enable-source-maps');
+  const child = spawn(process.execPath, ['--no-opt', ...program, folder], {
+    stdio: ['pipe', 'pipe', 'ignore'],
+    signal,
+    killSignal: 'SIGKILL',
+  });
+  if (isInBackground) stepBack(child);
+  const lastAnswer = async (): Promise<TypeProblem | undefined> => {
+    const [text, [code]] = await Promise.all([readAll(child.stdout), once(child, 'close')]);
+    if (code !== 0) return undefined;
+    return (JSON.parse(text.trim().split('\n').at(-1)!) as TypeProblem | null) ?? undefined;
+  };
+  // A compiler that was stopped or could not start has nothing to say.
+  return { input: child.stdin.on('error', () => {}), answer: lastAnswer().catch(() => undefined) };
+};
+
+/** The type check of one grading of that folder. No process starts before it is needed. */
+export const createTypeCheck = (
+  { files }: Lab,
+  folder: string,
   isInBackground = false,
 ): TypeCheck => {
-  const shown = checks.find(({ verdict }) => verdict === 'fail')?.where?.file;
-  const files = (shown !== undefined && all.includes(shown) ? [shown] : all).filter((file) =>
-    existsSync(join(folder, file)),
-  );
-  let isStopped = false;
-  let child: ChildProcess | undefined;
+  const command = missingTools(['@types/node', 'typescript']);
+  const stopped = new AbortController();
   const stop = (): void => {
-    isStopped = true;
-    child?.kill('SIGKILL');
+    process.off('exit', stop);
+    stopped.abort();
   };
-  const compile = async (): Promise<TypeProblem | NoCompiler | undefined> => {
-    const command = missingTools(['@types/node', 'typescript']);
-    if (command !== undefined) return { command };
-    const program = await wordsToRun(CHILD);
-    // Who has no file that could be wrong is not kept waiting for a compiler.
-    if (isStopped || files.length === 0) return undefined;
-    process.once('exit', stop);
-    return new Promise((resolve) => {
-      const compiler = spawn(process.execPath, [...program, folder, ...files], {
-        stdio: ['ignore', 'pipe', 'ignore'],
-      });
-      child = compiler;
-      if (isInBackground) stepBack(compiler);
-      let text = '';
-      compiler.stdout.setEncoding('utf8').on('data', (piece: string) => (text += piece));
-      compiler.on('error', () => resolve(undefined));
-      compiler.on('close', (code) => {
-        process.off('exit', stop);
-        resolve(code === 0 && text !== '' ? (JSON.parse(text) as TypeProblem) : undefined);
-      });
-    });
+  process.once('exit', stop);
+  let compiler: Promise<Compiler> | undefined;
+  let asked = '';
+
+  const filesFor = (failed: CheckResult | undefined): readonly string[] => {
+    const shown = files.filter((file) => file === failed?.where?.file);
+    return (shown.length > 0 ? shown : files).filter((file) => existsSync(join(folder, file)));
   };
-  return { problem: compile(), stop };
+  const ask = async (names: readonly string[]): Promise<Compiler> => {
+    const started = await (compiler ??= startCompiler(folder, stopped.signal, isInBackground));
+    const line = `${JSON.stringify(names)}\n`;
+    if (line !== asked) started.input.write(line);
+    asked = line;
+    return started;
+  };
+
+  return {
+    onCheck(check) {
+      if (check.verdict !== 'fail' || compiler || command !== undefined) return;
+      // `problemOf` throws the same error.
+      ask(filesFor(check)).catch(() => {});
+    },
+    async problemOf({ checks }) {
+      if (command !== undefined) return { command };
+      const names = filesFor(checks.find(({ verdict }) => verdict === 'fail'));
+      if (names.length === 0) return undefined;
+      const { input, answer } = await ask(names);
+      input.end();
+      return answer;
+    },
+    stop,
+  };
 };
 
 const LINES_MAX = 2;
@@ -104,7 +143,7 @@ export const TYPE_ROWS = 2;
 
 /** Where a type error is, and the reason; or why nobody knows. If rows are short, the folder is left out. */
 export const typeLines = (
-  problem: TypeProblem | NoCompiler,
+  problem: TypeFinding,
   pathOf: (file: string) => string,
   paint: Paint,
   rowsMax = Infinity,
