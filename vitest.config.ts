@@ -58,6 +58,7 @@ const project = (name: string, include: string[], exclude: string[] = []) => ({
 const timesFile = process.env['MURMURATION_TEST_TIMES'];
 
 export default defineConfig({
+  root: import.meta.dirname,
   plugins: [plainImports],
   test: {
     projects: [
@@ -65,6 +66,10 @@ export default defineConfig({
       project('system', [SYSTEM], ALONE),
       project('alone', ALONE),
       project('long', [LONG]),
+      // For `npx vitest` with the path of a learner's own test. No script of the kit runs this project.
+      {
+        test: { name: 'mine', root: import.meta.dirname, dir: `${import.meta.dirname}/labs/mine` },
+      },
     ],
     // They end what hangs, after the deadline of a single wait (test/support/deadline.ts). No test fails
     // because a shared machine was slow.

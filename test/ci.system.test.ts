@@ -1,4 +1,5 @@
 /** `.ci/run` with real npm and vitest, in a project that has two small tests in place of the kit's. */
+import { execFileSync } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -45,3 +46,12 @@ it.each(['sytem', 'test 1/4', 'system 5/4', 'system 0/4', 'system 1/4 system 2/4
     expect(await ci(words)).toEqual({ code: 64, out: '', err: expect.stringContaining('usage:') });
   },
 );
+
+it("fails if git tracks a learner's file, and runs no test of a learner", async () => {
+  write(project, 'labs/mine/lab-01/small.test.ts', 'throw new Error();');
+  execFileSync('git', ['init', '--quiet'], { cwd: project });
+  expect((await ci('test check')).code).toBe(0);
+  execFileSync('git', ['add', 'labs'], { cwd: project });
+  const { out } = await ci('test check');
+  expect(out).toMatch(/git rm -r --cached labs\/mine\n[^]*\n2 passed, 1 failed\n$/);
+});

@@ -49,7 +49,7 @@ it('npm builds them before it packs the kit', async () => {
   expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/tsx/) });
 });
 
-it('npm packs nothing that git ignores, except the programs', async () => {
+it('npm packs no lab of a learner, and nothing that git ignores except the programs', async () => {
   const ignored = readFileSync(join(ROOT, '.gitignore'), 'utf8').split('\n').filter(Boolean);
   const names = ignored
     .filter((line) => !line.startsWith('#'))
@@ -59,7 +59,8 @@ it('npm packs nothing that git ignores, except the programs', async () => {
       /^\/|\/.*\//.test(name) ? [name.replace(/^\//, '')] : [name, `labs/alice/${name}`],
     );
   const kept = 'labs/alice/notes.ts';
-  for (const name of [...names, kept]) {
+  const mine = 'labs/mine/lab-01-content-address/content.ts';
+  for (const name of [...names, kept, mine]) {
     mkdirSync(dirname(join(clone, name)), { recursive: true });
     writeFileSync(join(clone, name), '');
   }
@@ -70,5 +71,6 @@ it('npm packs nothing that git ignores, except the programs', async () => {
 
   const { names: files } = await pack(clone, '--dry-run', '--ignore-scripts');
   expect(files).toContain(kept);
+  expect([...known, ...files]).not.toContain(mine);
   expect(files.filter((name) => known.includes(name))).toEqual(['dist/file.ts']);
 });

@@ -1,4 +1,7 @@
-/** The files of a clone and of the package, found without git and npm. Paths begin at the root. */
+/**
+ * The files of a clone and of the package, found without git and npm. A learner's files are left out.
+ * Paths begin at the root.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
@@ -15,9 +18,11 @@ const patternOf = (glob: string): RegExp => {
 /** What macOS, editors and merges leave behind. npm never packs it. */
 const LITTER = ['.DS_Store', '._*', '.*.swp', '*.orig'];
 
-const IGNORED = [...LITTER, ...textOf('.gitignore').match(/^[^#\n].*?(?=\/?$)/gm)!].map((line) =>
-  patternOf(line.includes('/') ? line.replace(/^\//, '') : `**/${line}`),
-);
+const IGNORED = [
+  ...LITTER,
+  'labs/mine',
+  ...textOf('.gitignore').match(/^[^#\n].*?(?=\/?$)/gm)!,
+].map((line) => patternOf(line.includes('/') ? line.replace(/^\//, '') : `**/${line}`));
 
 /** Other folders at the top belong to the owner of the clone: submissions, marks, data directories. */
 const OF_KIT =

@@ -88,9 +88,15 @@ export const repository = (): string => {
   const folder = temporary();
   const git = (cwd: string, ...words: readonly string[]): string =>
     execFileSync('git', words, { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 });
-  const names = git(ROOT, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split(
-    '\0',
-  );
+  const names = git(
+    ROOT,
+    'ls-files',
+    '-z',
+    '--cached',
+    '--others',
+    '--exclude-standard',
+    ':!labs/mine',
+  ).split('\0');
   for (const name of names.filter((each) => each !== '' && existsSync(join(ROOT, each)))) {
     cpSync(join(ROOT, name), join(folder, name));
   }

@@ -10,7 +10,10 @@ import { ROOT } from '#test/support/command.ts';
 
 /** A clone with the files that git knows here, as they are now, and what a teacher may have added. */
 export const cloneOf = (root: string, without: RegExp): void => {
-  const files = execFileSync('git', ['ls-files', '-z'], { cwd: ROOT, encoding: 'utf8' })
+  const files = execFileSync('git', ['ls-files', '-z', ':!labs/mine'], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  })
     .split('\0')
     .filter((file) => file !== '' && !without.test(file))
     .filter((file) => existsSync(join(ROOT, file)));

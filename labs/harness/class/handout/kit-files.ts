@@ -28,6 +28,9 @@ const PARTS = [
   'vitest.config.ts',
 ];
 
+/** The teacher's own work on the labs, which git may know. */
+const MINE = 'labs/mine/';
+
 /**
  * Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers.
  */
@@ -39,7 +42,7 @@ const WITHOUT = [
   'labs/harness/class/handout/',
   'labs/harness/class/report/',
   'labs/harness/matrix/',
-  'labs/mine/',
+  MINE,
   'modules/manual/benchmarks.md',
   'modules/manual/development.md',
   'modules/teaching.md',
@@ -129,4 +132,4 @@ const GRADER = ['labs', 'reference', 'package-lock.json', 'package.json', 'tscon
 
 /** The files of an autograder: no solutions, tests or pages. Throws Fault `usage` like `kitFiles`. */
 export const graderFiles = (root: string): readonly string[] =>
-  knownFiles(root, GRADER).filter((path) => !path.endsWith('.md'));
+  knownFiles(root, GRADER).filter((path) => !path.endsWith('.md') && !path.startsWith(MINE));

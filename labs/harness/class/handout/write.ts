@@ -71,8 +71,6 @@ export const writeKit = async (
     }
   }
   write('package.json', manifestFor(readFileSync(join(root, 'package.json'), 'utf8')));
-  // Students commit their work.
-  write('.gitignore', readFileSync(join(root, '.gitignore'), 'utf8').replace('labs/mine/\n', ''));
   const teachers = readFileSync(join(root, TEACHERS), 'utf8');
   write(TEACHERS, teachers.replace(/= \{[^]*\};/, '= {};'));
   write('.github/workflows/grade.yml', own(root, 'grade.yml'));

@@ -1,0 +1,17 @@
+/** A teacher who solves the labs commits that work too. Nobody else gets it. */
+import { execFileSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { graderFiles, kitFiles } from '#labs/harness/class/handout/kit-files.ts';
+import { temporary } from '#test/support/command.ts';
+import { write } from './clone.ts';
+
+it('neither a handout nor an autograder takes in labs/mine', () => {
+  const root = temporary();
+  const files = ['labs/cli.ts', 'package.json'];
+  for (const file of [...files, 'labs/mine/lab-01/content.ts']) write(root, file, '');
+  execFileSync('git', ['init', '--quiet'], { cwd: root });
+  execFileSync('git', ['add', '.'], { cwd: root });
+  write(root, 'labs/mine/lab-02/frames.ts', '');
+  expect(kitFiles(root)).toEqual({ files, unknown: [], withheld: [] });
+  expect(graderFiles(root)).toEqual(files);
+});
