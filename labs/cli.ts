@@ -4,6 +4,7 @@ import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { addPrograms } from './harness/commands/chapter-programs.ts';
 import { optionSpec } from './harness/commands/grammar.ts';
+import { labDefaults } from './harness/commands/last-lab.ts';
 import { withLabOfFile } from './harness/commands/open-file.ts';
 import { readRequest } from './harness/commands/request.ts';
 import { openContext } from './harness/context/open.ts';
@@ -23,7 +24,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 const main = async (): Promise<number> => {
   try {
     await refuseDashes(['lab', ...typed], process.env, optionSpec);
-    const request = readRequest(withLabOfFile(typed, context.places));
+    const request = readRequest(withLabOfFile(typed, context.places), labDefaults(context));
     // These have processes to end in order, and listen to the signals themselves.
     const isOrderly =
       request.isPlayed || request.isStaying || ['graft', 'versus'].includes(request.action);

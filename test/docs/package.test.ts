@@ -29,6 +29,5 @@ it('the package has a script for each program that the code starts', () => {
     .filter((text) => /\bwordsToRun\(|\bimportProgram\b|\bcreateActor\(/.test(text))
     .flatMap((text) => text.match(/(?<=')(?:labs|reference)\/[^'*]+\.ts(?=')/g) ?? []);
   expect(started.length).toBeGreaterThan(0);
-  const command = 'labs/harness/course/command.ts';
-  expect([...new Set([...started, command])].sort()).toEqual([...PROGRAMS].sort());
+  expect([...new Set(started)].sort()).toEqual([...PROGRAMS].sort());
 });

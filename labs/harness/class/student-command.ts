@@ -21,6 +21,7 @@ import { shown } from '../context/places.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import { signalsHandled } from '../context/signals.ts';
 import { remember } from '../commands/grade-lab.ts';
+import { fingerprintOf } from '../commands/progress.ts';
 import { reasonOf } from '../commands/reason.ts';
 import { noteUpgrade } from '../commands/upgrade.ts';
 import { findSandbox } from '../grading/sandbox.ts';
@@ -119,6 +120,7 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
   const asked = { labs, of, as: values.get('as') };
   if (of === undefined) for (const line of classNotes(context)) context.note(line);
   const terms = await termsOf(asked, context);
+  const fingerprints = labs.map((lab) => fingerprintOf(context.places, lab));
   const sandbox = await findSandbox();
   if (of !== undefined) context.note(`this code ${sandbox.words}`);
   const files = createReports(reports);
@@ -147,7 +149,7 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
   if (of === undefined && asked.as === undefined) {
     for (const [place, lab] of terms.labs.entries()) {
       if (terms.folderOf(lab) === undefined) continue;
-      remember(lab, grade.labs[place]!, context);
+      remember(lab, grade.labs[place]!, context, undefined, fingerprints[place]);
       noteUpgrade(lab, grade.labs[place]!, context);
     }
   }

@@ -35,7 +35,8 @@ import {
   type Paint,
 } from '../context/layout.ts';
 import { subjectOf } from '../context/places.ts';
-import { CAPSTONE, statusOf } from './map.ts';
+import { CAPSTONE } from './next-step.ts';
+import { progressOf, statusOf } from './progress.ts';
 import type { LabRequest } from './request.ts';
 import { editionOfCapstone, passKeptLines } from './upgrade.ts';
 
@@ -59,7 +60,7 @@ const chosenBy = (
   { places, state }: CommandContext,
 ): readonly Naming[] => {
   const isReady = (lab: Lab): boolean =>
-    of !== undefined || statusOf(state.progress(lab.name)) === 'yours';
+    of !== undefined || statusOf(progressOf(lab, { places, state })) === 'yours';
   return labs
     .filter((lab) => (only ? only.includes(lab) : isReady(lab) && !without.includes(lab)))
     .map((lab) => {
@@ -69,20 +70,19 @@ const chosenBy = (
     });
 };
 
-/** Labs that were begun and do not take part, because a check failed when they were last graded. */
+/** Labs that were begun and do not take part, because they have not passed here. */
 const leftOut = (
   labs: readonly Lab[],
   { of, only, without }: LabRequest,
-  { state }: CommandContext,
+  context: CommandContext,
 ) =>
   of !== undefined || only
     ? []
     : labs.flatMap((lab) => {
-        const progress = state.progress(lab.name);
-        const { points = 0, pointsMax = 0 } = progress;
-        return statusOf(progress) === 'begun' && !without.includes(lab)
-          ? [{ lab, points, pointsMax }]
-          : [];
+        const progress = progressOf(lab, context);
+        const { points = 0, pointsMax = 0, isUngraded } = progress;
+        const reason = isUngraded ? 'is not graded here' : `has ${points} of ${pointsMax} points`;
+        return statusOf(progress) === 'begun' && !without.includes(lab) ? [{ lab, reason }] : [];
       });
 
 // --- The report -----------------------------------------------------------------------------------------
@@ -171,13 +171,8 @@ export const capstone = async (
   }
   tell(paint.strong(`capstone  seed ${seed}`), ...field('yours', layersOf(chosen)));
 
-  for (const { lab, points, pointsMax } of leftOut(labs, request, context)) {
-    tell(
-      ...field(
-        'reference',
-        `${lab.layer}, because lab ${lab.number} has ${points} of ${pointsMax} points`,
-      ),
-    );
+  for (const { lab, reason } of leftOut(labs, request, context)) {
+    tell(...field('reference', `${lab.layer}, because lab ${lab.number} ${reason}`));
   }
 
   const outcomes: StageOutcome[] = [];

@@ -15,7 +15,7 @@ import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.t
 import { counted, hanging, nextLine } from '../context/layout.ts';
 import { EXAMPLE_TEST, isTestFile } from '../context/own-tests.ts';
 import { shown, type Places } from '../context/places.ts';
-import { SEED_FILE } from '../context/seed.ts';
+import { keepSeed, SEED_FILE, seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
 import { SCHEDULES_FILE } from '../world/schedules-file.ts';
 import { findExact, findSpelled } from '../grading/spelling.ts';
@@ -76,6 +76,21 @@ export const restoreMissing = (places: Places, lab: Lab): string | undefined => 
     : `${shown(places, folder)} had no ${missing.join(', ')}: restored from the stub`;
 };
 
+/** Makes the files for the answers to these questions. A learner may answer and commit them before any grading. */
+export const keepQuestions = (
+  lab: Lab,
+  ownSeed: string,
+  { places, note }: CommandContext,
+): void => {
+  try {
+    if (!existsSync(places.learners(lab))) note(restoreMissing(places, lab)!);
+  } catch {
+    // Questions can be read where nothing can be written.
+    return;
+  }
+  if (seedIn(places.learners(lab)) === undefined) keepSeed(places.learners(lab), ownSeed, note);
+};
+
 /**
  * Adds the example test to a folder that was begun without it. It does so once, so an example that the learner deletes
  * stays away. A new folder gets it from `restoreMissing`.
@@ -133,6 +148,7 @@ const swapped = ({
   points = 0,
   passed = false,
   code,
+  files,
   edition,
   earlier,
   aside = {},
@@ -141,11 +157,12 @@ const swapped = ({
   points: 0,
   passed: false,
   problem: '',
+  files: undefined,
   edition: undefined,
   earlier: undefined,
   lastGrading: undefined,
   ...aside,
-  aside: { verdicts, points, passed, edition, earlier, ...(code !== undefined && { code }) },
+  aside: { verdicts, points, passed, files, edition, earlier, ...(code !== undefined && { code }) },
 });
 
 /** Back to the stub; the learner's files go to the attic first. */

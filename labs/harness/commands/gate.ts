@@ -12,7 +12,7 @@ import { exitCodeOf, type CheckResult, type Result, type Where } from '../gradin
 import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
 import type { FolderSubject } from '../context/places.ts';
-import { gateName } from './map.ts';
+import { gateName } from './next-step.ts';
 import { reasonOf } from './reason.ts';
 import { editionOfGate, noteUpgrade, passKeptLines } from './upgrade.ts';
 import { whereText } from '../naming.ts';

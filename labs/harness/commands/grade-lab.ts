@@ -19,7 +19,8 @@ import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
 import { signalsHandled } from '../context/signals.ts';
 import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
 import { lastGradingOf } from './last-grading.ts';
-import { afterPass } from './map.ts';
+import { afterPass } from './next-step.ts';
+import { fingerprintOf, hasWork } from './progress.ts';
 import { reasonOf } from './reason.ts';
 import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
 import { rowsOf, screenRows } from './verdict/room.ts';
@@ -41,12 +42,15 @@ export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defe
 /**
  * Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were, and so
  * does a check that was graded `alone`.
+ *
+ * @param files the fingerprint from before the grading, because a learner may save meanwhile
  */
 export const remember = (
   lab: Lab,
   result: Result,
   context: CommandContext,
   alone?: string,
+  files = fingerprintOf(context.places, lab),
 ): void => {
   const { state } = context;
   const { checks, points, pointsMax, code, problem } = result;
@@ -61,9 +65,17 @@ export const remember = (
   const turns = Object.values(labs).map(({ turn = 0 }) => turn);
   // A gate grades all labs again, and that is no work on them.
   const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
+  if (worked && hasWork(context.places, lab)) state.workOn(lab.name);
   const earlier = earlierOf(lab, before, result);
   if (problem) {
-    state.update(lab.name, { problem: problem.reason, code, earlier, lastGrading, ...worked });
+    state.update(lab.name, {
+      problem: problem.reason,
+      code,
+      files,
+      earlier,
+      lastGrading,
+      ...worked,
+    });
     return;
   }
   state.update(lab.name, {
@@ -71,6 +83,7 @@ export const remember = (
     points,
     pointsMax,
     code,
+    files,
     edition: editionOf(lab.name),
     earlier,
     lastGrading,
@@ -105,7 +118,11 @@ const readingLines = (lab: Lab, places: Places): string[] => {
 
 const notesOf = (grading: Grading, result: Result, context: CommandContext): string[] => {
   const { lab, subject, check } = grading;
-  if (check === undefined && isPass(result)) return readingLines(lab, context.places);
+  if (check === undefined && isPass(result)) {
+    const hasDiff = subject.name === 'mine' && existsSync(context.places.solution(lab));
+    const diff = field('compare', `your code with the solution: npm run lab ${lab.number} diff`);
+    return [...(hasDiff ? diff : []), ...readingLines(lab, context.places)];
+  }
   if (subject.name === 'mine') return upgradeLines(lab, result, context);
   return mayAnswerOthers(grading, result) ? field('answers', OTHERS) : [];
 };
@@ -174,9 +191,10 @@ export const gradeOnce = async (
     if (changed !== undefined) context.note(changed);
     keepSeed(context.places.learners(grading.lab), grading.ownSeed, context.note);
   }
+  const files = mine ? fingerprintOf(context.places, grading.lab) : undefined;
   const result = await grader.grade(watching);
   await signalsHandled();
-  if (mine) remember(grading.lab, result, context, grading.check);
+  if (mine) remember(grading.lab, result, context, grading.check, files);
   if (competes(grading, result)) keepBest(grading.lab, result, context.state);
   return result;
 };

@@ -5,22 +5,25 @@ import type { OptionSpec } from '#reference/terminal/words.ts';
 /** The labs of the kit for which `html` draws something. */
 export const DRAWN_LABS = '03, 05, 07 to 13 and 15';
 
+/** A learner needs these every day. The help begins with them. */
+export const DAILY: readonly string[] = ['watch', 'hint', 'case', 'read'];
+
 /** Every word of the command. */
 export const optionSpec: OptionSpec = {
+  watch: { summary: 'grades at every save, with keys for a hint and the next lab' },
+  hint: { summary: 'shows the next hint; `hint 07.4`: for that check' },
+  case: {
+    summary:
+      'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
+  },
   read: {
     summary: 'opens the course as a book in the browser; `07 read`: at the chapter of that lab',
     mayBeValue: true,
   },
-  watch: { summary: 'grades again at every save, the red check first' },
-  hint: { summary: 'shows the next hint; `hint 07.4`: for that check' },
   all: {
     summary:
       'shows the long verdict, with a row for each check; `hint all`: the general hints of a check',
     mayBeValue: true,
-  },
-  case: {
-    summary:
-      'shows the questions for answers.ts; `case 07.14 ann`: all events of one node in that case',
   },
   test: {
     summary:

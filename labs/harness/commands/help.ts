@@ -1,10 +1,10 @@
 /** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out what lab 01 lacks. */
-import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
+import type { OptionSpec, Word } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
-import { optionSpec } from './grammar.ts';
+import { DAILY, optionSpec } from './grammar.ts';
 
 const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
   const { checks, own, versus } = await lab.checkpoint();
@@ -19,23 +19,34 @@ const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
   return Object.fromEntries(Object.entries(optionSpec).filter(([word]) => !lacking.has(word)));
 };
 
+const rowsOf = (words: readonly (readonly [string, Word])[]): string[] => {
+  const names = words.map(([word, { value }]) => (value === undefined ? word : `${word} ${value}`));
+  const width = Math.max(...names.map(({ length }) => length));
+  return words.flatMap(([, { summary }], index) =>
+    hanging(`  ${names[index]!.padEnd(width)}  `, summary),
+  );
+};
+
 /** Prints the help, and gives the exit code. */
 export const help = async (lab: Lab | undefined, { say }: CommandContext): Promise<number> => {
-  const words = describeWords(lab ? await wordsFor(lab) : optionSpec);
-  const column = words[0]!.indexOf(Object.values(optionSpec)[0]!.summary);
+  const words = Object.entries(lab ? await wordsFor(lab) : optionSpec);
   say(
     ...hanging(
       '',
-      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Without a lab, it shows the map of the course.',
+      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Alone, it shows the map of the course. A word without a lab means the lab that you worked on last.',
     ),
     '',
-    ...words.flatMap((line) => hanging(line.slice(0, column), line.slice(column))),
+    'Every day:',
+    ...rowsOf(words.filter(([word]) => DAILY.includes(word))),
+    '',
+    'More:',
+    ...rowsOf(words.filter(([word]) => !DAILY.includes(word))),
     '',
     ...field(
       'exit',
       '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
     ),
-    nextLine('npm run lab'),
+    nextLine(lab ? `npm run lab ${lab.number} watch` : 'npm run lab watch'),
   );
   return 0;
 };

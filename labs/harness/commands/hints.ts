@@ -40,13 +40,14 @@ const showRung = (
   name: string,
   hints: readonly string[],
   { state, say }: CommandContext,
+  withEarlier: boolean,
 ): boolean => {
   const counts = state.progress(lab.name).hints;
   const shownBefore = Math.min(counts?.[name] ?? 0, hints.length);
   const rung = Math.min(shownBefore + 1, hints.length);
   state.update(lab.name, { hints: { ...counts, [name]: rung } });
   // After the last one all are shown again: a person who asks once more has lost one of them.
-  const first = shownBefore === hints.length ? 1 : rung;
+  const first = withEarlier || shownBefore === hints.length ? 1 : rung;
   for (let number = first; number <= rung; number += 1) {
     const lines = hints[number - 1]!.split('\n');
     const label = `hint ${number}/${hints.length}`;
@@ -81,14 +82,17 @@ const leftLines = (lab: Lab, { places }: CommandContext): string[] => {
 };
 
 /**
- * Shows the next hint for that check, or for the one that the last grading showed. It is about the failure if that has
- * hints of its own, unless the learner `wantsGeneral` ones.
+ * `specific`: the hints about the failure, if it has any. `general`: those of its check. `both`: the first, then the
+ * second, each time with the hints so far, because a screen keeps none of them.
  */
+type Ladder = 'specific' | 'general' | 'both';
+
+/** Shows the next hint for that check, or for the one that the last grading showed. */
 export const hint = async (
   lab: Lab,
   wanted: string | undefined,
   context: CommandContext,
-  wantsGeneral = false,
+  ladder: Ladder = 'specific',
 ): Promise<number> => {
   const { state, say, paint } = context;
   const checkpoint = await lab.checkpoint();
@@ -111,13 +115,26 @@ export const hint = async (
   }
   const { id, law } = check;
   const outcome = progress.lastGrading?.outcomes?.[id];
-  const known = outcome && !wantsGeneral ? hintsForFailure(checkpoint, id, outcome) : undefined;
-  const title = (known && (outcome?.headline ?? outcome?.reason)) ?? law;
-  say(paint.strong(hanging(`${id}  `, title, 4).join('\n')));
-  const isLast = showRung(lab, known ? `${id} ${known.key}` : id, (known ?? check).hints, context);
+  const specific =
+    outcome && ladder !== 'general' ? hintsForFailure(checkpoint, id, outcome) : undefined;
+  const name = `${id} ${specific?.key}`;
+  const isBoth = ladder === 'both';
+  const sayTitle = (title: string): void =>
+    say(paint.strong(hanging(`${id}  `, title, 4).join('\n')));
+  let isLast = false;
+  if (specific) {
+    sayTitle(outcome?.headline ?? outcome?.reason ?? law);
+    isLast = showRung(lab, name, specific.hints, context, isBoth);
+  }
+  const isGeneral = !specific || (isBoth && (progress.hints?.[name] ?? 0) >= specific.hints.length);
+  if (isGeneral) {
+    sayTitle(law);
+    isLast = showRung(lab, id, check.hints, context, isBoth);
+  }
   say(...whereLines(lab, check, outcome, context));
-  if (isLast && known) say(...field('more', `general hints: ${again} hint ${id} all`));
-  if (isLast && !known) say(...leftLines(lab, context));
+  const more = isBoth ? 'press h again' : `${again} hint ${id} all`;
+  if (isLast && !isGeneral) say(...field('more', `general hints: ${more}`));
+  if (isLast && isGeneral) say(...leftLines(lab, context));
   say(nextLine(again));
   return 0;
 };

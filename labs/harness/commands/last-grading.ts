@@ -12,7 +12,9 @@ import type { CheckResult, Result } from '../grading/result.ts';
 /** A short hash of the code in a folder, without tests; empty if it cannot be read. It needs no bundler. */
 export const hashOfFiles = (folder: string): string => {
   try {
-    const names = filesIn(folder).filter((name) => name.endsWith('.ts') && !isTestFile(name));
+    const names = filesIn(folder).filter(
+      (name) => /\.[cm]?[jt]sx?$/.test(name) && !isTestFile(name),
+    );
     const hash = createHash('sha256');
     for (const name of names) hash.update(name).update(readFileSync(join(folder, name)));
     return hash.digest('hex').slice(0, 8);

@@ -16,7 +16,7 @@ import { isOfNode } from '../graft/layer-labs.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import { bundleMine } from '../own-node/bundling.ts';
 import { loadLayers } from '../own-node/loading.ts';
-import { statusOf } from './map.ts';
+import { progressOf, statusOf } from './progress.ts';
 import { labOf } from './request.ts';
 
 const objectionTo = (lab: Lab): string | undefined => {
@@ -40,8 +40,8 @@ const notPassed = (labs: readonly Lab[], consequence: string): string | undefine
 };
 
 /** Throws Fault `usage` if a named lab cannot run in a node. */
-const choose = (names: string, { state }: Pick<CommandContext, 'state'>): Choice => {
-  const status = (lab: Lab): string => statusOf(state.progress(lab.name));
+const choose = (names: string, context: CommandContext): Choice => {
+  const status = (lab: Lab): string => statusOf(progressOf(lab, context));
   const possible = LABS.filter((lab) => objectionTo(lab) === undefined);
   if (names === 'mine') {
     const begun = possible.filter((lab) => status(lab) === 'begun');

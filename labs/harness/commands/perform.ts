@@ -16,6 +16,8 @@ import { editorVariables } from '../grading/editor-debugger.ts';
 import { hasGraft, isLayer, makesLayers } from '../graft/layer-labs.ts';
 import type { LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
+import type { Grading } from './verdict/grader.ts';
+import type { Watched } from './watch/regrading.ts';
 
 /** The learner's other labs, if they were asked for; says whose layers are in place. */
 const othersFor = async (
@@ -33,9 +35,12 @@ const othersFor = async (
   return others;
 };
 
-const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Promise<number> => {
-  const { gradeLab } = await import('./grade-lab.ts');
-  const { openGrader } = await import('./verdict/open-grader.ts');
+/** What `grade`, `debug` and `watch` grade. */
+const prepare = async (
+  lab: Lab,
+  request: LabRequest,
+  context: CommandContext,
+): Promise<Grading> => {
   const others = await othersFor(lab, request, context);
   const written = others.map(({ lab, subject: { folder } }) => ({ lab, folder }));
   const { check, all, seed, withMine } = request;
@@ -47,21 +52,29 @@ const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Pr
   const runWords =
     (seed === undefined ? '' : ` seed ${quoted(seed)}`) + (withMine ? ' with mine' : '');
   const opened = await openGrading(lab, request, context);
-  const grading = { ...opened, others: written, all, runWords, ...one };
+  if (opened.subject.name === 'mine' && !request.json && request.form === undefined) {
+    (await import('./files.ts')).addExample(lab, context);
+  }
+  return { ...opened, others: written, all, runWords, ...one };
+};
+
+const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Promise<number> => {
+  const { gradeLab } = await import('./grade-lab.ts');
+  const { openGrader } = await import('./verdict/open-grader.ts');
+  const grading = await prepare(lab, request, context);
   const { form, to } = request;
   if (form !== undefined) {
     const { drawGraded } = await import('./picture.ts');
     return drawGraded(grading, { form, to }, context);
   }
-  if (grading.subject.name === 'mine' && !request.json) {
-    (await import('./files.ts')).addExample(lab, context);
-  }
   if (grading.debug && !editorVariables())
     context.note('the inspector waits: open chrome://inspect, or attach your editor');
-  if (request.action !== 'watch') return gradeLab(grading, context, request.json, openGrader);
-  const { watch } = await import('./watch.ts');
-  const subject = withFolder(grading.subject, 'watch');
-  return watch({ ...grading, subject }, context, openGrader);
+  return gradeLab(grading, context, request.json, openGrader);
+};
+
+const prepareWatch = async (request: LabRequest, context: CommandContext): Promise<Watched> => {
+  const grading = await prepare(request.lab!, request, context);
+  return { ...grading, subject: withFolder(grading.subject, 'watch') };
 };
 
 const replay = async (request: LabRequest, context: CommandContext): Promise<number> => {
@@ -131,7 +144,7 @@ const versus = async (
   { state }: CommandContext,
 ): Promise<number> => {
   const { versus } = await import('../versus/versus.ts');
-  const { afterPass } = await import('./map.ts');
+  const { afterPass } = await import('./next-step.ts');
   const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : undefined;
   return versus({ lab, subject }, seed, next);
 };
@@ -200,6 +213,8 @@ const performOn = async (
   const { action, of, check } = request;
   const subject = (): Subject => subjectOf(context.places, lab, of);
   switch (action) {
+    case 'watch':
+      return (await import('./watch/watch.ts')).watch(request, context, prepareWatch);
     case 'reset':
       return (await import('./files.ts')).reset(lab, context);
     case 'undo':
@@ -207,7 +222,12 @@ const performOn = async (
     case 'diff':
       return (await import('./diff.ts')).diff(lab, withFolder(subject(), action), context);
     case 'hint':
-      return (await import('./hints.ts')).hint(lab, check, context, request.all);
+      return (await import('./hints.ts')).hint(
+        lab,
+        check,
+        context,
+        request.all ? 'general' : 'specific',
+      );
     case 'play':
       return (await import('./play.ts')).play(
         await openGrading(lab, request, context),
@@ -219,6 +239,8 @@ const performOn = async (
       const grading = await openGrading(lab, request, context);
       const changed = grading.subject.name === 'mine' && changeNote(context, lab, grading.ownSeed);
       if (changed) context.note(changed);
+      if (grading.subject.name === 'mine')
+        (await import('./files.ts')).keepQuestions(lab, grading.ownSeed, context);
       return showCase(grading, request, context);
     }
     case 'give-up':
@@ -235,10 +257,17 @@ const performOn = async (
 /** The commands that ask the learner's questions. */
 const ASKING: readonly LabAction[] = ['grade', 'watch', 'case', 'gate', 'replay'];
 
+/** After one of these commands, its lab is the one that the learner worked on last. */
+const WORKING: readonly LabAction[] = ['grade', 'watch', 'debug', 'hint', 'case', 'test', 'play'];
+
 /** Does it, and gives the exit code. */
 export const perform = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { action, lab, phase, json, of, as, to } = request;
   if (action === 'help') return (await import('./help.ts')).help(lab, context);
+  if (request.whyLab !== undefined) {
+    for (const line of hanging('', `lab ${lab!.number}, because ${request.whyLab}`))
+      context.note(line);
+  }
   if (to !== undefined) (await import('#reference/picture/show.ts')).checkPlace(to);
   if (action === 'name') return (await import('./name.ts')).name(request.name!, context);
   if (ASKING.includes(action) && of === undefined && as === undefined) {
@@ -247,6 +276,9 @@ export const perform = async (request: LabRequest, context: CommandContext): Pro
   if (lab && lab.number !== ownNumberOf(lab)) {
     const note = `Lab ${ownNumberOf(lab)} is another lab in this kit. In commands from pages and hints, name this one: ${lab.name}`;
     for (const line of hanging('', note)) context.note(line);
+  }
+  if (lab && WORKING.includes(action) && of === undefined && as === undefined) {
+    context.state.workOn(lab.name);
   }
   if (action === 'read') return (await import('./read.ts')).read(lab, context);
   if (action === 'replay') return replay(request, context);

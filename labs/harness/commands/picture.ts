@@ -186,6 +186,19 @@ const otherFailureLines = (
     : [];
 };
 
+/** Draws the first failure of a result that has a picture, or else an example. */
+export const drawResult = async (
+  result: Result,
+  grading: Grading,
+  wish: Wish,
+  context: CommandContext,
+): Promise<void> => {
+  const scene = await sceneOf(result, grading, wish.form);
+  const holds = await draw(scene, grading, wish, context);
+  if (wish.form !== 'html') return;
+  for (const line of otherFailureLines(result, scene, holds)) context.say(line);
+};
+
 /** Grades, and draws a run; a page comes with the usual words. The exit code is that of the result. */
 export const drawGraded = async (
   grading: Grading,
@@ -199,10 +212,8 @@ export const drawGraded = async (
     const result = await gradeOnce(grader, grading, context);
     const lines = form === 'html' ? linesOf(grading, result, context, false) : [];
     if (lines.length > 0) context.say(...lines.slice(0, -1));
-    const scene = await sceneOf(result, grading, form);
-    const holds = await draw(scene, grading, wish, context);
-    if (lines.length > 0)
-      context.say(...otherFailureLines(result, scene, holds), ...lines.slice(-1));
+    await drawResult(result, grading, wish, context);
+    if (lines.length > 0) context.say(...lines.slice(-1));
     return exitCodeOf(result);
   } finally {
     await grader.close();

@@ -20,11 +20,15 @@ const forCourseFolder = (part: Part): Part => {
   return { ...part, pages };
 };
 
-/** The book is written again each time, so it is never older than the kit. */
-export const read = async (
-  lab: Lab | undefined,
+/**
+ * Opens the book at the page with that path from the kit's root, or else at its beginning. It is written again each
+ * time, so it is never older than the kit.
+ */
+export const openBook = async (
   { places, say }: CommandContext,
-): Promise<number> => {
+  page: string | undefined,
+  anchor = '',
+): Promise<void> => {
   const contents = readContents(places.root);
   const parts = places.course === places.root ? contents : contents.map(forCourseFolder);
   const { files } = await makeBook(places.root, parts);
@@ -32,13 +36,18 @@ export const read = async (
   makeStateFolder(places.state);
   writeFiles(folder, files);
 
-  const chapter = parts.flatMap(({ pages }) => pages).find(({ path }) => path === lab?.chapter);
-  const file = join(folder, chapter?.url ?? 'index.html');
-  await openInBrowser(file);
+  const found = parts.flatMap(({ pages }) => pages).find(({ path }) => path === page);
+  const file = join(folder, found?.url ?? 'index.html');
+  const address = pathToFileURL(file).href + anchor;
+  await openInBrowser(anchor === '' ? file : address);
   say(
-    fieldLine('page', pathToFileURL(file).href),
+    fieldLine('page', address),
     ...field('note', 'if no browser shows it, paste this address into one'),
-    nextLine(lab ? `npm run lab ${lab.number}` : 'npm run lab'),
   );
+};
+
+export const read = async (lab: Lab | undefined, context: CommandContext): Promise<number> => {
+  await openBook(context, lab?.chapter);
+  context.say(nextLine(lab ? `npm run lab ${lab.number}` : 'npm run lab'));
   return EXIT.ok;
 };

@@ -1,6 +1,7 @@
 /** Reads the words after `npm run lab` into a request, by the tables of `grammar.ts`, or refuses them with a reason. */
 import { Fault } from '#contracts/faults.ts';
 import { wantsJson } from '#reference/terminal/envelope.ts';
+import { quoted } from '#reference/terminal/text.ts';
 import {
   listed,
   nearest,
@@ -23,6 +24,8 @@ import { ACTIONS, FORMS, optionSpec, type LabAction, type PictureForm } from './
 export interface LabRequest {
   readonly action: LabAction;
   readonly lab: Lab | undefined;
+  /** Why it is this lab, if none was typed. */
+  readonly whyLab?: string;
   /** The one check that is meant. */
   readonly check: string | undefined;
   /** The node whose events are wanted. */
@@ -57,6 +60,16 @@ export interface LabRequest {
   /** What follows `graft`, which reads its own words. */
   readonly words: readonly string[];
 }
+
+/** Labs for a command that needs one and names none. */
+export interface LabDefaults {
+  /** The lab that the learner worked on last. */
+  last(): Lab | undefined;
+  /** The lab with which their course begins. */
+  first(): Lab;
+}
+
+const NEW_LEARNER: LabDefaults = { last: () => undefined, first: () => LABS[0]! };
 
 type Values = ParsedArgs['values'];
 
@@ -145,7 +158,9 @@ const actionOf = ({ values, rest }: ParsedArgs): LabAction => {
   if (typed.join() === 'watch,test') return 'test';
   if (typed.length > 1)
     throw usage(`"${typed[0]}" and "${typed[1]}" are two commands: type only one of them`);
-  return typed[0] ?? (rest.length === 0 ? 'map' : 'grade');
+  const isMap =
+    rest.length === 0 && [...values.keys()].every((word) => ['json', 'envelope'].includes(word));
+  return typed[0] ?? (isMap ? 'map' : 'grade');
 };
 
 /** What to type in place of a word that the capstone does not have. */
@@ -194,18 +209,15 @@ const readOperands = (
   return { lab: labIn(action, names, check), check, who };
 };
 
-const needsLab = (word: string): Fault =>
-  usage(`"${word}" needs a lab: type ${LABS[0]!.number} ${word}`);
-
 /** Words that choose what is run. An action that runs nothing of that kind can do without them. */
 const CHOOSING = ['of', 'as', 'with', 'without', 'seed'];
 
 /** Actions that write the learner's own files or progress, whatever the words say. */
 const WRITING: readonly LabAction[] = ['reset', 'undo', 'give-up', 'name'];
 
-/** The words that the action takes. Others get a warning or are refused. A missing lab is refused. */
+/** The words that the action takes. Others get a warning or are refused. */
 const wordsFor = (action: LabAction, lab: Lab | undefined, args: ParsedArgs): Values => {
-  const { takes, words, whyNoLab } = ACTIONS[action];
+  const { words, whyNoLab } = ACTIONS[action];
   const idle = wordsBesides(args, [
     action,
     ...words,
@@ -213,17 +225,33 @@ const wordsFor = (action: LabAction, lab: Lab | undefined, args: ParsedArgs): Va
   ]);
   if (idle.includes('stay')) throw usage('"stay" goes only with the capstone: type capstone stay');
   for (const word of idle) {
-    if (action === 'map') throw needsLab(word);
     if (WRITING.includes(action) || !CHOOSING.includes(word)) {
       throw usage(`"${word}" does not go with "${action}"`);
     }
   }
   if (lab && whyNoLab !== undefined) throw usage(`${whyNoLab}: leave out the lab`);
-  if (!lab && takes.includes('lab')) throw needsLab(action);
-  if (!lab && action === 'test' && words.some((word) => args.values.has(word))) {
-    throw usage(`"test" with "of" or "watch" needs a lab, such as ${LABS[0]!.number}`);
-  }
   return withoutIdle(args, idle, `with "${action}"`).values;
+};
+
+/** The lab of a command that names none. An action that replaces files or opens the solution only proposes it. */
+const impliedLab = (
+  action: LabAction,
+  values: Values,
+  typed: readonly string[],
+  defaults: LabDefaults,
+): Partial<Pick<LabRequest, 'lab' | 'whyLab'>> => {
+  const { takes, words } = ACTIONS[action];
+  const isOneTested = action === 'test' && words.some((word) => values.has(word));
+  if (!takes.includes('lab') && !isOneTested) return {};
+  const last = defaults.last();
+  if (last && !WRITING.includes(action)) return { lab: last, whyLab: 'you worked on it last' };
+  const lab = last ?? defaults.first();
+  if (action === 'watch' && !values.has('of')) return { lab, whyLab: 'the course begins with it' };
+  const command = [`npm run lab ${lab.number}`, ...typed.map((word) => quoted(word))].join(' ');
+  const which = last ? 'For the one that you worked on last' : 'For the first one';
+  throw usage(
+    `"${action === 'grade' ? typed[0] : action}" needs a lab. ${which}, type: ${command}`,
+  );
 };
 
 /** Refuses two kinds of output at once, and a file for any output but a page. */
@@ -247,7 +275,7 @@ const layersAfterWith = (action: LabAction, values: Values): string | undefined 
 };
 
 /** Reads what was typed after `npm run lab`. Throws Fault `usage`. */
-export const readRequest = (typed: readonly string[]): LabRequest => {
+export const readRequest = (typed: readonly string[], defaults = NEW_LEARNER): LabRequest => {
   const [beforeGraft, words] = splitGraft(typed);
   const own = joinNames(beforeGraft);
   const args = readWords(own, optionSpec, operandsMaxOf(own));
@@ -260,6 +288,7 @@ export const readRequest = (typed: readonly string[]): LabRequest => {
   return {
     action,
     ...operands,
+    ...(!operands.lab && impliedLab(action, values, typed, defaults)),
     of: values.get('of'),
     as: values.get('as'),
     name: values.get('name'),

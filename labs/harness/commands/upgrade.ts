@@ -5,6 +5,7 @@ import { editionOf } from '../context/edition.ts';
 import { field, listed } from '../context/layout.ts';
 import type { Earlier, LabProgress } from '../context/state.ts';
 import type { Result } from '../grading/result.ts';
+import type { Progress } from './progress.ts';
 
 /** A gate changes with its scenario, and with each lab that it grades. */
 export const editionOfGate = ({ number }: Phase): string => {
@@ -60,8 +61,9 @@ export const passKeptLines = (progress: LabProgress, edition: string): string[] 
 /** A lab as the map shows it: files keep the points that earlier checks gave them. */
 export const keptOf = (
   lab: Lab,
-  progress: LabProgress,
-): LabProgress & { readonly byEarlierChecks: boolean } => {
+  progress: Progress,
+): Progress & { readonly byEarlierChecks: boolean } => {
+  if (progress.isUngraded) return { ...progress, byEarlierChecks: false };
   const { earlier = {}, code, points = 0, problem, edition } = progress;
   const pointsNow = problem ? 0 : points;
   return earlier.code === code && (earlier.points ?? 0) > pointsNow

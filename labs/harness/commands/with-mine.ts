@@ -6,7 +6,7 @@ import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { mineOf } from '../context/places.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
-import { statusOf } from './map.ts';
+import { progressOf, statusOf } from './progress.ts';
 
 /** Every layer of a node. */
 export const NODE = Object.keys(referenceLayers);
@@ -22,7 +22,7 @@ export const othersOf = (
       other !== lab &&
       other.adapter !== undefined &&
       layers.includes(other.layer) &&
-      statusOf(state.progress(other.name)) === 'yours',
+      statusOf(progressOf(other, { places, state })) === 'yours',
   ).map((other) => ({ lab: other, subject: mineOf(places, other) }));
 
 /** Whose these layers are, beside the one that is graded. */

@@ -82,11 +82,23 @@ export interface Questions {
   readonly of: 'class' | 'own';
 }
 
+/**
+ * The student's seed in files that come from another computer, where the name is known. It is the same for all labs.
+ * undefined: there is none, or the labs disagree.
+ */
+const broughtSeed = (places: Places): string | undefined => {
+  const seeds = allLabs().flatMap((lab) => seedIn(places.learners(lab)) ?? []);
+  const [seed, other] = new Set(seeds.filter(isOfClass));
+  return other === undefined ? seed : undefined;
+};
+
 /** The questions of this learner in a lab. */
 export const questionsOf = (context: CommandContext, lab: Lab): Questions => {
   const ownSeed = classSeed(context);
   if (ownSeed !== undefined) return { ownSeed, of: 'class' };
-  return { ownSeed: seedIn(context.places.learners(lab)) ?? context.state.ownSeed(), of: 'own' };
+  const { places, state } = context;
+  const kept = seedIn(places.learners(lab)) ?? (classOf(context) && broughtSeed(places));
+  return { ownSeed: kept ?? state.ownSeed(), of: 'own' };
 };
 
 /** What a learner should know before a grading: a class file that cannot be read, or a name that is missing. */
@@ -94,8 +106,9 @@ export const classNotes = ({ places, state }: CommandContext): string[] => {
   try {
     const classFile = classIn(places);
     if (!classFile || state.read().student !== undefined) return [];
-    // The files come from another computer, where the name is known.
-    if (allLabs().some((lab) => isOfClass(seedIn(places.learners(lab)) ?? ''))) return [];
+    const brought = broughtSeed(places);
+    const fits = (lab: Lab): boolean => (seedIn(places.learners(lab)) ?? brought) === brought;
+    if (brought !== undefined && allLabs().every(fits)) return [];
     return [`To get your questions in ${classFile.class}: npm run lab name YOUR.NAME`];
   } catch (error) {
     if (error instanceof Fault) return [`${error.message}. Until then your questions stay`];

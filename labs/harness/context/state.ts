@@ -58,13 +58,15 @@ export interface LabProgress {
   readonly pointsMax?: number;
   /** Hash of the code that was graded. */
   readonly code?: string;
+  /** Hash of the whole folder at that time, with its seed. Versions up to 1.0.0 stored none. */
+  readonly files?: string | undefined;
   /** Of the checks that gave the verdicts, or the pass of a gate. The first releases stored none. */
   readonly edition?: string | undefined;
   /** Kept while the files fail a check that they passed before an upgrade. */
   readonly earlier?: Earlier | undefined;
   /** Why the files did not load at the last grading; empty if they did. The verdicts are then older. */
   readonly problem?: string;
-  /** Of all labs, the one with the highest number here was worked on last. */
+  /** Of all labs, the one with the highest number here was changed last. */
   readonly turn?: number;
   /** Every check passed, once at least. */
   readonly passed?: boolean;
@@ -82,7 +84,7 @@ export interface LabProgress {
   /** What was known of the files in it. */
   readonly aside?: Pick<
     LabProgress,
-    'verdicts' | 'points' | 'passed' | 'code' | 'edition' | 'earlier'
+    'verdicts' | 'points' | 'passed' | 'code' | 'files' | 'edition' | 'earlier'
   >;
 }
 
@@ -91,6 +93,8 @@ export interface LearnerState {
   readonly ownSeed?: string;
   /** The learner's name in a class, as it was typed. */
   readonly student?: string;
+  /** The name of the lab that a command means if it names none. */
+  readonly lastLab?: string;
   /** By the lab's name. */
   readonly labs: { readonly [lab: string]: LabProgress };
 }
@@ -102,6 +106,8 @@ export interface StateFile {
   ownSeed(): string;
   /** Remembers, or says in one line that it cannot. */
   update(lab: string, change: LabProgress): void;
+  /** Remembers that the learner works on this lab now. */
+  workOn(lab: string): void;
   /** Remembers the learner's name in a class; false: it cannot, which is said in one line. */
   name(student: string): boolean;
 }
@@ -120,6 +126,7 @@ const TYPES: {
   points: 'number',
   pointsMax: 'number',
   code: 'string',
+  files: 'string',
   edition: 'string',
   earlier: 'object',
   problem: 'string',
@@ -145,7 +152,9 @@ const isProgress = (value: unknown): value is LabProgress =>
 
 const isState = (value: unknown): value is LearnerState =>
   isRecord(value) &&
-  ['ownSeed', 'student'].every((name) => ['undefined', 'string'].includes(typeof value[name])) &&
+  ['ownSeed', 'student', 'lastLab'].every((name) =>
+    ['undefined', 'string'].includes(typeof value[name]),
+  ) &&
   isRecord(value['labs']) &&
   Object.values(value['labs']).every(isProgress);
 
@@ -236,6 +245,10 @@ export const createStateFile = (directory: string, note: (line: string) => void)
       const state = read();
       const labs = { ...state.labs, [lab]: { ...state.labs[lab], ...change } };
       write({ ...state, ownSeed: seedOf(state), labs });
+    },
+    workOn(lastLab) {
+      const state = read();
+      if (state.lastLab !== lastLab) write({ ...state, lastLab });
     },
     name: (student) => write({ ...read(), student }),
   };

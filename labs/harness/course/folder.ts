@@ -76,7 +76,7 @@ You rebuild a replicated ledger in 13 labs. Your code then runs in a real node.
 | \`npm install\` | installs the kit; type it once |
 | \`npm run lab read\` | opens the chapters and the manual as a book in your browser, without a network |
 | \`npm run lab\` | shows the map of the course, and what comes next |
-| \`npm run lab 01\` | begins the first lab: its files come to \`lab-01-content-address/\` |
+| \`npm run lab watch\` | makes your files, grades them at every save, and leads from lab to lab |
 | \`npm test\` | runs your own tests of all labs, the files NAME.test.ts |
 | \`npm run grade\` | shows the points of all your labs |
 

@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { findLab, LABS, PHASES } from '#labs/catalog.ts';
+import { allLabs, findLab, LABS, PHASES } from '#labs/catalog.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
 import { giveUp, hint } from '#labs/harness/commands/hints.ts';
-import { afterPass, map, statusOf } from '#labs/harness/commands/map.ts';
+import { map } from '#labs/harness/commands/map.ts';
+import { afterPass } from '#labs/harness/commands/next-step.ts';
+import { statusOf } from '#labs/harness/commands/progress.ts';
 import { editionOfCapstone, editionOfGate } from '#labs/harness/commands/upgrade.ts';
 import { NODE, otherLayers } from '#labs/harness/commands/with-mine.ts';
 import { editionOf } from '#labs/harness/context/edition.ts';
@@ -19,8 +21,23 @@ import { itOnUnix } from '#test/support/systems.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
 let context: TestContext;
-beforeEach(() => (context = openContext()));
+beforeEach(() => {
+  const { places, ...rest } = openContext();
+  context = { ...rest, places: { ...places, learners: ({ name }) => join(places.root, name) } };
+});
 afterEach(() => context.end());
+
+/** Remembers this, and gives the learner a file of that lab, unless only its stub was graded. */
+const graded = (name: string, progress: LabProgress) => {
+  context.state.update(name, progress);
+  if (statusOf(progress) === 'stub') return;
+  const folder = join(context.places.root, name);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(
+    join(folder, (allLabs().find((lab) => lab.name === name) ?? LAB).files[0]!),
+    '// work\n',
+  );
+};
 
 describe('the map', () => {
   it.each([
@@ -41,7 +58,7 @@ describe('the map', () => {
     expect(context.said()).toMatch(
       /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
     );
-    context.state.update(LAB.name, {
+    graded(LAB.name, {
       verdicts: { a: 'pass', b: 'fail' },
       points: 4,
       pointsMax: 9,
@@ -53,16 +70,16 @@ describe('the map', () => {
     context.said();
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/gossip {2}gave up\n[^]*lab 07 diff$/);
-    context.state.update(LAB.name, { verdicts: { a: 'pass', b: 'pass' } });
+    graded(LAB.name, { verdicts: { a: 'pass', b: 'pass' } });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab gate 3$/);
-    context.state.update('gate-3', { passed: true });
+    graded('gate-3', { passed: true });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab 07 graft$/);
-    context.state.update(LAB.name, { grafted: true });
+    graded(LAB.name, { grafted: true });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/\n {5}next {6}npm run lab capstone$/);
-    context.state.update('capstone', { passed: true, edition: editionOfCapstone() });
+    graded('capstone', { passed: true, edition: editionOfCapstone() });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
       /\ncapstone {2}passed\n[^]*\n {5}done {6}every layer here is yours[^]*lab 07 diff$/,
@@ -86,9 +103,9 @@ describe('the map', () => {
       title: index === 12 ? 'Hierarchical swarm' : `Lab ${index + 1}`,
       layer: index === 12 ? 'reconciliation' : `layer ${index + 1}`,
     }));
-    context.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
-    context.state.update('lab-1', { edition: editionOf('lab-1') });
-    context.state.update('lab-2', { verdicts: { a: 'fail' }, points: 95, pointsMax: 100 });
+    graded('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
+    graded('lab-1', { edition: editionOf('lab-1') });
+    graded('lab-2', { verdicts: { a: 'fail' }, points: 95, pointsMax: 100 });
     fitTerminal({ columns }, {});
     await map(context, false, labs).finally(() => fitTerminal({}, {}));
     const text = context.said();
@@ -102,17 +119,17 @@ describe('the map', () => {
       { ...LAB, name: 'lab-1', phase: 1 },
       { ...LAB, phase: 2 },
     ];
-    context.state.update('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
+    graded('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
     await map(context, false, labs);
     expect(context.said()).toMatch(
       /\n {5}gate 1: all of your layers[^]*next {6}npm run lab gate 1$/,
     );
-    context.state.update('gate-1', { passed: true, edition: editionOfGate(PHASES[0]!) });
+    graded('gate-1', { passed: true, edition: editionOfGate(PHASES[0]!) });
     await map(context, false, labs);
     expect(context.said()).toMatch(/\n {5}gate 1: passed\n[^]*next {6}npm run lab 07$/);
     // What was begun comes first.
-    context.state.update('gate-1', { passed: false });
-    context.state.update(LAB.name, { verdicts: { a: 'fail' }, points: 4, pointsMax: 9 });
+    graded('gate-1', { passed: false });
+    graded(LAB.name, { verdicts: { a: 'fail' }, points: 4, pointsMax: 9 });
     await map(context, false, labs);
     expect(context.said()).toMatch(/next {6}npm run lab 07$/);
   });
@@ -138,7 +155,7 @@ describe('the map', () => {
     ['all labs, and an elective begun', { ...upTo(13), 15: { ...BEGUN, turn: 1 } }, 'gate 4'],
   ])('has the right next command after %s', async (_, known, next) => {
     for (const [name, progress] of Object.entries(known)) {
-      context.state.update(findLab(name)?.name ?? name, progress);
+      graded(findLab(name)?.name ?? name, progress);
     }
     await map(context, true);
     expect(JSON.parse(context.said()).next).toBe(`npm run lab ${next}`);
@@ -151,7 +168,7 @@ describe('the map', () => {
     writeFileSync(join(folder!, 'class.json'), JSON.stringify(file));
     await map(context, false);
     expect(context.said()).toMatch(/next {6}npm run lab 07$/);
-    context.state.update(LAB.name, { ...YOURS, grafted: true });
+    graded(LAB.name, { ...YOURS, grafted: true });
     await map(context, false);
     expect(context.said()).toMatch(/done {6}every lab of your class has passed/);
   });
@@ -168,7 +185,7 @@ describe('the map', () => {
   });
 
   it('spends no hint while the files do not load', async () => {
-    context.state.update(LAB.name, { ...BEGUN, problem: 'log.ts:1 has a syntax error' });
+    graded(LAB.name, { ...BEGUN, problem: 'log.ts:1 has a syntax error' });
     await hint(LAB, undefined, context);
     expect(context.said()).toMatch(/did not load[^]*log\.ts:1[^]*next {6}npm run lab 07$/);
     expect(context.state.progress(LAB.name).hints).toBeUndefined();
@@ -181,7 +198,7 @@ describe('the map', () => {
   });
 
   it('does not let a lab be given up that has passed', () => {
-    context.state.update(LAB.name, { passed: true });
+    graded(LAB.name, { passed: true });
     giveUp(LAB, context);
     expect(context.said()).toContain('nothing to give up');
     expect(context.state.progress(LAB.name).gaveUp).toBeUndefined();

@@ -10,6 +10,7 @@ import { LAB, openContext, type TestContext } from './context.ts';
 let context: TestContext;
 beforeEach(() => {
   context = openContext();
+  context.write('clock.ts', '// work\n');
   // As the releases stored it.
   const verdicts = { '07.1': 'pass', '07.2': 'pass' } as const;
   context.state.update(LAB.name, {

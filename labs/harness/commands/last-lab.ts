@@ -1,0 +1,25 @@
+/** The lab that a command means if it names none. */
+import { existsSync } from 'node:fs';
+import { allLabs, type Lab } from '#labs/catalog.ts';
+import type { CommandContext } from '../context/context.ts';
+import { knownOf } from './next-step.ts';
+import { hasWork } from './progress.ts';
+import type { LabDefaults } from './request.ts';
+
+/** An earlier release has stored only turns, and work from another computer has none: then the latest lab counts. */
+const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
+  const { labs, lastLab: name } = state.read();
+  const turnOf = (lab: Lab): number => labs[lab.name]?.turn ?? 0;
+  const begun = allLabs().filter((lab) => existsSync(places.learners(lab)) || hasWork(places, lab));
+  const inTurn = begun.toSorted((left, right) => turnOf(left) - turnOf(right));
+  return (
+    begun.find((lab) => lab.name === name) ??
+    inTurn.findLast((lab) => hasWork(places, lab)) ??
+    inTurn.at(-1)
+  );
+};
+
+export const labDefaults = (context: CommandContext): LabDefaults => ({
+  last: () => lastLab(context),
+  first: () => knownOf(context).assigned[0]!,
+});

@@ -1,0 +1,146 @@
+/** The way through the course: what is known of a learner, and which lab, gate or command comes next. */
+import { join } from 'node:path';
+import { allLabs, ELECTIVES, ownNumberOf, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
+import type { CommandContext } from '../context/context.ts';
+import { shown, type Places } from '../context/places.ts';
+import { classOf } from '../context/questions.ts';
+import type { LabProgress } from '../context/state.ts';
+import { hasGraft } from '../graft/layer-labs.ts';
+import { progressOf, statusOf, type LabStatus, type Progress } from './progress.ts';
+import { editionOfGate, isEarlierPass } from './upgrade.ts';
+
+/** Where the state keeps that a gate was passed. */
+export const gateName = ({ number }: Phase): string => `gate-${number}`;
+
+/** Where the state keeps that a node with all layers of the learner's has passed. */
+export const CAPSTONE = 'capstone';
+
+/** What is known of the learner. */
+export interface Known {
+  readonly labs: readonly Lab[];
+  readonly electives: readonly Lab[];
+  /** The labs to lead through: in a class, those that count. */
+  readonly assigned: readonly Lab[];
+  readonly progressOf: (lab: Lab) => Progress;
+  readonly hasPassed: (phase: Phase) => boolean;
+  readonly hasPassedEarlier: (phase: Phase) => boolean;
+  /** A node with all layers of the learner's has passed. */
+  readonly hasCapstone: boolean;
+}
+
+export const labsIn = ({ labs }: Known, { number }: Phase): readonly Lab[] =>
+  labs.filter(({ phase }) => phase === number);
+
+export const knownOf = (context: CommandContext, all = allLabs()): Known => {
+  const { labs: remembered } = context.state.read();
+  const progress = new Map(all.map((lab) => [lab, progressOf(lab, context)]));
+  const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
+  const electives = all.filter((lab) => ELECTIVES.includes(lab));
+  const labs = all.filter((lab) => !electives.includes(lab));
+  const { labs: named = [] } = classOf(context) ?? {};
+  const counting = all.filter(({ number, name }) => named.includes(number) || named.includes(name));
+  return {
+    labs,
+    electives,
+    assigned: counting.length > 0 ? counting : labs,
+    progressOf: (lab) => progress.get(lab)!,
+    hasPassed,
+    hasPassedEarlier: (phase) =>
+      hasPassed(phase) && isEarlierPass(remembered[gateName(phase)]!, editionOfGate(phase)),
+    hasCapstone: remembered[CAPSTONE]?.passed === true,
+  };
+};
+
+/** The gate to try now: the last one whose labs have all passed, unless that one or the capstone is passed too. */
+export const openGate = (known: Known): Phase | undefined => {
+  const { labs, progressOf, hasPassed, hasCapstone } = known;
+  const reached = PHASES.findLast((phase) => {
+    const before = labs.filter((lab) => lab.phase <= phase.number);
+    const areYours = before.every((lab) => statusOf(progressOf(lab)) === 'yours');
+    return phase.gate && labsIn(known, phase).length > 0 && areYours;
+  });
+  return reached && !hasPassed(reached) && !hasCapstone ? reached : undefined;
+};
+
+/**
+ * The lab to work on: the one that was worked on last, if it is not finished, or else the next one behind it. People take
+ * the labs in any order, so an earlier one comes only when no later one is left.
+ */
+const openLab = ({ assigned, progressOf }: Known): Lab | undefined => {
+  const turnOf = (lab: Lab): number => {
+    const { turn = 0 } = progressOf(lab);
+    const status = statusOf(progressOf(lab));
+    // A look at a stub is no work. The files of a released version have no turn.
+    return status === 'stub' ? -1 : turn || Number(status === 'begun') - 1;
+  };
+  const turns = assigned.map(turnOf);
+  const last = turns.indexOf(Math.max(...turns));
+  return [...assigned.slice(last), ...assigned].find((lab) =>
+    ['stub', 'begun'].includes(statusOf(progressOf(lab))),
+  );
+};
+
+/** The next unfinished lab behind this one, or else the first before it. An elective comes after all others. */
+export const labAfter = (lab: Lab, { assigned, electives, progressOf }: Known): Lab | undefined =>
+  [...assigned.slice(assigned.indexOf(lab) + 1), ...assigned, ...electives].find(
+    (other) => other !== lab && ['stub', 'begun'].includes(statusOf(progressOf(other))),
+  );
+
+/** After a pass: the layer in the real node, once; then the map. */
+export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
+  grafted || !hasGraft(lab) ? 'npm run lab' : `npm run lab ${lab.number} graft`;
+
+/** The next command, and what is said above it. */
+interface Step {
+  readonly next: string;
+  readonly note?: readonly [name: string, text: string];
+  /** The command that opens the chapter of the note. */
+  readonly book?: string;
+}
+
+/** One command that grades all work which is not graded here; undefined if there is none. */
+const catchUp = ({ labs, electives, assigned, progressOf }: Known): Step | undefined => {
+  const ungraded = [...labs, ...electives].filter((lab) => progressOf(lab).isUngraded);
+  if (ungraded.length === 0) return undefined;
+  if (ungraded.length === 1) return { next: `npm run lab ${ungraded[0]!.number}` };
+  if (ungraded.every((lab) => assigned.includes(lab))) return { next: 'npm run grade' };
+  // One report cannot hold an elective beside a teacher's lab that has taken its number.
+  const named = ungraded.filter((lab) => lab.number === ownNumberOf(lab));
+  return { next: `npm run grade ${named.map(({ number }) => number).join(' ')}` };
+};
+
+/** Ungraded and begun work comes first, then the gate of what is done, then the next lab; at the end the real node. */
+export const stepOf = (known: Known, places: Places): Step => {
+  const grading = catchUp(known);
+  if (grading) return grading;
+  const { labs, assigned, progressOf, hasCapstone } = known;
+  const pageOf = (file: string): string => shown(places, join(places.root, file));
+  const having = (status: LabStatus): readonly Lab[] =>
+    assigned.filter((lab) => statusOf(progressOf(lab)) === status);
+  const [open, gate] = [openLab(known), openGate(known)];
+  if (open && having('begun').includes(open)) return { next: `npm run lab ${open.number}` };
+  if (gate) return { next: `npm run lab gate ${gate.number}` };
+  if (open) {
+    const next = `npm run lab ${open.number}`;
+    return { next, note: ['read', pageOf(open.chapter)], book: `${next} read` };
+  }
+  const fresh = having('yours').find((lab) => hasGraft(lab) && progressOf(lab).grafted !== true);
+  if (fresh && !hasCapstone) return { next: `npm run lab ${fresh.number} graft` };
+  // Whoever gave up may look, and still try.
+  const [givenUp] = having('gave up');
+  if (givenUp) return { next: `npm run lab ${givenUp.number} diff` };
+  const next = `npm run lab ${assigned.at(-1)!.number} diff`;
+  if (labs.some((lab) => !assigned.includes(lab))) {
+    return {
+      next,
+      note: ['done', 'every lab of your class has passed; the others are open to you too'],
+    };
+  }
+  if (!hasCapstone) return { next: 'npm run lab capstone' };
+  const further = `To go on: the last part of ${pageOf('modules/15-capstone.md')}`;
+  const elective = openLab({ ...known, assigned: known.electives });
+  return {
+    next: elective ? `npm run lab ${elective.number}` : next,
+    note: ['done', `every layer here is yours, and all of them ran in one real node. ${further}`],
+  };
+};

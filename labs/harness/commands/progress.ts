@@ -1,0 +1,74 @@
+/** How far a learner is in a lab. The files decide: what is remembered counts only for the files that were graded. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unmarked } from '#reference/host/plain-text.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { CommandContext } from '../context/context.ts';
+import { isWorkLeft } from '../context/earlier.ts';
+import { isSameFile } from '../context/folder.ts';
+import type { Places } from '../context/places.ts';
+import { seedIn } from '../context/seed.ts';
+import type { LabProgress } from '../context/state.ts';
+import { hashOf, isReleasedStub } from '../context/released-stubs.ts';
+import { findSpelled } from '../grading/spelling.ts';
+import { hashOfFiles } from './last-grading.ts';
+
+export interface Progress extends LabProgress {
+  /** The files are new, or have changed since the verdicts were given. */
+  readonly isUngraded?: boolean;
+}
+
+export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
+
+/** By the last grading. Work that was never graded is `begun`. */
+export const statusOf = (progress: Progress): LabStatus => {
+  const { verdicts, points = 0, gaveUp = false, problem, isUngraded } = progress;
+  if (problem) return gaveUp ? 'gave up' : 'begun';
+  const found = Object.values(verdicts ?? {});
+  if (found.length > 0 && found.every((verdict) => verdict === 'pass')) return 'yours';
+  if (gaveUp) return 'gave up';
+  const untouched = found.every((verdict) => verdict === 'unfinished' || verdict === 'pass');
+  return points === 0 && untouched && !isUngraded ? 'stub' : 'begun';
+};
+
+/** Changes with the learner's code and with their questions. */
+export const fingerprintOf = ({ learners }: Places, lab: Lab): string =>
+  `${hashOfFiles(learners(lab))} ${seedIn(learners(lab))}`;
+
+/** Whether the learner has a file of this lab that is no stub, of this release or of an earlier one. */
+export const hasWork = (places: Places, lab: Lab): boolean => {
+  const folder = places.learners(lab);
+  const isWritten = (name: string): boolean => {
+    const path = join(folder, name);
+    // The next grading corrects the letter case of a name.
+    if (!existsSync(path)) return findSpelled(folder, name) !== undefined;
+    const text = unmarked(readFileSync(path)).toString().replaceAll('\r\n', '\n');
+    return !isSameFile(folder, places.stub(lab), name) && !isReleasedStub(hashOf(text));
+  };
+  try {
+    return isWorkLeft(places, lab) || (existsSync(folder) && lab.files.some(isWritten));
+  } catch {
+    // A grading says why the files cannot be read.
+    return true;
+  }
+};
+
+const isGraded = (stored: LabProgress, places: Places, lab: Lab): boolean => {
+  if (stored.files !== undefined) return stored.files === fingerprintOf(places, lab);
+  // Earlier releases stored a hash of the folder at most beside a check that did not pass.
+  const [outcome] = Object.values(stored.lastGrading?.outcomes ?? {});
+  if (outcome) return outcome.files === hashOfFiles(places.learners(lab));
+  return statusOf({ ...stored, gaveUp: false }) !== 'stub';
+};
+
+/** What is known of the files that are there now. Nothing is forgotten, so files that come back have their points. */
+export const progressOf = (
+  lab: Lab,
+  { places, state }: Pick<CommandContext, 'places' | 'state'>,
+): Progress => {
+  const stored = state.progress(lab.name);
+  if (!hasWork(places, lab)) {
+    return { ...stored, verdicts: {}, points: 0, problem: '', earlier: undefined };
+  }
+  return isGraded(stored, places, lab) ? stored : { ...stored, isUngraded: true };
+};

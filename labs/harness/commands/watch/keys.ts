@@ -1,0 +1,196 @@
+/** The keys of `watch`: which of them a verdict offers, and what each one does. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Lab } from '#labs/catalog.ts';
+import { readText } from '../../book/contents.ts';
+import type { CommandContext } from '../../context/context.ts';
+import { hanging } from '../../context/layout.ts';
+import { replay } from '../../grading/replay.ts';
+import type { Result } from '../../grading/result.ts';
+import { hasGraft } from '../../graft/layer-labs.ts';
+import { showCase } from '../case.ts';
+import { linesOf } from '../grade-lab.ts';
+import { hint } from '../hints.ts';
+import { labAfter, openGate, type Known } from '../next-step.ts';
+import { statusOf } from '../progress.ts';
+import { replayLines } from '../replay.ts';
+import { readRequest } from '../request.ts';
+import { termsOf } from '../scene.ts';
+import { firstOpen } from '../verdict/feedback.ts';
+import { stepOfCheck } from '../verdict/step.ts';
+import type { Command } from './command.ts';
+import type { Watched } from './regrading.ts';
+
+/** A verdict on the screen. */
+export interface Situation {
+  readonly grading: Watched;
+  readonly result: Result;
+  readonly known: Known;
+  readonly hasPicture: boolean;
+}
+
+/** Why the watch of one lab ends. */
+export type Leaving =
+  | { readonly to: 'lab'; readonly lab: Lab }
+  | { readonly to: 'command'; readonly command: Command }
+  | { readonly to: 'shell'; readonly lines: readonly string[] };
+
+export interface Key {
+  readonly key: string;
+  readonly label: string;
+  /** Completes "press h ..." in the line `next`. */
+  readonly advice?: string | undefined;
+  /** Its text stands below the verdict, or replaces it and is shown from that end. */
+  readonly place?: 'below' | 'top' | 'end';
+  /** Prints its text. `isAgain`: the text of this key is on the screen already. */
+  readonly show?: (context: CommandContext, isAgain: boolean) => unknown;
+  /** A key that also has a text leaves only at the second press. */
+  readonly leaving?: Leaving;
+}
+
+/** Gives its key if that can do something now. */
+type Offer = (situation: Situation, context: CommandContext) => Key | false | undefined;
+
+const openCheck = ({ problem, checks }: Result) => (problem ? undefined : firstOpen(checks));
+const isMine = ({ subject }: Watched): boolean => subject.name === 'mine';
+const hasPassed = ({ grading, result }: Situation): boolean =>
+  isMine(grading) && grading.check === undefined && !result.problem && !firstOpen(result.checks);
+
+const questionKey: Offer = ({ grading, result }) => {
+  const open = openCheck(result);
+  return (
+    open?.asks && {
+      key: 'c',
+      label: 'question',
+      advice: 'to see the question',
+      // The question stands below the events of its case.
+      place: 'end',
+      show: (context) =>
+        showCase(grading, readRequest([grading.lab.number, 'case', open.id]), context),
+    }
+  );
+};
+
+const hintKey: Offer = ({ grading, result }) => {
+  const open = openCheck(result);
+  return (
+    isMine(grading) &&
+    open && {
+      key: 'h',
+      label: 'hint',
+      advice: 'for a hint',
+      place: 'below',
+      show: (context) => hint(grading.lab, open.id, context, 'both'),
+    }
+  );
+};
+
+const traceKey: Offer = ({ grading, result }) => {
+  const { token, events = 0 } = openCheck(result) ?? {};
+  return (
+    token !== undefined && {
+      key: 't',
+      label: 'trace',
+      advice: events > 1 ? 'for the whole trace' : undefined,
+      async show({ say, paint }) {
+        const found = await replay(token, termsOf(grading));
+        say(...replayLines(found, { pathOf: grading.subject.pathOf, next: '', paint }));
+      },
+    }
+  );
+};
+
+const pictureKey: Offer = ({ grading, result, hasPicture }) =>
+  hasPicture &&
+  !result.problem && {
+    key: 'p',
+    label: 'picture',
+    place: 'below',
+    async show(context) {
+      const { drawResult } = await import('../picture.ts');
+      await drawResult(result, grading, { form: 'html', to: undefined }, context);
+    },
+  };
+
+const pageKey: Offer = ({ grading: { lab }, result, known }, { places }) => {
+  const page = `labs/${lab.name}/README.md`;
+  const step = stepOfCheck(lab, openCheck(result)?.id ?? '');
+  return (
+    existsSync(join(places.root, page)) && {
+      key: 'r',
+      label: 'read',
+      advice: statusOf(known.progressOf(lab)) === 'stub' ? "to read the lab's page" : undefined,
+      async show(context, isAgain) {
+        const { say, paint } = context;
+        if (isAgain) await (await import('../read.ts')).openBook(context, page, step?.anchor);
+        else say(...hanging('', 'Press r again to read this in the browser.').map(paint.faint));
+        const { pageLines } = await import('./page.ts');
+        say('', ...pageLines(readText(places.root, page), step?.number ?? 1, paint));
+      },
+    }
+  );
+};
+
+const allKey: Offer = ({ grading, result }) =>
+  !result.problem && {
+    key: 'a',
+    label: 'all',
+    show: (context) => context.say(...linesOf({ ...grading, all: true }, result, context, true)),
+  };
+
+const diffKey: Offer = (situation, { places }) => {
+  const { lab, subject } = situation.grading;
+  return (
+    hasPassed(situation) &&
+    existsSync(places.solution(lab)) && {
+      key: 'd',
+      label: 'diff',
+      show: async (context) => (await import('../diff.ts')).diff(lab, subject, context),
+    }
+  );
+};
+
+/** After a pass: the gate or the capstone if its turn has come, or else the graft. */
+const nodeKey: Offer = (situation) => {
+  if (!hasPassed(situation)) return undefined;
+  const { known, grading } = situation;
+  const keyFor = (label: string, advice: string | undefined, words = label.split(' ')): Key => ({
+    key: 'g',
+    label,
+    advice,
+    leaving: { to: 'command', command: { name: 'lab', words } },
+  });
+  const gate = openGate(known);
+  if (gate) return keyFor(`gate ${gate.number}`, `for gate ${gate.number}`);
+  const isDone = known.labs.every((lab) => statusOf(known.progressOf(lab)) === 'yours');
+  if (isDone && !known.hasCapstone) return keyFor('capstone', 'for the capstone');
+  const { grafted } = known.progressOf(grading.lab);
+  const advice = grafted ? undefined : 'to run your code in a real node';
+  return hasGraft(grading.lab) && keyFor('graft', advice, [grading.lab.number, 'graft']);
+};
+
+const nextKey: Offer = (situation) => {
+  const { grading, known } = situation;
+  const lab = isMine(grading) && labAfter(grading.lab, known);
+  if (!lab) return undefined;
+  const key: Key = { key: 'n', label: 'next lab', leaving: { to: 'lab', lab } };
+  if (hasPassed(situation)) return { ...key, advice: `for lab ${lab.number}` };
+  const { number } = grading.lab;
+  const warning = `Lab ${number} is not finished. Press n again for lab ${lab.number}. To come back, type :${number}`;
+  return { ...key, place: 'below', show: ({ say }) => say(...hanging('', warning)) };
+};
+
+const OFFERS = [
+  questionKey,
+  hintKey,
+  traceKey,
+  pictureKey,
+  pageKey,
+  allKey,
+  diffKey,
+  nodeKey,
+  nextKey,
+];
+
+export const keysFor = (situation: Situation, context: CommandContext): Key[] =>
+  OFFERS.flatMap((offer) => offer(situation, context) || []);

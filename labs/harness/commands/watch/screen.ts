@@ -1,0 +1,94 @@
+/** The screen of `watch`: a text that scrolls, above a row for the progress and the list of keys. */
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
+import { fitTerminal, type Paint } from '../../context/layout.ts';
+import { openTerminal } from './terminal.ts';
+
+/** What is shown, and what takes the keys that do not scroll. */
+export interface View {
+  text(): readonly string[];
+  /** Items of the status row, the most important first. */
+  status(): readonly string[];
+  /** Such as `h hint`. */
+  keys(): readonly string[];
+  press(key: string): void;
+  /** The space bar writes a space, and does not scroll. */
+  readonly isTyping?: boolean;
+}
+
+export interface Screen {
+  show(view: View): void;
+  /** Draws the view again, at that end of its text, or else where it is. */
+  draw(at?: 'top' | 'end'): void;
+  close(): void;
+}
+
+/** Items side by side, in as many rows as they need. */
+const packed = (items: readonly string[], columns: number): string[] => {
+  const rows = items.slice(0, 1);
+  for (const item of items.slice(1)) {
+    const joined = `${rows.at(-1)}  ${item}`;
+    if (stringWidth(joined) <= columns) rows[rows.length - 1] = joined;
+    else rows.push(item);
+  }
+  return rows;
+};
+
+const cutToRows = (lines: readonly string[], columns: number): string[] =>
+  lines
+    .flatMap((line) => line.split('\n'))
+    .flatMap((line) =>
+      stringWidth(line) <= columns
+        ? line
+        : wrapAnsi(line, columns, { hard: true, trim: false, wordWrap: false }).split('\n'),
+    );
+
+export const openScreen = (paint: Paint): Screen => {
+  let view: View | undefined;
+  /** The first row of the text that is seen, and how many are. */
+  let [top, height] = [0, 1];
+
+  const draw: Screen['draw'] = (at) => {
+    const { columns, rows } = terminal.size();
+    fitTerminal({ columns }, {});
+    if (!view) return;
+    const text = cutToRows(view.text(), columns);
+    const keys = view.keys().map((item) => item.replace(/^\S+/, (key) => paint.strong(key)));
+    const [status = ''] = packed(view.status(), columns);
+    const footer = cutToRows([status, ...packed(keys, columns)], columns);
+    const isLong = text.length + footer.length > rows;
+    height = Math.max(1, rows - footer.length - Number(isLong));
+    const wanted = at === undefined ? top : { top: 0, end: Infinity }[at];
+    top = Math.max(0, Math.min(wanted, text.length - height));
+    const seen = Array.from({ length: height }, (_, row) => text[top + row] ?? '');
+    const place = `-- ${top + 1}-${top + height} of ${text.length}: up, down, space --`;
+    const ruler = isLong ? [paint.faint(place.slice(0, columns))] : [];
+    terminal.draw([...seen, ...ruler, ...footer].slice(0, rows));
+  };
+
+  const onKey = (key: string): void => {
+    const steps: { readonly [key: string]: number } = {
+      up: -1,
+      down: 1,
+      pageup: -height,
+      pagedown: height,
+      home: -Infinity,
+      end: Infinity,
+      ...(!view?.isTyping && { ' ': height }),
+    };
+    if (key in steps) top += steps[key]!;
+    else view?.press(key);
+    draw();
+  };
+
+  const terminal = openTerminal(onKey, () => draw());
+  draw();
+  return {
+    show(next) {
+      view = next;
+      draw();
+    },
+    draw,
+    close: () => terminal.close(),
+  };
+};

@@ -1,0 +1,37 @@
+/** The kit's texts name commands for a shell. On the screen of `watch`, they name what can be typed there. */
+import { fieldLine, hanging } from '../../context/layout.ts';
+
+/** A line may end within these words. */
+const BEFORE_LAB = /\b(?:npm\s+run|npx\s+murmuration-kit)\s+(?=(?:lab|grade)\b)/g;
+const WORD_ALL = /add\s+the\s+word\s+"all"/g;
+const WORD_JSON = /;\s+the\s+word\s+json\s+shows\s+them/g;
+
+const keepingBreak =
+  (replacement: string) =>
+  (found: string): string =>
+    (/\n */.exec(found)?.[0] ?? '') + replacement;
+
+/** `npm run lab 07 give-up` becomes `:lab 07 give-up`, because the key `:` begins a command. */
+export const asTypedHere = (lines: readonly string[]): string[] =>
+  lines.join('\n').replaceAll(BEFORE_LAB, keepingBreak(':')).split('\n');
+
+/** For the watched lab: a key stands for the word `all`, and the keys replace the line `next`. */
+export const withKeys = (lines: readonly string[]): string[] =>
+  asTypedHere(lines)
+    .filter((line) => !line.startsWith(fieldLine('next', '')))
+    .join('\n')
+    .replaceAll(WORD_ALL, keepingBreak('press a'))
+    .replaceAll(WORD_JSON, '')
+    .split('\n');
+
+/** Whether a command's output names another one that `watch` cannot run, such as the start of a node. */
+export const needsShell = (lines: readonly string[]): boolean =>
+  asTypedHere(lines).some((line) => /\b(?:npm|npx) /.test(line));
+
+/** The output of a command that has ended. The keys lead on from there, so nobody needs the map. */
+export const outputLines = (lines: readonly string[]): string[] => [
+  ...asTypedHere(lines).filter((line) => line !== fieldLine('next', ':lab')),
+  ...(needsShell(lines)
+    ? hanging('', 'Commands with npm or npx need your shell: press q, and this text stays.')
+    : []),
+];
