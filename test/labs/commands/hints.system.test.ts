@@ -47,7 +47,7 @@ const grade = async (check?: string): Promise<void> => {
 /** What `hint` prints, on one line. */
 const ask = async (id?: string, wantsGeneral = false, lab: Lab = LAB): Promise<string> => {
   context.said();
-  await hint(lab, id, context, wantsGeneral);
+  await hint(lab, id, context, wantsGeneral ? 'general' : 'specific');
   return context.said().replaceAll(/\s+/g, ' ');
 };
 

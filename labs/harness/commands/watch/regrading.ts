@@ -74,7 +74,8 @@ export const gradeAtSaves = async (
   };
 
   try {
-    for (let isFirst = true; !ended?.aborted; isFirst = false) {
+    for (let isFirst = true; ; isFirst = false) {
+      if (ended?.aborted) return;
       const { signal } = saved;
       await gradeFor(openReport(isFirst, following.how), signal).catch((error: unknown) => {
         if (error !== signal.reason) throw error;
