@@ -4,7 +4,8 @@ import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { systemAdvice } from '#start/system-errors.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import { filesIn, isSameFile } from '../context/folder.ts';
+import { filesIn } from '../context/folder.ts';
+import { isStubIn } from '../context/released-stubs.ts';
 import { seedFor } from '../context/seed.ts';
 import type { Sandbox } from '../grading/sandbox.ts';
 import { notPassed } from '../grading/check.ts';
@@ -39,7 +40,7 @@ const UNTOUCHED = 'nothing is written yet';
 const isUntouched = (lab: Lab, folder: string): boolean => {
   const stub = join(ROOT, 'labs', lab.name, 'stub');
   const names = filesIn(folder);
-  return lab.files.every((file) => !names.includes(file) || isSameFile(folder, stub, file));
+  return lab.files.every((file) => !names.includes(file) || isStubIn(folder, stub, file));
 };
 
 /** The result of a lab in which no check has run. */

@@ -15,6 +15,7 @@ import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.t
 import { counted, hanging, nextLine } from '../context/layout.ts';
 import { EXAMPLE_TEST, isTestFile } from '../context/own-tests.ts';
 import { shown, type Places } from '../context/places.ts';
+import { isStubIn } from '../context/released-stubs.ts';
 import { keepSeed, SEED_FILE, seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
 import { SCHEDULES_FILE } from '../world/schedules-file.ts';
@@ -28,13 +29,13 @@ const STAYS: readonly string[] = [SEED_FILE, SCHEDULES_FILE];
 const replaceable = (folder: string): string[] =>
   filesIn(folder).filter((name) => !STAYS.includes(name) && !isTestFile(name));
 
-/** Whether the learner has written nothing: each file is the stub's. */
-const isUntouched = ({ learners, stub }: Places, lab: Lab): boolean =>
-  replaceable(learners(lab)).every((name) => isSameFile(learners(lab), stub(lab), name));
+/** Whether the learner has written nothing: each file is the stub's. `isStub` may accept earlier stubs too. */
+const isUntouched = ({ learners, stub }: Places, lab: Lab, isStub = isSameFile): boolean =>
+  replaceable(learners(lab)).every((name) => isStub(learners(lab), stub(lab), name));
 
 /** Moves work that was begun with the first release to the learner's folder. Returns a line about it, if any. */
 const takeOver = (places: Places, lab: Lab): string | undefined => {
-  if (!isWorkLeft(places, lab) || !isUntouched(places, lab)) return undefined;
+  if (!isWorkLeft(places, lab) || !isUntouched(places, lab, isStubIn)) return undefined;
   const folder = places.learners(lab);
   removeFiles(folder, replaceable(folder));
   return moveWork(places, lab);

@@ -1,15 +1,11 @@
 /** How far a learner is in a lab. The files decide: what is remembered counts only for the files that were graded. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { unmarked } from '#reference/host/plain-text.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft } from '../context/earlier.ts';
-import { isSameFile } from '../context/folder.ts';
 import type { Places } from '../context/places.ts';
 import { seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
-import { hashOf, isReleasedStub } from '../context/released-stubs.ts';
+import { isStubIn } from '../context/released-stubs.ts';
 import { findSpelled } from '../grading/spelling.ts';
 import { hashOfFiles } from './last-grading.ts';
 
@@ -38,15 +34,10 @@ export const fingerprintOf = ({ learners }: Places, lab: Lab): string =>
 /** Whether the learner has a file of this lab that is no stub, of this release or of an earlier one. */
 export const hasWork = (places: Places, lab: Lab): boolean => {
   const folder = places.learners(lab);
-  const isWritten = (name: string): boolean => {
-    const path = join(folder, name);
-    // The next grading corrects the letter case of a name.
-    if (!existsSync(path)) return findSpelled(folder, name) !== undefined;
-    const text = unmarked(readFileSync(path)).toString().replaceAll('\r\n', '\n');
-    return !isSameFile(folder, places.stub(lab), name) && !isReleasedStub(hashOf(text));
-  };
+  const isWritten = (name: string): boolean =>
+    findSpelled(folder, name) !== undefined && !isStubIn(folder, places.stub(lab), name);
   try {
-    return isWorkLeft(places, lab) || (existsSync(folder) && lab.files.some(isWritten));
+    return isWorkLeft(places, lab) || lab.files.some(isWritten);
   } catch {
     // A grading says why the files cannot be read.
     return true;

@@ -15,8 +15,8 @@ import {
   type ClassFile,
 } from './class-file.ts';
 import type { CommandContext } from './context.ts';
-import { isSameFile } from './folder.ts';
 import { isPath, type Places } from './places.ts';
+import { isStubIn } from './released-stubs.ts';
 import { seedIn } from './seed.ts';
 
 /** The class file of a learner; undefined if there is none. Throws Fault `usage` if it is damaged. */
@@ -125,7 +125,7 @@ export const changeNote = (
   const folder = places.learners(lab);
   const before = seedIn(folder);
   const isAnswered =
-    existsSync(join(folder, 'answers.ts')) && !isSameFile(folder, places.stub(lab), 'answers.ts');
+    existsSync(join(folder, 'answers.ts')) && !isStubIn(folder, places.stub(lab), 'answers.ts');
   return isOfClass(ownSeed) && before !== undefined && before !== ownSeed && isAnswered
     ? `lab ${lab.number}: the questions have changed, because they follow from your class and name; your code keeps its points`
     : undefined;

@@ -1,5 +1,9 @@
 /** The stubs of earlier releases. An upgrade changes stubs, and leaves a learner's copies of them alone. */
 import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { unmarked } from '#reference/host/plain-text.ts';
+import { isSameFile } from './folder.ts';
 
 /** The first digits of their hashes. */
 const RELEASED = `
@@ -25,3 +29,11 @@ export const hashOf = (text: string): string => createHash('sha256').update(text
 /** Whether the text with this hash is one of them. */
 export const isReleasedStub = (hash: string): boolean =>
   RELEASED.some((start) => hash.startsWith(start));
+
+/** Whether a file of a folder is the one in `stub`, or an earlier stub, whatever encoding and line ends it has. */
+export const isStubIn = (folder: string, stub: string, name: string): boolean => {
+  const path = join(folder, name);
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return false;
+  const text = unmarked(readFileSync(path)).toString().replaceAll('\r\n', '\n');
+  return isSameFile(folder, stub, name) || isReleasedStub(hashOf(text));
+};

@@ -11,11 +11,15 @@ import type { Explain, Trace } from '#given/lab-03-mailbox';
  * 03.8 The answer that each of three callers gets, and how many milliseconds after the start, such as
  * `{ first: { as: 'handled', atMs: 50 }, second: { as: 'full', atMs: 20 }, third: { as: 'failed', atMs: 90 } }`.
  */
-export const trace: Trace = () => todo('03.8');
+export const trace: Trace = () => {
+  return todo('03.8');
+};
 
 /**
  * 03.9 For each fault a schedule of at most five steps that shows it. The lab page lists the kinds of steps. An
  * answer looks like this:
  * `{ 'counts-from-the-begin': ['post 20', 'wait 50'], 'begins-too-early': ['fail 10', 'post 10'] }`.
  */
-export const explain: Explain = (fault) => todo('03.9');
+export const explain: Explain = (fault) => {
+  return todo('03.9');
+};

@@ -11,10 +11,14 @@ import type { Explain, Trace } from '#given/lab-05-mini-ledger';
  * 05.9 Which entries are accepted, by number, and the balances after them, such as
  * `{ accepted: [1, 2, 4], balances: { ann: -5, ben: 2, cleo: 3 } }`.
  */
-export const trace: Trace = () => todo('05.9');
+export const trace: Trace = () => {
+  return todo('05.9');
+};
 
 /**
  * 05.10 At most five entries, and the orders in which they come to two nodes. An answer looks like this:
  * `{ entries: ['ann pays ben 5', 'ben pays cleo 2'], first: [1, 2], second: [2, 1] }`.
  */
-export const explain: Explain = () => todo('05.10');
+export const explain: Explain = () => {
+  return todo('05.10');
+};

@@ -9,9 +9,11 @@ import type { Explain, Trace } from '#given/lab-06-signed-record';
 
 /**
  * 06.8 The verdict of `open` about each record: 'accepted', 'id_mismatch' or 'signature_invalid'. An answer looks like
- * this: `{ a: 'accepted', b: 'accepted', c: 'id_mismatch', ... }`.
+ * this: `{ a: 'accepted', b: 'accepted', c: 'id_mismatch', d: 'accepted', e: 'signature_invalid', f: 'accepted' }`.
  */
-export const trace: Trace = () => todo('06.8');
+export const trace: Trace = () => {
+  return todo('06.8');
+};
 
 /**
  * 06.9 The Hellos that cleo sends, so that ben takes her for ann. An answer looks like this:
@@ -20,4 +22,6 @@ export const trace: Trace = () => todo('06.8');
  *   'no-peer-nonce': { toBen: { did: 'cleo', nonce: 'x3' } },
  * }`
  */
-export const explain: Explain = () => todo('06.9');
+export const explain: Explain = () => {
+  return todo('06.9');
+};

@@ -11,17 +11,26 @@ import type { Debug, Explain, Trace } from '#given/lab-07-gossip-sync';
  * 07.12 The three vectors at the end of the schedule, and the order of two entries, such as
  * `{ clocks: { ann: { ann: 2, ben: 1 }, ben: { ben: 1 }, cleo: {} }, order: 'concurrent' }`.
  */
-export const trace: Trace = () => todo('07.12');
+export const trace: Trace = () => {
+  return todo('07.12');
+};
 
 /**
  * 07.13 For each fault a schedule of at most five steps that shows it: see "Schedules" in lookup.md. ann, ben and cleo
  * are connected at first, and time passes only in a `wait`. An answer looks like this:
  * `{ 'counts-over-holes': ['write ann', 'wait 1'], 'drops-what-waits': ['cut ann ben', 'write ben'] }`.
  */
-export const explain: Explain = () => todo('07.13');
+export const explain: Explain = () => {
+  return todo('07.13');
+};
 
 /**
  * 07.14 For each cluster the node that has a fault, the part of gossip that is wrong, and the fault, such as
- * `{ first: { node: 'ann', part: 'push', fault: 'never-pushes' }, second: ... }`.
+ * `{
+ *   first: { node: 'ann', part: 'push', fault: 'never-pushes' },
+ *   second: { node: 'ben', part: 'push', fault: 'never-pushes' },
+ * }`
  */
-export const debug: Debug = () => todo('07.14');
+export const debug: Debug = () => {
+  return todo('07.14');
+};

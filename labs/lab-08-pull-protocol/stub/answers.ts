@@ -11,7 +11,11 @@ import type { Explain, Trace } from '#given/lab-08-pull-protocol';
  * 08.9 What your node asks for after each digest. An answer looks like this:
  * `{ a: 'nothing', b: 'ann 2..5', c: 'filter', d: 'nothing', e: 'nothing' }`.
  */
-export const trace: Trace = () => todo('08.9');
+export const trace: Trace = () => {
+  return todo('08.9');
+};
 
 /** 08.10 An entry that never comes. An answer looks like this: `{ has: ['ann', 'ben'], lacks: 'cleo' }`. */
-export const explain: Explain = () => todo('08.10');
+export const explain: Explain = () => {
+  return todo('08.10');
+};

@@ -16,7 +16,11 @@ import type { Explain, Trace } from '#given/lab-09-merge-quarantine';
  *   together: { mallory: -8, ben: 5, cleo: 3 },
  * }`
  */
-export const trace: Trace = () => todo('09.9');
+export const trace: Trace = () => {
+  return todo('09.9');
+};
 
 /** 09.10 At most five steps, such as `['give a ann', 'meet ann ben']`. */
-export const explain: Explain = () => todo('09.10');
+export const explain: Explain = () => {
+  return todo('09.10');
+};

@@ -11,10 +11,14 @@ import type { Explain, Trace } from '#given/lab-10-snapshot';
  * 10.7 What the file `state` can contain after a power cut, for each program. An answer looks like this:
  * `{ a: ['old', 'new'], b: ['old', 'zeros'], c: ['new'], d: ['part'] }`.
  */
-export const trace: Trace = () => todo('10.7');
+export const trace: Trace = () => {
+  return todo('10.7');
+};
 
 /**
  * 10.8 Two programs that lose both states if the power is cut in the middle. An answer looks like this:
  * `{ damaged: ['write new', 'sync new'], missing: ['sync folder'] }`.
  */
-export const explain: Explain = () => todo('10.8');
+export const explain: Explain = () => {
+  return todo('10.8');
+};

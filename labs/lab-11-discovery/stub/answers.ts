@@ -10,7 +10,11 @@ import type { Explain, Trace } from '#given/lab-11-discovery';
 /**
  * 11.9 The second at which each peer leaves the table. An answer looks like this: `{ ann: 50, ben: 70, cleo: 120 }`.
  */
-export const trace: Trace = () => todo('11.9');
+export const trace: Trace = () => {
+  return todo('11.9');
+};
 
 /** 11.10 The seconds at which you send a spoofed announcement, at most five, such as `[30, 60, 90]`. */
-export const explain: Explain = () => todo('11.10');
+export const explain: Explain = () => {
+  return todo('11.10');
+};

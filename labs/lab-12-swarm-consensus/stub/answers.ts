@@ -8,10 +8,16 @@ import { todo } from '#checkpoint';
 import type { Debug, Explain, Trace } from '#given/lab-12-swarm-consensus';
 
 /** 12.8 For each swarm `'one'`, `'none'` or `'both'`, such as `{ w: 'one', x: 'none', y: 'both', z: 'one' }`. */
-export const trace: Trace = () => todo('12.8');
+export const trace: Trace = () => {
+  return todo('12.8');
+};
 
 /** 12.9 At most five steps, such as `['show a ann', 'meet ann ben']`. */
-export const explain: Explain = () => todo('12.9');
+export const explain: Explain = () => {
+  return todo('12.9');
+};
 
 /** 12.10 An agent and two lines, such as `{ agent: 'cleo', lines: [3, 5] }`. */
-export const debug: Debug = () => todo('12.10');
+export const debug: Debug = () => {
+  return todo('12.10');
+};

@@ -8,4 +8,6 @@ import { todo } from '#checkpoint';
 import type { Trace } from '#given/lab-13-hierarchical-swarm';
 
 /** 13.8 The groups in which nobody ever gets an update, such as `{ first: ['a'], second: ['b', 'c'] }`. */
-export const trace: Trace = () => todo('13.8');
+export const trace: Trace = () => {
+  return todo('13.8');
+};

@@ -11,16 +11,22 @@ import type { Debug, Explain, Trace } from '#given/lab-15-replicated-log';
  * 15.12 The votes that each server would get, and what becomes of one follower's log, such as
  * `{ votes: { s1: 2, s2: 5, s3: 2, s4: 3, s5: 4 }, deleted: 1, log: [1, 1, 3] }`.
  */
-export const trace: Trace = () => todo('15.12');
+export const trace: Trace = () => {
+  return todo('15.12');
+};
 
 /**
  * 15.13 For each fault a schedule of at most five steps that shows it, such as
  * `{ 'forgets-vote': ['timeout s1', 'restart s2'], 'votes-for-any-log': ['split s3', 'propose s1'] }`.
  */
-export const explain: Explain = () => todo('15.13');
+export const explain: Explain = () => {
+  return todo('15.13');
+};
 
 /**
  * 15.14 For each cluster the server that has a fault, and the fault, such as
- * `{ first: { server: 's1', fault: 'commits-alone' }, second: ... }`.
+ * `{ first: { server: 's1', fault: 'commits-alone' }, second: { server: 's2', fault: 'keeps-conflicts' } }`.
  */
-export const debug: Debug = () => todo('15.14');
+export const debug: Debug = () => {
+  return todo('15.14');
+};

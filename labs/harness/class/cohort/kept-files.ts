@@ -7,7 +7,7 @@ import { printWarning } from '#reference/terminal/print.ts';
 import { allLabs } from '#labs/catalog.ts';
 import { keepSeed, SEED_FILE } from '../../context/seed.ts';
 import type { Grade } from '../document.ts';
-import { stubText } from '../submissions/sources.ts';
+import { isStub } from '../submissions/stubs.ts';
 import { seedAsked, type Terms } from './terms.ts';
 
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex');
@@ -24,12 +24,13 @@ export const removeKept = (folder: string, earlier: Grade | undefined, terms: Te
     const known = new Set([
       ...Object.values(earlier?.submission.files ?? {}),
       ...Object.values(terms.submission.files),
-      ...lab.files.map((file) => hashOf(stubText(lab, file))),
     ]);
+    const isKnown = (hash: string): boolean =>
+      known.has(hash) || lab.files.some((file) => isStub(lab, file, hash));
     const changed = readdirSync(copy, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && ![SEED_FILE, '.DS_Store'].includes(entry.name))
       .map((entry) => path.join(entry.parentPath, entry.name))
-      .find((file) => !known.has(hashOf(readFileSync(file))));
+      .find((file) => !isKnown(hashOf(readFileSync(file))));
     if (changed !== undefined) {
       throw new Fault('usage', `${changed} is not as it was graded, and would be replaced: move it away, or delete it`); // prettier-ignore
     }
