@@ -1,11 +1,11 @@
 /** How a world learns what a node prints. A learner's own tests load this file, so it imports nothing of the grader. */
-import { inspect } from 'node:util';
+import { inspected } from './inspecting.ts';
 
 /** A value as text, without running any code of it, and without signs that steer a terminal. */
 const show = (value: unknown, columns: number): string => {
   const compact = columns === Number.POSITIVE_INFINITY ? true : 3;
-  const options = { customInspect: false, breakLength: columns, compact };
-  const text = typeof value === 'string' ? value : inspect(value, options);
+  const options = { breakLength: columns, compact };
+  const text = typeof value === 'string' ? value : inspected(value, options);
   return text.replaceAll(/(?![\n\t])\p{Cc}/gu, '');
 };
 

@@ -109,6 +109,16 @@ const allowBelow = (prototype: object, names: readonly string[]): void => {
   }
 };
 
+/**
+ * Node.js prints an object by the first `constructor` among its prototypes that is no accessor. This puts one directly
+ * above the prototype, where `allowBelow` leaves it alone. Without it, a Map is printed as an Object, and an error as `{}`.
+ */
+const keepName = (prototype: object): void => {
+  const above = Object.create(Reflect.getPrototypeOf(prototype)) as object;
+  place(above, 'constructor', prototype.constructor);
+  Object.setPrototypeOf(prototype, above);
+};
+
 /** Built-ins that people inherit from, or whose methods they replace on one object. */
 const INHERITED = [Map, Set, WeakMap, WeakSet, EventTarget, Event, Array];
 
@@ -194,6 +204,7 @@ export const closeRealm = (console: object): void => {
   );
   allowBelow(Function.prototype, ['constructor', 'toString']);
   for (const { prototype } of [...ERRORS, ...INHERITED]) {
+    if (!isCostly(prototype, 'constructor')) keepName(prototype);
     const own = Object.getOwnPropertyNames(prototype);
     allowBelow(
       prototype,
