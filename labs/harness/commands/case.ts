@@ -5,11 +5,12 @@
 import { Fault } from '#contracts/faults.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Check, Question } from '#checkpoint';
-import { drawFor } from '../grading/target.ts';
+import { hasBareTodo, PARENTHESES } from '../grading/parentheses.ts';
+import { answersIn, drawFor } from '../grading/target.ts';
 import type { CommandContext } from '../context/context.ts';
 import { eventLines } from './verdict/trace.ts';
 import type { Grading } from './verdict/grader.ts';
-import { hanging, nextLine } from '../context/layout.ts';
+import { field, hanging, nextLine } from '../context/layout.ts';
 import type { LabRequest } from './request.ts';
 
 /** The questions of a check; none for one that looks at code. */
@@ -101,9 +102,11 @@ export const showCase = async (
         : questions.flatMap((question) => eventsOf(question, who, nothing, context));
     return [...hanging(`${check.id} ${check.verb}  `, check.law), ...lines];
   });
+  const isBare = subject.folder !== undefined && hasBareTodo(answersIn(subject.folder));
   context.say(
     ...parts,
     `     answer    ${subject.pathOf('answers.ts')}`,
+    ...(isBare ? field('note', PARENTHESES) : []),
     nextLine(`npm run lab ${lab.number}${subject.words}`),
   );
   return 0;

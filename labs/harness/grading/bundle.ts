@@ -9,8 +9,9 @@ import type * as esbuild from 'esbuild';
 import { ROOT } from '#start/built.mjs';
 import { oldPaths } from '#start/old-paths.mjs';
 import { createImports, loaderOf, type Reading, RULE } from './imports.ts';
+import { type FirstError, lacksParentheses, PARENTHESES } from './parentheses.ts';
 import type { LoadProblem, Where } from './result.ts';
-import { EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
+import { ANSWERS, EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
 import { SCRIPT } from './wire.ts';
 
 export interface Bundle {
@@ -119,6 +120,22 @@ const problemOf = (subject: Subject, messages: readonly esbuild.Message[]): Load
   return { kind, reason, where: { file, line: location.line } };
 };
 
+const firstError: FirstError = (text) =>
+  openService()
+    .transform(text, { loader: 'ts', logLevel: 'silent' })
+    .then(
+      () => undefined,
+      ({ errors }: Partial<esbuild.TransformFailure>) => errors?.[0]?.location ?? undefined,
+    );
+
+/** A syntax error in the answers names its repair, if that is a pair of parentheses. */
+const withRepair = async (problem: LoadProblem, { texts }: Reading): Promise<LoadProblem> => {
+  const { kind, where } = problem;
+  if (kind !== 'syntax' || where?.file !== ANSWERS) return problem;
+  if (!(await lacksParentheses(texts.get(ANSWERS) ?? '', firstError))) return problem;
+  return { ...problem, reason: `${ANSWERS}:${where.line} cannot be read: ${PARENTHESES}` };
+};
+
 /** The function that a line of a stack names, if the file names it too. */
 const symbolIn = (line: string, text: string): { symbol?: string } => {
   const symbol = /^\s*at (?:async )?(?:new )?(?:[\w$]+\.)*(?<name>[\w$]+) /.exec(line)?.groups?.[
@@ -221,9 +238,20 @@ export const createBundler = async (subject: Subject): Promise<Bundler> => {
         if (!errors?.[0]) throw error;
         const [complaint] = reading.complaints;
         if (complaint !== undefined) throw new EditMismatch(complaint, { cause: error });
-        return { ok: false, problem: problemOf(subject, errors), code: hashOf(reading.texts) };
+        const code = hashOf(reading.texts);
+        return { ok: false, problem: await withRepair(problemOf(subject, errors), reading), code };
       }
     },
     dispose: () => context.dispose(),
   };
+};
+
+/** Bundles the files once. Throws as `rebuild` does. */
+export const bundleOnce = async (subject: Subject): Promise<Bundle | Unloadable> => {
+  const bundler = await createBundler(subject);
+  try {
+    return await bundler.rebuild();
+  } finally {
+    await bundler.dispose();
+  }
 };

@@ -4,6 +4,7 @@ import type { Check } from '#checkpoint';
 import { type Failure, judgeReply } from './judge.ts';
 import type { CheckResult } from './result.ts';
 import { findEarlier, findSmallest, type Found } from './smallest.ts';
+import { answersProblemFor } from './subject.ts';
 import { drawFor, type Loaded, type Seeds } from './target.ts';
 import { type Token, writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
 import { type Printed, printedIn } from './wire.ts';
@@ -135,6 +136,8 @@ export const gradeCheck = async (
   terms: Terms,
 ): Promise<CheckResult> => {
   const { runner } = loaded;
+  const problem = answersProblemFor(loaded.code.subject, check);
+  if (problem) return { ...notPassed(check, problem.reason), where: problem.where };
   if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
     return notPassed(check, 'answers.ts is not there', 'unfinished');
   }

@@ -114,12 +114,13 @@ const gradeAll = async (
   const remarks: (readonly Remark[])[] = [];
   // The last ones cost most: begun first, they do not leave one child waiting for the other.
   const queue = [...checks.entries()].reverse().values();
-  const nextTimeLimit = createTimeLimits(replyMs);
+  // A loop in an answer must not shorten the time of the code.
+  const [nextForCode, nextForAnswer] = [createTimeLimits(replyMs), createTimeLimits(replyMs)];
   const work = async (child: Loaded): Promise<void> => {
     const passed = new Map<number, Check>();
     for (const [place, check] of queue) {
       if (terms.signal?.aborted) return;
-      const timeLimit = nextTimeLimit();
+      const timeLimit = check.verb === 'implement' ? nextForCode() : nextForAnswer();
       const result = early?.id === check.id ? early : await gradeWith(child, check, timeLimit);
       timeLimit.end();
       results[place] = result;

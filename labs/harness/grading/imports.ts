@@ -5,11 +5,12 @@
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import type { Loader, Metafile, OnResolveArgs, PartialMessage, Plugin } from 'esbuild';
+import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { candidatesOf, type ImportTarget, labFileOf, targetOf } from './import-paths.ts';
 import { readText } from './source-text.ts';
 import { findExact, findSpelled } from './spelling.ts';
-import { type Edit, isUnderTest, type Subject } from './subject.ts';
+import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 
 export const RULE = 'a lab imports #checkpoint, #given, #contracts/... and files of its own folder';
 
@@ -139,7 +140,11 @@ export const createImports = (subject: Subject, reading: Reading): Plugin => ({
     build.onLoad({ filter: TEXT_FILES }, async ({ path: file }) => {
       if (!isUnderTest(subject, file)) return undefined;
       const name = nameIn(subject, file);
-      const text = await readText(file);
+      const text = await readText(file).catch((error: unknown) => {
+        if (name !== ANSWERS) throw error;
+        return { errors: [{ text: messageOf(error), location: { file: name, line: 1 } }] };
+      });
+      if (typeof text !== 'string') return text;
       const edits = subject.edits.filter((edit) => edit.file === name);
       const edited = apply(text, edits, (words) => reading.complaints.push(words));
       reading.texts.set(name, edited);

@@ -2,8 +2,9 @@
 import { messageOf } from '#contracts/faults.ts';
 import type { Check, Finding } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
+import { hasBareTodo, PARENTHESES } from './parentheses.ts';
 import type { Where } from './result.ts';
-import type { Subject } from './subject.ts';
+import { ANSWERS, type Subject } from './subject.ts';
 import { whereIs } from './where.ts';
 import { type Reply, SCRIPT } from './wire.ts';
 
@@ -83,7 +84,10 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       const { stack } = reply;
       const task = oneLine(reply.task);
       const where = code.bundle.locate(stack) ?? place();
-      return { verdict: 'unfinished', reason: `task ${task} is not written yet`, task, where };
+      const line = code.bundle.texts.get(where.file)?.split('\n')[where.line - 1] ?? '';
+      const advice = where.file === ANSWERS && hasBareTodo(line) ? `; ${PARENTHESES}` : '';
+      const reason = `task ${task} is not written yet${advice}`;
+      return { verdict: 'unfinished', reason, task, where };
     }
     case 'threw': {
       const at = code.bundle.locate(reply.stack);

@@ -4,9 +4,9 @@
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { Place } from '#checkpoint';
-import { type Bundle, createBundler } from './bundle.ts';
+import { type Bundle, bundleOnce } from './bundle.ts';
 import type { LoadProblem, Where } from './result.ts';
-import { folderSubject, type Subject } from './subject.ts';
+import { folderSubject, type Subject, withoutAnswers } from './subject.ts';
 
 /** A lab, and the folder with the learner's files of it. */
 export interface Written {
@@ -29,18 +29,13 @@ export interface Broken extends Written {
 
 export const isBundled = (other: Bundled | Broken): other is Bundled => 'bundle' in other;
 
-/** Bundles a folder once. */
+/** Bundles the code of a folder once. A layer needs no answers. */
 export const bundleOf = async (written: Written): Promise<Bundled | Broken> => {
-  const subject = folderSubject(written.lab, written.folder);
-  if ('kind' in subject) return { ...written, problem: subject };
-  const bundler = await createBundler(subject);
-  try {
-    const bundle = await bundler.rebuild();
-    if (!bundle.ok) return { ...written, problem: bundle.problem };
-    return { ...written, subject, bundle };
-  } finally {
-    await bundler.dispose();
-  }
+  const whole = folderSubject(written.lab, written.folder);
+  if ('kind' in whole) return { ...written, problem: whole };
+  const subject = withoutAnswers(whole);
+  const bundle = await bundleOnce(subject);
+  return bundle.ok ? { ...written, subject, bundle } : { ...written, problem: bundle.problem };
 };
 
 /** The topmost line of a stack that belongs to one of them, and to which. */

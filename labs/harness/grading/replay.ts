@@ -5,6 +5,7 @@ import { judgeReply } from './judge.ts';
 import { checkOf } from './known.ts';
 import type { Replay } from './result.ts';
 import type { Runner } from './runner.ts';
+import { answersProblemFor } from './subject.ts';
 import { drawFor, type Loaded, type Target } from './target.ts';
 import { readToken, type Token } from './token.ts';
 import { printedIn, type Reply } from './wire.ts';
@@ -77,6 +78,10 @@ export const replyTo = async (runner: Runner, { check, input, answer }: Scene): 
 
 const run = async ({ code, runner }: Loaded, scene: Scene, sameCode: boolean) => {
   const { check, input } = scene;
+  const problem = answersProblemFor(code.subject, check);
+  if (problem && scene.answer === undefined) {
+    return { verdict: 'fail' as const, reason: problem.reason, where: problem.where, events: [] };
+  }
   const reply = await replyTo(runner, scene);
   const judgement = judgeReply(code, check, input, reply);
   const observation = reply.kind === 'observed' ? reply.observation : undefined;

@@ -66,6 +66,10 @@ export interface CheckResult {
   readonly rules?: readonly RuleResult[];
 }
 
+/** Whether a check failed because `answers.ts` cannot be loaded, while the code can. Its `reason` says why. */
+export const hasBrokenAnswers = ({ verdict, tried, where, reason = '' }: CheckResult): boolean =>
+  verdict === 'fail' && tried === 0 && where !== undefined && reason.startsWith('answers.ts');
+
 /** A failure that costs no points: what a probe of a passed check has found. */
 export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   /** The id of the check. */

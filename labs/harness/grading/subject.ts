@@ -4,6 +4,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
+import type { Check } from '#checkpoint';
 import { referenceFilesOf } from '../context/places.ts';
 import type { LoadProblem } from './result.ts';
 import { findExact, findSpelled } from './spelling.ts';
@@ -36,9 +37,11 @@ export interface Subject {
   /** Imports what it likes: the reference. */
   readonly trusted: boolean;
   readonly edits: readonly Edit[];
+  /** Why `answers.ts` is not loaded with the code. */
+  readonly answersProblem?: Required<LoadProblem>;
 }
 
-const ANSWERS = 'answers.ts';
+export const ANSWERS = 'answers.ts';
 /** Helpers that came with a lab before `#given` had them: folders of that time hold or import them still. */
 const givenOf = ({ name }: Lab) => ({
   'given.ts': 'labs/given.ts',
@@ -47,7 +50,12 @@ const givenOf = ({ name }: Lab) => ({
 
 const nameOf = (file: string) => file.replace(/\.ts$/, '');
 
-/** The files of a folder. A missing one is a problem, unless it is the answers; so is a link. */
+const linkProblem = (file: string): LoadProblem => ({
+  kind: 'import',
+  reason: `${file} is a link out of the folder`,
+});
+
+/** The files of a folder. A missing one is a problem, and so is a link, unless it is the answers. */
 export const folderSubject = (
   lab: Lab,
   folder: string,
@@ -64,9 +72,9 @@ export const folderSubject = (
     return { kind: 'import', reason: `${missing} is not there${is}` };
   }
   const files = lab.files.filter(isThere);
-  const linked = files.find(isElsewhere);
-  if (linked !== undefined)
-    return { kind: 'import', reason: `${linked} is a link out of the folder` };
+  const links = files.filter(isElsewhere);
+  const linked = links.find((file) => file !== ANSWERS);
+  if (linked !== undefined) return linkProblem(linked);
   const parts = Object.fromEntries(files.map((file) => [nameOf(file), file]));
   return {
     labName: lab.name,
@@ -76,8 +84,25 @@ export const folderSubject = (
     given: givenOf(lab),
     trusted: false,
     edits,
+    ...(links.includes(ANSWERS) && {
+      answersProblem: { ...linkProblem(ANSWERS), where: { file: ANSWERS, line: 1 } },
+    }),
   };
 };
+
+/** The code alone. */
+export const withoutAnswers = (subject: Subject): Subject => ({
+  ...subject,
+  parts: Object.fromEntries(Object.entries(subject.parts).filter(([, file]) => file !== ANSWERS)),
+  edits: subject.edits.filter(({ file }) => file !== ANSWERS),
+});
+
+/** Why a check cannot be tried, if it needs an `answers.ts` that is not loaded. */
+export const answersProblemFor = (
+  { answersProblem }: Subject,
+  { verb, place }: Check,
+): Subject['answersProblem'] =>
+  verb !== 'implement' || place.file === ANSWERS ? answersProblem : undefined;
 
 export const referenceSubject = (lab: Lab, edits: readonly Edit[] = []): Subject => ({
   labName: lab.name,

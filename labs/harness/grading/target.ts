@@ -5,14 +5,21 @@ import { createRandom } from '#reference/sim/random.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
 import { isOfClass } from '../context/class-file.ts';
-import type { Bundle, Bundler, Unloadable } from './bundle.ts';
+import { type Bundle, bundleOnce, type Bundler, type Unloadable } from './bundle.ts';
 import type { Sandbox } from './sandbox.ts';
 import { type Code, oneLine, wordsOfThrown } from './judge.ts';
 import { kitOf } from './kit.ts';
 import type { Bundled, Written } from './others.ts';
-import type { LoadProblem } from './result.ts';
+import type { LoadProblem, Where } from './result.ts';
 import { createRunner, type Runner } from './runner.ts';
-import { type Edit, folderSubject, referenceSubject, type Subject } from './subject.ts';
+import {
+  ANSWERS,
+  type Edit,
+  folderSubject,
+  referenceSubject,
+  type Subject,
+  withoutAnswers,
+} from './subject.ts';
 import type { Limits, Reply } from './wire.ts';
 
 /** A folder of parts, or the reference's reading of them. */
@@ -61,18 +68,19 @@ export const isProblem = (subject: Subject | LoadProblem): subject is LoadProble
 export const subjectOf = ({ lab, folder, edits }: Target): Subject | LoadProblem =>
   folder === undefined ? referenceSubject(lab, edits) : folderSubject(lab, folder, edits);
 
-/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
-const isEarlier = (folder: string): boolean => {
-  const [questions, answers] = ['questions.ts', 'answers.ts'].map((name) =>
-    path.join(folder, name),
-  );
-  if (existsSync(questions!)) return true;
-  // Byte by byte, and without the zeros of UTF-16: any encoding that an editor saves.
-  return (
-    existsSync(answers!) &&
-    readFileSync(answers!, 'latin1').replaceAll('\0', '').includes('./questions.')
-  );
+/** The text of `answers.ts`, good enough to search it; empty if the file cannot be read. */
+export const answersIn = (folder: string): string => {
+  try {
+    // Byte by byte, and without the zeros of UTF-16: any encoding that an editor saves.
+    return readFileSync(path.join(folder, ANSWERS), 'latin1').replaceAll('\0', '');
+  } catch {
+    return '';
+  }
 };
+
+/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
+const isEarlier = (folder: string): boolean =>
+  existsSync(path.join(folder, 'questions.ts')) || answersIn(folder).includes('./questions.');
 
 /** @param folder the learner's: outside a class, its answers decide which questions are asked. */
 export const drawFor = ({ id }: Check, { seed, ownSeed }: Seeds, folder?: string): Draw => ({
@@ -128,8 +136,31 @@ export interface LoadedAll {
   readonly children: readonly Loaded[];
 }
 
+/** Why files did not load, and the line of `answers.ts` that was running. */
+interface Failed extends Unloadable {
+  readonly origin?: Where | undefined;
+}
+
+/** The topmost line of `answers.ts` in a stack. */
+const originOf = ({ locate }: Bundle, stack: string): Where | undefined =>
+  stack
+    .split('\n')
+    .map(locate)
+    .find((where) => where?.file === ANSWERS);
+
+/** A problem that the code alone does not have. Its reason begins with `answers.ts`. */
+const problemOfAnswers = ({ problem, origin }: Failed): Required<LoadProblem> => {
+  const { kind, reason } = problem;
+  if (problem.where?.file === ANSWERS)
+    return { kind, reason: oneLine(reason), where: problem.where };
+  const where = origin ?? problem.where ?? { file: ANSWERS, line: 1 };
+  const line = origin ? `:${origin.line}` : '';
+  return { kind, reason: oneLine(`${ANSWERS}${line} cannot be loaded: ${reason}`), where };
+};
+
 /**
- * Bundles the files and loads them into every child.
+ * Bundles the files and loads them into every child. If only `answers.ts` stands in the way, the code is loaded without
+ * it, and the subject of each child has the `answersProblem`.
  *
  * @throws Error if the kit is at fault.
  */
@@ -140,17 +171,35 @@ export const load = async (
   runners: readonly Runner[],
   others: readonly Bundled[] = [],
 ): Promise<LoadedAll | Unloadable> => {
-  const bundle = await bundler.rebuild();
-  if (!bundle.ok) return bundle;
-  const script = target.debug === true ? bundle.mapped() : bundle.script;
   const besides = others.map(({ lab, bundle: { script, filename } }) => [
     lab.number,
     { script, filename },
   ]);
-  const parts = { script, filename: bundle.filename, others: Object.fromEntries(besides) };
-  const replies = await Promise.all(runners.map((runner) => runner.load(parts)));
-  const reply = replies.find((each) => each !== undefined);
-  if (reply) return { ok: false, problem: problemOfLoading(bundle, reply), code: bundle.code };
-  const code = { subject, bundle };
-  return { ok: true, bundle, children: runners.map((runner) => ({ code, bundle, runner })) };
+  const start = async (
+    loaded: Subject,
+    bundle: Bundle | Unloadable,
+  ): Promise<LoadedAll | Failed> => {
+    if (!bundle.ok) return bundle;
+    const script = target.debug === true ? bundle.mapped() : bundle.script;
+    const parts = { script, filename: bundle.filename, others: Object.fromEntries(besides) };
+    const replies = await Promise.all(runners.map((runner) => runner.load(parts)));
+    const reply = replies.find((each) => each !== undefined);
+    if (reply) {
+      const origin = 'stack' in reply ? originOf(bundle, reply.stack) : undefined;
+      return { ok: false, problem: problemOfLoading(bundle, reply), code: bundle.code, origin };
+    }
+    const code = { subject: loaded, bundle };
+    return { ok: true, bundle, children: runners.map((runner) => ({ code, bundle, runner })) };
+  };
+
+  const alone = withoutAnswers(subject);
+  if (subject.answersProblem) return start(alone, await bundleOnce(alone));
+  const bundle = await bundler.rebuild();
+  const whole = await start(subject, bundle);
+  if (whole.ok || subject.parts['answers'] !== ANSWERS) return whole;
+  // The answers may call the code, so only a line that the bundler refuses is surely the code's fault.
+  if (!bundle.ok && Object.values(alone.parts).includes(bundle.problem.where?.file ?? ''))
+    return whole;
+  const answersProblem = problemOfAnswers(whole);
+  return start({ ...alone, answersProblem }, { ...(await bundleOnce(alone)), code: whole.code });
 };

@@ -64,6 +64,8 @@ export const gradeSeeds = async (
   { checks, seeds, untilFirst, child }: SeedTerms,
 ): Promise<readonly SeedResult[]> => {
   const gradeAll = async (code: Loaded): Promise<readonly SeedResult[]> => {
+    const { answersProblem } = code.code.subject;
+    if (answersProblem) throw new Error(answersProblem.reason);
     const graded: SeedResult[] = [];
     for (const seed of seeds) {
       const results: CheckResult[] = [];

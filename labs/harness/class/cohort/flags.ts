@@ -2,6 +2,7 @@
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { counted, listed } from '../../context/layout.ts';
+import { hasBrokenAnswers } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { grouped } from '../report/grouped.ts';
 import type { Entrant, Entrants } from './entrants.ts';
@@ -10,7 +11,7 @@ import type { Claim } from './owners/owners.ts';
 import { askedOtherwise, otherQuestionsNote } from './terms.ts';
 
 export interface Flag {
-  readonly kind: 'owner' | 'files' | 'grader' | 'questions' | 'same seed' | 'late';
+  readonly kind: 'owner' | 'files' | 'grader' | 'answers' | 'questions' | 'same seed' | 'late';
   readonly text: string;
   /** The labs that have no mark because of it. */
   readonly empties?: readonly Lab[];
@@ -87,6 +88,12 @@ const graderFlags = (grade: Grade, labs: readonly Lab[]): Flag[] =>
     }));
   });
 
+const answersFlags = ({ labs }: Grade): Flag[] =>
+  labs.flatMap(({ lab, checks }) => {
+    const broken = checks.find(hasBrokenAnswers);
+    return broken ? [{ kind: 'answers', text: `lab ${lab}: ${broken.reason}` }] : [];
+  });
+
 const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag[] => {
   const { student, taken } = entrant;
   const typed = (seed: string): string => {
@@ -152,6 +159,7 @@ export const flagsIn = (
     ...ownerFlags(entrant, labs),
     ...fileFlags(entrant, labs),
     ...graderFlags(grade, labs),
+    ...answersFlags(grade),
     ...questionFlags(entrant, entrants, grade),
     ...seedFlags(entrant),
     ...lateFlags(entrant, grade),

@@ -3,7 +3,14 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
 import { counted } from '../../context/layout.ts';
 import { firstOpen } from '../../commands/verdict/feedback.ts';
-import type { CheckResult, Remark, Result, CheckVerdict, Where } from '../../grading/result.ts';
+import {
+  type CheckResult,
+  type CheckVerdict,
+  hasBrokenAnswers,
+  type Remark,
+  type Result,
+  type Where,
+} from '../../grading/result.ts';
 
 /** `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
@@ -74,8 +81,8 @@ export const adviceFor = (check: CheckResult, lab: string): readonly Advice[] =>
   const { id, verb, token, pointsMax, tried, where } = check;
   if (isPass(check) || isUntried(check)) return [];
   const again = `npm run lab ${lab}`;
-  // The code does not load, or nothing is written: a hint about one check is for later.
-  const isForLater = tried === 0 && where === undefined;
+  // A file does not load, or nothing is written: a hint about one check is for later.
+  const isForLater = (tried === 0 && where === undefined) || hasBrokenAnswers(check);
   if (isForLater) return [{ what: 'go on', command: commandsHere(again) }];
   const advice = [
     { what: 'see the question', command: verb === 'implement' ? '' : `${again} case ${id}` },

@@ -1,6 +1,7 @@
 /** How a class did in each check. */
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
+import { hasBrokenAnswers } from '../../grading/result.ts';
 import type { Cohort } from '../cohort/graded.ts';
 
 export interface CheckCount {
@@ -8,7 +9,7 @@ export interface CheckCount {
   readonly check: Check;
   readonly passed: number;
   readonly failed: number;
-  /** Not written, not handed in, or in a lab that does not load. */
+  /** Not written, not handed in, or in a file that does not load. */
   readonly others: number;
 }
 
@@ -28,7 +29,8 @@ export const countChecks = async (
   const results = students
     .flatMap(({ grade }) => grade.labs)
     .filter((result) => result.lab === lab.number && !result.problem)
-    .flatMap((result) => result.checks);
+    .flatMap((result) => result.checks)
+    .filter((check) => !hasBrokenAnswers(check));
   return checks.map((check) => {
     const verdicts = results.filter(({ id }) => id === check.id).map(({ verdict }) => verdict);
     const [passed, failed] = ['pass', 'fail'].map(

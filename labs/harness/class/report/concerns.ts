@@ -82,6 +82,11 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
       grade.labs.flatMap(({ lab, problem }) => (problem ? [`lab ${lab}: ${problem.reason}`] : [])),
   },
   {
+    title: 'The answers do not load',
+    advice: 'The questions of the lab gave 0 points. The code has its points.',
+    look: flagged('answers'),
+  },
+  {
     title: 'Not begun',
     advice: 'These labs are missing, or their files are as the kit gives them.',
     look(graded) {

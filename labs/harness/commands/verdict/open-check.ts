@@ -9,7 +9,8 @@ import {
   plain,
   type Paint,
 } from '#labs/harness/context/layout.ts';
-import type { CheckResult } from '../../grading/result.ts';
+import { PARENTHESES } from '../../grading/parentheses.ts';
+import { type CheckResult, hasBrokenAnswers } from '../../grading/result.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';
 import { headlineOf, paintLead, paintVerdict, WORDS } from './headline.ts';
@@ -17,11 +18,12 @@ import { FULL_ROOM, wideLines, type Room } from './room.ts';
 import { eventLines, traceIn, withMark } from './trace.ts';
 
 /** What to do, where nothing is wrong and something is to be written. */
-const toDo = ({ task, where, asks }: CheckResult): string[] => {
+const toDo = ({ task, where, asks, reason }: CheckResult): string[] => {
   if (asks) {
+    const advice = reason?.endsWith(PARENTHESES) ? `; ${PARENTHESES}` : '';
     return field(
       'do this',
-      'see what you are asked, and write the answer there in place of todo(...)',
+      `see what you are asked, and write the answer there in place of todo(...)${advice}`,
     );
   }
   const what = where?.symbol ?? 'what is missing';
@@ -141,8 +143,8 @@ const nextFor = (
       return `npm run lab ${check.blockedBy ?? lab.number}`;
     case 'fail':
     case 'pass':
-      // A line of the learner's own schedules that cannot be read.
-      if (check.pointsMax === 0) return `${again}${ofWords}`;
+      // A line of the learner's own schedules or answers that cannot be read.
+      if (check.pointsMax === 0 || hasBrokenAnswers(check)) return `${again}${ofWords}`;
       return ofWords === '' ? `${again} hint` : `${again}${ofWords}`;
   }
 };
@@ -164,6 +166,9 @@ export const openCheckLines = (
     ...ruleLines(check, room),
     ...(where ? [whereLine(where, pathOf)] : []),
     ...(verdict === 'unfinished' ? toDo(check) : []),
+    ...(hasBrokenAnswers(check)
+      ? field('do this', 'fix that, then save; your code keeps its points')
+      : []),
     ...(room.hasLists ? stepLines(check, context) : []),
     ...notes,
     nextLine(commandForMore(check, context, room) ?? nextFor(check, context)),
