@@ -1,6 +1,6 @@
 /**
  * Checks that look at `answers.ts`, for every lab. Questions are drawn for one learner; what was answered
- * comes back as it is, and is judged in the grading process.
+ * comes back as JSON, and is judged in the grading process.
  *
  *   comparing     an answer has parts, each held against what is true: trace and debug
  *   witnessing    an answer is a witness: right code stands it, faulty code does not: explain
@@ -21,6 +21,14 @@ import {
   type TraceLine,
   type Verb,
 } from '#checkpoint';
+import {
+  asJson,
+  type Carried,
+  converted,
+  type Form,
+  nothingReturned,
+  typeFinding,
+} from './answer-types.ts';
 
 /** An answer as it was given, cut to a line or two; a list of words without its signs. */
 export const printed = (value: unknown): string => {
@@ -49,6 +57,8 @@ interface Asked<Input> extends Task {
   readonly verb: Verb;
   /** The export of `answers.ts`. */
   readonly symbol: string;
+  /** The type of the answer to one question. With it, a wrong type is told apart from a wrong value. */
+  readonly form?: Form;
   /** The questions of one learner. */
   readonly draw: (draw: Draw) => readonly Input[];
   /** What a function is called with. */
@@ -60,16 +70,34 @@ interface Asked<Input> extends Task {
   readonly proves: string;
 }
 
-/** What `answers.ts` answers to one question; null for nothing. */
+/** The key under which an observation says what JSON could not carry. Any other observation is the answer itself. */
+const INCOMPLETE = 'murmuration/incomplete';
+
+/** What `answers.ts` answers to one question, as an observation. */
 const answerOf = (parts: Parts, symbol: string, given: readonly unknown[], name = ''): unknown => {
   const written = parts['answers']![symbol];
-  const answer =
-    typeof written === 'function' ? (written as (...all: unknown[]) => unknown)(...given) : written;
-  return (Object.hasOwn(fields(answer), name) ? fields(answer)[name] : answer) ?? null;
+  const isFunction = typeof written === 'function';
+  const all = isFunction ? (written as (...all: unknown[]) => unknown)(...given) : written;
+  const byName = fields(converted(all));
+  const answer: Carried =
+    isFunction && all === undefined
+      ? { json: null, lost: nothingReturned(String(written)) }
+      : asJson(Object.hasOwn(byName, name) ? byName[name] : all);
+  return answer.lost ? { [INCOMPLETE]: answer } : answer.json;
+};
+
+const answerIn = (observation: unknown): Carried => {
+  const { json, lost } = fields(fields(observation)[INCOMPLETE]);
+  const { path, saw, because } = fields(lost);
+  if (typeof path !== 'string' || typeof saw !== 'string') return { json: observation ?? null };
+  return {
+    json: json ?? null,
+    lost: { path, saw, ...(typeof because === 'string' && { because }) },
+  };
 };
 
 const asking = <Input>(
-  { symbol, draw, argumentsOf, nameOf, proves, ...asked }: Asked<Input>,
+  { symbol, form = 'any', draw, argumentsOf, nameOf, proves, ...asked }: Asked<Input>,
   judge: (input: Input, answer: unknown) => Finding | undefined,
   describe?: (input: Input, answer: unknown) => readonly TraceLine[],
 ): Check =>
@@ -78,8 +106,21 @@ const asking = <Input>(
     place: { file: 'answers.ts', symbol },
     inputs: draw,
     observe: (parts, input: Input) => answerOf(parts, symbol, argumentsOf(input), nameOf?.(input)),
-    judge,
-    ...(describe && { describe }),
+    judge(input, observation) {
+      const answer = answerIn(observation);
+      const mistyped = typeFinding(answer, form, nameOf?.(input));
+      if (!mistyped) return judge(input, answer.json);
+      try {
+        // A question may accept more than its form, and then the type costs no points.
+        return judge(input, answer.json) && mistyped;
+      } catch {
+        return mistyped;
+      }
+    },
+    ...(describe && {
+      describe: (input: Input, observation: unknown) =>
+        typeFinding(answerIn(observation), form) ? [] : describe(input, observation),
+    }),
     proves: () => proves,
   });
 

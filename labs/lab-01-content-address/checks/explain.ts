@@ -99,6 +99,7 @@ export const explainCheck: Check = comparing<Keys>({
   law: 'You can show with two values how a serialization fails',
   points: 10,
   symbol: 'explain',
+  form: { '*': ['any'] },
   draw: ({ own }) => [own.shuffle(KEYS).slice(0, 2).sort() as unknown as Keys],
   argumentsOf: (keys) => [keys],
   inputText: () => 'your values, written by canonical with the fault',

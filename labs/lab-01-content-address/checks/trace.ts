@@ -63,6 +63,7 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
   law: 'You can say which records share a hash',
   points: 6,
   symbol: 'trace',
+  form: ['string'],
   draw: ({ own }) => [drawPairs(own)],
   argumentsOf: (pairs) => [pairs],
   inputText: () => 'six pairs of records',

@@ -65,6 +65,7 @@ export const explainCheck: Check = witnessing<Asked, Cuts>({
   law: 'You can cut a stream so that a wrong decoder loses a frame',
   points: 8,
   symbol: 'explain',
+  form: ['number'],
   subjects: 'decoders',
   draw: ({ own }) =>
     NAMES.map((fault) => ({

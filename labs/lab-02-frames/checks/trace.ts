@@ -124,6 +124,7 @@ export const traceCheck: Check = comparing({
   law: 'You can say what each chunk completes',
   points: 7,
   symbol: 'trace',
+  form: [['string']],
   draw: ({ own }) => [drawStream(own)],
   argumentsOf: (stream: Stream) => [{ pieces: piecesIn(stream).map((piece) => piece.join(' ')) }],
   inputText: (stream) =>

@@ -60,6 +60,7 @@ const traceCheck: Check = comparing<Asked>({
   law: 'You can say who gets which answer, and when, if a handler waits for its own mailbox',
   points: 7,
   symbol: 'trace',
+  form: { '*': { as: 'string', atMs: 'number' } },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: ({ patienceMs, postsAtMs, thirdAtMs }) =>

@@ -51,6 +51,7 @@ const traceCheck: Check = comparing<Asked>({
   law: 'You can say which of eight messages are admitted',
   points: 8,
   symbol: 'trace',
+  form: ['number'],
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: ({ trust, sentAtMs }) => `${trust}; messages at ${sentAtMs.join(', ')} ms`,

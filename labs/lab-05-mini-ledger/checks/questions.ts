@@ -69,6 +69,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
   law: 'You can say which entries are accepted, and who has how many hours after them',
   points: 7,
   symbol: 'trace',
+  form: { accepted: ['number'], balances: { '*': 'number' } },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (moves) => [paymentsOf(moves)],
   inputText: (moves) => paymentsOf(moves).map(paymentText).join('; '),
@@ -185,6 +186,7 @@ const witnessCheck: Check = witnessing<Asked, Witness>({
   law: 'You can show two nodes that disagree, because they judge by what they have',
   points: 7,
   symbol: 'explain',
+  form: { entries: ['string'], first: ['number'], second: ['number'] },
   subjects: 'ledgers',
   draw: ({ own }) => {
     const [author, to] = own.shuffle(PEOPLE) as [string, string];

@@ -104,6 +104,7 @@ export const explainCheck: Check = comparing<Asked>({
   law: 'You can attack a Hello that omits a fact',
   points: 13,
   symbol: 'explain',
+  form: { '*': { '*': { did: 'string', nonce: 'string' } } },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: () => 'the Hellos that cleo sends',

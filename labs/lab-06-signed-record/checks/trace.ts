@@ -73,6 +73,7 @@ export const traceCheck: Check = comparing<Asked>({
   law: 'You can say how a record is judged that somebody has changed on its way',
   points: 7,
   symbol: 'trace',
+  form: { '*': 'string' },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: () => 'six records of ann, passed on by ben',

@@ -77,6 +77,7 @@ export const traceCheck: Check = comparing({
   law: 'You can say who stores what at the end, and how two entries are ordered',
   points: 5,
   symbol: 'trace',
+  form: { clocks: { '*': { '*': 'number' } }, order: 'string' },
   draw: ({ own }) => [drawTrace(own)],
   argumentsOf: (question) => [question],
   inputText: ({ steps }) => steps.join(', '),

@@ -88,6 +88,7 @@ const harming = witnessing<Tables, Witness>({
   law: 'You can show an entry that never comes if each filter has the same salt',
   points: 8,
   symbol: 'explain',
+  form: { has: ['string'], lacks: 'string' },
   subjects: 'nodes',
   draw: ({ own }) => [drawTables(own)],
   argumentsOf: (tables) => [tables],

@@ -58,6 +58,7 @@ export const traceCheck: Check = comparing<Asked>({
   law: 'You can say what a node asks for after a digest',
   points: 6,
   symbol: 'trace',
+  form: { '*': 'string' },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: () => 'five digests',

@@ -79,6 +79,7 @@ export const traceCheck: Check = comparing<readonly Payment[]>({
   law: 'You can say which balances two nodes show, before and after they meet',
   points: 6,
   symbol: 'trace',
+  form: { '*': { '*': 'number' } },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (payments) => [payments],
   inputText: (payments) => payments.map(textOf).join('; '),

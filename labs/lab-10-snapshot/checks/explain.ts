@@ -101,6 +101,7 @@ export const explainCheck: Check = comparing<Asked>({
   law: 'You can lose both states with a program that looks careful',
   points: 12,
   symbol: 'explain',
+  form: { damaged: ['string'], missing: ['string'] },
   draw: ({ own }) => {
     const endsOf = (loss: Loss): Ends => ({ first: own.pick(FIRST[loss]), last: own.pick(LAST) });
     return [{ damaged: endsOf('damaged'), missing: endsOf('missing') }];

@@ -71,6 +71,7 @@ export const traceCheck: Check = comparing<Asked>({
   law: 'You can say what a file can contain after a power cut',
   points: 8,
   symbol: 'trace',
+  form: { '*': ['string'] },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: (asked) => [asked],
   inputText: () => 'four programs, and a power cut after each',

@@ -62,6 +62,7 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
   law: 'You can hide ann from a node that believes the newest address',
   points: 5,
   symbol: 'explain',
+  form: ['number'],
   subjects: 'nodes',
   // With a period near 60 s, a packet every 30 s would follow each announcement by chance.
   draw: ({ own }) => [{ firstSecond: own.integer(20), everySeconds: 40 + own.integer(17) }],

@@ -66,6 +66,7 @@ export const traceCheck: Check = comparing<Asked>({
   law: 'You can say when each peer leaves the table',
   points: 5,
   symbol: 'trace',
+  form: { '*': 'number' },
   draw: ({ own }) => [drawAsked(own)],
   argumentsOf: ({ packets }) => [packets],
   inputText: ({ packets }) => packets.map(packetText).join('; '),

@@ -47,6 +47,7 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
   law: 'You can tell from the votes which agent equivocates',
   points: 5,
   symbol: 'debug',
+  form: { agent: 'string', lines: ['number'] },
   draw: ({ own }) => [drawHeard(own)],
   argumentsOf: (heard) => [heard],
   inputText: (heard) => `${heard.length} votes that ann has received`,

@@ -38,6 +38,7 @@ const swarmsCheck: Check = comparing<readonly Swarm[]>({
   law: 'You can say when Byzantine agents stop a decision, and when they split it',
   points: 5,
   symbol: 'trace',
+  form: { '*': 'string' },
   draw: ({ own }) => {
     const outcomes = own.shuffle([...OUTCOMES, own.pick(OUTCOMES)]);
     return [NAMES.map((name, place) => drawSwarm(own, name, outcomes[place]!))];

@@ -73,6 +73,7 @@ export const traceCheck: Check = comparing<Swarm>({
   law: 'You can say which groups never get the update',
   points: 8,
   symbol: 'trace',
+  form: { first: ['string'], second: ['string'] },
   draw: ({ own }) => [drawSwarm(own)],
   argumentsOf: (swarm) => [swarm],
   inputText: ({ silent, first, second }) =>

@@ -85,6 +85,7 @@ export const debugCheck: Check = comparing<Case>({
   law: 'You can tell from its states which server is at fault, and how',
   points: 4,
   symbol: 'debug',
+  form: { server: 'string', fault: 'string' },
   draw({ own }) {
     const [first, second] = own.shuffle(Object.keys(FAULTS)) as [Fault, Fault];
     return [drawCase(own, 'first', first), drawCase(own, 'second', second)];

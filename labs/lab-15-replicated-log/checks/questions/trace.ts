@@ -73,6 +73,7 @@ export const traceCheck: Check = comparing<TraceQuestion>({
   law: 'You can say who gets which votes, and what becomes of a log',
   points: 4,
   symbol: 'trace',
+  form: { votes: { '*': 'number' }, deleted: 'number', log: ['number'] },
   draw: ({ own }) => [drawTrace(own)],
   argumentsOf: (question) => [question],
   inputText: ({ logs }) => logLines(logs).join(' '),
