@@ -1,5 +1,8 @@
 /** A value as Node.js prints it, without calling a custom `inspect` that a learner has written. */
-import { inspect, types, type InspectOptions } from 'node:util';
+import * as util from 'node:util';
+
+// The playground loads this file in a browser, where `types` is missing and nothing is printed.
+const { inspect, types } = util;
 
 /** Node.js prints these by a custom `inspect` of its own. */
 const SELF_PRINTING = new Set<unknown>(
@@ -7,13 +10,12 @@ const SELF_PRINTING = new Set<unknown>(
 );
 
 /** Only `inspect` can look into these without running code. */
-const OPAQUE = [
-  types.isProxy,
-  types.isPromise,
-  types.isMapIterator,
-  types.isSetIterator,
-  types.isNativeError,
-];
+const isOpaque = (value: object): boolean =>
+  types.isProxy(value) ||
+  types.isPromise(value) ||
+  types.isMapIterator(value) ||
+  types.isSetIterator(value) ||
+  types.isNativeError(value);
 
 /** By default, `inspect` looks at so many levels, and at so many items of a list. */
 const LEVELS = 4;
@@ -35,7 +37,7 @@ const isUnchanged = (value: object): boolean => {
 const isSafe = (value: unknown, levels: number): boolean => {
   if (Object(value) !== value) return true;
   const object = value as object;
-  if (OPAQUE.some((is) => is(object))) return false;
+  if (isOpaque(object)) return false;
   if (SELF_PRINTING.has(Object.getPrototypeOf(object))) return isUnchanged(object);
   for (let each: object | null = object; each; each = Reflect.getPrototypeOf(each)) {
     if (types.isProxy(each) || Object.hasOwn(each, inspect.custom)) return false;
@@ -61,5 +63,5 @@ const FRAMES =
   /\n {4,}(?:at .*?(?::\d+:\d+\)?|<anonymous>\))|\.{3} \d+ lines matching cause stack trace \.{3})/g;
 
 /** An error is printed without the frames of its stack. */
-export const inspected = (value: unknown, options: InspectOptions): string =>
+export const inspected = (value: unknown, options: util.InspectOptions): string =>
   inspect(value, { ...options, customInspect: isSafe(value, LEVELS) }).replaceAll(FRAMES, '');
