@@ -11,6 +11,13 @@ interface FailureHints {
 /** The same in every lab. The first pattern that matches the grader's reason counts. */
 const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   {
+    key: 'unread-answers',
+    pattern: /^answers\.ts\S* (?:cannot be|imports|does not export)/,
+    hints: [
+      'No question can be graded until answers.ts loads. Compare it with the examples in its comments: the brackets, the commas, the quotes around each string, and the exported names.',
+    ],
+  },
+  {
     key: 'keeps-state',
     pattern: /fails only after other inputs/,
     hints: [
@@ -47,6 +54,11 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   },
 ];
 
+const ANSWER_TYPE: FailureHints = {
+  key: 'answer-of-another-type',
+  hints: ['Copy the example from the comment above this answer, and then change only its values.'],
+};
+
 /** The hints for this failure of the check `id`; undefined if there are only the general ones. */
 export const hintsForFailure = (
   { hintsByDiagnosis = {} }: Checkpoint,
@@ -56,6 +68,7 @@ export const hintsForFailure = (
   // A reason beside a diagnosis overrules it: the check saw only one of the inputs that it takes.
   if (reason !== undefined) return BY_REASON.find(({ pattern }) => pattern.test(reason));
   if (diagnosis === undefined) return undefined;
+  if (diagnosis === ANSWER_TYPE.key) return ANSWER_TYPE;
   const key = [`${diagnosis} in ${where?.symbol}`, `${diagnosis} in ${id}`, diagnosis].find(
     (each) => Object.hasOwn(hintsByDiagnosis, each) && hintsByDiagnosis[each]!.length > 0,
   );

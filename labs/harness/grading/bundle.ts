@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type * as esbuild from 'esbuild';
 import { ROOT } from '#start/built.mjs';
 import { oldPaths } from '#start/old-paths.mjs';
-import { createImports, loaderOf, type Reading, RULE } from './imports.ts';
+import { createImports, ENTRY, loaderOf, type Reading, RULE } from './imports.ts';
 import { type FirstError, lacksParentheses, PARENTHESES } from './parentheses.ts';
 import type { LoadProblem, Where } from './result.ts';
 import { ANSWERS, EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
@@ -88,8 +88,6 @@ export const importsIn = async (file: string, text: string): Promise<readonly Re
   );
 };
 
-const ENTRY = '<parts>';
-
 const wordsOf = (kind: LoadProblem['kind'], text: string): string => {
   const missing = /^No matching export in "(?<file>.*)" for import "(?<name>.*)"$/.exec(text);
   if (missing?.groups) {
@@ -167,9 +165,14 @@ const createLocate = (subject: Subject, json: string, texts: ReadonlyMap<string,
 };
 
 const optionsOf = (subject: Subject, reading: Reading) => {
-  const exports = Object.entries(subject.parts).map(
-    ([name, file]) => `export * as ${JSON.stringify(name)} from ${JSON.stringify(`./${file}`)};`,
+  // The answers run when they are first read, so a long search in them takes no time from the checks of the code.
+  const exports = Object.entries(subject.parts).map(([name, file]) =>
+    file === ANSWERS
+      ? `export const answers = () => require('./${ANSWERS}');`
+      : `export * as ${JSON.stringify(name)} from ${JSON.stringify(`./${file}`)};`,
   );
+  const hasAnswers = subject.parts['answers'] === ANSWERS;
+  const parts = hasAnswers ? '{ ...parts, get answers() { return parts.answers(); } }' : 'parts';
   return {
     stdin: {
       contents: [...exports, 'export {};'].join('\n'),
@@ -186,7 +189,7 @@ const optionsOf = (subject: Subject, reading: Reading) => {
     globalName: 'parts',
     // Strict throughout, and a `require` that the child gives or keeps.
     banner: { js: '(function (require) { "use strict";' },
-    footer: { js: 'return parts; })' },
+    footer: { js: `return ${parts}; })` },
     platform: 'node',
     target: 'node20',
     charset: 'utf8',

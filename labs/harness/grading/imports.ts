@@ -12,6 +12,9 @@ import { readText } from './source-text.ts';
 import { findExact, findSpelled } from './spelling.ts';
 import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 
+/** The name of the module that the bundler writes: it exports the parts. */
+export const ENTRY = '<parts>';
+
 export const RULE = 'a lab imports #checkpoint, #given, #contracts/... and files of its own folder';
 
 /** The words of an import that is refused; the place comes with the message. */
@@ -68,8 +71,8 @@ const targetIn = (subject: Subject, request: OnResolveArgs): ImportTarget | unde
 
 /** Where the import of a lab's file leads. */
 const resolveImport = (subject: Subject, request: OnResolveArgs) => {
-  const { path: name, kind } = request;
-  if (kind !== 'import-statement') {
+  const { path: name, kind, importer } = request;
+  if (kind !== 'import-statement' && nameIn(subject, importer) !== ENTRY) {
     return refuse(`loads ${name} while it runs: imports stand at the top of a file`);
   }
   const target = targetIn(subject, request);

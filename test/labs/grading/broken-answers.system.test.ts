@@ -48,6 +48,11 @@ it('lets answers use the code', async () => {
   expect((await gradeFiles({ 'answers.ts': answers })).points).toBe(12);
 });
 
+it('runs nothing of the answers in a check of the code', async () => {
+  const result = await gradeFiles({ 'answers.ts': `console.log('search');${RIGHT['answers.ts']}` });
+  expect(result.checks.map(({ printed }) => printed)).toEqual([undefined, undefined, 'search\n']);
+});
+
 it('bundles a layer without the answers', async () => {
   expect(isBundled(await bundleOf({ lab, folder: makeFolder({ 'answers.ts': '(' }) }))).toBe(true);
 });

@@ -53,7 +53,11 @@ it('runs no getter, trap, custom inspect or toString of the learner', async () =
     `new Error("a", { cause: ${custom} })`,
     `Object.defineProperties(Buffer.from("a"), Object.getOwnPropertyDescriptors(${custom}))`,
     `Object.defineProperty(Buffer.from("a"), "b", { enumerable: true, get${body} })`,
-    '"end"',
+    `[{ get [Symbol.toStringTag]${body} }]`,
+    `new (class extends Map { *[Symbol.iterator]${body} })([[1, 2]])`,
+    `Object.defineProperty(new Error("a"), "message", { get${body} })`,
+    // The getter is back afterwards.
+    '((tagged) => (console.log(tagged), tagged[Symbol.toStringTag]))({ get [Symbol.toStringTag]() { return "end"; } })',
   ]);
   expect(printed).toMatch(/end\n$/);
   expect(printed).not.toContain('RAN');

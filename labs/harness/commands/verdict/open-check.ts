@@ -15,6 +15,7 @@ import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';
 import { headlineOf, paintLead, paintVerdict, WORDS } from './headline.ts';
 import { FULL_ROOM, wideLines, type Room } from './room.ts';
+import { stepOfCheck } from './step.ts';
 import { eventLines, traceIn, withMark } from './trace.ts';
 
 /** What to do, where nothing is wrong and something is to be written. */
@@ -84,15 +85,10 @@ const ruleLines = ({ rules }: CheckResult, { hasLists }: Room): string[] => {
 };
 
 /** Where the lab's page explains the step of this check. */
-const stepLines = (
-  { id }: CheckResult,
-  { lab: { steps = [] }, page }: FeedbackContext,
-): string[] => {
-  const number = steps.findIndex(({ checks }) => checks.includes(id)) + 1;
-  if (number === 0 || page === undefined) return [];
-  const title = steps[number - 1]!.title.toLowerCase();
-  const anchor = title.replaceAll(/[^\p{L}\d _-]/gu, '').replaceAll(' ', '-');
-  return [fieldLine(`step ${number}/${steps.length}`, `${page}#step-${number}-${anchor}`)];
+const stepLines = ({ id }: CheckResult, { lab, page }: FeedbackContext): string[] => {
+  const step = stepOfCheck(lab, id);
+  if (!step || page === undefined) return [];
+  return [fieldLine(`step ${step.number}/${lab.steps!.length}`, page + step.anchor)];
 };
 
 /** Whether a replay has events or lines that even the long verdict leaves out. */

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { wordsToRun } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import type { CheckResult, Result } from '../../grading/result.ts';
+import { hasBrokenAnswers, type CheckResult, type Result } from '../../grading/result.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { wideLines } from './room.ts';
 import { missingTools } from './tools.ts';
@@ -43,14 +43,16 @@ export interface TypeCheck {
 
 const CHILD = 'labs/harness/commands/verdict/types-child.ts';
 
+const mayBeOfTypes = (check: CheckResult): boolean =>
+  check.verdict === 'fail' && !hasBrokenAnswers(check);
+
 /**
  * Whether types are worth a look: something failed, and the failure does not say so itself; or all is
  * written, and a type error would be the last thing that is wrong.
  */
 export const wantsTypes = ({ problem, checks }: Result): boolean => {
   if (problem) return problem.kind !== 'syntax';
-  const isAny = checks.some(({ verdict }) => verdict === 'fail');
-  return isAny || checks.every(({ verdict }) => verdict === 'pass');
+  return checks.some(mayBeOfTypes) || checks.every(({ verdict }) => verdict === 'pass');
 };
 
 /** In `watch`, the children of the next verdict get ready at the same time, and need the cores more. */
@@ -120,7 +122,7 @@ export const createTypeCheck = (
 
   return {
     onCheck(check) {
-      if (check.verdict !== 'fail' || compiler || command !== undefined) return;
+      if (!mayBeOfTypes(check) || compiler || command !== undefined) return;
       // `problemOf` throws the same error.
       ask(filesFor(check)).catch(() => {});
     },

@@ -49,14 +49,15 @@ class NotExported extends Error {
 
 /** The parts, so that asking for what they do not export says that. */
 const guard = (modules: Parts): Parts => {
-  const guarded = Object.entries(modules).map(([file, exports]) => {
+  const guarded = Object.keys(modules).map((file) => {
     const get = (_: object, name: PropertyKey): unknown => {
+      const exports = modules[file]!;
       if (typeof name === 'string' && !Object.hasOwn(exports, name)) {
         throw new NotExported(`${file}.ts does not export ${name}`);
       }
       return Reflect.get(exports, name);
     };
-    return [file, new Proxy({}, { get, has: (_, name) => Object.hasOwn(exports, name) })];
+    return [file, new Proxy({}, { get, has: (_, name) => Object.hasOwn(modules[file]!, name) })];
   });
   return Object.fromEntries(guarded) as Parts;
 };
@@ -214,7 +215,8 @@ export const serve = (
       createLoader({ ...script, trusted: false }),
     ]);
     loadOthers = Object.fromEntries(besides) as typeof loadOthers;
-    enqueue([{ batch: 0, act: () => void load!() }]);
+    // A look into the answers runs them, and shows whether they load.
+    enqueue([{ batch: 0, act: () => void Reflect.has(load!()['answers'] ?? {}, '') }]);
   };
 
   const receive = (line: string) => {
