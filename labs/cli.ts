@@ -1,8 +1,9 @@
 /** `npm run lab`: the learner's command line. What each command does is a file in `harness/commands/`. */
-import { refuseDashes } from '#reference/commands/dashes.ts';
+import { answerFlags } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { addPrograms } from './harness/commands/chapter-programs.ts';
+import { labFlags } from './harness/commands/flags.ts';
 import { optionSpec } from './harness/commands/grammar.ts';
 import { labDefaults } from './harness/commands/last-lab.ts';
 import { withLabOfFile } from './harness/commands/open-file.ts';
@@ -11,7 +12,8 @@ import { openContext } from './harness/context/open.ts';
 import { endOnSignals, signalsHandled } from './harness/context/signals.ts';
 import { errorOutputOf } from './harness/context/trouble.ts';
 
-const typed = process.argv.slice(2);
+const flags = labFlags(process.argv.slice(2));
+const typed = flags.words;
 openEnvelope(typed, optionSpec);
 const isData = ['json', 'text', 'mermaid'].some((word) => typed.includes(word));
 const context = openContext(isData);
@@ -23,7 +25,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 const main = async (): Promise<number> => {
   try {
-    await refuseDashes(['lab', ...typed], process.env, optionSpec);
+    if (await answerFlags('lab', flags, optionSpec)) return EXIT.ok;
     const request = readRequest(withLabOfFile(typed, context.places), labDefaults(context));
     // These have processes to end in order, and listen to the signals themselves.
     const isOrderly =

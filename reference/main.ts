@@ -1,44 +1,65 @@
 /** The reference's command line: `demo`, `node`, `sim` and `swarm`. Each is a file in `commands/`, or a folder. */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
-import { refuseDashes } from './commands/dashes.ts';
+import { answerFlags } from './commands/dashes.ts';
 import { closeEnvelope, giveReason, isEnvelopeOpen, openEnvelope } from './terminal/envelope.ts';
 import { EXIT, exitOf, failureOf, reportFailure } from './terminal/exit.ts';
-import { nearest, type OptionSpec } from './terminal/words.ts';
+import { nearest, readFlags, type Flags, type OptionSpec } from './terminal/words.ts';
 
-type Command = (words: readonly string[]) => Promise<number>;
+interface Command {
+  readonly run: (words: readonly string[]) => Promise<number>;
+  /** With `--help`, its words are those that print the help. */
+  readonly flags: Flags;
+  /** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
+  readonly enveloped?: OptionSpec;
+}
+
+/** `--help` is `help`, and drops all other words but that of a subcommand. */
+const flagsOf = (typed: readonly string[], optionSpec: OptionSpec, subcommand?: string): Flags => {
+  const flags = readFlags(typed, optionSpec);
+  if (flags.asksFor !== 'help') return flags;
+  return { ...flags, words: ['help', ...flags.words.filter((word) => word === subcommand)] };
+};
 
 /** Loaded when asked for: the simulator needs no QUIC, and a question about a hash needs neither. */
-const commands: { readonly [name: string]: () => Promise<Command> } = {
-  demo: async () => (await import('./commands/demo.ts')).demo,
-  node: async () => (await import('./commands/node.ts')).node,
-  sim: async () => (await import('./commands/sim/sim.ts')).sim,
-  swarm: async () => (await import('./commands/swarm/swarm.ts')).swarm,
+const commands: { readonly [name: string]: (typed: readonly string[]) => Promise<Command> } = {
+  async demo(typed) {
+    const { demo, optionSpec } = await import('./commands/demo.ts');
+    return { run: demo, flags: flagsOf(typed, optionSpec) };
+  },
+  async node(typed) {
+    const { node, nodeFlags } = await import('./commands/node.ts');
+    return { run: node, flags: await nodeFlags(typed) };
+  },
+  async sim(typed) {
+    const { optionSpec, ledgersSpec } = await import('./commands/sim/words.ts');
+    return {
+      run: async (words) => (await import('./commands/sim/sim.ts')).sim(words),
+      flags: flagsOf(typed, { ...ledgersSpec, ...optionSpec }, 'ledgers'),
+      enveloped: optionSpec,
+    };
+  },
+  async swarm(typed) {
+    const { swarm, optionSpec } = await import('./commands/swarm/swarm.ts');
+    return { run: swarm, flags: flagsOf(typed, optionSpec), enveloped: optionSpec };
+  },
 };
 
-/** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
-const enveloped = async (name: string): Promise<OptionSpec> => {
-  if (name === 'sim') return (await import('./commands/sim/words.ts')).optionSpec;
-  return name === 'swarm' ? (await import('./commands/swarm/swarm.ts')).optionSpec : {};
-};
-
-const main = async (typed: readonly string[]): Promise<number> => {
-  const [name = '', ...words] = typed;
-  const json = words.includes('json');
+const main = async ([name = '', ...typed]: readonly string[]): Promise<number> => {
+  let words: readonly string[] = typed;
   try {
-    openEnvelope(words, await enveloped(name));
-    await refuseDashes(typed, process.env);
     const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (!load) {
       const meant = nearest(name, Object.keys(commands));
       const hint = meant ? `did you mean "${meant}"?` : `try ${Object.keys(commands).join(', ')}`;
       throw new Fault('usage', `no command "${name}"; ${hint}`);
     }
-    return await (
-      await load()
-    )(words);
+    const { run, flags, enveloped = {} } = await load(typed);
+    words = flags.words;
+    openEnvelope(words, enveloped);
+    return (await answerFlags(name, flags)) ? EXIT.ok : await run(words);
   } catch (error) {
-    if (!isEnvelopeOpen()) return reportFailure(error, json);
+    if (!isEnvelopeOpen()) return reportFailure(error, words.includes('json'));
     const { status, reason } = failureOf(error);
     giveReason(reason, status);
     return exitOf(status);

@@ -5,8 +5,9 @@
  * leaves its value behind among the words. What was meant is put together again here.
  */
 import { Fault } from '#contracts/faults.ts';
+import { kitVersion } from '#start/version.mjs';
 import { quoted } from '../terminal/text.ts';
-import type { OptionSpec } from '../terminal/words.ts';
+import { withoutValueMark, type Flags, type OptionSpec } from '../terminal/words.ts';
 
 type Environment = { readonly [name: string]: string | undefined };
 
@@ -36,6 +37,24 @@ export const mayBeFlag = (variable: string): boolean =>
   /^\w+$/.test(variable) &&
   !NO_TRACE.has(variable.slice(VARIABLE.length));
 
+/**
+ * What every command does first with its flags. Returns true if it has printed the version, and nothing is left to do.
+ * Throws Fault `usage` for a wrong flag, and for one that npm took, unless help is asked for.
+ *
+ * @param command what stands between `npm run` and the words
+ */
+export const answerFlags = async (
+  command: string,
+  { words, asksFor, refusal }: Flags,
+  ownWords?: OptionSpec,
+): Promise<boolean> => {
+  if (asksFor === 'version') console.log(kitVersion());
+  if (asksFor !== undefined) return asksFor === 'version';
+  if (refusal !== undefined) throw new Fault('usage', refusal);
+  await refuseDashes([command, ...words.map(withoutValueMark)], process.env, ownWords);
+  return false;
+};
+
 /** Throws Fault `usage` with the command that was meant, if npm took a flag of this one for itself. */
 export const refuseDashes = async (
   typed: readonly string[],
@@ -49,7 +68,7 @@ export const refuseDashes = async (
   if (words === undefined) return;
   throw new Fault(
     'usage',
-    `npm took a flag for itself. Words here have no dashes: npm run ${words.map((word) => quoted(word)).join(' ')}`,
+    `npm took a flag for itself. Put -- before it, or type: npm run ${words.map((word) => quoted(word)).join(' ')}`,
   );
 };
 
@@ -137,7 +156,10 @@ export const wordsMeant = (
     const [value = 'VALUE'] = at === -1 ? [] : words.splice(at, 1);
     words.splice(at === -1 ? words.length : at, 0, flag, bereft.length > 1 ? 'VALUE' : value);
   }
-  const whole = taken.filter((flag) => !bereft.includes(flag));
+  /** `--anyway=false` and `--no-anyway` must not become the advice to type `anyway`. */
+  const isTurnedOff = (flag: string): boolean =>
+    !withValue.has(flag) && ['false', ''].includes(valueOf(flag)!);
+  const whole = taken.filter((flag) => !bereft.includes(flag) && !isTurnedOff(flag));
   return [...words, ...whole.flatMap((flag) => (isBare(flag) ? [flag] : [flag, valueOf(flag)!]))];
 };
 

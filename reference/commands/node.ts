@@ -33,7 +33,7 @@ import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { ledger, quarantine } from '#reference/operations/quarantine/commands.ts';
 import { page, watch } from '#reference/operations/serving/commands.ts';
 import { snapshot } from '#reference/operations/snapshot/commands.ts';
-import type { Subcommand } from '#reference/operations/subcommand.ts';
+import { common, type Subcommand } from '#reference/operations/subcommand.ts';
 import { spans, stats } from '#reference/operations/telemetry/commands.ts';
 import {
   close,
@@ -50,7 +50,7 @@ import { homeNamed } from './named-home.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { mayBePath, typedPath } from '../terminal/path.ts';
 import { advisingWith, commandsHere } from '../terminal/commands-here.ts';
-import { readWords, type OptionSpec } from '../terminal/words.ts';
+import { readFlags, readWords, type Flags, type OptionSpec } from '../terminal/words.ts';
 
 /** The subcommands under their headings, as the help and the manual list them. */
 export const groups: Groups<Subcommand> = {
@@ -76,6 +76,28 @@ export const groups: Groups<Subcommand> = {
 export const subcommands: { readonly [name: string]: Subcommand } = Object.fromEntries(
   Object.values(groups).flatMap((group) => Object.entries(group)),
 );
+
+/** Turns flags into the words of the named subcommand, which then comes first. `pay bob --help` is `help pay`. */
+export const nodeFlags = async (typed: readonly string[]): Promise<Flags> => {
+  const outer = readFlags(typed, common);
+  const asked = typed[outer.operandAt];
+  if (asked === undefined) return outer.asksFor ? { ...outer, words: [] } : outer;
+  const name = currentName(asked);
+  const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
+  const flags = readFlags(typed.toSpliced(outer.operandAt, 1), {
+    ...(isPlumbing(name) ? plumbing.optionSpec : common),
+    ...found?.words,
+    ...(await found?.moreWords?.()),
+  });
+  const isHelp = flags.asksFor === 'help' && asked !== 'help';
+  // A mistyped subcommand is the mistake to report, and not its flags.
+  const isMistyped = !found && !isPlumbing(name) && outer.operandAt === 0;
+  return {
+    ...flags,
+    words: isHelp ? ['help', asked] : [asked, ...flags.words],
+    refusal: isMistyped ? undefined : flags.refusal,
+  };
+};
 
 /** Runs the command; gives its exit code. */
 export const node = async (typed: readonly string[]): Promise<number> => {
@@ -107,12 +129,9 @@ export const node = async (typed: readonly string[]): Promise<number> => {
   return perform(name, found, optionSpec, words);
 };
 
-/** The subcommand and its words. `help pay` and `pay -h` are `pay help`. */
+/** The subcommand and its words. `help pay` is `pay help`. */
 const meant = (typed: readonly string[]): readonly [name: string, words: readonly string[]] => {
-  // Else `backup -h` would write a file of that name, with the key in it.
-  const [first = 'help', ...rest] = typed.map((word, index) =>
-    index < 2 && word === '-h' ? 'help' : word,
-  );
+  const [first = 'help', ...rest] = typed;
   return first === 'help' && rest[0] !== undefined ? [rest[0], ['help']] : [first, rest];
 };
 

@@ -43,7 +43,7 @@ export interface Subcommand extends Required<Described> {
 }
 
 /** Words that every subcommand knows. */
-const common: OptionSpec = {
+export const common: OptionSpec = {
   data: { value: 'DIR', summary: 'the data directory', byDefault: '.murmuration' },
   json: { summary: 'prints the answer as JSON' },
 };

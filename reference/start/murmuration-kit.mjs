@@ -10,7 +10,9 @@ import { fileURLToPath } from 'url';
 import { areOtherVersions, isOlderThanSources } from './needs.mjs';
 import { obstacle } from './ready.mjs';
 import { INSTALL } from './typed-in-package.mjs';
+import { kitVersion } from './version.mjs';
 
+const SOURCE = 'labs/harness/course/command.ts';
 const PROGRAM = 'dist/labs.harness.course.command.mjs';
 const ROOT = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 
@@ -34,11 +36,13 @@ const install = isClone ? `npm ci --prefix "${ROOT}"` : INSTALL;
 const wayHere = relative(realpathSync(ROOT), realpathSync('.'));
 const isInClone = isClone && !isAbsolute(wayHere) && !/^\.\.(?:[/\\]|$)/.test(wayHere);
 
+const [command = 'lab', ...words] = process.argv.slice(process.argv[2] === '--' ? 3 : 2);
+
 /** What keeps the command from running, and what to type; [] if nothing does. */
 const problem = () => {
-  const [command = 'lab', ...words] = process.argv.slice(2);
   if (isInClone && ['demo', 'grade', 'lab', 'node', 'sim', 'swarm'].includes(command)) {
-    const typed = [command, ...words].join(' ');
+    const hasFlag = words[0] !== '--' && words.some((word) => word.startsWith('-'));
+    const typed = [command, ...(hasFlag ? ['--'] : []), ...words].join(' ');
     return ['This folder is in a clone of the kit.', `Type: npm run ${typed}`];
   }
   const lacking = obstacle('reference/main.ts', install);
@@ -54,10 +58,27 @@ const problem = () => {
   ];
 };
 
+/**
+ * A clone answers these flags from its sources, without a build. Only the command knows whether such a word is a value,
+ * and would then run. Outside of the clone it must not, so there only the places before any value count.
+ */
+const isAnsweredBySources = () =>
+  isClone &&
+  existsSync(join(ROOT, SOURCE)) &&
+  [command, ...(isInClone ? words : words.slice(0, 1))].some((word) =>
+    ['-h', '--help', '--version'].includes(word),
+  );
+
 const lines = problem();
-for (const line of lines) console.error(line);
-if (lines.length > 0) process.exitCode = 4;
-else {
+if (['-v', '--version'].includes(command)) {
+  console.log(kitVersion());
+} else if (lines.length > 0 && isAnsweredBySources()) {
+  process.argv.splice(2, 0, SOURCE);
+  void import('./start.mjs');
+} else if (lines.length > 0) {
+  for (const line of lines) console.error(line);
+  process.exitCode = 4;
+} else {
   // What Node.js gives for a program that has nothing left to wait for and is not at its end.
   const UNSETTLED = 13;
   process.exitCode = UNSETTLED;

@@ -1,9 +1,10 @@
 /**
- * Words: the command line without dashes.
+ * Words: the options of a command line.
  *
- * npm takes every `--flag` for itself, so everything a person types is a word: `nodes 5 loss 0.2`. A
- * command declares the words it knows; what it does not know is refused with the nearest one it does. A known word
- * that has no effect gets a warning, see `withoutIdle`.
+ * npm takes a `--flag` for itself unless `--` comes before it, so every option is a plain word: `nodes 5 loss 0.2`. A
+ * flag that does arrive is another spelling of its word, see `readFlags`. A command declares the words it knows; what
+ * it does not know is refused with the nearest one it does. A known word that has no effect gets a warning, see
+ * `withoutIdle`.
  */
 import { Fault } from '#contracts/faults.ts';
 import { explained } from './fitted.ts';
@@ -70,9 +71,70 @@ export const nearest = (word: string, known: readonly string[]): string | undefi
 
 const usage = (message: string): Fault => new Fault('usage', message);
 
+/** Stands before the value of a flag if it looks like a word: `--memo=json`. No argument of a process can contain it. */
+const VALUE_MARK = '\0';
+
+/** A word from `readFlags`, as it was typed. */
+export const withoutValueMark = (word: string): string => word.replace(VALUE_MARK, '');
+
+/** A command line whose flags are turned into words. */
+export interface Flags {
+  /** For `readWords`. The value of a flag never equals a word, so it is safe to look for `json` here. */
+  readonly words: readonly string[];
+  /** What to print in place of running the command. */
+  readonly asksFor: 'help' | 'version' | undefined;
+  /** Why the first wrong flag is refused. */
+  readonly refusal: string | undefined;
+  /** The index of the first typed argument that is neither an option nor a value; -1 if there is none. */
+  readonly operandAt: number;
+}
+
+/**
+ * The rule for dashes: `--seed 5` and `--seed=5` are `seed 5`. Every command also has `--help`, `-h` and `--version`.
+ * A bare `--` is dropped, because pnpm passes it on. The value of an option is never read as a flag.
+ *
+ * It throws nothing, because a later `--json` decides how a refusal is printed.
+ */
+export const readFlags = (typed: readonly string[], optionSpec: OptionSpec): Flags => {
+  const words: string[] = [];
+  let asksFor: Flags['asksFor'];
+  let refusal: string | undefined;
+  let operandAt = -1;
+  for (let at = 0; at < typed.length; at++) {
+    const word = typed[at] === '-h' ? '--help' : withoutMarks(typed[at]!);
+    if (word === '--') continue;
+    const [flag, name = word, attached] = /^--([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    const known = Object.hasOwn(optionSpec, name) ? optionSpec[name] : undefined;
+    const isCommon = flag !== undefined && (name === 'help' || name === 'version');
+    if (flag !== undefined && !known && !isCommon) {
+      refusal ??= unknownFlag(name, optionSpec);
+    } else if (attached !== undefined && known?.value === undefined) {
+      refusal ??= `"--${name}" takes no value: type it alone, or leave it out`;
+    } else if (isCommon) {
+      asksFor ??= name;
+    } else {
+      words.push(name);
+      if (!known && operandAt === -1) operandAt = at;
+      const value = known?.value === undefined ? undefined : (attached ?? typed[++at]);
+      if (value === undefined) continue;
+      const isLikeWord = value === 'help' || Object.hasOwn(optionSpec, value);
+      words.push(flag !== undefined && isLikeWord ? VALUE_MARK + value : value);
+    }
+  }
+  return { words, asksFor, refusal, operandAt };
+};
+
+const unknownFlag = (name: string, optionSpec: OptionSpec): string => {
+  const known = [...new Set([...Object.keys(optionSpec), 'help', 'version'])];
+  // Other programs have longer names, such as `--dry-run`.
+  const meant = nearest(name, known) ?? known.find((each) => name.startsWith(`${each}-`));
+  const hint = meant === undefined ? '"--help" lists the options' : `did you mean "--${meant}"?`;
+  return `unknown option "--${name}"; ${hint}`;
+};
+
 /**
  * Reads words against an option spec. At most `restMax` words may be none of it: names, files, DIDs.
- * Throws Fault `usage`: an unknown word, a word with two values or without its value, a dashed flag. A value
+ * Throws Fault `usage`: an unknown word, a word with two values or without its value. A value
  * is no word of the option spec: whoever means it says more than that one word, or `./data` of a file.
  * `endsWithText`: the last of the rest is a text, which people forget to put in quotes.
  */
@@ -88,10 +150,6 @@ export const readWords = (
   const rest: string[] = [];
   const queue = typed.map(withoutMarks);
   for (let word = queue.shift(); word !== undefined; word = queue.shift()) {
-    if (word.startsWith('--')) {
-      const meant = word.replace(/^-+/, '').replace('=', ' ');
-      throw usage(`words here have no dashes${meant === '' ? '' : `: say "${meant}"`}`);
-    }
     const known = Object.hasOwn(optionSpec, word) ? optionSpec[word] : undefined;
     if (!known) {
       if (rest.length >= restMax) throw unknownWord(word, optionSpec, text);
@@ -108,12 +166,13 @@ export const readWords = (
     if (Object.hasOwn(optionSpec, value) && !isText && !optionSpec[value]!.mayBeValue) {
       throw usage(`"${word}" wants ${known.value} after it, and "${value}" is the next word${way}`);
     }
-    const meant = mayBePath(known.value ?? '') ? typedPath(value) : value;
+    const plain = withoutValueMark(value);
+    const meant = mayBePath(known.value ?? '') ? typedPath(plain) : plain;
     if (values.get(word) === meant) printWarning(`"${word}" has no effect the second time`);
     else if (values.has(word)) throw usage(`"${word}" was said twice, with different values`);
     values.set(word, meant);
     // A list goes on behind a comma, and a space after that ends the word.
-    text = known.value === 'TEXT' || value.endsWith(',') ? value : undefined;
+    text = known.value === 'TEXT' || value.endsWith(',') ? plain : undefined;
   }
   return { values, rest };
 };

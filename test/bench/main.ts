@@ -3,11 +3,12 @@
  *
  * No benchmark is a test: the exit code says whether it could be measured, never how fast it was.
  */
-import { refuseDashes } from '#reference/commands/dashes.ts';
+import { answerFlags } from '#reference/commands/dashes.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
 import {
   describeWords,
   nearest,
+  readFlags,
   readWords,
   wholeNumber,
   type ParsedArgs,
@@ -80,13 +81,14 @@ const chosenFrom = ({ rest: [name] }: ParsedArgs): [string, () => Promise<Bench>
 };
 
 const main = async (typed: readonly string[]): Promise<number> => {
+  const flags = readFlags(typed, optionSpec);
   try {
-    await refuseDashes(['bench', ...typed], process.env, optionSpec);
-    if (typed[0] === 'help') {
+    if (await answerFlags('bench', flags, optionSpec)) return EXIT.ok;
+    if (flags.asksFor === 'help' || flags.words[0] === 'help') {
       for (const line of await help()) console.log(line);
       return EXIT.ok;
     }
-    const args = readWords(typed, optionSpec, 1);
+    const args = readWords(flags.words, optionSpec, 1);
     for (const [, load] of chosenFrom(args)) {
       const report = await (
         await load()
@@ -100,7 +102,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
     }
     return EXIT.ok;
   } catch (error) {
-    return reportFailure(error, typed.includes('json'));
+    return reportFailure(error, flags.words.includes('json'));
   }
 };
 

@@ -189,10 +189,6 @@ describe('a backup of a stopped node', () => {
     expect(readdirSync(root)).not.toContain(basename(half));
   });
 
-  it('is explained by -h, and no file gets that name', async () => {
-    expect((await say('alice', 'backup', '-h')).out).toMatch(/^npm run node backup FILE/);
-  });
-
   it('replaces an older one of the same node, and no other file', async () => {
     expect((await say('alice', 'backup', backup)).out).toMatch(/can sign as its owner/);
     const key = join(at('alice'), 'key.json');

@@ -32,6 +32,8 @@ describe('a flag that npm took', () => {
     ['node pay alice 10 roof', { memo: 'true' }, 'node pay alice 10 memo roof'],
     ['node status data ./a', { json: 'true' }, 'node status data ./a json'],
     ['swarm 100 4', { liars: 'true', anyway: 'true' }, 'swarm 100 liars 4 anyway'],
+    ['node claim', { anyway: '' }, 'node claim'],
+    ['node claim', { anyway: 'false' }, 'node claim'],
     ['demo', { stay: 'true' }, 'demo stay'],
     ['bench merge', { full: 'true' }, 'bench merge full'],
     ['lab 07', { watch: 'true' }, 'lab 07 watch'],

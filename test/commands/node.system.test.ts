@@ -365,7 +365,6 @@ describe('two nodes', () => {
       [['import', '/dev/null', 'currency', 'gold'], 1, 'currency_unknown', /got "gold"/],
       [['pay', 'bob'], 64, 'usage', /expected: npm run node pay TO AMOUNT \[CURRENCY\]/],
       [['pay', 'bob', '1', 'hours', 'x'], 64, 'usage', /"x" means nothing here/],
-      [['balances', '--json'], 64, 'usage', /no dashes: say "json"/],
       [
         ['pay', 'bob', '1', 'hours', 'memo', 'roof', 'repair'],
         64,
@@ -606,7 +605,7 @@ describe('one answer', () => {
     expect(JSON.parse(unknown.out)).toMatchObject({ ok: false, status: 'usage' });
     expect(flag.code).toBe(64);
     expect(JSON.parse(flag.out)).toMatchObject({
-      reason: expect.stringMatching(/no dashes: npm run node status json data \.\/x$/) as string,
+      reason: expect.stringMatching(/or type: npm run node status json data \.\/x$/) as string,
     });
     expect(plain).toEqual(refusal(64, 'usage', /no command "nod"; did you mean "node"\?/));
   });

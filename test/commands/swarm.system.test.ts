@@ -192,7 +192,6 @@ describe('what is refused, with the reason', () => {
     ['10 lie gossip liars 1', /expected silent or forge/],
     ['2000000000', /need \d+ MiB; expected at most 1024 MiB/],
     ['10 svg', /wants FILE/],
-    ['--fanout 3', /no dashes/],
   ])('%s', async (words, reason) => {
     const refusal = await say(words).catch((error: unknown) => error);
     expect(refusal).toBeInstanceOf(Fault);

@@ -1,10 +1,11 @@
-/** Words: the command line without dashes, and how it finds what was meant. */
+/** Words: the options of a command line, their flags, and how it finds what was meant. */
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import {
   describeWords,
   distance,
   nearest,
+  readFlags,
   readWords,
   share,
   wholeNumber,
@@ -52,9 +53,6 @@ describe('reading words', () => {
     [['a', 'seed', 'nodes', '5'], /"seed" wants SEED after it, and "nodes" is the next word$/],
     [['seed', 'seed'], /"seed" wants SEED after it, and "seed" is the next word$/],
     [['seed', '1', 'seed', '2'], /"seed" was said twice/],
-    [['--json'], /no dashes: say "json"$/],
-    [['--seed=7'], /no dashes: say "seed 7"$/],
-    [['--'], /no dashes$/],
     [['a', 'b', 'seeds'], /"seeds" means nothing here; did you mean "seed"\?/],
     [['a', 'b', 'NODES'], /did you mean "nodes"\?/],
     [['a', 'b', 'qqqqqqqqq'], /known words: seed, nodes, json$/],
@@ -94,6 +92,55 @@ describe('reading words', () => {
       }),
     );
     warn.mockRestore();
+  });
+});
+
+describe('flags', () => {
+  const flagsIn = (line: string) => readFlags(line.split(' '), optionSpec);
+
+  it.each([
+    ['a --seed 5 --json', 'a seed 5 json'],
+    ['-- a -- --seed=x=y', 'a seed x=y'],
+    ['--seed= a', 'seed  a'],
+    ['-5 --nodes -1', '-5 nodes -1'],
+    ['seed --help nodes --json', 'seed --help nodes --json'],
+    ['--seed -h nodes --', 'seed -h nodes --'],
+    ['version', 'version'],
+  ])('%s is %s', (line, words) => {
+    expect(flagsIn(line)).toMatchObject({
+      words: words.split(' '),
+      asksFor: undefined,
+      refusal: undefined,
+    });
+  });
+
+  it.each(['json', 'help', 'nodes'])('can have the value %s, which is no word then', (value) => {
+    for (const line of [`--seed=${value}`, `--seed ${value}`]) {
+      const { words } = flagsIn(line);
+      expect(words).not.toContain(value);
+      expect([...read(words).values]).toEqual([['seed', value]]);
+    }
+  });
+
+  it.each([
+    ['a b -h', 'help'],
+    ['--wrong --help', 'help'],
+    ['seed 5 --version', 'version'],
+  ])('%s asks for the %s', (line, wanted) => {
+    expect(flagsIn(line).asksFor).toBe(wanted);
+  });
+
+  it.each([
+    ['--json=false', '"--json" takes no value'],
+    ['--help=', '"--help" takes no value'],
+    ['--sede=5', 'did you mean "--seed"?'],
+    ['--json-lines', 'did you mean "--json"?'],
+    ['--no-json', '"--help" lists the options'],
+    ['--constructor', 'unknown option'],
+  ])('%s is refused, and later flags are still read', (line, reason) => {
+    const { words, refusal } = flagsIn(`${line} --json`);
+    expect(refusal).toContain(reason);
+    expect(words).toEqual(['json']);
   });
 });
 

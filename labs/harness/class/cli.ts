@@ -1,9 +1,9 @@
 /** `npm run grade`: marks for one learner or for a class, and the kit as a class gets it. */
 import { Fault } from '#contracts/faults.ts';
-import { refuseDashes } from '#reference/commands/dashes.ts';
+import { answerFlags } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { describeWords, nearest, readWords } from '#reference/terminal/words.ts';
+import { describeWords, nearest, readFlags, readWords } from '#reference/terminal/words.ts';
 import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { openContext } from '../context/open.ts';
@@ -16,7 +16,14 @@ import { TEACHERS } from './teachers.ts';
 const FOR_TEACHERS = ['cohort', 'handout', 'gradescope'];
 
 const typed = process.argv.slice(2);
-const context = openContext(typed.includes('json'));
+const firstAt = typed.findIndex((word) => word !== '--');
+const first = typed[firstAt] ?? '';
+const other = Object.hasOwn(TEACHERS, first) ? TEACHERS[first] : undefined;
+const named = other ? [first] : [];
+const command = other ? await other() : (await import('./student-command.ts')).student;
+const flags = readFlags(other ? typed.slice(firstAt + 1) : typed, command.words);
+const said = flags.words;
+const context = openContext(said.includes('json'));
 
 const help = async (name: string, { usage, summary, words }: Command, { say }: CommandContext) => {
   say(...hanging('', `npm run grade${name} ${usage}: ${summary}.`));
@@ -30,14 +37,11 @@ const help = async (name: string, { usage, summary, words }: Command, { say }: C
 };
 
 const perform = async (): Promise<number> => {
-  const [first = '', ...rest] = typed;
-  const other = Object.hasOwn(TEACHERS, first) ? TEACHERS[first] : undefined;
-  const name = other ? ` ${first}` : '';
-  const command = other ? await other() : (await import('./student-command.ts')).student;
-  const said = other ? rest : typed;
   openEnvelope(said, command.words);
-  await refuseDashes(['grade', ...typed], process.env, command.words);
-  if (said.includes('help')) return help(name, command, context);
+  if (await answerFlags('grade', { ...flags, words: [...named, ...said] }, command.words))
+    return EXIT.ok;
+  if (flags.asksFor === 'help' || said.includes('help'))
+    return help(other ? ` ${first}` : '', command, context);
   if (!other && FOR_TEACHERS.includes(first)) {
     throw new Fault('usage', `"${first}" is for teachers: it needs a clone of the whole kit`);
   }
@@ -57,14 +61,8 @@ const main = async (): Promise<number> => {
     return await perform();
   } catch (error) {
     await signalsHandled();
-    const named = typed.slice(0, Object.hasOwn(TEACHERS, typed[0] ?? '') ? 1 : 0);
     const name = ['grade', ...named].join(' ');
-    const { out, err, code } = errorOutputOf(
-      error,
-      context.places,
-      typed.slice(named.length),
-      name,
-    );
+    const { out, err, code } = errorOutputOf(error, context.places, said, name);
     for (const line of out) console.log(line);
     for (const line of err) console.error(line);
     return code;

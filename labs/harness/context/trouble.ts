@@ -6,6 +6,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import { giveReason, isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { EXIT, exitOf, explained } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/text.ts';
+import { withoutValueMark } from '#reference/terminal/words.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import { COLUMNS_MAX, nextLine, wrap } from './layout.ts';
 import { shown, type Places } from './places.ts';
@@ -22,7 +23,11 @@ const keepReport = (places: Places, typed: readonly string[], error: unknown) =>
   const { state } = places;
   const path = join(state, 'defect.txt');
   const stack = error instanceof Error ? error.stack : String(error);
-  const lines = [`npm run ${typed.join(' ')}`, `Node ${process.versions.node}`, String(stack)];
+  const lines = [
+    `npm run ${typed.map(withoutValueMark).join(' ')}`,
+    `Node ${process.versions.node}`,
+    String(stack),
+  ];
   try {
     makeStateFolder(state);
     writeFileSync(path, placeless(`${lines.join('\n')}\n`, places));

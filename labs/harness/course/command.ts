@@ -5,7 +5,7 @@
 import { Fault } from '#contracts/faults.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
 import { explained, fitted } from '#reference/terminal/fitted.ts';
-import { nearest } from '#reference/terminal/words.ts';
+import { nearest, readFlags } from '#reference/terminal/words.ts';
 import { endWithNpm } from '#start/end-with-npm.mjs';
 import { mapStacks } from '#start/stacks.mjs';
 import { enterWorkingFolder } from '#start/working-folder.mjs';
@@ -32,22 +32,24 @@ const help = (): string =>
 
 /** Does what is neither a lab nor a command of the reference. */
 const perform = (name: string, typed: readonly string[]): number => {
-  if (/^(?:-v|(?:--)?version)$/i.test(name)) {
+  const { words, asksFor, refusal } = readFlags(name === 'new' ? typed : [], {});
+  if (asksFor === 'version' || /^(?:-v|(?:--)?version)$/i.test(name)) {
     print(VERSION);
     return EXIT.ok;
   }
   const isHelp = /^(?:-h|-\?|(?:--)?help)$/i;
-  if (isHelp.test(name) || (name === 'new' && isHelp.test(typed[0] ?? ''))) {
+  if (asksFor === 'help' || isHelp.test(name) || isHelp.test(words[0] ?? '')) {
     print(help());
     return EXIT.ok;
   }
-  if (name === 'new') return newCourse(typed);
+  if (refusal !== undefined) throw new Fault('usage', refusal);
+  if (name === 'new') return newCourse(words);
   const meant = nearest(name.replace(/^-+/, ''), [...Object.keys(ALL), 'version', 'help']);
   const hint = meant ? `did you mean "${meant}"?` : `try ${Object.keys(ALL).join(', ')}`;
   throw new Fault('usage', `no command "${name}"; ${hint}`);
 };
 
-const [first = 'help', ...rest] = process.argv.slice(2);
+const [first = 'help', ...rest] = process.argv.slice(process.argv[2] === '--' ? 3 : 2);
 /** `help lab` is `lab help`. */
 const isAbout = first === 'help' && Object.hasOwn(COMMANDS, rest[0] ?? '');
 const [name, ...typed] = isAbout ? [rest[0]!, first] : [first, ...rest];

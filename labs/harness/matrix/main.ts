@@ -10,10 +10,11 @@
 import modules from 'node:module';
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
-import { refuseDashes } from '#reference/commands/dashes.ts';
+import { answerFlags } from '#reference/commands/dashes.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
 import {
   describeWords,
+  readFlags,
   readWords,
   wholeNumber,
   type ParsedArgs,
@@ -144,8 +145,9 @@ const placesOf = ({ rows }: Matrix): string[] => {
 };
 
 const main = async (typed: readonly string[]): Promise<number> => {
-  await refuseDashes(['matrix', ...typed], process.env, optionSpec);
-  const args = readWords(typed, optionSpec, 0);
+  const flags = readFlags(typed, optionSpec);
+  if (await answerFlags('matrix', flags, optionSpec)) return EXIT.ok;
+  const args = readWords(flags.asksFor === 'help' ? ['help'] : flags.words, optionSpec, 0);
   if (args.values.has('help')) {
     say(
       'npm run matrix [WORDS]: the checks of the labs are neither too strict nor too lax.',

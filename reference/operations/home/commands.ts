@@ -128,15 +128,10 @@ const SURE = 'anyway';
 
 /** The owner says that this directory is the one that signs with its key. */
 export const claim = subcommand({
-  usage: `[${SURE}]`,
   summary: 'lets a copied or damaged directory sign again',
-  restMax: 1,
+  words: { [SURE]: { summary: 'accepts the risk of a fork', mayBeValue: true } },
   async run(home, args) {
-    const [word] = args.rest;
-    if (word !== undefined && word !== SURE) {
-      throw new Fault('usage', `claim: expected ${SURE} or nothing, got ${word}`);
-    }
-    const answer = await ask(home, 'home.claim', { anyway: word === SURE });
+    const answer = await ask(home, 'home.claim', { anyway: args.values.has(SURE) });
     const next = `npm run node claim ${SURE} data ${quoted(home.directory)}`;
     if (!answer.ok && answer.status === 'claim_risky') {
       return show({ ...answer, reason: `${answer.reason}. To do it: ${next}` }, args);

@@ -211,7 +211,7 @@ describe('what is refused', () => {
     [
       '07',
       { npm_config_watch: 'true' },
-      'usage: npm took a flag for itself. Words here have no dashes: npm run lab 07 watch',
+      'usage: npm took a flag for itself. Put -- before it, or type: npm run lab 07 watch',
     ],
   ])('%s', async (words, environment, message) => {
     const { code, out, err } = await run(words, environment);

@@ -120,7 +120,6 @@ describe('words that are refused', () => {
     ['hint 99.1', 'this kit has no lab "99"'],
     ['07 with yours', 'with: expected mine, got yours'],
     ['07 of', '"of" wants PATH after it'],
-    ['07 --watch', 'words here have no dashes: say "watch"'],
     ['07 07', 'means nothing here'],
   ])('%s', (text, message) => {
     expect(() => read(text)).toThrow(message);

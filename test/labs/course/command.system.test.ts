@@ -98,7 +98,8 @@ describe('new', () => {
   it.each([
     [[], 'type a name for your course folder'],
     [['my', 'course'], 'npx murmuration-kit new "my course"'],
-    [['--force'], 'a name cannot begin with a dash'],
+    [['--force'], 'unknown option "--force"'],
+    [['-f'], 'a name cannot begin with a dash'],
     [['used/README.md'], 'used/README.md is a file'],
     [['used/README.md/x'], 'used/README.md/x cannot be made'],
   ])('refuses %j', async (words, reason) => {
