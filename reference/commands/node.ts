@@ -159,5 +159,5 @@ const perform = (
     ? args.rest.map((word) => (word.includes('=') ? word : typedPath(word)))
     : args.rest;
   forgetLoss();
-  return advisingWith(dataWords(home), () => run(home, { ...args, rest }));
+  return advisingWith(dataWords(home), () => run(home, { ...args, rest }), args.values.get('with'));
 };

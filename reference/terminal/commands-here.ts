@@ -2,12 +2,13 @@
  * Commands in texts for people, as they are typed here. The kit names them as a clone has them, `npm run lab 07`. A
  * project that has the kit as a package may lack these scripts: there it is `npx murmuration-kit lab 07`.
  *
- * A command of `node` also names the data directory of the command that advises it.
+ * A command of `node` also names the data directory of the command that advises it, and its `with mine`.
  *
  * What a person has written stays as it is: `asWritten` marks it before it goes into a line.
  */
 import { Fault } from '#contracts/faults.ts';
 import { RUN } from '#start/typed-in-clone.mjs';
+import { quoted } from './quoted.ts';
 
 const IN_CLONE = 'npm run';
 
@@ -20,6 +21,17 @@ const MARKED = `npm${MARK} run`;
 
 /** Such as ` data ./alice`, while `advisingWith` runs a command. */
 let dataWords: string | undefined;
+
+/** What follows `with` in that command, such as `mine`. */
+let ownLayers: string | undefined;
+
+/** The commands on the way to a running node, unless they name layers. */
+const TOWARDS_START = /\bnpm run node (?:init|join \S+|start)(?=[\s"]|$)(?! with )/g;
+
+const withOwnLayers = (text: string): string =>
+  text.replaceAll(TOWARDS_START, (command) =>
+    ownLayers === undefined ? command : `${command} with ${quoted(ownLayers)}`,
+  );
 
 /** A command of `node` in quotes, which may have quoted words, or one that ends its line. */
 const OF_NODE = /(?<=")npm run node (?: "[^"]*"| '[^']*'|[^"\n])*(?=")|(?<!")npm run node .*$/gm;
@@ -51,18 +63,26 @@ export const commandsHere = (text: string, run = RUN): string =>
 
 /** A message whose commands can be typed as they stand: here, and for the same data directory. */
 export const advised = (message: string): string =>
-  commandsHere(dataWords === undefined ? message : withDataWords(message, dataWords));
+  commandsHere(
+    dataWords === undefined ? message : withDataWords(withOwnLayers(message), dataWords),
+  );
 
-/** Runs a command of `node`. What it advises meanwhile, or in the Fault that it throws, gets these words. */
-export const advisingWith = async (words: string, run: () => Promise<number>): Promise<number> => {
+/** Runs a command of `node`. What it advises meanwhile, or in the Fault that it throws, gets these words and layers. */
+export const advisingWith = async (
+  words: string,
+  run: () => Promise<number>,
+  layers?: string,
+): Promise<number> => {
   dataWords = words;
+  ownLayers = layers;
   try {
     return await run();
   } catch (error) {
-    if (error instanceof Fault) error.message = withDataWords(error.message, words);
+    if (error instanceof Fault) error.message = withDataWords(withOwnLayers(error.message), words);
     throw error;
   } finally {
     dataWords = undefined;
+    ownLayers = undefined;
   }
 };
 

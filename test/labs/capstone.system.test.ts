@@ -1,5 +1,5 @@
 /**
- * `npm run lab capstone` as a learner has it: a solution passes, and a layer with a fault is named.
+ * `npm run lab capstone` as a learner has it: a layer with a fault is named. own-node/advice.system.test.ts has a pass.
  *
  * Most mutants of the labs are found by the checks of their labs. Some faults here are such that no check of a lab sees
  * them: they show only in a simulated week, or only in a real node.
@@ -24,17 +24,6 @@ const isAlive = (pid: number): boolean => {
     return false;
   }
 };
-
-// capstone.long.test.ts plays all of them together.
-it('a solution passes all stages, and its day is told with its functions and no others', async () => {
-  const { code, out } = await capstone('with snapshot of solution seed a');
-  expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
-  expect(out).toContain(`\nPASS  a node with 1 layer of ${LABS.length} yours\n`);
-  expect(out.match(/(?<=your )\w+(?=\(\))/g)).toEqual(['save', 'load']);
-  expect(out).toContain('in the middle of your next save, at "sync new"');
-  expect(out).toContain('yours sees: ann -9.00, ben +3.00, dan -1.00, yours +7.00');
-  expect(code).toBe(0);
-});
 
 /** One mutant of a lab, of those that change code. */
 const mutantOf = async (lab: string): Promise<Mutant> => {

@@ -29,12 +29,17 @@ type Day = (
   afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
 ) => Promise<StageOutcome>;
 
-/** Returns the outcome of a day with these layers. If the day has passed, its nodes still run. */
-export type KeepNodes = (grafts: readonly Grafted[], day: Day) => Promise<StageOutcome>;
+/** Returns the outcome of a day with these layers. If the day has passed, its nodes still run. `keep` is from `keepCommand`. */
+export type KeepNodes = (
+  grafts: readonly Grafted[],
+  day: Day,
+  keep: string | undefined,
+) => Promise<StageOutcome>;
 
 interface KeptNodes {
   readonly cast: Cast;
   readonly grafts: readonly Grafted[];
+  readonly keep: string | undefined;
   /** Ends the processes and removes their folder. */
   stop(): Promise<unknown>;
 }
@@ -43,7 +48,11 @@ interface KeptNodes {
 const troubleOf = (actor: Actor): Trouble | undefined =>
   actor.lastWords().map(readTrouble).find(Boolean) ?? troubleOfEnd(actor.ended, NODE);
 
-const invitation = ({ yours, ann }: Cast, address: string): readonly string[] => {
+const invitation = (
+  { yours, ann }: Cast,
+  address: string,
+  keep: string | undefined,
+): readonly string[] => {
   const command = (words: string): string =>
     `${commandsHere(`npm run node ${words}`)}${dataWords(yours.home)}`;
   return [
@@ -53,14 +62,17 @@ const invitation = ({ yours, ann }: Cast, address: string): readonly string[] =>
     ...hanging(INDENT, 'Or use your node from a second terminal:'),
     fieldLine('pay', command(`pay ${ann.name} 2.50`)),
     fieldLine('look', command('balances')),
-    ...hanging(INDENT, 'Their data is temporary, and Ctrl-C removes it. For a node that you keep:'),
-    nextLine('npm run node start with mine'),
+    ...hanging(
+      INDENT,
+      `Their data is temporary, and Ctrl-C removes it.${keep ? ' For a node that you keep:' : ''}`,
+    ),
+    nextLine(keep ?? 'npm run lab'),
   ];
 };
 
 /** Serves the page until a signal arrives or a learner's layer fails. Returns the exit code. */
 const serve = async (
-  { cast, grafts }: KeptNodes,
+  { cast, grafts, keep }: KeptNodes,
   { say, paint }: CommandContext,
 ): Promise<number> => {
   const interruption = new AbortController();
@@ -71,7 +83,7 @@ const serve = async (
   // The button of the page cuts off the last node.
   const page = await startDemoPage(await controlsOf([cast.ann, cast.ben, cast.yours]));
   try {
-    say(...invitation(cast, pageOf(page)));
+    say(...invitation(cast, pageOf(page), keep));
     await openInBrowser(pageOf(page));
     while (!interruption.signal.aborted) {
       const trouble = cast.grafted.map(troubleOf).find(Boolean);
@@ -99,7 +111,7 @@ export const stayAfter = async (
   context: CommandContext,
 ): Promise<number> => {
   let kept: KeptNodes | undefined;
-  const keepNodes: KeepNodes = (grafts, day) =>
+  const keepNodes: KeepNodes = (grafts, day, keep) =>
     new Promise((resolve, reject) => {
       const ended = day(
         (cast, outcome) =>
@@ -108,7 +120,7 @@ export const stayAfter = async (
               release();
               return ended;
             };
-            kept = { cast, grafts, stop };
+            kept = { cast, grafts, keep, stop };
             resolve(outcome);
           }),
       );

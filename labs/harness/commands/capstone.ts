@@ -5,10 +5,12 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { homeAt } from '#reference/operations/home/home.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { quoted } from '#reference/terminal/text.ts';
+import { keepCommand } from '../capstone/keep.ts';
 import {
   badWeek,
   realDay,
@@ -118,9 +120,9 @@ const failureLines = (failure: StageFailure): string[] => {
 };
 
 /** What a learner can do with a node that has passed. */
-const onwardLines = (): string[] => [
-  fieldLine('watch it', commandsHere('npm run lab capstone stay')),
-  fieldLine('keep it', commandsHere('npm run node start with mine')),
+const onwardLines = (choiceWords: string, keep: string | undefined): string[] => [
+  fieldLine('watch it', commandsHere(`npm run lab capstone stay${choiceWords}`)),
+  ...(keep === undefined ? [] : [fieldLine('keep it', commandsHere(keep))]),
 ];
 
 /** What was played when a stage failed. */
@@ -185,10 +187,14 @@ export const capstone = async (
   for (const { lab, task } of roll.unfinished) {
     tell(...field('reference', `${lab.layer}, because ${task} is not written yet`));
   }
+  const played = ready.map(({ lab }) => lab);
+  const areAll = !request.only && request.without.length === 0 && roll.unfinished.length === 0;
+  // A node reads only the learner's own folders.
+  const keep = of === undefined ? keepCommand(played, areAll, homeAt(undefined)) : undefined;
   const stages = [
     () => Promise.resolve<StageOutcome>(roll),
     () => badWeek(ready, seed, note),
-    () => keepNodes(ready, (afterPass) => realDay(ready, { tell, note, paint }, afterPass)),
+    () => keepNodes(ready, (afterPass) => realDay(ready, { tell, note, paint }, afterPass), keep),
     () => swarm(ready, { tell, note, paint }),
   ];
   if (ready.length > 0 || roll.failure) {
@@ -240,6 +246,10 @@ export const capstone = async (
   }
   tell(paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${labs.length} yours`));
   if (request.isStaying) return EXIT.ok;
-  tell(...(!ready.some(({ lab }) => isOfNode(lab)) ? [] : onwardLines()), nextLine('npm run lab'));
+  const withWords = areAll ? '' : ` with ${quoted(played.map(({ layer }) => layer).join(','))}`;
+  tell(
+    ...(played.some(isOfNode) ? onwardLines(withWords + ofWords, keep) : []),
+    nextLine('npm run lab'),
+  );
   return EXIT.ok;
 };

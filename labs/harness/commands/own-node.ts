@@ -12,20 +12,12 @@ import type { CommandContext } from '../context/context.ts';
 import { listed } from '../context/layout.ts';
 import { openContext } from '../context/open.ts';
 import { stop as stopBundler } from '../grading/bundle.ts';
-import { isOfNode } from '../graft/layer-labs.ts';
+import { objectionTo } from '../graft/layer-labs.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import { bundleMine } from '../own-node/bundling.ts';
 import { loadLayers } from '../own-node/loading.ts';
 import { progressOf, statusOf } from './progress.ts';
 import { labOf } from './request.ts';
-
-const objectionTo = (lab: Lab): string | undefined => {
-  if (!isOfNode(lab)) return 'is no layer of a node';
-  const isOfCouncil = lab.layer === 'swarm' || lab.layer === 'council';
-  return isOfCouncil
-    ? 'counts the votes of the council, where only the reference votes'
-    : undefined;
-};
 
 interface Choice {
   /** In the order of the course. */
@@ -81,6 +73,6 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
 
 /** Gives the exit code. It reports its own Faults, because its caller is another bundle with another class `Fault`. */
 export const start = (home: Home, args: ParsedArgs): Promise<number> =>
-  advisingWith(dataWords(home), () => run(home, args)).catch((error: unknown) =>
-    reportFailure(error, args.values.has('json')),
+  advisingWith(dataWords(home), () => run(home, args), args.values.get('with')).catch(
+    (error: unknown) => reportFailure(error, args.values.has('json')),
   );

@@ -23,6 +23,15 @@ const NODE_LAYERS: { readonly [Name in keyof NodeLayers]: true } = {
 export const isOfNode = ({ layer, adapter }: Lab): boolean =>
   adapter !== undefined && Object.hasOwn(NODE_LAYERS, layer);
 
+/** Why `node start with` cannot run the layer of a lab; undefined if it can. */
+export const objectionTo = (lab: Lab): string | undefined => {
+  if (!isOfNode(lab)) return 'is no layer of a node';
+  const isOfCouncil = lab.layer === 'swarm' || lab.layer === 'council';
+  return isOfCouncil
+    ? 'counts the votes of the council, where only the reference votes'
+    : undefined;
+};
+
 /** Whether the row of a lab gives `graft` something to run. */
 export const hasGraft = (lab: Lab): boolean =>
   isOfNode(lab) || lab.swarmStory !== undefined || lab.hasCluster === true;

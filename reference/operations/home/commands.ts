@@ -13,6 +13,11 @@ const sealedWord: OptionSpec = {
   sealed: { summary: 'encrypts the new key with a passphrase' },
 };
 
+/** It changes only the advice: see `advisingWith`. */
+const withWord: OptionSpec = {
+  with: { value: 'mine|LAYER,...', summary: 'advises a start with your layers', mayBeValue: true },
+};
+
 const foundingWords: OptionSpec = {
   name: { value: 'NAME', summary: 'your name in the cooperative', byDefault: 'founder' },
   members: {
@@ -78,6 +83,7 @@ export const init = subcommand({
     network: { value: 'NAME', summary: 'founds a cooperative with this name' },
     ...foundingWords,
     ...sealedWord,
+    ...withWord,
   },
   async run(home, args) {
     const { values } = args;
@@ -116,7 +122,7 @@ export const join = subcommand({
   summary: 'joins a cooperative with its network.json',
   restMin: 1,
   restMax: 1,
-  words: sealedWord,
+  words: { ...sealedWord, ...withWord },
   async run(home, args) {
     const membership = await import('./membership.ts');
     const joined = await membership.join(home, args.rest[0]!, args.values.has('sealed'));
