@@ -28,7 +28,7 @@ describe('the commands on a home whose log is cut short', () => {
       refusal(1, 'claim_risky', /To do it: npm run node claim anyway data/),
     );
     expect(await inProcess('claim', 'now', 'data', home)).toEqual(
-      refusal(64, 'usage', /"now" means nothing here; known words: anyway/),
+      refusal(64, 'usage', /expected anyway or nothing, got now/),
     );
     expect(await inProcess('claim', 'anyway', 'data', home)).toMatchObject({ code: 0, err: '' });
     expect(await inProcess('verify', 'data', home)).toMatchObject({ code: 0, err: '' });

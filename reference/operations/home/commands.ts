@@ -130,15 +130,18 @@ export const join = subcommand({
   },
 });
 
-const SURE = 'anyway';
-
 /** The owner says that this directory is the one that signs with its key. */
 export const claim = subcommand({
   summary: 'lets a copied or damaged directory sign again',
-  words: { [SURE]: { summary: 'accepts the risk of a fork', mayBeValue: true } },
+  words: { anyway: { summary: 'accepts the risk of a fork', mayBeValue: true } },
+  restMax: 1,
   async run(home, args) {
-    const answer = await ask(home, 'home.claim', { anyway: args.values.has(SURE) });
-    const next = `npm run node claim ${SURE} data ${quoted(home.directory)}`;
+    const [word] = args.rest;
+    if (word !== undefined) {
+      throw new Fault('usage', `claim: expected anyway or nothing, got ${word}`);
+    }
+    const answer = await ask(home, 'home.claim', { anyway: args.values.has('anyway') });
+    const next = `npm run node claim anyway data ${quoted(home.directory)}`;
     if (!answer.ok && answer.status === 'claim_risky') {
       return show({ ...answer, reason: `${answer.reason}. To do it: ${next}` }, args);
     }
