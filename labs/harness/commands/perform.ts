@@ -165,7 +165,8 @@ const graft = async (
   const { graft } = await import('../graft/graft.ts');
   const others = await othersFor(lab, request, context);
   const code = await graft({ lab, subject }, request.words, others);
-  if (code === 0 && subject.name === 'mine') context.state.update(lab.name, { grafted: true });
+  const hasPassed = code === 0 && !request.words.includes('help');
+  if (hasPassed && subject.name === 'mine') context.state.update(lab.name, { grafted: true });
   return code;
 };
 

@@ -7,6 +7,7 @@ import {
   nearest,
   readWords,
   withoutIdle,
+  withoutValueMark,
   wordsBesides,
   type ParsedArgs,
 } from '#reference/terminal/words.ts';
@@ -247,7 +248,10 @@ const impliedLab = (
   if (last && !WRITING.includes(action)) return { lab: last, whyLab: 'you worked on it last' };
   const lab = last ?? defaults.first();
   if (action === 'watch' && !values.has('of')) return { lab, whyLab: 'the course begins with it' };
-  const command = [`npm run lab ${lab.number}`, ...typed.map((word) => quoted(word))].join(' ');
+  const command = [
+    `npm run lab ${lab.number}`,
+    ...typed.map((word) => quoted(withoutValueMark(word))),
+  ].join(' ');
   const which = last ? 'For the one that you worked on last' : 'For the first one';
   throw usage(
     `"${action === 'grade' ? typed[0] : action}" needs a lab. ${which}, type: ${command}`,
