@@ -23,7 +23,7 @@ const problemAfter = (...files: string[]) => {
 
 it('is shown for the file of the shown failure, whichever check failed first', async () => {
   writeFileSync(join(folder, 'clock.ts'), "export const count: number = 'three';\n");
-  writeFileSync(join(folder, 'log.ts'), 'export const size = 3;\n');
+  writeFileSync(join(folder, 'log.ts'), 'export const size = Buffer.alloc(3).length;\n');
   expect(await problemAfter('log.ts', 'clock.ts')).toEqual({
     file: 'clock.ts',
     line: 1,

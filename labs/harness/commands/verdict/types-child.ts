@@ -71,9 +71,12 @@ const createHost = (): ts.CompilerHost => {
 };
 const host = createHost();
 
-const firstProblem = (files: readonly string[]): TypeProblem | undefined => {
+const firstProblem = (
+  files: readonly string[],
+  changes: ts.CompilerOptions = {},
+): TypeProblem | undefined => {
   const roots = files.map((file) => join(folder, file));
-  const program = ts.createProgram(roots, options, host);
+  const program = ts.createProgram(roots, { ...options, ...changes }, host);
   for (const [index, file] of files.entries()) {
     const source = program.getSourceFile(roots[index]!);
     if (!source) continue;
@@ -91,5 +94,8 @@ const firstProblem = (files: readonly string[]): TypeProblem | undefined => {
 };
 
 for await (const line of createInterface(process.stdin)) {
-  console.log(JSON.stringify(firstProblem(JSON.parse(line) as string[]) ?? null));
+  const files = JSON.parse(line) as string[];
+  // The types of Node.js take half of the time to read, and a file that is right without them does not need them.
+  const problem = firstProblem(files, { types: [] }) && firstProblem(files);
+  console.log(JSON.stringify(problem ?? null));
 }

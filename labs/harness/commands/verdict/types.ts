@@ -55,10 +55,14 @@ export const wantsTypes = ({ problem, checks }: Result): boolean => {
   return checks.some(mayBeOfTypes) || checks.every(({ verdict }) => verdict === 'pass');
 };
 
-/** In `watch`, the children of the next verdict get ready at the same time, and need the cores more. */
-const stepBack = ({ pid }: ChildProcess): void => {
+/** Where a learner waits for the compiler, a busy computer must still give it a good share. */
+const PRIORITY_IF_AWAITED = 5;
+
+/** The children of the checks run at the same time, and need the cores more. */
+const stepBack = ({ pid }: ChildProcess, isInBackground: boolean): void => {
+  const priority = isInBackground ? constants.priority.PRIORITY_BELOW_NORMAL : PRIORITY_IF_AWAITED;
   try {
-    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
+    if (pid !== undefined) setPriority(pid, priority);
   } catch {
     // It has ended already, or has a lower priority.
   }
@@ -75,14 +79,14 @@ const startCompiler = async (
   signal: AbortSignal,
   isInBackground: boolean,
 ): Promise<Compiler> => {
-  // Nobody reads its stacks, and it ends before optimized code would repay its cost.
+  // Nobody reads its stacks.
   const program = (await wordsToRun(CHILD)).filter((word) => word !== '--enable-source-maps');
-  const child = spawn(process.execPath, ['--no-opt', ...program, folder], {
+  const child = spawn(process.execPath, [...program, folder], {
     stdio: ['pipe', 'pipe', 'ignore'],
     signal,
     killSignal: 'SIGKILL',
   });
-  if (isInBackground) stepBack(child);
+  stepBack(child, isInBackground);
   const lastAnswer = async (): Promise<TypeProblem | undefined> => {
     const [text, [code]] = await Promise.all([readAll(child.stdout), once(child, 'close')]);
     if (code !== 0) return undefined;
