@@ -252,7 +252,7 @@ const impliedLab = (
     `npm run lab ${lab.number}`,
     ...typed.map((word) => quoted(withoutValueMark(word))),
   ].join(' ');
-  const which = last ? 'For the one that you worked on last' : 'For the first one';
+  const which = last ? 'For your last one' : 'For the first one';
   throw usage(
     `"${action === 'grade' ? typed[0] : action}" needs a lab. ${which}, type: ${command}`,
   );

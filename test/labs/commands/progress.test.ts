@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findLab } from '#labs/catalog.ts';
+import { findLab, LABS } from '#labs/catalog.ts';
 import { reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
 import { remember } from '#labs/harness/commands/grade-lab.ts';
 import { labDefaults } from '#labs/harness/commands/last-lab.ts';
@@ -11,6 +11,7 @@ import { knownOf, stepOf } from '#labs/harness/commands/next-step.ts';
 import { perform } from '#labs/harness/commands/perform.ts';
 import { progressOf, statusOf } from '#labs/harness/commands/progress.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
+import { keysFor, type Situation } from '#labs/harness/commands/watch/keys.ts';
 import { NODE, othersOf } from '#labs/harness/commands/with-mine.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { classNotes, questionsOf } from '#labs/harness/context/questions.ts';
@@ -96,6 +97,20 @@ describe('the map', () => {
     undo(lab('01'), context);
     expect(standing('01')).toBe('yours');
   });
+});
+
+it('watch leads from a pass to the graft, the gate, the capstone and the elective', () => {
+  const adviceAfter = (number: string) => {
+    pass(number);
+    const grading = { lab: lab(number), subject: { name: 'mine' } };
+    const situation = { grading, result: { checks: [] }, known: knownOf(context) };
+    return keysFor(situation as unknown as Situation, context).flatMap(({ advice = [] }) => advice);
+  };
+  expect(adviceAfter('01')).toEqual(['to run your code in a real node', 'for lab 02']);
+  expect(adviceAfter('02')).toEqual(['for gate 1', 'for lab 03']);
+  for (const { number } of LABS) pass(number);
+  context.state.update('gate-4', { passed: true });
+  expect(adviceAfter('13')).toEqual(['for the capstone', 'for lab 15']);
 });
 
 describe('on another computer', () => {

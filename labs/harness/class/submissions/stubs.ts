@@ -3,8 +3,6 @@ import type { Lab } from '#labs/catalog.ts';
 import { hashOf, isReleasedStub } from '../../context/released-stubs.ts';
 import { stubText } from './sources.ts';
 
-export { hashOf };
-
 /** Whether the text with this hash is the stub of this file, or a stub of an earlier release. */
 export const isStub = (lab: Lab, file: string, hash: string): boolean =>
   hash === hashOf(stubText(lab, file)) || isReleasedStub(hash);

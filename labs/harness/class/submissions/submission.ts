@@ -10,7 +10,8 @@ import { commitTime, isClone } from './commit.ts';
 import { type File, reasonOf, shown, unreadable } from './contents.ts';
 import { ARCHIVE, folderOf, isCalled, kitFilter, textOf } from './layout.ts';
 import { openAll, type Upload } from './open.ts';
-import { hashOf, isStub } from './stubs.ts';
+import { hashOf } from '#labs/harness/context/released-stubs.ts';
+import { isStub } from './stubs.ts';
 import { doubtsAbout, doubtsInKit, unplacedIn } from './unplaced.ts';
 import { type Version, versionsIn } from './versions.ts';
 

@@ -5,7 +5,8 @@ import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { type File, shown, unreadable } from './contents.ts';
 import { expectedLabs, labByPath, labByText, nameOf, namesBefore, textOf } from './layout.ts';
-import { hashOf, isStub } from './stubs.ts';
+import { hashOf } from '#labs/harness/context/released-stubs.ts';
+import { isStub } from './stubs.ts';
 import type { Version } from './versions.ts';
 
 const CODE = /\.[cm]?[jt]sx?(?:\.txt)?$/i;

@@ -15,7 +15,8 @@ import {
   textOf,
 } from './layout.ts';
 import { readSources, type Sources } from './sources.ts';
-import { hashOf, isStub } from './stubs.ts';
+import { hashOf } from '#labs/harness/context/released-stubs.ts';
+import { isStub } from './stubs.ts';
 
 export interface Version extends Sources {
   readonly lab: Lab;
