@@ -7,6 +7,8 @@ export const messagesOf = async (script: string): Promise<unknown[]> => {
   const context = createContext({
     TextDecoder,
     TextEncoder,
+    URL,
+    URLSearchParams,
     setTimeout,
     navigator: { userAgent: 'Chrome/120' },
     // The simulator replaces methods of these two while it runs.
