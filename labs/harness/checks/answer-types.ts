@@ -145,6 +145,7 @@ export const typeFinding = (
   return {
     diagnosis: 'answer-of-another-type',
     headline: `${path === '' ? 'The' : 'A part of the'} answer${name === undefined ? '' : ` for '${name}'`} has a wrong type`,
+    input: lost ? 'your answer' : `your answer, ${jsonText(json)}`,
     saw: path === '' ? saw : `at ${part}: ${saw}`,
     expected: `${expected}${key}`,
     because,

@@ -231,6 +231,13 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'two-names-for-one-record',
   },
   {
+    name: 'letters-as-booleans',
+    misconception: 'The answer has a yes or a no for each pair.',
+    edits: inAnswers('LETTERS.filter(', 'LETTERS.map('),
+    killedBy: '01.8',
+    diagnosis: 'answer-of-another-type',
+  },
+  {
     name: 'witness-of-nothing',
     misconception: 'Two values that differ show every fault.',
     edits: inAnswers('`roof","${second}":"ben`', "'door'"),
