@@ -12,6 +12,7 @@ import { shown } from '../context/places.ts';
 import type { LabProgress, Outcome } from '../context/state.ts';
 import { hintsForFailure } from './failure-hints.ts';
 import { hashOfFiles } from './last-grading.ts';
+import { hasWork, progressOf } from './progress.ts';
 
 /** The check that the last grading showed in full, or else the first that is not known to pass. */
 const openCheck = (
@@ -106,6 +107,11 @@ export const hint = async (
   }
   const check =
     wanted === undefined ? openCheck(checkpoint, progress) : checkNamed(checkpoint, wanted);
+  if (!check && (!hasWork(context.places, lab) || progressOf(lab, context).isUngraded)) {
+    const words = `the files with which lab ${lab.number} passed have changed or are gone: grade it again for a hint`;
+    say(...hanging('', words), nextLine(again));
+    return 0;
+  }
   if (!check) {
     say(
       `every check of lab ${lab.number} passed when it was last graded: there is nothing to hint at`,

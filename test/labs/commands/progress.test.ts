@@ -99,6 +99,23 @@ describe('the map', () => {
   });
 });
 
+it('a hint trusts a pass only while its files are there', async () => {
+  const hint = async () => {
+    await perform(read('01 hint'), context);
+    return context.said();
+  };
+  pass('01');
+  const { checks } = await lab('01').checkpoint();
+  context.state.update(lab('01').name, {
+    verdicts: Object.fromEntries(checks.map(({ id }) => [id, 'pass'])),
+  });
+  expect(await hint()).toContain('nothing to hint at');
+  write('01', '// other');
+  expect(await hint()).toContain('grade it again');
+  rmSync(folderOf('01'), { recursive: true });
+  expect(await hint()).toContain('grade it again');
+});
+
 it('watch leads from a pass to the graft, the gate, the capstone and the elective', () => {
   const adviceAfter = (number: string) => {
     pass(number);
