@@ -131,6 +131,6 @@ it('draws a picture, shows a type error, goes to a typed lab, and ends at Ctrl-C
   await watch.sees(/type error/);
   const [page] = /\S+\.html/.exec(await watch.press('p', /page +\S+\.html/))!;
   expect(existsSync(join(ROOT, page))).toBe(true);
-  await watch.press(':01\r', /01\.1 not written yet/);
+  await watch.press(':01 --watch\r', /01\.1 not written yet/);
   expect(await watch.end('\u0003')).toMatch(/exit 130/);
 });

@@ -6,6 +6,7 @@ import { hanging, nextLine } from '../../context/layout.ts';
 import { classNotes } from '../../context/questions.ts';
 import { createStateFile } from '../../context/state.ts';
 import { commandOf } from '../../naming.ts';
+import { labFlags } from '../flags.ts';
 import { labOf, type LabRequest } from '../request.ts';
 import { drawnChecks } from '../scene.ts';
 import { runCommand, type Command } from './command.ts';
@@ -35,9 +36,11 @@ const watchLab = async (terms: Omit<LabViewTerms, 'hasPicture' | 'leave'>): Prom
 };
 
 /** The lab of a command that only grades or watches a whole lab: the screen does that itself. */
-const labToWatch = ({ name, words }: Command, present: Lab): Lab | undefined => {
+const labToWatch = (command: Command, present: Lab): Lab | undefined => {
+  const { words, asksFor, refusal } = labFlags(command.words);
+  if (command.name !== 'lab' || asksFor || refusal) return undefined;
   const [named = present.name, other] = words.filter((word) => word !== 'watch');
-  return name === 'lab' && words.length > 0 && other === undefined ? labOf(named) : undefined;
+  return words.length > 0 && other === undefined ? labOf(named) : undefined;
 };
 
 /** Returns the lines that stay in the terminal. */
