@@ -260,11 +260,11 @@ export const shareText = (number: number): string =>
   number.toLocaleString('en', { maximumSignificantDigits: 17 });
 
 /** The help of an option spec: a line a word. */
-export const describeWords = (optionSpec: OptionSpec): string[] => {
+export const describeWords = (optionSpec: OptionSpec, columns?: number): string[] => {
   const rows = Object.entries(optionSpec).map(([word, { value, summary, byDefault }]) => [
     value === undefined ? word : `${word} ${value}`,
     byDefault === undefined ? summary : `${summary} (${byDefault})`,
   ]);
   const width = Math.max(0, ...rows.map(([left]) => left!.length));
-  return rows.flatMap(([left, right]) => explained(left!, right!, width));
+  return rows.flatMap(([left, right]) => explained(left!, right!, width, columns));
 };

@@ -1,8 +1,8 @@
 /** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out what lab 01 lacks. */
-import type { OptionSpec, Word } from '#reference/terminal/words.ts';
+import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
-import { field, hanging, nextLine } from '../context/layout.ts';
+import { COLUMNS_MAX, field, hanging, nextLine } from '../context/layout.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
 import { DAILY, optionSpec } from './grammar.ts';
 
@@ -19,17 +19,14 @@ const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
   return Object.fromEntries(Object.entries(optionSpec).filter(([word]) => !lacking.has(word)));
 };
 
-const rowsOf = (words: readonly (readonly [string, Word])[]): string[] => {
-  const names = words.map(([word, { value }]) => (value === undefined ? word : `${word} ${value}`));
-  const width = Math.max(...names.map(({ length }) => length));
-  return words.flatMap(([, { summary }], index) =>
-    hanging(`  ${names[index]!.padEnd(width)}  `, summary),
-  );
-};
-
 /** Prints the help, and gives the exit code. */
 export const help = async (lab: Lab | undefined, { say }: CommandContext): Promise<number> => {
   const words = Object.entries(lab ? await wordsFor(lab) : optionSpec);
+  const rowsOf = (isDaily: boolean): string[] =>
+    describeWords(
+      Object.fromEntries(words.filter(([word]) => DAILY.includes(word) === isDaily)),
+      COLUMNS_MAX,
+    );
   say(
     ...hanging(
       '',
@@ -37,10 +34,10 @@ export const help = async (lab: Lab | undefined, { say }: CommandContext): Promi
     ),
     '',
     'Every day:',
-    ...rowsOf(words.filter(([word]) => DAILY.includes(word))),
+    ...rowsOf(true),
     '',
     'More:',
-    ...rowsOf(words.filter(([word]) => !DAILY.includes(word))),
+    ...rowsOf(false),
     '',
     ...field(
       'exit',

@@ -126,7 +126,7 @@ export const stepOf = (known: Known, places: Places): Step => {
   }
   const fresh = having('yours').find((lab) => hasGraft(lab) && progressOf(lab).grafted !== true);
   if (fresh && !hasCapstone) return { next: `npm run lab ${fresh.number} graft` };
-  // Whoever gave up may look, and still try.
+  // A learner who gave up can read the solution, and still pass.
   const [givenUp] = having('gave up');
   if (givenUp) return { next: `npm run lab ${givenUp.number} diff` };
   const next = `npm run lab ${assigned.at(-1)!.number} diff`;
