@@ -154,6 +154,39 @@ export interface Kept<Answer> {
   read(numbers: readonly number[]): Answer;
 }
 
+/**
+ * Functions that have checks of their own, and that other checks run too. They have a slip if they have the idea, and
+ * fail one of their checks.
+ */
+export interface Replaceable {
+  readonly file: string;
+  /** Exports of the file. Several are replaced together, if they share a format. */
+  readonly symbols: readonly string[];
+  /** Ids of their own checks. */
+  readonly checks: readonly string[];
+  /** Whether they are right far from any border. Constant functions must not be. A throw counts as false. */
+  hasTheIdea(parts: Parts): boolean;
+}
+
+/** An input that fails: with an observation and a finding, or with the line at which the code threw. */
+export interface FailedInput<Input = unknown, Observation = unknown> {
+  readonly input: Input;
+  readonly observation?: Observation;
+  readonly finding?: Finding;
+  /** `log.ts:12`. */
+  readonly thrownAt?: string;
+}
+
+/** A mistake that another check is about, and the evidence that it is behind a failure. */
+export interface Cause<Input = unknown> {
+  /** The id of that check. It must fail. */
+  readonly check: string;
+  /** Whether the failure of that check shows the same mistake. */
+  isSame?(theirs: FailedInput): boolean;
+  /** The failing input without what provokes the mistake. It must pass. */
+  readonly control?: Input;
+}
+
 /** Inputs and observations cross a process boundary: both are JSON. */
 export interface Check<Input = unknown, Observation = unknown> {
   /** `07.4`; the number after the dot is never given to another check. */
@@ -165,6 +198,14 @@ export interface Check<Input = unknown, Observation = unknown> {
   readonly place: Place;
   /** Checks without which this one cannot pass: while they are not written, it waits for them. */
   readonly after?: readonly string[];
+  /** If the check fails, it runs again with the reference's functions in place of those among these that have a slip. */
+  readonly uses?: readonly Replaceable[];
+  /**
+   * Where no function can be replaced: what may be behind a failure. If one cause is confirmed, the input is left out,
+   * and the pass says that in place of `proves`. A pass needs one input or one control that has passed. Called in the
+   * grading process.
+   */
+  causes?(failed: FailedInput<Input, Observation>): readonly Cause<Input>[];
   /** The way of thinking, the idea, the shape of the answer; never the answer. */
   readonly hints: readonly [string, string, string];
   /** What is tried, first the plainest. Called in the grading process. */

@@ -15,6 +15,7 @@ import { gradeSeeds } from '#labs/harness/matrix/grade-seeds.ts';
 import { mutantsOf, solutionOf, wheatsOf } from '#labs/harness/matrix/subjects.ts';
 import { runMatrix, type Matrix } from '#labs/harness/matrix/matrix.ts';
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { gradePairs } from '#labs/harness/matrix/mutant-pairs.ts';
 import type { CheckResult, Remark } from '#labs/harness/grading/result.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 import { expectRecorded } from '#test/support/recorded.ts';
@@ -162,6 +163,12 @@ export const describeMatrix = (number: string): void => {
       expect(unreached).toEqual([]);
       const subjects = [...wheatsOf(lab), ...mutants.map(({ name }) => name)];
       expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(subjects));
+    });
+
+    it('gives a second mistake no points, and charges neither of two mistakes again', async () => {
+      const pairs = await gradePairs(lab);
+      expect(pairs.filter(({ problems }) => problems.length > 0)).toEqual([]);
+      expect(pairs.filter(({ exception }) => !exception).length).toBeGreaterThanOrEqual(2);
     });
 
     it('has at least three wheats, eight mutants, and one for every check', () => {

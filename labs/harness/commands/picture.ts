@@ -8,10 +8,12 @@ import type { Recording, Take } from '#reference/picture/recording.ts';
 import { showPage } from '#reference/picture/show.ts';
 import { replacedLinesOf } from '#reference/terminal/replaced.ts';
 import type { Picture } from '#labs/pictures.ts';
+import { allowanceText } from '../grading/allowance.ts';
 import { illustrate } from '../grading/illustration.ts';
 import { judgeReply } from '../grading/judge.ts';
 import { replyTo, type Scene } from '../grading/replay.ts';
-import { exitCodeOf, type Result } from '../grading/result.ts';
+import { exitCodeOf, type Result, type StandIn } from '../grading/result.ts';
+import { standInsOf } from '../grading/slips.ts';
 import type { Source } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { foundIn } from '../gossip-world/recording.ts';
@@ -39,8 +41,10 @@ const LABELS: { readonly [subject: string]: string } = {
   solution: 'The solution',
 };
 
-const titleOf = ({ check }: Scene, { lab }: Grading): string =>
-  `Lab ${lab.number}, check ${check.id}`;
+const titleOf = ({ check }: Scene, { lab }: Grading, standIns: readonly StandIn[] = []): string => {
+  const title = `Lab ${lab.number}, check ${check.id}`;
+  return standIns.length === 0 ? title : `${title}, ${allowanceText({ standIns })}`;
+};
 
 const labelOf = ({ subject: { name } }: Grading, source?: Source): string =>
   source ? 'The reference' : (LABELS[name] ?? name);
@@ -50,9 +54,11 @@ const pathsOf = ({ subject }: Grading, source?: Source): ((file: string) => stri
 
 /** Plays a run of nodes with that code. Throws Fault `usage` where the code does not get to the end. */
 const record = async (scene: Scene, grading: Grading, source?: Source): Promise<Recording> => {
-  const { check, input } = scene;
-  const loaded = await withLoaded(termsOf(grading, source), async ({ code, runner }) => {
-    const reply = await replyTo(runner, { check, input });
+  const { check, seeds, input } = scene;
+  const loaded = await withLoaded(termsOf(grading, source), async (child) => {
+    const { code, runner } = child;
+    const standIns = await standInsOf({ loaded: child, check, seeds });
+    const reply = await replyTo(runner, { check, seeds, input }, standIns);
     const judgement = judgeReply(code, check, input, reply);
     if (reply.kind !== 'observed') {
       const reason = 'reason' in judgement ? judgement.reason : reply.kind;
@@ -63,7 +69,7 @@ const record = async (scene: Scene, grading: Grading, source?: Source): Promise<
       foundIn(judgement.finding, whereText(judgement.where, pathsOf(grading, source)));
     return {
       ...check.recording!(input, reply.observation),
-      title: titleOf(scene, grading),
+      title: titleOf(scene, grading, standIns),
       held: check.law,
       ...(finding && { finding }),
     };
@@ -102,12 +108,11 @@ const illustrationsOf = (
     const drawn = await withLoaded(termsOf(grading, source), (loaded) =>
       illustrate(loaded, scene, picture, pathsOf(grading, source)),
     );
-    return {
-      label: labelOf(grading, source),
-      title: titleOf(scene, grading),
-      law,
-      ...(drawn.ok ? drawn.value : { drawings: [], problem: drawn.problem.reason }),
-    };
+    const { standIns, ...shown } = drawn.ok
+      ? drawn.value
+      : { standIns: [], drawings: [], problem: drawn.problem.reason };
+    const title = titleOf(scene, grading, standIns);
+    return { label: labelOf(grading, source), title, law, ...shown };
   };
   const own = grading.subject.folder === undefined ? [] : [illustrationOf()];
   if (!question) return Promise.all([...own, illustrationOf(REFERENCE)]);

@@ -2,6 +2,7 @@
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import type { TraceLine } from '#checkpoint';
+import { allowanceText } from '../grading/allowance.ts';
 import { exitCodeOf, type Replay } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { whereText } from '../naming.ts';
@@ -73,7 +74,7 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
     where,
     events,
   } = replay;
-  const { printed, printedByNodes } = replay;
+  const { printed, printedByNodes, standIns, reportedBy } = replay;
   const shown = withoutLoops(untilMarked(events));
   const headline = headlineOf(replay);
   const lead = `${check} ${WORDS[verdict]}  `;
@@ -94,6 +95,10 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
     ...(finding ? findingLines(finding, Number.POSITIVE_INFINITY) : []),
     ...(input === undefined ? [] : inputLines(input)),
     ...(reason === undefined || reason === headline ? [] : field('reason', reason)),
+    ...(standIns ? field('note', `this ran ${allowanceText({ standIns })}`) : []),
+    ...(reportedBy
+      ? field('note', `${reportedBy} reports the cause of this failure: fix that first`)
+      : []),
     ...(where ? [`     where     ${whereText(where, pathOf)}`] : []),
     ...(printed === undefined || shown.some((line) => line.printed)
       ? []

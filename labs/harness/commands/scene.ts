@@ -90,5 +90,9 @@ export const sceneOf = async (
   const check = showcaseIn(passed) ?? passed.at(-1) ?? showcaseIn(asked) ?? asked[0];
   if (!check) throw new Fault('usage', `check ${wanted} is drawn only if one of its runs fails`);
   const inputs = check.inputs(drawFor(check, grading, subject.folder));
-  return { check, input: pictures?.checks[check.id]?.example?.(inputs) ?? inputs[0] };
+  return {
+    check,
+    seeds: grading,
+    input: pictures?.checks[check.id]?.example?.(inputs) ?? inputs[0],
+  };
 };

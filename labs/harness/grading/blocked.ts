@@ -17,7 +17,8 @@ const seenFrom = (base: string, folder: string, { file, ...where }: Where): Wher
 });
 
 /** The code as it is graded among those: a stack leads to the line of whichever lab it was. */
-const among = ({ code, bundle, runner }: Loaded, others: readonly Bundled[]): Loaded => {
+const among = (loaded: Loaded, others: readonly Bundled[]): Loaded => {
+  const { code, bundle, runner } = loaded;
   const { base } = code.subject;
   const labs = others.map(({ lab }) => lab.number);
   const locate = (stack: string): Where | undefined => {
@@ -25,9 +26,12 @@ const among = ({ code, bundle, runner }: Loaded, others: readonly Bundled[]): Lo
     return found && seenFrom(base, found.code.subject.base, found.where);
   };
   return {
-    bundle,
+    ...loaded,
     code: { ...code, bundle: { texts: bundle.texts, locate } },
-    runner: { ...runner, observe: (check, inputs) => runner.observe(check, inputs, labs) },
+    runner: {
+      ...runner,
+      observe: (check, inputs, _, standIns) => runner.observe(check, inputs, labs, standIns),
+    },
   };
 };
 

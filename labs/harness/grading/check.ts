@@ -1,13 +1,16 @@
 /** One check of a result: tried on its inputs, explained by the smallest that fails. */
 import { ELECTIVES } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
-import { type Failure, judgeReply } from './judge.ts';
+import { allowanceText } from './allowance.ts';
+import type { Failure } from './judge.ts';
 import type { CheckResult } from './result.ts';
+import { inputsOf, type Judged, runCheck } from './run.ts';
+import { decide, type Decision, type Inquiry, confirmedCause, withStandIns } from './slips.ts';
 import { findEarlier, findSmallest, type Found } from './smallest.ts';
 import { answersProblemFor } from './subject.ts';
-import { drawFor, type Loaded, type Seeds } from './target.ts';
+import type { Loaded, Seeds } from './target.ts';
 import { type Token, writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
-import { type Printed, printedIn } from './wire.ts';
+import { printedIn } from './wire.ts';
 
 /** Seeds, and what is graded. */
 export interface Terms extends Seeds {
@@ -87,19 +90,23 @@ export const writtenToken = (
 
 /** The rest of a failure's result: about the smallest input, with a token that names it. */
 const explain = async (
-  loaded: Loaded,
-  check: Check,
-  seed: string,
+  inquiry: Inquiry,
+  { standIns, misses, leftOutFor }: Decision,
   found: Found,
   inputs: readonly unknown[],
   kept: readonly number[] = [],
 ) => {
-  const { code, runner } = loaded;
+  const { loaded, check } = inquiry;
+  const { seed } = inquiry.seeds;
+  const { code, runner } = withStandIns(loaded, standIns);
+  const isLeftOut = async (judged: Judged): Promise<boolean> =>
+    leftOutFor.length < misses.length &&
+    (await confirmedCause(judged, inquiry, standIns)) !== undefined;
   const tokenOf = (choices: readonly number[]) =>
     writeToken({ check: check.id, seed, choices: [...choices, ...kept], ...originOf(loaded) });
   const isShort = (choices: readonly number[]) =>
     check.written !== undefined || tokenOf(choices) !== undefined;
-  const smallest = await findSmallest(code, runner, check, found, isShort);
+  const smallest = await findSmallest(code, runner, check, found, isShort, isLeftOut);
   const token = check.written
     ? writtenToken(check, seed, (smallest ?? found).input, loaded)
     : tokenOf(smallest?.choices ?? [found.index]);
@@ -113,20 +120,31 @@ const explain = async (
   return { reason: REMEMBERS, ...remembered(found.failure, text), ...named };
 };
 
-const lastDrawn = new WeakMap<
-  Check,
-  { readonly key: string; readonly inputs: readonly unknown[] }
->();
-
-/** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
-export const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
-  const draw = drawFor(check, seeds, folder);
-  const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
-  const last = lastDrawn.get(check);
-  if (last?.key === key) return last.inputs;
-  const inputs = check.inputs(draw);
-  lastDrawn.set(check, { key, inputs });
-  return inputs;
+/** What a pass says. A goal and a figure are given only for the learner's own code, on all inputs. */
+const proofOf = (
+  check: Check,
+  { observations, standIns, leftOutFor }: Decision,
+  inputs: readonly unknown[],
+  { withProgress }: Terms,
+): Partial<CheckResult> => {
+  if (leftOutFor.length > 0) {
+    const reportedBy = [...new Set(leftOutFor.map((cause) => cause.check))];
+    const leftOut = { inputs: leftOutFor.length, reportedBy };
+    const passed =
+      observations.length === 0
+        ? 'only in a simpler case'
+        : `${observations.length} of ${inputs.length} inputs`;
+    return { proved: `${passed}; ${allowanceText({ standIns, leftOut })}`, leftOut };
+  }
+  const proved = check.proves(inputs.length, observations, inputs);
+  if (standIns.length > 0) return { proved: `${proved}; ${allowanceText({ standIns })}` };
+  return {
+    proved,
+    ...(check.goal && { goal: check.goal(observations, inputs) }),
+    ...(withProgress &&
+      check.figure &&
+      !check.figureInputs && { figure: check.figure(observations, inputs) }),
+  };
 };
 
 /** Grades one check. What the check itself throws is a defect. */
@@ -135,7 +153,6 @@ export const gradeCheck = async (
   check: Check,
   terms: Terms,
 ): Promise<CheckResult> => {
-  const { runner } = loaded;
   const problem = answersProblemFor(loaded.code.subject, check);
   if (problem) return { ...notPassed(check, problem.reason), where: problem.where };
   if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
@@ -143,43 +160,34 @@ export const gradeCheck = async (
   }
   const inputs = inputsOf(check, terms, loaded.code.subject.base);
   if (inputs.length === 0) throw new Error('it has no inputs');
-  let tried = 0;
-  let printed: Printed = {};
-  const observations: unknown[] = [];
-  for await (const reply of runner.observe(check.id, inputs)) {
-    const input = inputs[tried];
-    const judgement = judgeReply(loaded.code, check, input, reply);
-    tried++;
-    if (printed.printed === undefined) printed = printedIn(reply);
-    if (judgement.verdict === 'pass') {
-      if (reply.kind === 'observed') observations.push(reply.observation);
-      continue;
-    }
-    const asks = check.question !== undefined && { asks: true };
-    const head = { ...headOf(check), points: 0, tried, ...asks, ...printedIn(reply) };
-    if (judgement.verdict !== 'fail') return { ...head, ...judgement };
-    const found = { input, index: tried - 1, failure: judgement };
-    if (reply.kind !== 'died') {
-      const kept = reply.kind === 'observed' ? check.kept?.write(reply.observation) : undefined;
-      return { ...head, ...(await explain(loaded, check, terms.seed, found, inputs, kept)) };
-    }
-    const { seed } = terms;
-    const token = check.written
-      ? writtenToken(check, seed, input, loaded)
-      : writeToken({ check: check.id, seed, choices: [found.index], ...originOf(loaded) });
-    return { ...head, ...judgement, ...(token !== undefined && { token }) };
+  const inquiry = { loaded, check, seeds: terms };
+  const decision = await decide(inquiry, (standIns) => runCheck(loaded, check, inputs, standIns));
+  const { miss, standIns, printed } = decision;
+  const replaced = standIns.length > 0 && { standIns };
+  if (!miss) {
+    return {
+      ...headOf(check),
+      verdict: 'pass',
+      points: check.points,
+      tried: inputs.length,
+      ...proofOf(check, decision, inputs, terms),
+      ...replaced,
+      ...printed,
+    };
   }
-  if (tried < inputs.length) return notPassed(check, 'the run ended early');
-  return {
-    ...headOf(check),
-    verdict: 'pass',
-    points: check.points,
-    tried,
-    proved: check.proves(tried, observations, inputs),
-    ...(check.goal && { goal: check.goal(observations, inputs) }),
-    ...(terms.withProgress &&
-      check.figure &&
-      !check.figureInputs && { figure: check.figure(observations, inputs) }),
-    ...printed,
-  };
+  const { index, input, reply, judgement } = miss;
+  const asks = check.question !== undefined && { asks: true };
+  const tried = index + 1;
+  const head = { ...headOf(check), points: 0, tried, ...asks, ...replaced, ...printedIn(reply) };
+  if (judgement.verdict !== 'fail') return { ...head, ...judgement };
+  if (reply.kind !== 'died') {
+    const found = { input, index, failure: judgement };
+    const kept = reply.kind === 'observed' ? check.kept?.write(reply.observation) : undefined;
+    return { ...head, ...(await explain(inquiry, decision, found, inputs, kept)) };
+  }
+  const { seed } = terms;
+  const token = check.written
+    ? writtenToken(check, seed, input, loaded)
+    : writeToken({ check: check.id, seed, choices: [index], ...originOf(loaded) });
+  return { ...head, ...judgement, ...(token !== undefined && { token }) };
 };

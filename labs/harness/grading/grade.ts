@@ -131,7 +131,7 @@ const gradeAll = async (
     for (const [place, check] of passed) {
       if (terms.signal?.aborted) return;
       try {
-        remarks[place] = await remarksOn(child, check, replyMs);
+        remarks[place] = await remarksOn({ loaded: child, check, seeds: terms }, replyMs);
         const figure = terms.withProgress && (await figureOf(child, check, replyMs));
         if (figure) results[place] = { ...results[place]!, figure };
       } catch (error) {
@@ -147,8 +147,9 @@ const gradeAll = async (
   // Only the first failure is shown in full.
   const shown = settled.findIndex(({ verdict }) => verdict === 'fail');
   if (terms.withProgress && checks[shown]?.rules) {
+    const inquiry = { loaded: children[0]!, check: checks[shown], seeds: terms };
     // A computer that cannot try the rules still gives the verdict.
-    const rules = await rulesOf(children[0]!, checks[shown], terms, replyMs).catch(() => undefined);
+    const rules = await rulesOf(inquiry, settled[shown]!.standIns, replyMs).catch(() => undefined);
     if (rules) settled[shown] = { ...settled[shown]!, rules };
   }
   return { results: settled, remarks: remarks.flat() };

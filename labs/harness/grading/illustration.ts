@@ -4,6 +4,8 @@ import type { Picture } from '#labs/pictures.ts';
 import { whereText } from '../naming.ts';
 import { judgeReply } from './judge.ts';
 import { replyTo, type Scene } from './replay.ts';
+import type { Allowance } from './result.ts';
+import { standInsOf } from './slips.ts';
 import type { Loaded } from './target.ts';
 
 /**
@@ -12,23 +14,25 @@ import type { Loaded } from './target.ts';
  * @param pathOf gives a file of the code as people read it.
  */
 export const illustrate = async (
-  { code, runner }: Loaded,
+  loaded: Loaded,
   scene: Scene,
   picture: Picture,
   pathOf: (file: string) => string,
-): Promise<Pick<Illustration, 'finding' | 'problem' | 'drawings'>> => {
-  const { check } = scene;
+): Promise<Pick<Illustration, 'finding' | 'problem' | 'drawings'> & Allowance> => {
+  const { code, runner } = loaded;
+  const { check, seeds } = scene;
+  const standIns = await standInsOf({ loaded, check, seeds });
   const input = picture.detailed?.(scene.input) ?? scene.input;
-  const reply = await replyTo(runner, { ...scene, input });
+  const reply = await replyTo(runner, { ...scene, input }, standIns);
   const judgement = judgeReply(code, check, input, reply);
   if (judgement.verdict === 'defect') throw new Error(judgement.reason);
   if (judgement.verdict === 'unfinished') return { drawings: [], problem: judgement.reason };
   const found = 'finding' in judgement ? judgement.finding : undefined;
   const drawings = reply.kind === 'observed' ? picture.draw(input, reply.observation, found) : [];
-  if (judgement.verdict === 'pass') return { drawings };
+  if (judgement.verdict === 'pass') return { drawings, standIns };
   const words =
     'finding' in judgement
       ? judgement.finding
       : { headline: judgement.reason, input: judgement.input };
-  return { drawings, finding: { ...words, where: whereText(judgement.where, pathOf) } };
+  return { drawings, standIns, finding: { ...words, where: whereText(judgement.where, pathOf) } };
 };

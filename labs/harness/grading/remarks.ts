@@ -1,32 +1,27 @@
 /** Remarks: what the probes of a passed check find. They cost no points, even if the code throws or never returns. */
-import type { Check, Probe } from '#checkpoint';
-import { judgeReply } from './judge.ts';
+import type { Probe } from '#checkpoint';
 import type { Remark } from './result.ts';
-import type { Loaded } from './target.ts';
+import { runCheck } from './run.ts';
+import { decide, type Inquiry } from './slips.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
-/** The remark on the first input of a probe that fails. */
-const tryProbe = async (
-  { code, runner }: Loaded,
-  check: Check,
-  probe: Probe,
-): Promise<Remark | undefined> => {
-  const inputs = probe.inputs();
+/** The remark on the first input of a probe that fails. What a failed check reports is not said again. */
+const tryProbe = async (inquiry: Inquiry, probe: Probe): Promise<Remark | undefined> => {
+  const { loaded, check } = inquiry;
   const judging = probe.judge ? { ...check, judge: probe.judge.bind(probe) } : check;
-  let tried = 0;
-  for await (const reply of runner.observe(check.id, inputs)) {
-    const input = inputs[tried++];
-    const judgement = judgeReply(code, judging, input, reply);
-    if (judgement.verdict === 'defect') throw new Error(judgement.reason);
-    if (judgement.verdict !== 'fail') continue;
-    const { verdict: _, ...failure } = judgement;
-    const text = probe.text(input);
-    const words = 'finding' in failure ? failure.finding.input : undefined;
-    const inputText = words ?? check.inputText?.(input) ?? text;
-    return { check: check.id, name: probe.name, text, input: inputText, ...failure };
-  }
-  return undefined;
+  const { miss, misses, leftOutFor } = await decide({ ...inquiry, check: judging }, (standIns) =>
+    runCheck(loaded, judging, probe.inputs(), standIns),
+  );
+  if (!miss || leftOutFor.length === misses.length) return undefined;
+  const { input, judgement } = miss;
+  if (judgement.verdict === 'defect') throw new Error(judgement.reason);
+  if (judgement.verdict !== 'fail') return undefined;
+  const { verdict: _, ...failure } = judgement;
+  const text = probe.text(input);
+  const words = 'finding' in failure ? failure.finding.input : undefined;
+  const inputText = words ?? check.inputText?.(input) ?? text;
+  return { check: check.id, name: probe.name, text, input: inputText, ...failure };
 };
 
 /**
@@ -35,15 +30,14 @@ const tryProbe = async (
  * @throws Error if a probe itself throws: a defect of the kit.
  */
 export const remarksOn = async (
-  loaded: Loaded,
-  check: Check,
+  inquiry: Inquiry,
   replyMs = LIMITS.replyMs,
 ): Promise<readonly Remark[]> => {
   // A limit of their own, because a loop here must not shorten the time of a check.
-  loaded.runner.wait(createTimeLimits(replyMs)());
+  inquiry.loaded.runner.wait(createTimeLimits(replyMs)());
   const remarks: Remark[] = [];
-  for (const probe of check.probes ?? []) {
-    const remark = await tryProbe(loaded, check, probe);
+  for (const probe of inquiry.check.probes ?? []) {
+    const remark = await tryProbe(inquiry, probe);
     if (remark) remarks.push(remark);
   }
   return remarks;

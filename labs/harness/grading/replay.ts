@@ -3,10 +3,11 @@ import { Fault } from '#contracts/faults.ts';
 import type { Check, TraceLine } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import { checkOf } from './known.ts';
-import type { Replay } from './result.ts';
+import type { Replay, StandIn } from './result.ts';
 import type { Runner } from './runner.ts';
+import { confirmedCause, standInsOf } from './slips.ts';
 import { answersProblemFor } from './subject.ts';
-import { drawFor, type Loaded, type Target } from './target.ts';
+import { drawFor, type Loaded, type Seeds, type Target } from './target.ts';
 import { readToken, type Token } from './token.ts';
 import { printedIn, type Reply } from './wire.ts';
 import { withLoaded } from './with-loaded.ts';
@@ -21,25 +22,26 @@ export const inputOf = (
   check: Check,
   { seed, choices }: Token,
   { ownSeed, folder }: ReplayTerms,
-) => {
-  if (check.written) return { input: check.written.read(choices) };
+): Omit<Scene, 'check'> => {
+  const seeds = { seed, ownSeed };
+  if (check.written) return { seeds, input: check.written.read(choices) };
   const [index, ...path] = choices;
   const gone = () =>
     new Fault(
       'usage',
       `check ${check.id} has no such input: the token is of another kit or learner`,
     );
-  const inputs = check.inputs(drawFor(check, { seed, ownSeed }, folder));
+  const inputs = check.inputs(drawFor(check, seeds, folder));
   if (index! >= inputs.length) throw gone();
   if (check.kept && path.length > 0) {
-    return { input: inputs[index!], answer: check.kept.read(path) };
+    return { seeds, input: inputs[index!], answer: check.kept.read(path) };
   }
   const input = path.reduce<unknown>((larger, choice) => {
     const smaller = check.smaller?.(larger) ?? [];
     if (choice >= smaller.length) throw gone();
     return smaller[choice];
   }, inputs[index!]);
-  return { input };
+  return { seeds, input };
 };
 
 const HELD =
@@ -65,34 +67,57 @@ const marked = (
 /** One input of a check, and the answer that a token has kept for it. */
 export interface Scene {
   readonly check: Check;
+  /** Of the grading to which the input belongs. They decide about the stand-ins. */
+  readonly seeds: Seeds;
   readonly input: unknown;
   readonly answer?: unknown;
 }
 
 /** What the loaded code does with the input. A kept answer takes the place of the code. */
-export const replyTo = async (runner: Runner, { check, input, answer }: Scene): Promise<Reply> => {
+export const replyTo = async (
+  runner: Runner,
+  { check, input, answer }: Scene,
+  standIns: readonly StandIn[],
+): Promise<Reply> => {
   if (answer !== undefined) return { kind: 'observed', observation: answer };
-  for await (const reply of runner.observe(check.id, [input])) return reply;
+  for await (const reply of runner.observe(check.id, [input], [], standIns)) return reply;
   throw new Error('a request was not answered');
 };
 
-const run = async ({ code, runner }: Loaded, scene: Scene, sameCode: boolean) => {
-  const { check, input } = scene;
+/** Under a debugger, another child finds the stand-ins, so that only the token's input reaches a breakpoint. */
+const standInsIn = async (
+  loaded: Loaded,
+  { check, seeds }: Scene,
+  terms: ReplayTerms,
+): Promise<readonly StandIn[]> => {
+  const find = (each: Loaded) => standInsOf({ loaded: each, check, seeds });
+  if (!terms.debug || !check.uses) return find(loaded);
+  const found = await withLoaded({ ...terms, debug: false }, find);
+  return found.ok ? found.value : [];
+};
+
+const run = async (loaded: Loaded, scene: Scene, sameCode: boolean, terms: ReplayTerms) => {
+  const { code, runner } = loaded;
+  const { check, seeds, input } = scene;
   const problem = answersProblemFor(code.subject, check);
   if (problem && scene.answer === undefined) {
     return { verdict: 'fail' as const, reason: problem.reason, where: problem.where, events: [] };
   }
-  const reply = await replyTo(runner, scene);
+  const standIns = await standInsIn(loaded, scene, terms);
+  const reply = await replyTo(runner, scene, standIns);
   const judgement = judgeReply(code, check, input, reply);
   const observation = reply.kind === 'observed' ? reply.observation : undefined;
   const finding = 'finding' in judgement ? judgement.finding : undefined;
   const described = reply.kind === 'observed' && check.describe?.(input, observation);
   const events = described ? marked(described, finding?.trace) : (finding?.trace ?? []);
-  const printed = printedIn(reply);
+  const seen = { events, ...printedIn(reply), ...(standIns.length > 0 && { standIns }) };
   if (judgement.verdict === 'pass') {
-    return { verdict: 'pass' as const, events, ...printed, ...(sameCode && { reason: HELD }) };
+    return { verdict: 'pass' as const, ...seen, ...(sameCode && { reason: HELD }) };
   }
-  return { events, ...printed, ...judgement };
+  const cause = terms.debug
+    ? undefined
+    : await confirmedCause({ input, reply, judgement }, { loaded, check, seeds }, standIns);
+  return { ...seen, ...judgement, ...(cause && { reportedBy: cause.check }) };
 };
 
 /**
@@ -110,7 +135,7 @@ export const replay = async (text: string, terms: ReplayTerms): Promise<Replay> 
 
   const replayed = await withLoaded(terms, async (loaded) => {
     const sameCode = isSame(loaded.bundle.code);
-    return { ...head, sameCode, ...(await run(loaded, { check, ...asked }, sameCode)) };
+    return { ...head, sameCode, ...(await run(loaded, { check, ...asked }, sameCode, terms)) };
   });
   if (replayed.ok) return replayed.value;
   const { reason, where } = replayed.problem;

@@ -2,7 +2,7 @@
  * The result of grading one lab: the one thing that graders write. Everything that is printed or
  * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
  */
-import type { Figure, Finding, Goal, TraceLine, Verb } from '#checkpoint';
+import type { Figure, Finding, Goal, Place, TraceLine, Verb } from '#checkpoint';
 import type { CheckVerdict } from '../context/verdict.ts';
 
 export type { CheckVerdict };
@@ -21,7 +21,25 @@ export interface RuleResult {
   readonly holds: boolean;
 }
 
-export interface CheckResult {
+/** An export of the learner's, in whose place the reference's has run. */
+export interface StandIn extends Place {
+  /** The id of the check that the learner's fails. */
+  readonly fails: string;
+}
+
+/** Inputs that fail and cost no points, because other checks report their cause. */
+export interface LeftOut {
+  readonly inputs: number;
+  readonly reportedBy: readonly string[];
+}
+
+/** What a check did not hold against the code, so that a slip is charged once. */
+export interface Allowance {
+  readonly standIns?: readonly StandIn[];
+  readonly leftOut?: LeftOut;
+}
+
+export interface CheckResult extends Allowance {
   readonly id: string;
   readonly verb: Verb;
   readonly law: string;
@@ -110,7 +128,7 @@ export interface Result {
 }
 
 /** A failing input, replayed. */
-export interface Replay {
+export interface Replay extends Pick<Allowance, 'standIns'> {
   readonly check: string;
   readonly law: string;
   readonly verdict: CheckVerdict;
@@ -118,6 +136,8 @@ export interface Replay {
   readonly sameCode: boolean;
   /** The answer is the one that failed, from the token, whatever the code answers now. */
   readonly isKept?: boolean;
+  /** The id of another check that reports the cause of this failure. */
+  readonly reportedBy?: string;
   readonly finding?: Finding;
   readonly reason?: string;
   readonly input?: string;

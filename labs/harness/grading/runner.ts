@@ -3,6 +3,7 @@
  * that dies takes one input with it; the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
+import type { Place } from '#checkpoint';
 import type { Sandbox } from './sandbox.ts';
 import { always, createTimeLimits, type TimeLimit, type CheckTimeLimit } from './time-limit.ts';
 import { type Child, startChild } from './process.ts';
@@ -49,15 +50,19 @@ export interface Runner {
    * it, so what an earlier request left in a variable is not there. The caller may stop early.
    *
    * @param others numbers of the loaded labs whose layers are in place.
+   * @param standIns exports that the reference's replace.
    * @throws Error if the kit itself does not start.
    */
   observe(
     check: string,
     inputs: readonly unknown[],
     others?: readonly string[],
+    standIns?: readonly Place[],
   ): AsyncGenerator<Reply, void>;
   /** How long the answers to the next requests may take. By default, only loops of this runner count. */
   wait(timeLimit: CheckTimeLimit): void;
+  /** The requests of `use` get the full time, and their loops shorten the time of no other request. */
+  withOwnTimeLimit<Value>(use: () => Promise<Value>): Promise<Value>;
   close(): void;
 }
 
@@ -188,8 +193,8 @@ export const createRunner = (options: RunnerOptions): Runner => {
       const started = await start();
       return 'kind' in started ? started : undefined;
     },
-    async *observe(check, inputs, others = []) {
-      const asked = await ask({ check, inputs, others });
+    async *observe(check, inputs, others = [], standIns = []) {
+      const asked = await ask({ check, inputs, others, standIns });
       if ('kind' in asked) {
         yield asked;
         return;
@@ -209,6 +214,11 @@ export const createRunner = (options: RunnerOptions): Runner => {
     },
     wait(next) {
       timeLimit = next;
+    },
+    withOwnTimeLimit(use) {
+      const outer = timeLimit;
+      timeLimit = createTimeLimits(limits.replyMs)();
+      return use().finally(() => (timeLimit = outer));
     },
     close() {
       dismiss();

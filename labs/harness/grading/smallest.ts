@@ -1,6 +1,7 @@
 /** The smallest input that still fails: what a person can follow by hand. */
 import type { Check } from '#checkpoint';
 import { type Code, type Failure, type Judgement, judgeReply } from './judge.ts';
+import type { Judged } from './run.ts';
 import type { Runner } from './runner.ts';
 import { type Printed, printedIn, type Reply } from './wire.ts';
 
@@ -62,6 +63,7 @@ export const findEarlier = async (
  * Goes from a failing input to a smaller one that fails in the same way, and again, until none does.
  *
  * @param isShort whether a list of choices can still be named by a token.
+ * @param isLeftOut whether another check reports the cause of a failure. The search does not go there.
  * @returns undefined if the input passes alone: the code remembers the inputs before it.
  */
 export const findSmallest = async (
@@ -70,6 +72,7 @@ export const findSmallest = async (
   check: Check,
   found: Found,
   isShort: (choices: readonly number[]) => boolean,
+  isLeftOut?: (judged: Judged) => Promise<boolean>,
 ): Promise<Smallest | undefined> => {
   let { input } = found;
   let choices: readonly number[] = [found.index];
@@ -88,6 +91,7 @@ export const findSmallest = async (
       // The next one may take all of its time as well, and somebody waits.
       if (tried.reply.kind === 'died') return false;
       if (!isSame(failure, tried.judgement)) continue;
+      if (await isLeftOut?.({ input: candidate, ...tried })) continue;
       input = candidate;
       failure = tried.judgement as Failure;
       ({ reply } = tried);

@@ -57,6 +57,7 @@ export interface Seeds {
 
 /** Code that loaded, and a child that has it. */
 export interface Loaded {
+  readonly lab: Lab;
   readonly code: Code;
   readonly bundle: Bundle;
   readonly runner: Runner;
@@ -189,7 +190,8 @@ export const load = async (
       return { ok: false, problem: problemOfLoading(bundle, reply), code: bundle.code, origin };
     }
     const code = { subject: loaded, bundle };
-    return { ok: true, bundle, children: runners.map((runner) => ({ code, bundle, runner })) };
+    const children = runners.map((runner) => ({ lab: target.lab, code, bundle, runner }));
+    return { ok: true, bundle, children };
   };
 
   const alone = withoutAnswers(subject);

@@ -4,12 +4,22 @@
  * The first line to the child is a nonce, and every line from it begins with that nonce, so nothing
  * that the code under test prints or writes can be taken for an answer.
  */
+import type { Place } from '#checkpoint';
 
 /** The name under which the parts appear in stacks. */
 export const SCRIPT = 'parts-under-test.js';
 
 /** The name by which the checkpoint's comparison is asked for, as a check is by its id. */
 export const VERSUS = 'versus';
+
+/** The name by which `hasTheIdea` is asked for. */
+export const IDEA = 'idea';
+
+/** One of the `uses` of a check, by its index. */
+export interface IdeaInput {
+  readonly check: string;
+  readonly use: number;
+}
 
 /** What a child may use. */
 export interface Limits {
@@ -64,6 +74,8 @@ export interface Question {
   readonly inputs: readonly unknown[];
   /** Numbers of the labs whose layers are in place; the reference fills the rest. */
   readonly others?: readonly string[];
+  /** Exports that the reference's replace. */
+  readonly standIns?: readonly Place[];
 }
 
 /** What came of one input, or of loading. */

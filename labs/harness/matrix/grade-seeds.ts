@@ -68,15 +68,18 @@ export const gradeSeeds = async (
     if (answersProblem) throw new Error(answersProblem.reason);
     const graded: SeedResult[] = [];
     for (const seed of seeds) {
+      const terms = { seed, ownSeed: ownSeedOf(seed) };
       const results: CheckResult[] = [];
       for (const check of checks) {
-        const result = await gradeCheck(code, check, { seed, ownSeed: ownSeedOf(seed) });
+        const result = await gradeCheck(code, check, terms);
         results.push(result);
         if (untilFirst && result.verdict !== 'pass') break;
       }
       const remarks: Remark[] = [];
       if (results.every(({ verdict }) => verdict === 'pass')) {
-        for (const check of checks) remarks.push(...(await remarksOn(code, check)));
+        for (const check of checks) {
+          remarks.push(...(await remarksOn({ loaded: code, check, seeds: terms })));
+        }
       }
       graded.push({ seed, checks: results, remarks });
     }

@@ -31,6 +31,7 @@ import {
   type Matrix,
   type MatrixRow,
 } from './matrix.ts';
+import { gradePairs, type GradedPair } from './mutant-pairs.ts';
 import { playPairs, type Pair } from './pairs.ts';
 import { stop } from '../grading/grade.ts';
 
@@ -95,6 +96,14 @@ const sayRow = (row: MatrixRow): void => {
 
 const sayPair = ({ name, problem }: Pair): void =>
   say(`pair  ${name}  ${problem === undefined ? 'held' : `WRONG  ${problem}`}`);
+
+const sayMutantPair = ({ number }: Lab, { names, exception, problems }: GradedPair): void => {
+  const verdict = exception === undefined ? 'held' : `exception: ${exception}`;
+  say(
+    `lab ${number}  ${'together'.padEnd(10)}${names.join(' with ')}  ${problems.length > 0 ? 'WRONG' : verdict}`,
+    ...problems.map((words) => `        ${words}`),
+  );
+};
 
 /** `wheats 4/4 x 100 seeds`. */
 const totalOf = ({ rows }: Matrix, kind: SubjectKind, words: (seeds: number) => string): string => {
@@ -165,6 +174,13 @@ const main = async (typed: readonly string[]): Promise<number> => {
     atOnce: Math.max(2, availableParallelism()),
     onRow: sayRow,
   });
+  const wrongPairs: string[] = [];
+  for (const lab of labs) {
+    for (const pair of await gradePairs(lab)) {
+      sayMutantPair(lab, pair);
+      if (pair.problems.length > 0) wrongPairs.push(pair.names.join(' with '));
+    }
+  }
   const pairs: Pair[] = [];
   for await (const pair of playPairs(labs)) {
     pairs.push(pair);
@@ -174,12 +190,13 @@ const main = async (typed: readonly string[]): Promise<number> => {
   say(
     '',
     ...(survivors === '' ? [] : [survivors]),
+    ...wrongPairs.map((names) => `a pair of mutants has wrong points: ${names}`),
     ...matrix.unreached,
     ...placesOf(matrix),
     closing(matrix, pairs),
   );
   const isFitting = pairs.every(({ problem }) => problem === undefined);
-  return isClean(matrix) && isFitting ? EXIT.ok : EXIT.failed;
+  return isClean(matrix) && isFitting && wrongPairs.length === 0 ? EXIT.ok : EXIT.failed;
 };
 
 // Node.js 20 has only `register`, and Node.js 26 warns of it.

@@ -27,10 +27,18 @@ export interface Mutant {
   readonly listedAs?: readonly string[];
 }
 
+/** Two independent mistakes in one program. It earns no more than the worse alone, and fails only checks that one of them fails. */
+export interface MutantPair {
+  readonly names: readonly [string, string];
+  /** Why both cannot hold for this pair. The matrix prints it, and demands that one of them is broken. */
+  readonly exception?: string;
+}
+
 /** What a lab's file of mutants exports. */
 export interface Mutants {
   /** In the order in which their checks come. */
   readonly mutants: readonly Mutant[];
+  readonly pairs?: readonly MutantPair[];
   /** Folders, from the root of the kit: each diagnosis in them must be that of one of these mutants. */
   readonly covers?: readonly string[];
 }

@@ -35,7 +35,12 @@ export const openPictures = async (number: string, seed = '1') => {
 
   const drawn = async (loaded: Loaded, id: string, asked: { input: unknown }) => {
     const check = checkOf(id);
-    const shown = await illustrate(loaded, { check, ...asked }, pictures.checks[id]!, String);
+    const shown = await illustrate(
+      loaded,
+      { check, seeds, ...asked },
+      pictures.checks[id]!,
+      String,
+    );
     return { id, law: check.law, input: asked.input, ...shown };
   };
 

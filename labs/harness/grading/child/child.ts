@@ -11,16 +11,19 @@ import { setImmediate } from 'node:timers';
 import * as vm from 'node:vm';
 import { createRandom } from '#reference/sim/random.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
-import type { Adapter, Checkpoint, Parts } from '#checkpoint';
+import type { Adapter, Check, Checkpoint, Parts, Place } from '#checkpoint';
 import { checkOf } from '../known.ts';
-import { createPrinter } from './printed.ts';
+import { createPrinter, quietly } from './printed.ts';
 import { closeRealm } from './realm.ts';
+import { partOf, withAssignments } from './stand-ins.ts';
 import { describeThrown } from './thrown.ts';
 import { startUsageReports } from './usage-reports.ts';
 import {
+  IDEA,
   LIMITS,
   USAGE_REPORTS,
   VERSUS,
+  type IdeaInput,
   type Load,
   type ChildOutcome,
   type Question,
@@ -62,12 +65,32 @@ const guard = (modules: Parts): Parts => {
   return Object.fromEntries(guarded) as Parts;
 };
 
-const createLoader = ({ script, filename, trusted }: Script & { trusted: boolean }) => {
+/** Each call of the result runs the script anew. */
+const compile = ({ script, filename, trusted }: Script & { trusted: boolean }) => {
   const compiled = new vm.Script(script, { filename });
   const require = trusted ? createRequire(process.argv[1]!) : undefined;
-  return (): Parts => {
-    const evaluate = compiled.runInThisContext() as (require: unknown) => Parts;
-    return guard(evaluate(require));
+  return (standIns?: readonly unknown[]): Parts =>
+    (compiled.runInThisContext() as (...given: unknown[]) => Parts)(require, standIns);
+};
+
+const createLoader = (script: Script & { trusted: boolean }, standIns?: readonly unknown[]) => {
+  const evaluate = compile(script);
+  return (): Parts => guard(evaluate(standIns));
+};
+
+const createLoaderWith = (request: Load, places: readonly Place[], reference: Parts) => {
+  const script = withAssignments(request.script, quietly(compile(request)), places);
+  const standIns = places.map((place) => reference[partOf(place)]![place.symbol]);
+  return createLoader({ ...request, script }, standIns);
+};
+
+/** What a request names: a check, the comparison, or the test of an idea. */
+const observerOf = (checkpoint: Checkpoint, id: string): Pick<Check, 'observe' | 'waits'> => {
+  if (id === VERSUS) return checkpoint.versus!;
+  if (id !== IDEA) return checkOf(checkpoint, id)!;
+  return {
+    observe: (parts, { check, use }: IdeaInput) =>
+      checkOf(checkpoint, check)!.uses![use]!.hasTheIdea(parts),
   };
 };
 
@@ -138,6 +161,7 @@ export const serve = (
 ): void => {
   let nonce = '';
   let limits = LIMITS;
+  let loaded: Load | undefined;
   let load: (() => Parts) | undefined;
   let loadOthers: { readonly [lab: string]: () => Parts } = {};
   let queue: Job[] = [];
@@ -183,16 +207,19 @@ export const serve = (
     return layers;
   };
 
-  const ask = ({ batch, check: id, inputs, others = [] }: Question) => {
-    const check = id === VERSUS ? checkpoint.versus! : checkOf(checkpoint, id)!;
-    const waits = 'waits' in check && check.waits;
+  const ask = ({ batch, check: id, inputs, others = [], standIns = [] }: Question) => {
+    const check = observerOf(checkpoint, id);
+    let copy = standIns.length === 0 ? load : undefined;
     let parts: Parts | undefined;
     let layers: Partial<NodeLayers> | undefined;
     const jobs = inputs.map((input) => ({
       batch,
-      waits,
-      // Loaded anew for each request: what one check leaves in a variable, no other finds there.
-      act: () => check.observe((parts ??= load!()), input, (layers ??= layersOf(others)), load),
+      waits: check.waits === true,
+      act() {
+        copy ??= createLoaderWith(loaded!, standIns, checkpoint.reference);
+        // Loaded anew for each request: what one check leaves in a variable, no other finds there.
+        return check.observe((parts ??= copy()), input, (layers ??= layersOf(others)), copy);
+      },
     }));
     say(JSON.stringify({ kind: 'begun', batch }));
     enqueue(jobs);
@@ -209,6 +236,7 @@ export const serve = (
 
   const loadParts = (request: Load): void => {
     limits = request.limits;
+    loaded = request;
     load = createLoader(request);
     const besides = Object.entries(request.others ?? {}).map(([lab, script]) => [
       lab,

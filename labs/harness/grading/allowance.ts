@@ -1,0 +1,23 @@
+/** The words for what a check did not hold against the code: its stand-ins, and the inputs that it left out. */
+import { counted, listed } from '../context/layout.ts';
+import type { Allowance, LeftOut, StandIn } from './result.ts';
+
+/** `with the reference's groups in overlay.ts, because yours fails 13.1`. */
+const standInsText = (standIns: readonly StandIn[]): string => {
+  const names = [...new Set(standIns.map(({ file }) => file))].map((file) => {
+    const symbols = standIns.filter((each) => each.file === file).map(({ symbol }) => symbol);
+    return `${listed(symbols)} in ${file}`;
+  });
+  const ids = listed([...new Set(standIns.map(({ fails }) => fails))]);
+  return `with the reference's ${listed(names)}, because yours ${standIns.length === 1 ? 'fails' : 'fail'} ${ids}`;
+};
+
+const leftOutText = ({ inputs, reportedBy }: LeftOut): string =>
+  `with ${counted(inputs, 'failing input')} left out, whose cause is reported by ${listed(reportedBy)}`;
+
+/** Empty if all inputs ran on the learner's code alone. */
+export const allowanceText = ({ standIns = [], leftOut }: Allowance): string =>
+  [
+    ...(standIns.length > 0 ? [standInsText(standIns)] : []),
+    ...(leftOut ? [leftOutText(leftOut)] : []),
+  ].join('; ');

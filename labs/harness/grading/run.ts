@@ -1,0 +1,83 @@
+/** One run of a check over its inputs: what passed, and what did not. `slips.ts` decides what that costs. */
+import type { Cause, Check, FailedInput } from '#checkpoint';
+import { type Judgement, judgeReply } from './judge.ts';
+import type { StandIn } from './result.ts';
+import { drawFor, type Loaded, type Seeds } from './target.ts';
+import { type Printed, printedIn, type Reply } from './wire.ts';
+
+/** An input, and what came of it. */
+export interface Judged {
+  readonly input: unknown;
+  readonly reply: Reply;
+  readonly judgement: Judgement;
+}
+
+/** An input that did not pass. */
+export interface Miss extends Judged {
+  readonly index: number;
+  readonly judgement: Exclude<Judgement, { readonly verdict: 'pass' }>;
+}
+
+export interface Run {
+  readonly standIns: readonly StandIn[];
+  /** Of the inputs that passed. */
+  readonly observations: readonly unknown[];
+  readonly misses: readonly Miss[];
+  /** Of the first input at which the code printed something. */
+  readonly printed: Printed;
+}
+
+const lastDrawn = new WeakMap<
+  Check,
+  { readonly key: string; readonly inputs: readonly unknown[] }
+>();
+
+/** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
+export const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
+  const draw = drawFor(check, seeds, folder);
+  const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
+  const last = lastDrawn.get(check);
+  if (last?.key === key) return last.inputs;
+  const inputs = check.inputs(draw);
+  lastDrawn.set(check, { key, inputs });
+  return inputs;
+};
+
+/** A failure as the checks of a lab see it. */
+export const failedInputOf = ({ input, reply, judgement }: Judged): FailedInput => ({
+  input,
+  ...(reply.kind === 'observed' && { observation: reply.observation }),
+  ...('finding' in judgement && { finding: judgement.finding }),
+  ...(reply.kind === 'threw' &&
+    'where' in judgement && { thrownAt: `${judgement.where.file}:${judgement.where.line}` }),
+});
+
+/** The mistakes that the check suspects behind a failure. Code that did not come back has left no evidence. */
+export const causesOf = (check: Check, judged: Judged): readonly Cause[] =>
+  judged.judgement.verdict === 'fail' && ['observed', 'threw'].includes(judged.reply.kind)
+    ? (check.causes?.(failedInputOf(judged)) ?? [])
+    : [];
+
+/** Tries the inputs in their order, up to the first miss that no other check can explain. */
+export const runCheck = async (
+  { code, runner }: Loaded,
+  check: Check,
+  inputs: readonly unknown[],
+  standIns: readonly StandIn[],
+): Promise<Run> => {
+  const observations: unknown[] = [];
+  const misses: Miss[] = [];
+  let printed: Printed = {};
+  for await (const reply of runner.observe(check.id, inputs, [], standIns)) {
+    const index = observations.length + misses.length;
+    const input = inputs[index];
+    const judgement = judgeReply(code, check, input, reply);
+    if (printed.printed === undefined) printed = printedIn(reply);
+    if (judgement.verdict !== 'pass') {
+      const miss = { index, input, reply, judgement };
+      misses.push(miss);
+      if (causesOf(check, miss).length === 0) break;
+    } else if (reply.kind === 'observed') observations.push(reply.observation);
+  }
+  return { standIns, observations, misses, printed };
+};
