@@ -120,16 +120,13 @@ const shownIn = (levels: Levels, { mark, agent }: View): Levels => {
   });
 };
 
-const overlayGraph = (levels: Levels | null | undefined, view: View): Graph => {
+const overlayGraph = (levels: Levels, view: View): Graph => {
   const { caption, mark, details } = view;
   const frame = {
     kind: 'graph',
     title: 'The overlay',
     legend: { active: 'super-peer', good: 'gets the update', off: 'never gets it' },
   } as const;
-  if (!levels) {
-    return { ...frame, caption: 'This swarm is left out until the other checks pass.', boxes: [] };
-  }
   const shown = shownIn(levels, view);
   const nameOf = (group: Group, level: number): string =>
     `group ${level}.${levels[level]!.indexOf(group)}`;
@@ -175,7 +172,8 @@ const levelsPicture: Picture<Asked, SeenLevels | null> = {
   example: () => EXAMPLE,
   draw(asked, seen, finding) {
     const caption = askedText(asked);
-    if (!seen || !finding) return [overlayGraph(seen?.levels, { caption })];
+    if (!seen || seen.slow) return [];
+    if (!finding) return [overlayGraph(seen.levels, { caption })];
     const { levels, rigged, neverAtTop } = seen;
     const same = rigged && levels[rigged.level]!.find((group) => group[0] === rigged.group[0]);
     const spot =
@@ -187,11 +185,10 @@ const levelsPicture: Picture<Asked, SeenLevels | null> = {
   },
 };
 
-const updatePicture: Picture<Begun, Levels | null> = {
+const updatePicture: Picture<Begun, Levels> = {
   example: () => ({ ...EXAMPLE, ambassadors: 1, source: EXAMPLE.agents - 1 }),
   draw(begun, levels, finding) {
     const view = { caption: begunText(begun), agent: begun.source };
-    if (!levels) return [overlayGraph(levels, view)];
     const { roundOf } = play(begun, levels);
     const firstRoundOf = (group: Group): number =>
       group.reduce((first, agent) => Math.min(first, roundOf(agent) ?? Infinity), Infinity);

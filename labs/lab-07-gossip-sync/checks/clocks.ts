@@ -1,11 +1,12 @@
 /** 07.1 to 07.3: version vectors. */
 import { check, type Check, type Finding, type Place, type Probe } from '#checkpoint';
-import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
+import type { VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { clockText } from '#labs/harness/gossip-world/describe-event.ts';
+import { clocksOf, MERGE } from './slips.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 
@@ -31,9 +32,6 @@ const text = (counters: unknown): string =>
 /** What a function returned, if it is a clock at all. */
 const seen = (value: unknown): Counters | string =>
   value instanceof Map ? [...(value as Map<string, number>)] : `no Map but ${typeof value}`;
-
-const clocksOf = (parts: { readonly [file: string]: unknown }): VectorClocks =>
-  parts['clock'] as VectorClocks;
 
 const at = (symbol: string): Place => ({ file: 'clock.ts', symbol });
 const count = (counters: Counters, author: string): number =>
@@ -361,6 +359,7 @@ export const clockChecks: readonly Check[] = [
     law: 'Two vectors are equal, one is before the other, or they are concurrent',
     points: 5,
     place: at('compare'),
+    uses: [MERGE],
     inputs: ({ random }) => drawTwo(random),
     observe(parts, input: Two): Compared {
       const [left, right] = [toClock(input.left), toClock(input.right)];
@@ -378,6 +377,7 @@ export const clockChecks: readonly Check[] = [
     law: 'The vector of an entry covers its causal history, and the entry itself',
     points: 4,
     place: at('ofRecord'),
+    uses: [MERGE],
     inputs: ({ random }) => [
       record('ann', 1),
       record('ann', 2, 'ann 1'),

@@ -113,7 +113,7 @@ const inOrder = (plans: readonly Plan[]): History => ({
   offers: plans.map((_, index) => index),
 });
 
-const chainOfAnn = (length: number): readonly Plan[] =>
+export const chainOfAnn = (length: number): readonly Plan[] =>
   Array.from({ length }, (_, index) => ({
     label: `ann#${index + 1}`,
     author: 'ann',
@@ -132,7 +132,7 @@ const planOf = (label: string, previous: number | null, parents: readonly number
 const FIRSTS = AUTHORS.map((author) => planOf(`${author}#1`, null));
 
 /** What is hard for a log and also occurs in the checks of gossip: two digits, forks, and entries that do not fit. */
-export const HARD: History = inOrder([
+const HARD: History = inOrder([
   ...chainOfAnn(11),
   planOf('ann#2b', 0),
   planOf('ann#1b', null),

@@ -5,6 +5,7 @@ import {
   type Finding,
   type Parts,
   type Place,
+  type Replaceable,
   type TraceLine,
 } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -12,18 +13,19 @@ import type { CreateTopicLog } from '#contracts/knowledge.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { TOPIC, write } from '#labs/harness/gossip-world/entries.ts';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import {
+  chainOfAnn,
   clockOf,
   drawHistories,
-  HARD,
   heldAfter,
   linksOf,
   type History,
   type Plan,
 } from './histories.ts';
+import { CLOCKS } from './slips.ts';
 
 /** What no answer of a log may be, whatever is held. */
 const SLIPS = {
@@ -284,14 +286,17 @@ const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] 
   return answers;
 };
 
-/** Whether the log gets the history `HARD` wrong, which 07.4 reports. */
-export const failsHardHistory = (parts: Parts): boolean => {
-  try {
-    return judge(HARD, observeLog(parts, HARD)) !== undefined;
-  } catch {
-    // 07.4 shows the error.
-    return true;
-  }
+/** A log has the idea if it takes the entries of a chain, and has each one from then on. */
+export const LOG: Replaceable = {
+  file: 'log.ts',
+  symbols: ['create'],
+  checks: ['07.4'],
+  hasTheIdea(parts) {
+    const log = (parts['log'] as { create: CreateTopicLog }).create(TOPIC);
+    return withRecords(chainOfAnn(3)).every(
+      (record) => !log.has(record.id) && log.add(record) && log.has(record.id),
+    );
+  },
 };
 
 export const logChecks: readonly Check[] = [
@@ -300,6 +305,7 @@ export const logChecks: readonly Check[] = [
     law: 'An entry enters only after its parents; a gap does not advance the vector',
     points: 7,
     place: at('add'),
+    uses: CLOCKS,
     inputs: ({ random }) => drawHistories(random),
     // State outside `create` is judged by 07.8.
     observe: (parts, history: History, _, load) =>

@@ -5,10 +5,10 @@
 import type { Check, Parts } from '#checkpoint';
 import type { CreateGossip } from '#contracts/gossip.ts';
 import type { Diagnosed } from '#labs/harness/gossip-world/diagnosis.ts';
-import type { WorldRun } from '#labs/harness/gossip-world/run.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { adapter } from '../adapter.ts';
-import { failsHardHistory } from './log.ts';
+import { LOG } from './log.ts';
+import { CLOCKS } from './slips.ts';
 
 /** Invariants that one check or one probe judges, by diagnosis or `placeKey`. All others hold in every check. */
 const OWNERS: { readonly [fault: string]: string } = {
@@ -37,43 +37,12 @@ const withCopyPerNode = (load: () => Parts): Parts => {
   return { gossip: { create } };
 };
 
-/** Whether a run has a number of two digits, a fork, or an entry that does not follow its parent. */
-const isHardForLog = ({ written }: WorldRun): boolean =>
-  Object.entries(written).some(
-    ([
-      entry,
-      {
-        author,
-        sequence,
-        links: [previous = ''],
-      },
-    ]) => {
-      const isUnfit =
-        sequence > 1 && previous in written && previous !== `${author}#${sequence - 1}`;
-      return sequence > 9 || entry !== `${author}#${sequence}` || isUnfit;
-    },
-  );
-
-interface Run extends WorldRun {
-  /** The run says nothing about gossip: 07.4 reports that the log fails with such entries. */
-  readonly isLogAtFault?: boolean;
-}
-
-const faultyLogs = new WeakMap<Parts, boolean>();
-
-/** The same check of gossip, which overlooks shared variables and the slips of the log. */
+/** The same check of gossip, which is not charged for shared variables, or for a slip in the log or the vectors. */
 export const chargingOnce = (check: Check): Check => ({
   ...check,
-  observe(parts, input, others, load): Run {
-    const run = (
-      load && check.id !== SHARING
-        ? check.observe(withCopyPerNode(load), input, others)
-        : check.observe(parts, input, others, load)
-    ) as WorldRun;
-    if (!load || !isHardForLog(run)) return run;
-    const isLogAtFault = faultyLogs.get(parts) ?? quietly(() => failsHardHistory(load()));
-    faultyLogs.set(parts, isLogAtFault);
-    return { ...run, isLogAtFault };
-  },
-  judge: (input, run) => ((run as Run).isLogAtFault ? undefined : check.judge(input, run)),
+  uses: [...CLOCKS, LOG],
+  observe: (parts, input, others, load) =>
+    load && check.id !== SHARING
+      ? check.observe(withCopyPerNode(load), input, others)
+      : check.observe(parts, input, others, load),
 });

@@ -117,7 +117,7 @@ const FIXED: readonly Count[] = [
 ];
 
 /** The inputs of 12.3 that every seed has. */
-export const fixedCounts = (): readonly Count[] => [
+const fixedCounts = (): readonly Count[] => [
   ...FIXED,
   ...dense(100, (random) => drawOrder(random, false)),
 ];

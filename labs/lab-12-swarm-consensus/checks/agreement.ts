@@ -1,10 +1,8 @@
 /** 12.6: f agents equivocate. Single agents are judged vote by vote, and whole swarms by how they end. */
-import { check, type Check, type Finding, type Parts, type Place } from '#checkpoint';
+import { check, type Check, type Finding, type Place } from '#checkpoint';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId } from '../given.ts';
 import { functionsOf, type AgentRules } from '../parts.ts';
-import * as agent from '../reference/agent.ts';
-import * as quorum from '../reference/quorum.ts';
 import { countText, shorter, type Count } from './accepting.ts';
 import {
   answersIn,
@@ -14,7 +12,7 @@ import {
   ORDERS,
   type Answers,
 } from './equivocation.ts';
-import { slipsIn } from './slips.ts';
+import { AGENT_RULES } from './slips.ts';
 import { short, votesByState, votesText, type VotesByState } from './states.ts';
 import { playSwarm, SEED_MAX, settingOf, settingText, type Setting } from './swarm.ts';
 
@@ -98,24 +96,10 @@ const findInSwarm = (
 };
 
 type Input = Setting | Count;
-type Slips = readonly (keyof AgentRules)[];
-export type Seen = (Decisions | Answers) & { readonly slips: Slips };
-
-const REFERENCE: AgentRules = { ...quorum, ...agent };
+export type Seen = Decisions | Answers;
 
 const judge = (input: Input, seen: Seen): Finding | undefined =>
   'agents' in input ? findInSwarm(input, seen as Decisions) : findInOrder(input, seen as Answers);
-
-const observeWith = (parts: Parts, input: Input, slips: Slips): Seen => {
-  const rules = {
-    ...functionsOf(parts),
-    ...Object.fromEntries(slips.map((name) => [name, REFERENCE[name]])),
-  };
-  return { ...('agents' in input ? decisionsIn(rules, input) : answersIn(rules, input)), slips };
-};
-
-/** By the loader of a program. They are searched once, at its first failure. */
-const knownSlips = new WeakMap<() => Parts, Slips>();
 
 const SWARMS = 12;
 const LARGE = 49;
@@ -133,17 +117,10 @@ export const splitCheck: Check = check({
       settingOf('equivocate', agents, random.integer(SEED_MAX)),
     ),
   ],
-  observe(parts, input: Input, _, load = () => parts): Seen {
-    const known = knownSlips.get(load);
-    if (known) return observeWith(parts, input, known);
-    const hasSlips = (): boolean => knownSlips.set(load, slipsIn(load)).get(load)!.length > 0;
-    try {
-      const seen = observeWith(parts, input, []);
-      if (!judge(input, seen) || !hasSlips()) return seen;
-    } catch (error) {
-      if (!hasSlips()) throw error;
-    }
-    return observeWith(load(), input, knownSlips.get(load)!);
+  uses: AGENT_RULES,
+  observe(parts, input: Input): Seen {
+    const rules = functionsOf(parts);
+    return 'agents' in input ? decisionsIn(rules, input) : answersIn(rules, input);
   },
   judge,
   probes: [
@@ -156,11 +133,6 @@ export const splitCheck: Check = check({
   ],
   smaller: (input) => ('agents' in input ? [] : shorter(input)),
   inputText: (input) => ('agents' in input ? settingText(input) : countText(input)),
-  proves: (count, observations) =>
-    [
-      `${SWARMS} swarms in which 3 of 10 agents equivocate, one with 16 of ${LARGE}, and ${count - SWARMS - 1} orders of votes that an attacker chose`,
-      ...observations
-        .at(-1)!
-        .slips.map((name) => `with the reference's ${name}, because yours fails its own check`),
-    ].join('; '),
+  proves: (count) =>
+    `${SWARMS} swarms in which 3 of 10 agents equivocate, one with 16 of ${LARGE}, and ${count - SWARMS - 1} orders of votes that an attacker chose`,
 });

@@ -273,6 +273,11 @@ export const listsOf = (certificate: Certificate): readonly Certificate[] => {
   return clean.votes.length < certificate.votes.length ? [clean, certificate] : [certificate];
 };
 
+const findIn = (certificate: Certificate, { answers, yours }: Seen): Finding | undefined =>
+  listsOf(certificate)
+    .map((list, index) => findingOf(list, answers[index]!, yours))
+    .find((finding) => finding !== undefined);
+
 const PROBES: readonly Probe<Certificate, Seen>[] = [
   {
     name: 'own-quorum',
@@ -339,10 +344,13 @@ export const certificateCheck: Check = check({
     });
     return { answers, yours: unroundedQuorum(parts, members) };
   },
-  judge: (certificate, { answers, yours }): Finding | undefined =>
-    listsOf(certificate)
-      .map((list, index) => findingOf(list, answers[index]!, yours))
-      .find((finding) => finding !== undefined),
+  judge: (certificate, seen) =>
+    findIn(certificate, seen) ?? findIn(certificate, { ...seen, yours: null }),
+  // `convinces` may repeat the formula of `votesMin`, where no stand-in reaches it. Its answers show whether it does.
+  causes({ input, observation, thrownAt }) {
+    if (observation) return findIn(input, observation) ? [] : [{ check: '12.1' }];
+    return [{ check: '12.1', isSame: (theirs) => theirs.thrownAt === thrownAt }];
+  },
   probes: PROBES,
   smaller: (certificate) => [
     ...FIXED.filter((each) => each.votes.length < certificate.votes.length),

@@ -22,7 +22,7 @@ import {
 } from './swarm.ts';
 
 /** The inputs that every seed has. A quorum of 49 is more than the 32 bits of a mask. */
-export const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
+const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
   settingOf('silent', agents, 1),
 );
 

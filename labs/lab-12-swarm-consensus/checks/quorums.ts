@@ -12,7 +12,7 @@ const DRAWN = 40;
 /** Each remainder of a division by 6, and each remainder of a division by 3 among large sizes. */
 const BORDERS = [9, 11, 12, 13, 14, 15, ...around(300), ...around(MESSAGE_AGENTS_MAX - 1)];
 /** The inputs that every seed has. */
-export const FIXED_SIZES: readonly number[] = [...SIZES, ...BORDERS];
+const FIXED_SIZES: readonly number[] = [...SIZES, ...BORDERS];
 
 /** `members 0 to 5`. */
 const rangeText = (from: number, to: number): string => {

@@ -1,16 +1,8 @@
-/**
- * 12.6 needs four functions that have checks of their own. A function has a slip if it fails its own check, and is right
- * far from any border. The reference's then takes its place in 12.6, so that the slip is charged once.
- */
-import type { Check, Parts } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+/** 12.6 needs four functions that have checks of their own. If one has a slip, the reference's takes its place. */
+import type { Replaceable } from '#checkpoint';
 import type { Memory } from '../given.ts';
 import { functionsOf, unroundedQuorum, type AgentRules } from '../parts.ts';
-import { acceptCheck, fixedCounts } from './accepting.ts';
-import { FIXED_CRASHES, silenceCheck } from './crashes.ts';
-import { FIXED_SIZES, quorumCheck } from './quorums.ts';
 import { series, STATES, votesIn } from './states.ts';
-import { fixedNews, vouchCheck } from './vouching.ts';
 
 const { a, b } = STATES;
 const [SELF, QUORUM] = [9, 7];
@@ -22,34 +14,26 @@ const memoryWith = (votes: number): Memory => ({
   vouched: b,
 });
 
-interface Tested {
-  readonly name: keyof AgentRules;
-  readonly check: Check;
-  /** Inputs that this check has under every seed. */
-  inputs(): readonly unknown[];
-  hasTheIdea(parts: Parts): boolean;
-}
-
-const TESTED: readonly Tested[] = [
+export const AGENT_RULES: readonly Replaceable[] = [
   {
-    name: 'votesMin',
-    check: quorumCheck,
-    inputs: () => FIXED_SIZES,
+    file: 'quorum.ts',
+    symbols: ['votesMin'],
+    checks: ['12.1'],
     hasTheIdea: (parts) => Math.abs(unroundedQuorum(parts, 100) - 67) <= 2,
   },
   {
-    name: 'vouch',
-    check: vouchCheck,
-    inputs: fixedNews,
+    file: 'agent.ts',
+    symbols: ['vouch'],
+    checks: ['12.2'],
     hasTheIdea(parts) {
       const { vouch } = functionsOf(parts);
       return vouch({ states: [b], votes: [] }) === b && vouch(memoryWith(5)) !== a;
     },
   },
   {
-    name: 'accepts',
-    check: acceptCheck,
-    inputs: fixedCounts,
+    file: 'agent.ts',
+    symbols: ['accepts'],
+    checks: ['12.3'],
     hasTheIdea(parts) {
       const { accepts } = parts['agent'] as unknown as AgentRules;
       const [early, ...late] = [1, 7, 8, 9].map((votes) => accepts(memoryWith(votes), QUORUM));
@@ -57,27 +41,9 @@ const TESTED: readonly Tested[] = [
     },
   },
   {
-    name: 'tells',
-    check: silenceCheck,
-    inputs: () => FIXED_CRASHES,
+    file: 'agent.ts',
+    symbols: ['tells'],
+    checks: ['12.5'],
     hasTheIdea: (parts) => functionsOf(parts).tells(memoryWith(9), SELF).length >= QUORUM,
   },
 ];
-
-/** Code that throws has not passed. What it prints is not shown. */
-const passes = (test: () => boolean): boolean => {
-  try {
-    return quietly(test);
-  } catch {
-    return false;
-  }
-};
-
-/** The names of the functions that have a slip. */
-export const slipsIn = (load: () => Parts): readonly (keyof AgentRules)[] =>
-  TESTED.filter((tested) => {
-    const { check } = tested;
-    const parts = load();
-    const isRight = (input: unknown): boolean => !check.judge(input, check.observe(parts, input));
-    return passes(() => tested.hasTheIdea(load())) && !passes(() => tested.inputs().every(isRight));
-  }).map(({ name }) => name);

@@ -81,7 +81,7 @@ const drawMixed = (random: Random): readonly News[] => {
 };
 
 /** The inputs that every seed has. */
-export const fixedNews = (): readonly (readonly News[])[] => [...FIXED, ...dense(80, drawMixed)];
+const fixedNews = (): readonly (readonly News[])[] => [...FIXED, ...dense(80, drawMixed)];
 
 /** In a swarm, an agent is asked as soon as it has its first state, before it looks at the rest of the message. */
 const ASKED_LATE: readonly (readonly News[])[] = [

@@ -83,16 +83,10 @@ const swarmGraph = (setting: Setting, { votesMin, outcomes }: Decisions): Graph 
 
 export const equivocationPicture: Picture<Setting | Count, Seen> = {
   example: () => ORDERS.find(({ members }) => members === 7)!,
-  draw(input, seen, finding) {
-    const drawings =
-      'agents' in input
-        ? [swarmGraph(input, seen as Decisions)]
-        : countDrawings(input, seen as Answers, finding);
-    const replaced = seen.slips.map(
-      (name) => ` Here ${name} is the reference's, because yours fails its own check.`,
-    );
-    return drawings.map((each) => ({ ...each, caption: each.caption + replaced.join('') }));
-  },
+  draw: (input, seen, finding) =>
+    'agents' in input
+      ? [swarmGraph(input, seen as Decisions)]
+      : countDrawings(input, seen as Answers, finding),
 };
 
 const agentsAfter = (steps: readonly string[]): readonly Chip[] =>

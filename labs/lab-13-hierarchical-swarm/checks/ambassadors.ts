@@ -6,7 +6,6 @@ import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { rankBy, type Group, type Rank } from '../given.ts';
 import { functionsOf } from '../parts.ts';
-import { fails } from './excuse.ts';
 import { agentsFrom, listText } from './groups.ts';
 
 interface Asked {
@@ -244,12 +243,6 @@ const judge = (asked: Asked, seen: Seen): Finding | undefined => {
   }
   const mistake = changeIn(asked, changed) ?? disagreementIn(seen) ?? biasIn(asked, all);
   return mistake && { ...mistake, input };
-};
-
-/** Whether 13.2 is red under every seed. */
-export const hasWrongAmbassadors = (load: () => Parts): boolean => {
-  const parts = load();
-  return fails(() => FIXED.some((asked) => judge(asked, observeAsked(parts, asked, load))));
 };
 
 /** In a swarm, `rankBy` gives the members different ranks, no group is empty, and each group is asked once. */

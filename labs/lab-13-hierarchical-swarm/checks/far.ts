@@ -1,5 +1,12 @@
 /** 13.6: how many cross-site contacts an agent makes, and the curve on which the design lies. */
-import { check, type Check, type Finding, type Goal, type Place } from '#checkpoint';
+import {
+  check,
+  type Check,
+  type Finding,
+  type Goal,
+  type Parts,
+  type Replaceable,
+} from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
@@ -20,9 +27,9 @@ import {
 import { functionsOf } from '../parts.ts';
 import * as reference from '../reference/overlay.ts';
 import { farIn, SITE_AGENTS } from '../swarm.ts';
-import { fails } from './excuse.ts';
 import { agentsFrom } from './groups.ts';
-import { growsTooFast, readsOf } from './work.ts';
+import { AMBASSADORS, GROUPS } from './slips.ts';
+import { slowReadsOf } from './work.ts';
 
 interface Seen {
   readonly own: Built;
@@ -37,7 +44,14 @@ const NEIGHBOURS = 10 * SITE_AGENTS;
 /** The goal: faster than groups of a whole site, with fewer contacts than the limit. */
 const GOAL = { rounds: 11, far: 2 };
 
-const GROUPS: Place = { file: 'overlay.ts', symbol: 'groups' };
+const groupsStrangers = (parts: Parts): boolean =>
+  farIn(functionsOf(parts).groups(agentsFrom(0, NEIGHBOURS), SITE_AGENTS / 2)) > NEIGHBOURS / 2;
+
+/** Only this check judges whether neighbours stay together, so a stand-in must not repair that. */
+const GROUPS_OF_NEIGHBOURS: Replaceable = {
+  ...GROUPS,
+  hasTheIdea: (parts) => GROUPS.hasTheIdea(parts) && !groupsStrangers(parts),
+};
 
 const ownRow = remembering(rowOf);
 const referenceRow = remembering((code: typeof reference) => rowOf(build(code, code.design())));
@@ -57,7 +71,7 @@ const why = (own: Row, seen: Seen): Omit<Finding, 'trace'> => {
       ...common,
       because:
         'from the agents 0 to 999, groups makes groups that mix sites; agents with close numbers belong together',
-      place: GROUPS,
+      place: { file: 'overlay.ts', symbol: 'groups' },
     };
   }
   if (farIn(seen.own.levels[0]!) / AGENTS > own.farPerRound / 2) {
@@ -83,13 +97,13 @@ export const farCheck: Check = check({
   place: { file: 'overlay.ts', symbol: 'design' },
   // The world does not change: a design that has passed passes again.
   inputs: () => [null],
+  uses: [GROUPS_OF_NEIGHBOURS, AMBASSADORS],
   observe(parts, _, __, load = () => parts): Seen {
     const functions = functionsOf(parts);
     const own = build(functions, functions.design());
-    const halves = functions.groups(agentsFrom(0, NEIGHBOURS), SITE_AGENTS / 2);
+    const areStrangers = groupsStrangers(parts);
     // A slow `groups` is the subject of 13.7. With a dozen more designs, it would run out of time here.
-    const isSlow = fails(() => growsTooFast(readsOf(parts)));
-    const others = (isSlow ? [] : designsAround(own)).flatMap((design) => {
+    const others = (slowReadsOf(parts) ? [] : designsAround(own)).flatMap((design) => {
       try {
         return [build(functionsOf(load()), design)];
       } catch {
@@ -97,7 +111,7 @@ export const farCheck: Check = check({
         return [];
       }
     });
-    return { own, others, areStrangers: farIn(halves) > NEIGHBOURS / 2 };
+    return { own, others, areStrangers };
   },
   judge(_, seen): Finding | undefined {
     const own = ownRow(seen.own);

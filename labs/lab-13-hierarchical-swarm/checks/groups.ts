@@ -7,7 +7,6 @@ import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn } from '../swarm.ts';
-import { fails } from './excuse.ts';
 
 export interface Asked {
   readonly members: Group;
@@ -174,10 +173,6 @@ const observe = (parts: Parts, asked: Asked): Seen => {
   }
   return seen!;
 };
-
-/** Whether 13.1 is red under every seed. */
-export const hasWrongGroups = (parts: Parts): boolean =>
-  fails(() => FIXED.some((asked) => findingOf(asked, observe(parts, asked))));
 
 /** Only the learner's own `levels` calls `groups`. A swarm has agents, and its group size is 2 or more. */
 const PROBES: readonly Probe<Asked, Seen>[] = [

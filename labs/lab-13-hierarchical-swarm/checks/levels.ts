@@ -13,10 +13,10 @@ import { counted } from '#labs/harness/context/layout.ts';
 import { rankBy, type Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { membersIn, type Levels } from '../swarm.ts';
-import { hasWrongAmbassadors, haveSameMembers } from './ambassadors.ts';
-import { askedOnce, fails, leftOutText, unlessExcused } from './excuse.ts';
-import { agentsFrom, hasWrongGroups, listText } from './groups.ts';
-import { mostlyWorks, unreachedIn } from './reach.ts';
+import { haveSameMembers } from './ambassadors.ts';
+import { agentsFrom, listText } from './groups.ts';
+import { unreachedIn } from './reach.ts';
+import { AMBASSADORS, GROUPS } from './slips.ts';
 import { BEYOND_SHORT_STACK, overflowsShortStack } from './stack.ts';
 import {
   askedText,
@@ -29,13 +29,15 @@ import {
   PLAIN,
   type Asked,
 } from './swarms.ts';
-import { growsTooFast, readsOf } from './work.ts';
+import { type Reads, slowReadsOf, whyTooSlow } from './work.ts';
 
 export interface Seen {
   readonly levels: Levels;
   /** An agent that is in the highest level with no seed at all. */
   readonly neverAtTop?: number;
   readonly rigged?: Election;
+  /** `groups` would run out of time with so many agents, so the input fails at once. */
+  readonly slow?: Reads;
 }
 
 /** A group, and its members that are in the next level. */
@@ -242,7 +244,8 @@ const observeLevels = (parts: Parts, asked: Asked): Seen => {
 
 const judge = (asked: Asked, seen: Seen | null): Finding | undefined => {
   if (!seen) return undefined;
-  const { levels } = seen;
+  const { levels, slow } = seen;
+  if (slow) return { ...whyTooSlow(slow), place: { file: 'overlay.ts', symbol: 'groups' } };
   const mistake = mistakeIn(asked, levels) ?? foreseenIn(seen);
   if (!mistake) return undefined;
   const { spot: _, ...words } = mistake;
@@ -282,11 +285,6 @@ const PROBES: readonly Probe<Asked, Seen | null>[] = [
   },
 ];
 
-/** Whether `groups` or `ambassadors` has a slip, and fails its own check for it. */
-const isExcused = askedOnce(
-  (load) => (hasWrongGroups(load()) || hasWrongAmbassadors(load)) && mostlyWorks(load()),
-);
-
 export const levelCheck: Check = check({
   id: '13.3',
   law: 'Each level has the super-peers of all groups below it, and nobody else',
@@ -302,21 +300,17 @@ export const levelCheck: Check = check({
     ...Array.from({ length: 20 }, () => drawAsked(random, 1_000)).filter(isPossible),
     LARGE,
   ],
-  observe(parts, asked, _, load = () => parts): Seen | null {
-    // A slow `groups` fails 13.7. Here it would run out of time, and `levels` would get the blame.
-    if (asked.agents >= LARGE.agents && fails(() => growsTooFast(readsOf(parts)))) return null;
+  uses: [GROUPS, AMBASSADORS],
+  observe(parts, asked): Seen | null {
+    const slow = asked.agents >= LARGE.agents && slowReadsOf(parts);
+    if (slow) return { levels: [], slow };
     const withFewerGroups = (): Levels => levelsOf(functionsOf(parts), pairs(BEYOND_SHORT_STACK));
     if (asked.agents === MANY_GROUPS.agents && !overflowsShortStack(withFewerGroups)) return null;
-    return unlessExcused(
-      () => observeLevels(parts, asked),
-      (seen) => judge(asked, seen) !== undefined,
-      () => isExcused(load),
-    );
+    return observeLevels(parts, asked);
   },
   judge,
   probes: PROBES,
   smaller: ({ agents }) => FIXED.filter((each) => each.agents < agents),
   inputText: (asked: Asked) => askedText(asked),
-  proves: (count, observations) =>
-    `${count} swarms of up to 65 537 agents, in one to three levels${leftOutText(observations)}`,
+  proves: (count) => `${count} swarms of up to 65 537 agents, in one to three levels`,
 });

@@ -1,14 +1,32 @@
 /** 13.4: an update reaches everybody. The learner's levels are played, and no agent crashes. */
-import { check, type Check } from '#checkpoint';
+import { check, type Cause, type Check, type FailedInput } from '#checkpoint';
 import { functionsOf } from '../parts.ts';
 import type { Levels } from '../swarm.ts';
-import { askedOnce, leftOutText, unlessExcused } from './excuse.ts';
 import { mistakeIn } from './levels.ts';
-import { begunText, mostlyWorks, play, unreachedIn, type Begun } from './reach.ts';
+import { begunText, play, unreachedIn, type Begun } from './reach.ts';
+import { AMBASSADORS, GROUPS } from './slips.ts';
 import { FIXED, levelsOf, PLAIN } from './swarms.ts';
 
-/** 13.3 has all these swarms too, and is the check for levels with wrong members. */
-const isExcused = askedOnce((load) => mostlyWorks(load()));
+/** With the usual design, `levels` with a slip still brings an update to nine agents in ten. */
+const USUAL: Begun = {
+  agents: 2_000,
+  size: 100,
+  ambassadors: 5,
+  seed: 1,
+  source: 1_234,
+  unreachedMax: 200,
+};
+
+/** 13.3 judges the same function on these swarms. It reports wrong members, but not a highest level of several groups. */
+const causes = ({
+  input,
+  observation: levels,
+  thrownAt,
+}: FailedInput<Begun, Levels>): readonly Cause<Begun>[] => {
+  const cause = { check: '13.3', control: USUAL };
+  if (!levels) return [{ ...cause, isSame: (theirs) => theirs.thrownAt === thrownAt }];
+  return levels.at(-1)!.length <= 1 && mistakeIn(input, levels) ? [cause] : [];
+};
 
 /** Swarms in which the levels shrink, and no group has fewer members than it needs super-peers. */
 const SHARED: readonly Begun[] = FIXED.filter(
@@ -25,19 +43,15 @@ export const newsCheck: Check = check({
     ...PLAIN.map((asked) => ({ ...asked, source: random.integer(asked.agents) })),
     ...SHARED,
   ],
-  observe: (parts, begun, _, load = () => parts): Levels | null =>
-    unlessExcused(
-      () => levelsOf(functionsOf(load()), begun),
-      (levels) => Boolean(mistakeIn(begun, levels) && unreachedIn(begun, levels)),
-      () => isExcused(load),
-    ),
-  judge: (begun, levels) => (levels ? unreachedIn(begun, levels) : undefined),
+  uses: [GROUPS, AMBASSADORS],
+  observe: (parts, begun, _, load = () => parts): Levels => levelsOf(functionsOf(load()), begun),
+  judge: unreachedIn,
+  causes,
   smaller: ({ agents }) => SHARED.filter((each) => each.agents < agents),
   inputText: begunText,
   describe: (begun, levels) =>
-    (levels ? play(begun, levels).informed : []).map((count, index) => ({
+    play(begun, levels).informed.map((count, index) => ({
       text: `round ${index + 1}: ${count} of ${begun.agents} agents have it`,
     })),
-  proves: (count, observations) =>
-    `${count} runs with up to 10 000 agents; the update began in any group${leftOutText(observations)}`,
+  proves: (count) => `${count} runs with up to 10 000 agents; the update began in any group`,
 });

@@ -1,13 +1,13 @@
 /** Plays an update through the learner's levels, without crashes. */
-import type { Finding, Parts, TraceLine } from '#checkpoint';
-import { functionsOf } from '../parts.ts';
+import type { Finding, TraceLine } from '#checkpoint';
 import { overlayOf, spread, type Levels } from '../swarm.ts';
-import { fails } from './excuse.ts';
 import { listText } from './groups.ts';
-import { askedText, levelsOf, levelsText, type Asked } from './swarms.ts';
+import { askedText, levelsText, type Asked } from './swarms.ts';
 
 export interface Begun extends Asked {
   readonly source: number;
+  /** So many agents may go without the update. The default is 0. */
+  readonly unreachedMax?: number;
 }
 
 export const begunText = (begun: Begun): string =>
@@ -31,14 +31,6 @@ export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   };
 };
 
-const USUAL: Begun = { agents: 2_000, size: 100, ambassadors: 5, seed: 1, source: 1_234 };
-
-/** Whether an update reaches nine agents in ten with the usual design. A program with a slip does that. */
-export const mostlyWorks = (parts: Parts): boolean =>
-  !fails(
-    () => play(USUAL, levelsOf(functionsOf(parts), USUAL)).informed.at(-1)! < 0.9 * USUAL.agents,
-  );
-
 /** Rounds that show how a run came to its end. */
 const linesOf = (informed: readonly number[], agents: number): readonly TraceLine[] => {
   const last = informed.findIndex((count) => count === informed.at(-1));
@@ -54,10 +46,10 @@ const linesOf = (informed: readonly number[], agents: number): readonly TraceLin
 
 /** A finding if some agents never get the update. */
 export const unreachedIn = (begun: Begun, levels: Levels): Finding | undefined => {
-  const { agents } = begun;
+  const { agents, unreachedMax = 0 } = begun;
   const { informed, dark } = play(begun, levels);
   const last = informed.at(-1) ?? 1;
-  if (last === agents) return undefined;
+  if (agents - last <= unreachedMax) return undefined;
   return {
     diagnosis: 'never-hears-it',
     headline: `${agents - last} of ${agents} agents never get the update, and none has crashed`,

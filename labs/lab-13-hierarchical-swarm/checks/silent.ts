@@ -6,6 +6,7 @@ import { AGENTS, CUT_OFF_MAX, designText } from '../curve.ts';
 import { rankBy, type Design, type Group } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { cutOffShare, SILENT_SHARE, type Levels } from '../swarm.ts';
+import { AMBASSADORS, GROUPS } from './slips.ts';
 
 interface Seen {
   readonly design: Design;
@@ -53,6 +54,7 @@ export const silentCheck: Check = check({
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
   inputs: ({ random }): readonly number[] => [random.integer(1_000_000)],
+  uses: [GROUPS, AMBASSADORS],
   observe(parts, seed): Seen {
     const functions = functionsOf(parts);
     const { size, ambassadors } = functions.design();

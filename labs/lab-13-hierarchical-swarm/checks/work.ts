@@ -6,10 +6,12 @@
  * of a check.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
-import { agentsFrom, hasWrongGroups } from './groups.ts';
+import { agentsFrom } from './groups.ts';
+import { GROUPS } from './slips.ts';
 
 const SIZE = 10;
 const FEW = 100;
@@ -18,6 +20,8 @@ const MANY = 1_000;
 interface Long {
   readonly members: number;
   readonly size: number;
+  /** Only the reads of the short lists are counted. */
+  readonly onlyReads?: boolean;
 }
 
 /** One pass takes some hundredths of a second, and one for each group takes many seconds. */
@@ -42,7 +46,7 @@ const watched = <Item>(items: readonly Item[], count: () => void): readonly Item
   });
 
 /** Reads of the members of both lists. */
-interface Reads {
+export interface Reads {
   readonly few: number;
   readonly many: number;
 }
@@ -50,11 +54,13 @@ interface Reads {
 interface Seen extends Reads {
   /** What `groups` made of the long list, if that is wrong: its groups, the largest, and the members that are in exactly one. */
   readonly wrong?: { readonly groups: number; readonly largest: number; readonly placed: number };
+  /** `groups` has the idea, and gets a short list wrong too. */
+  readonly isWrongIfShort?: boolean;
 }
 
-export const growsTooFast = ({ few, many }: Reads): boolean => many / MANY > (SLACK * few) / FEW;
+const growsTooFast = ({ few, many }: Reads): boolean => many / MANY > (SLACK * few) / FEW;
 
-export const readsOf = (parts: Parts): Reads => {
+const readsOf = (parts: Parts): Reads => {
   const readsFor = (count: number): number => {
     let [reads, readsAtEnd] = [0, 0];
     const members = watched(agentsFrom(0, count), () => reads++);
@@ -70,6 +76,20 @@ export const readsOf = (parts: Parts): Reads => {
   return { few: readsFor(FEW), many: readsFor(MANY) };
 };
 
+/** The reads of a `groups` whose work grows too fast. An error is left to 13.7. */
+export const slowReadsOf = (parts: Parts): Reads | undefined =>
+  passesQuietly(() => growsTooFast(readsOf(parts))) ? quietly(() => readsOf(parts)) : undefined;
+
+export const whyTooSlow = ({ few, many }: Reads): Finding => ({
+  diagnosis: 'work-grows-too-fast',
+  headline: 'The more members there are, the more often groups reads each of them',
+  input: `${grouped(FEW)} members, then ${grouped(MANY)}; groups of ${SIZE}`,
+  saw: `each of ${grouped(FEW)} members is read ${Math.round(few / FEW)} times, and each of ${grouped(MANY)} is read ${Math.round(many / MANY)} times`,
+  expected: 'the same number of times for both lists',
+  because:
+    'there can be a million members, so searching, moving or copying the list for each group would take hours',
+});
+
 /** How many of the agents from 0 to `members - 1` are in exactly one group. */
 const placedIn = (groups: readonly Group[], members: number): number => {
   const times = new Uint8Array(members);
@@ -83,6 +103,14 @@ const placedIn = (groups: readonly Group[], members: number): number => {
   return placed;
 };
 
+const wrongIn = (parts: Parts, { members, size }: Long): Seen['wrong'] => {
+  const made = functionsOf(parts).groups(agentsFrom(0, members), size);
+  const placed = placedIn(made, members);
+  const largest = made.reduce((most, { length }) => Math.max(most, length), 0);
+  const isRight = placed === members && made.length === members / size && largest <= size;
+  return isRight ? undefined : { groups: made.length, largest, placed };
+};
+
 const longText = ({ members, size }: Long): string =>
   `${grouped(members)} members in groups of ${grouped(size)}`;
 
@@ -92,16 +120,17 @@ export const workCheck: Check = check({
   points: 10,
   place: { file: 'overlay.ts', symbol: 'groups' },
   inputs: () => [LONG],
-  observe(parts, { members, size }, _, load = () => parts): Seen {
+  observe(parts, asked, _, load = () => parts): Seen {
     const reads = readsOf(parts);
-    if (growsTooFast(reads)) return reads;
-    const made = functionsOf(load()).groups(agentsFrom(0, members), size);
-    const placed = placedIn(made, members);
-    const largest = made.reduce((most, { length }) => Math.max(most, length), 0);
-    if (placed === members && made.length === members / size && largest <= size) return reads;
-    // A mistake that short lists show too is the subject of 13.1, unless no work was done at all.
-    if (made.length > 1 && hasWrongGroups(load())) return reads;
-    return { ...reads, wrong: { groups: made.length, largest, placed } };
+    if (asked.onlyReads || growsTooFast(reads)) return reads;
+    const wrong = wrongIn(load(), asked);
+    if (!wrong) return reads;
+    const isWrongIfShort = passesQuietly(
+      () =>
+        GROUPS.hasTheIdea(load()) &&
+        wrongIn(load(), { members: FEW, size: LONG.size }) !== undefined,
+    );
+    return { ...reads, wrong, isWrongIfShort };
   },
   judge(asked, seen): Finding | undefined {
     const { wrong } = seen;
@@ -116,18 +145,10 @@ export const workCheck: Check = check({
         because: 'the properties of 13.1 hold for up to a million members',
       };
     }
-    if (!growsTooFast(seen)) return undefined;
-    const { few, many } = seen;
-    return {
-      diagnosis: 'work-grows-too-fast',
-      headline: 'The more members there are, the more often groups reads each of them',
-      input: `${grouped(FEW)} members, then ${grouped(MANY)}; groups of ${SIZE}`,
-      saw: `each of ${grouped(FEW)} members is read ${Math.round(few / FEW)} times, and each of ${grouped(MANY)} is read ${Math.round(many / MANY)} times`,
-      expected: 'the same number of times for both lists',
-      because:
-        'there can be a million members, so searching, moving or copying the list for each group would take hours',
-    };
+    return growsTooFast(seen) ? whyTooSlow(seen) : undefined;
   },
+  causes: ({ input, observation }) =>
+    observation?.isWrongIfShort ? [{ check: '13.1', control: { ...input, onlyReads: true } }] : [],
   probes: [
     {
       name: 'huge-groups',

@@ -2,7 +2,7 @@
  * Mutants of lab 07: what people write who have misunderstood something, as edits of the solution. Each
  * is caught first by the check that it names, for the reason that it names.
  */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import type { Mutant, MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { answers } from './answers.ts';
 import { clocks } from './clocks.ts';
 import { late } from './late.ts';
@@ -31,4 +31,10 @@ export const mutants: readonly Mutant[] = [
   ...scenes,
   ...remarks,
   ...answers,
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['counts-entries', 'answers-with-ten'] },
+  { names: ['counts-entries', 'waits-without-bound'] },
+  { names: ['merge-forgets-authors', 'takes-copies'] },
 ];

@@ -1,5 +1,5 @@
 /** Mutants of lab 12: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { agentMutants } from './agent.ts';
 
 const inQuorum = inFile('quorum.ts');
@@ -265,4 +265,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '12.10',
     diagnosis: 'debug-lines-wrong',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['about-two-thirds', 'a-list-is-a-set'] },
+  { names: ['one-vote-more', 'hides-second-votes'] },
+  { names: ['half-a-vote', 'voter-0-is-nobody'] },
 ];

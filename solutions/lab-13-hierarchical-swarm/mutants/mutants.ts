@@ -1,5 +1,5 @@
 /** Mutants of lab 13: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 
 const inOverlay = inFile('overlay.ts');
 const inAnswers = inFile('answers.ts');
@@ -520,5 +520,16 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '13.8',
     diagnosis: 'trace-second',
+  },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['an-empty-group-at-the-end', 'size-is-a-site'] },
+  { names: ['the-rest-is-left-out', 'two-groups-need-no-top'] },
+  { names: ['one-agent-too-many', 'drawn-again'] },
+  {
+    names: ['members-are-0-1-2', 'everybody-goes-up'],
+    exception:
+      'if everybody goes up, each level has the members 0, 1, 2, so the update does reach all agents',
   },
 ];
