@@ -51,6 +51,10 @@ const check = z.object({
   printedByNodes: text,
   asks: z.boolean().exactOptional(),
   proved: text,
+  standIns: z
+    .array(z.object({ file: z.string(), symbol: z.string(), fails: z.string() }))
+    .exactOptional(),
+  leftOut: z.object({ inputs: count, reportedBy: z.array(z.string()) }).exactOptional(),
   goal: z.object({ isMet: z.boolean(), text: z.string() }).exactOptional(),
 }) satisfies z.ZodType<CheckResult>;
 

@@ -1,6 +1,7 @@
 /** Chooses the hints for one failure: by its diagnosis, or by the way in which the code gave no result. */
 import type { Checkpoint } from '#checkpoint';
 import type { Outcome } from '../context/state.ts';
+import { NEEDS_NEWER_NODE } from '../grading/result.ts';
 
 interface FailureHints {
   /** Shown hints are counted under this name. */
@@ -10,6 +11,13 @@ interface FailureHints {
 
 /** The same in every lab. The first pattern that matches the grader's reason counts. */
 const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
+  {
+    key: 'newer-node',
+    pattern: NEEDS_NEWER_NODE,
+    hints: [
+      'Your code may be right. Install the Node.js that the verdict names, or write that line without this built-in. For a Set or an iterator, [...items] gives a list, which has filter, map and some. In a class, the Node.js of your teacher decides.',
+    ],
+  },
   {
     key: 'unread-answers',
     pattern: /^answers\.ts\S* (?:cannot be|imports|does not export)/,

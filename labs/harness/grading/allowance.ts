@@ -1,6 +1,6 @@
 /** The words for what a check did not hold against the code: its stand-ins, and the inputs that it left out. */
 import { counted, listed } from '../context/layout.ts';
-import type { Allowance, LeftOut, StandIn } from './result.ts';
+import type { Allowance, CheckResult, LeftOut, StandIn } from './result.ts';
 
 /** `with the reference's groups in overlay.ts, because yours fails 13.1`. */
 const standInsText = (standIns: readonly StandIn[]): string => {
@@ -21,3 +21,21 @@ export const allowanceText = ({ standIns = [], leftOut }: Allowance): string =>
     ...(standIns.length > 0 ? [standInsText(standIns)] : []),
     ...(leftOut ? [leftOutText(leftOut)] : []),
   ].join('; ');
+
+/** A sentence for the passes with the same stand-ins, and one for all passes that left inputs out. */
+export const passNotes = (checks: readonly CheckResult[]): readonly string[] => {
+  const passed = checks.filter(({ verdict }) => verdict === 'pass');
+  const leftOuts = passed.flatMap(({ leftOut }) => leftOut ?? []);
+  const allLeftOut = {
+    inputs: leftOuts.reduce((sum, { inputs }) => sum + inputs, 0),
+    reportedBy: [...new Set(leftOuts.flatMap(({ reportedBy }) => reportedBy))],
+  };
+  const textsOf = ({ standIns, leftOut }: Allowance): readonly string[] => [
+    ...(standIns ? [standInsText(standIns)] : []),
+    ...(leftOut ? [leftOutText(allLeftOut)] : []),
+  ];
+  return [...new Set(passed.flatMap(textsOf))].map((text) => {
+    const ids = passed.filter((check) => textsOf(check).includes(text)).map(({ id }) => id);
+    return `${listed(ids)} ${ids.length === 1 ? 'passes' : 'pass'} ${text}`;
+  });
+};

@@ -6,10 +6,11 @@ import { availableParallelism } from 'node:os';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { explained } from '#reference/terminal/exit.ts';
 import type { Check } from '#checkpoint';
-import { type Bundler, createBundler } from './bundle.ts';
+import { type Bundle, type Bundler, createBundler, type Unloadable } from './bundle.ts';
 import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type Terms } from './check.ts';
 import { figureOf } from './figure.ts';
+import { withNodeReasons } from './newer-node.ts';
 import { type Broken, type Bundled, bundleOf, isBundled } from './others.ts';
 import { type Own, ownIn } from './own.ts';
 import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
@@ -215,11 +216,23 @@ export const createGrader = (target: Target): Grader => {
       );
 
     if (isProblem(subject)) return fail(hashOf(new Map()), subject);
+    // A computer that cannot look for the reason still gives the verdict.
+    const explain = async (result: Result, bundle: Bundle | Unloadable): Promise<Result> =>
+      bundle.ok
+        ? withNodeReasons(result, { target, subject, bundle, checks, seeds: terms }).catch(
+            () => result,
+          )
+        : result;
     try {
       const others = await Promise.all((target.others ?? []).map(bundleOf));
       const whole = others.filter(isBundled);
       const loaded = await load(target, subject, bundler!, await spare!, whole);
-      if (!loaded.ok) return fail(loaded.code, loaded.problem);
+      if (!loaded.ok) {
+        const result = fail(loaded.code, loaded.problem);
+        return loaded.problem.kind === 'threw'
+          ? await explain(result, await bundler!.rebuild())
+          : result;
+      }
       const graded = await gradeAll(
         loaded.children,
         others,
@@ -228,7 +241,10 @@ export const createGrader = (target: Target): Grader => {
         terms,
         target.limits?.replyMs,
       );
-      return { ...finish(loaded.bundle.code, graded.results), remarks: graded.remarks };
+      const finished = { ...finish(loaded.bundle.code, graded.results), remarks: graded.remarks };
+      const result = await explain(finished, loaded.bundle);
+      const haveAnswersThrown = loaded.children[0]!.code.subject.answersProblem?.kind === 'threw';
+      return haveAnswersThrown ? await explain(result, await bundler!.rebuild()) : result;
     } catch (error) {
       if (error instanceof EditMismatch || error === terms.signal?.reason) throw error;
       return blame(error);

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
+import type { BuiltIn } from './child/built-ins.ts';
 import { editorVariables } from './editor-debugger.ts';
 import { type Sandbox, commandIn, ENVIRONMENT } from './sandbox.ts';
 import type { TimeLimit } from './time-limit.ts';
@@ -15,6 +16,7 @@ import {
   type Load,
   type Question,
   type Rehearsal,
+  TRAPS,
   USAGE_REPORTS,
 } from './wire.ts';
 
@@ -36,6 +38,7 @@ export interface ChildOptions {
   /** Waits for a debugger, whose address node prints; nothing is limited in time. */
   readonly debug: boolean;
   readonly sandbox?: Sandbox;
+  readonly traps?: readonly BuiltIn[] | undefined;
 }
 
 const MB = 1024 * 1024;
@@ -57,7 +60,7 @@ const ENDED_BY_SYSTEM =
 const INTERRUPT_MS = 1_000;
 const STACK_CHARACTERS_MAX = 20_000;
 
-const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProcess => {
+const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): ChildProcess => {
   const isReporting = !debug && !hasProc();
   const editor = debug ? editorVariables() : undefined;
   const inspect = editor ? [] : ['--inspect-brk=127.0.0.1:0'];
@@ -74,7 +77,12 @@ const start = ({ kit, others, limits, debug, sandbox }: ChildOptions): ChildProc
   return spawn(program!, [...rest, ...others], {
     cwd: ROOT,
     stdio: ['pipe', 'ignore', debug ? 'inherit' : 'pipe', 'pipe', isReporting ? 'pipe' : 'ignore'],
-    env: { ...ENVIRONMENT, ...editor, ...(isReporting && { [USAGE_REPORTS.variable]: '1' }) },
+    env: {
+      ...ENVIRONMENT,
+      ...editor,
+      ...(traps && { [TRAPS]: JSON.stringify(traps) }),
+      ...(isReporting && { [USAGE_REPORTS.variable]: '1' }),
+    },
     windowsHide: true,
   });
 };

@@ -88,6 +88,12 @@ export interface CheckResult extends Allowance {
 export const hasBrokenAnswers = ({ verdict, tried, where, reason = '' }: CheckResult): boolean =>
   verdict === 'fail' && tried === 0 && where !== undefined && reason.startsWith('answers.ts');
 
+/** The end of the reason of a failure that a later Node.js does not have. */
+export const NEEDS_NEWER_NODE = /, which Node\.js \d+ lacks; Node\.js \d+ has it$/;
+
+export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
+  NEEDS_NEWER_NODE.test(reason);
+
 /** A failure that costs no points: what a probe of a passed check has found. */
 export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   /** The id of the check. */

@@ -4,6 +4,7 @@
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Place } from '#checkpoint';
+import type { BuiltIn } from './child/built-ins.ts';
 import type { Sandbox } from './sandbox.ts';
 import { always, createTimeLimits, type TimeLimit, type CheckTimeLimit } from './time-limit.ts';
 import { type Child, startChild } from './process.ts';
@@ -28,6 +29,7 @@ export interface RunnerOptions {
   /** Waits for a debugger and lifts the limits of time. */
   readonly debug?: boolean;
   readonly sandbox?: Sandbox;
+  readonly traps?: readonly BuiltIn[] | undefined;
 }
 
 /** What is loaded: the parts under test, and other labs that may be in place beside them. */
@@ -74,7 +76,7 @@ const SLOW_START =
 
 /** Starts a child at once: it gets ready while the parts are bundled. */
 export const createRunner = (options: RunnerOptions): Runner => {
-  const { kit, others = [], trusted = false, debug = false, sandbox } = options;
+  const { kit, others = [], trusted = false, debug = false, sandbox, traps } = options;
   const limits = { ...LIMITS, ...options.limits };
   let timeLimit = createTimeLimits(limits.replyMs)();
   let parts: Parts | undefined;
@@ -92,7 +94,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
   // The reference imports packages, and a debugger comes over the network.
   const isSandboxed = sandbox !== undefined && !trusted && !debug;
   const launch = (): Promise<Child> =>
-    whenReady(startChild({ kit, others, limits, debug, ...(isSandboxed && { sandbox }) }));
+    whenReady(startChild({ kit, others, limits, debug, traps, ...(isSandboxed && { sandbox }) }));
   let spare: Promise<Child> | undefined;
   const startSpare = () => {
     spare = launch();

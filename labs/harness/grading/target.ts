@@ -6,6 +6,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
 import { isOfClass } from '../context/class-file.ts';
 import { type Bundle, bundleOnce, type Bundler, type Unloadable } from './bundle.ts';
+import type { BuiltIn } from './child/built-ins.ts';
 import type { Sandbox } from './sandbox.ts';
 import { type Code, oneLine, wordsOfThrown } from './judge.ts';
 import { kitOf } from './kit.ts';
@@ -45,6 +46,8 @@ export type Target = Source & {
   readonly children?: number;
   /** What keeps the code from files, the network and other programs; nothing, if not said. */
   readonly sandbox?: Sandbox;
+  /** Missing built-ins whose use the child reports as an error. */
+  readonly traps?: readonly BuiltIn[];
 };
 
 /** The seeds of a run. */
@@ -125,6 +128,7 @@ export const openRunner = async (target: Target, { trusted }: Subject): Promise<
     others,
     trusted,
     debug,
+    traps: target.traps,
     ...(limits && { limits }),
     ...(sandbox && { sandbox }),
   });

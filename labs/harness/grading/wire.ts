@@ -128,6 +128,9 @@ export type Line =
 /** What the grading process learns about one input. */
 export type Reply = (ChildOutcome | Died) & Printed;
 
+/** This environment variable lists, as JSON, the missing built-ins for which the child sets traps. */
+export const TRAPS = 'MURMURATION_TRAPS';
+
 /**
  * If this environment variable is set, the child writes lines with two numbers to this descriptor: its resident memory
  * in MB, and its processor time in ms.

@@ -8,7 +8,7 @@ import { readGrade } from '#labs/harness/class/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { cleanUp, launch, type Ran, ROOT, temporary, within } from '#test/support/command.ts';
 import { envelopeIn } from '#test/support/envelope.ts';
-import { CLASS, makeClass } from './classes.ts';
+import { CLASS, makeClass, programsOf, writeFiles } from './classes.ts';
 
 const LAB = findLab('01')!;
 const START = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/class/cli.ts', 'cohort'];
@@ -129,4 +129,22 @@ test.each([
   const request = async () =>
     readRequest(readWords(words, optionSpec, 3), { here: ROOT, course: ROOT });
   await expect(request()).rejects.toThrow(cause);
+});
+
+test('a row is flagged if it needs a later Node.js, and its result is not kept', async () => {
+  const [from, to] = [join(temporary(), 'submissions'), join(temporary(), 'out')];
+  const { files } = (await programsOf(LAB))[0]!;
+  const content = `new Map().getOrInsert(1, 2);\n${files['content.ts']}`;
+  writeFiles(join(from, 'ann', LAB.name), { ...files, 'content.ts': content });
+  const isLacking = !('getOrInsert' in Map.prototype);
+  expect(await cohort(from, to)).toMatchObject({ code: 0 });
+  for (const file of ['marks.csv', 'index.html']) {
+    expect(readFileSync(join(to, file), 'utf8').includes('Node.js 26 has it')).toBe(isLacking);
+  }
+  // As if another Node.js had written it.
+  const stored = join(to, 'students', 'ann', 'grade.json');
+  const text = readFileSync(stored, 'utf8');
+  writeFileSync(stored, text.replaceAll(/\d+ lacks/g, '18 lacks'));
+  await cohort(from, to);
+  expect(readFileSync(stored, 'utf8')).toBe(text);
 });

@@ -2,7 +2,7 @@
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { counted, listed } from '../../context/layout.ts';
-import { hasBrokenAnswers } from '../../grading/result.ts';
+import { hasBrokenAnswers, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { grouped } from '../report/grouped.ts';
 import type { Entrant, Entrants } from './entrants.ts';
@@ -11,7 +11,8 @@ import type { Claim } from './owners/owners.ts';
 import { askedOtherwise, otherQuestionsNote } from './terms.ts';
 
 export interface Flag {
-  readonly kind: 'owner' | 'files' | 'grader' | 'answers' | 'questions' | 'same seed' | 'late';
+  readonly kind:
+    'owner' | 'files' | 'grader' | 'node' | 'answers' | 'questions' | 'same seed' | 'late';
   readonly text: string;
   /** The labs that have no mark because of it. */
   readonly empties?: readonly Lab[];
@@ -88,10 +89,20 @@ const graderFlags = (grade: Grade, labs: readonly Lab[]): Flag[] =>
     }));
   });
 
+const nodeFlags = ({ labs }: Grade): Flag[] =>
+  labs.flatMap(({ lab, checks }) =>
+    [...new Set(checks.filter(needsNewerNode).map(({ reason }) => reason))].map((reason) => ({
+      kind: 'node',
+      text: `lab ${lab}: ${reason}`,
+    })),
+  );
+
 const answersFlags = ({ labs }: Grade): Flag[] =>
   labs.flatMap(({ lab, checks }) => {
     const broken = checks.find(hasBrokenAnswers);
-    return broken ? [{ kind: 'answers', text: `lab ${lab}: ${broken.reason}` }] : [];
+    return broken && !needsNewerNode(broken)
+      ? [{ kind: 'answers', text: `lab ${lab}: ${broken.reason}` }]
+      : [];
   });
 
 const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag[] => {
@@ -159,6 +170,7 @@ export const flagsIn = (
     ...ownerFlags(entrant, labs),
     ...fileFlags(entrant, labs),
     ...graderFlags(grade, labs),
+    ...nodeFlags(grade),
     ...answersFlags(grade),
     ...questionFlags(entrant, entrants, grade),
     ...seedFlags(entrant),

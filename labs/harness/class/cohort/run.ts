@@ -7,6 +7,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Grade, readGrade, writtenGrade } from '../document.ts';
+import { needsNewerNode } from '../../grading/result.ts';
 import type { Sandbox } from '../../grading/sandbox.ts';
 import { FORMATS } from '../formats/formats.ts';
 import { kitHere } from '../kit.ts';
@@ -20,7 +21,10 @@ import { gradeOnTerms, seedAsked, type Terms, termsOf } from './terms.ts';
 /** More are not faster on two cores, because each student's code keeps one busy. */
 const STUDENTS_AT_ONCE = Math.min(2, availableParallelism());
 
-/** Whether a stored result is what grading would give now. A check that met a defect of the kit is tried again. */
+/**
+ * Whether a stored result is what grading would give now. A check that met a defect of the kit, or that needed a later
+ * Node.js, is tried again.
+ */
 const isCurrent = (grade: Grade, terms: Terms, kit: Grade['kit']): boolean => {
   const { student, questions, submission, labs } = grade;
   const known = { kit: grade.kit, class: grade.class, student, questions, submission };
@@ -37,7 +41,7 @@ const isCurrent = (grade: Grade, terms: Terms, kit: Grade['kit']): boolean => {
     isDeepStrictEqual(known, wanted) &&
     labs.length === terms.labs.length &&
     labs.every((_, place) => seedAsked(grade, terms, place) !== undefined) &&
-    checks.every(({ verdict }) => verdict !== 'defect')
+    checks.every((check) => check.verdict !== 'defect' && !needsNewerNode(check))
   );
 };
 

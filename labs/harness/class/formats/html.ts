@@ -1,6 +1,7 @@
 /** The page of one student: each lab, each check, what was seen and expected, where, and what to type next. */
 import { isDeepStrictEqual } from 'node:util';
 import { findLab } from '#labs/catalog.ts';
+import { passNotes } from '../../grading/allowance.ts';
 import type { CheckResult, Result, CheckVerdict } from '../../grading/result.ts';
 import type { Grade, Totals } from '../document.ts';
 import { escaped, pageOf } from '../page.ts';
@@ -80,7 +81,9 @@ const labOf = (result: Result): string => {
   const body = problem
     ? `<p class="bad">${escaped(problem.reason)}</p>`
     : checks.map((check) => checkOf(check, result)).join('\n');
-  const notes = remarks.map((remark) => `<p class="faint">${escaped(remarkText(remark))}</p>\n`);
+  const notes = [...passNotes(checks), ...remarks.map(remarkText)].map(
+    (note) => `<p class="faint">${escaped(note)}</p>\n`,
+  );
   return `<section id="lab-${escaped(lab)}">
 <h2>${titleOf(lab)}: ${sum(result)} points</h2>
 ${notes.join('')}${body}

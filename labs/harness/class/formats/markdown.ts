@@ -3,6 +3,7 @@
  * meaning.
  */
 import { findLab } from '#labs/catalog.ts';
+import { passNotes } from '../../grading/allowance.ts';
 import { listed } from '../../context/layout.ts';
 import type { CheckResult, Result } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
@@ -69,7 +70,7 @@ const labLines = (result: Result): readonly string[] => {
   return [
     ...head,
     ...table([['Check', 'Result', 'Points'], ...rows]),
-    ...remarks.flatMap((remark) => [words(remarkText(remark)), '']),
+    ...[...passNotes(checks), ...remarks.map(remarkText)].flatMap((note) => [words(note), '']),
     ...wrong.flatMap((check) => detailsOf(check, lab)),
   ];
 };

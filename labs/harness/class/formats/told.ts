@@ -1,6 +1,7 @@
 /** What a check has to say, for every format alike. */
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
+import { allowanceText } from '../../grading/allowance.ts';
 import { counted } from '../../context/layout.ts';
 import { firstOpen } from '../../commands/verdict/feedback.ts';
 import {
@@ -101,7 +102,7 @@ const eventOf = ({ atMs, inMs, text, bad, mark = 'first bad event' }: TraceLine)
 };
 
 export interface Fact {
-  readonly name: 'input' | 'saw' | 'expected' | 'because' | 'events' | 'where' | 'printed';
+  readonly name: 'input' | 'saw' | 'expected' | 'because' | 'events' | 'ran' | 'where' | 'printed';
   readonly text: string;
 }
 
@@ -114,6 +115,7 @@ export const factsOf = (check: CheckResult): readonly Fact[] => {
     ['expected', finding?.expected],
     ['because', finding?.because],
     ['events', finding?.trace?.map(eventOf).join('\n')],
+    ['ran', allowanceText(check)],
     ['where', where && placeOf(where)],
     ['printed', (printedByNodes ?? printed).trimEnd()],
   ];
@@ -123,7 +125,7 @@ export const factsOf = (check: CheckResult): readonly Fact[] => {
 /** All of it in lines: for formats that hold one text for each check. */
 export const linesOf = (check: CheckResult, lab: string): readonly string[] =>
   isPass(check)
-    ? [check.proved ?? '']
+    ? [check.proved ?? allowanceText(check)]
     : [
         headlineOf(check),
         ...factsOf(check).map(

@@ -76,6 +76,12 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
     look: flagged('questions'),
   },
   {
+    title: 'Needs a later Node.js',
+    advice:
+      'These students lost points that they may have seen at home. Grade the class again with that Node.js: the other results are kept.',
+    look: flagged('node'),
+  },
+  {
     title: 'Does not load',
     advice: 'All checks of the lab gave 0 points. Often one line is wrong.',
     look: ({ grade }) =>

@@ -14,6 +14,7 @@ import {
   wrap,
   type Paint,
 } from '#labs/harness/context/layout.ts';
+import { passNotes } from '../../grading/allowance.ts';
 import type { CheckResult, CheckVerdict, LoadProblem, Result } from '../../grading/result.ts';
 import { whereText } from '../../naming.ts';
 import { checkLines, foldedLines, printedRows } from './check-list.ts';
@@ -86,9 +87,12 @@ const listLines = (
   { all, paint }: FeedbackContext,
   room: Room,
 ): string[] => {
-  if (all) return checkLines(checks, open, paint);
+  // The long verdict of a pass has these notes under `proved`.
+  const notes = open || !all ? passNotes(checks).flatMap((text) => field('note', text)) : [];
+  if (all) return [...checkLines(checks, open, paint), ...notes];
   return [
     ...(open && checks.length > 1 ? foldedLines(checks, paint) : []),
+    ...notes,
     ...(open?.printed ? [] : printedRows(checks, room.otherPrints)),
   ];
 };

@@ -1,5 +1,6 @@
 /** The line that names a check with its verdict. */
 import { hanging, type Paint } from '#labs/harness/context/layout.ts';
+import { allowanceText } from '../../grading/allowance.ts';
 import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
 import { wideLines } from './room.ts';
 
@@ -40,7 +41,8 @@ export const headlineOf = ({
 export const firstLines = (check: CheckResult, paint: Paint): string[] => {
   const { id, verdict } = check;
   const lead = `${id} ${verdict === 'pass' ? 'passes now' : 'is still red'}  `;
-  return paintLead(hanging(lead, headlineOf(check), wideLines(1)), lead.length, (text) =>
+  const words = (verdict === 'pass' && allowanceText(check)) || headlineOf(check);
+  return paintLead(hanging(lead, words, wideLines(1)), lead.length, (text) =>
     paintVerdict(verdict, text, paint),
   );
 };

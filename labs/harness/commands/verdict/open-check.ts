@@ -9,6 +9,7 @@ import {
   plain,
   type Paint,
 } from '#labs/harness/context/layout.ts';
+import { allowanceText } from '../../grading/allowance.ts';
 import { PARENTHESES } from '../../grading/parentheses.ts';
 import { type CheckResult, hasBrokenAnswers } from '../../grading/result.ts';
 import type { FeedbackContext } from './feedback-context.ts';
@@ -159,6 +160,7 @@ export const openCheckLines = (
       paintVerdict(verdict, text, paint),
     ),
     ...evidenceLines(check, room, paint),
+    ...(check.standIns ? field('note', `this ran ${allowanceText(check)}`) : []),
     ...ruleLines(check, room),
     ...(where ? [whereLine(where, pathOf)] : []),
     ...(verdict === 'unfinished' ? toDo(check) : []),

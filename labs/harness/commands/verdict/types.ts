@@ -10,7 +10,12 @@ import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { wordsToRun } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import { hasBrokenAnswers, type CheckResult, type Result } from '../../grading/result.ts';
+import {
+  hasBrokenAnswers,
+  needsNewerNode,
+  type CheckResult,
+  type Result,
+} from '../../grading/result.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { wideLines } from './room.ts';
 import { missingTools } from './tools.ts';
@@ -44,14 +49,14 @@ export interface TypeCheck {
 const CHILD = 'labs/harness/commands/verdict/types-child.ts';
 
 const mayBeOfTypes = (check: CheckResult): boolean =>
-  check.verdict === 'fail' && !hasBrokenAnswers(check);
+  check.verdict === 'fail' && !hasBrokenAnswers(check) && !needsNewerNode(check);
 
 /**
  * Whether types are worth a look: something failed, and the failure does not say so itself; or all is
  * written, and a type error would be the last thing that is wrong.
  */
 export const wantsTypes = ({ problem, checks }: Result): boolean => {
-  if (problem) return problem.kind !== 'syntax';
+  if (problem) return problem.kind !== 'syntax' && !needsNewerNode(problem);
   return checks.some(mayBeOfTypes) || checks.every(({ verdict }) => verdict === 'pass');
 };
 

@@ -13,6 +13,7 @@ import { createRandom } from '#reference/sim/random.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Adapter, Check, Checkpoint, Parts, Place } from '#checkpoint';
 import { checkOf } from '../known.ts';
+import { type BuiltIn, setTraps } from './built-ins.ts';
 import { createPrinter, quietly } from './printed.ts';
 import { closeRealm } from './realm.ts';
 import { partOf, withAssignments } from './stand-ins.ts';
@@ -21,6 +22,7 @@ import { startUsageReports } from './usage-reports.ts';
 import {
   IDEA,
   LIMITS,
+  TRAPS,
   USAGE_REPORTS,
   VERSUS,
   type IdeaInput,
@@ -250,6 +252,7 @@ export const serve = (
   const receive = (line: string) => {
     if (nonce === '') {
       nonce = line;
+      setTraps(JSON.parse(process.env[TRAPS] ?? '[]') as readonly BuiltIn[], note);
       closeRealm(printer.console);
       say('{"kind":"ready"}');
       return;

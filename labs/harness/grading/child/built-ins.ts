@@ -1,0 +1,81 @@
+/** Built-ins that only a later Node.js than 20 has, and a trap that notices when the code under test reaches for one. */
+import { SCRIPT } from '../wire.ts';
+
+/** By the first long-term release that has them: each owner, with its new members. */
+const ADDED: { readonly [version: number]: { readonly [owner: string]: string } } = {
+  22: {
+    globalThis: 'Iterator',
+    Array: 'fromAsync',
+    JSON: 'isRawJSON rawJSON',
+    Map: 'groupBy',
+    Object: 'groupBy',
+    Promise: 'withResolvers',
+    'ArrayBuffer.prototype': 'detached transfer transferToFixedLength',
+    'Iterator.prototype': 'drop every filter find flatMap forEach map reduce some take toArray',
+    'Set.prototype':
+      'difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union',
+  },
+  24: {
+    globalThis: 'AsyncDisposableStack DisposableStack Float16Array SuppressedError',
+    Atomics: 'pause',
+    Error: 'isError',
+    Intl: 'DurationFormat',
+    Math: 'f16round',
+    Promise: 'try',
+    RegExp: 'escape',
+    'DataView.prototype': 'getFloat16 setFloat16',
+  },
+  26: {
+    Iterator: 'concat',
+    Uint8Array: 'fromBase64 fromHex',
+    'Map.prototype': 'getOrInsert getOrInsertComputed',
+    'Uint8Array.prototype': 'setFromBase64 setFromHex toBase64 toHex',
+    'WeakMap.prototype': 'getOrInsert getOrInsertComputed',
+  },
+};
+
+export interface BuiltIn {
+  /** `Set.prototype`. */
+  readonly owner: string;
+  readonly member: string;
+  /** The version of Node.js that has it. */
+  readonly since: number;
+}
+
+export const ITERATORS = 'Iterator.prototype';
+
+/** The name of what a trap reports. Its message is the built-in's index in the list of traps. */
+export const TRAPPED = 'MissingBuiltIn';
+
+const objectOf = (owner: string): object | undefined => {
+  // Node.js 20 has this prototype, but no name for it.
+  if (owner === ITERATORS) return Reflect.getPrototypeOf(Reflect.getPrototypeOf([].values())!)!;
+  const [name, prototype] = owner.split('.');
+  const global = Reflect.get(globalThis, name!) as { readonly prototype: object } | undefined;
+  return prototype ? global?.prototype : global;
+};
+
+/** Those that this Node.js lacks. */
+export const missingBuiltIns = (): readonly BuiltIn[] =>
+  Object.entries(ADDED)
+    .flatMap(([version, owners]) =>
+      Object.entries(owners).flatMap(([owner, members]) =>
+        members.split(' ').map((member) => ({ owner, member, since: Number(version) })),
+      ),
+    )
+    .filter(({ owner, member }) => {
+      const object = objectOf(owner);
+      return object !== undefined && !(member in object);
+    });
+
+/** Each built-in stays `undefined`. A read by the code under test is reported, even if its error is caught. */
+export const setTraps = (builtIns: readonly BuiltIn[], report: (read: Error) => void): void => {
+  for (const [index, { owner, member }] of builtIns.entries()) {
+    const get = (): undefined => {
+      const read = Object.assign(new Error(String(index)), { name: TRAPPED });
+      Error.captureStackTrace(read, get);
+      if (read.stack?.split('\n')[1]?.includes(SCRIPT)) report(read);
+    };
+    Object.defineProperty(objectOf(owner), member, { get });
+  }
+};

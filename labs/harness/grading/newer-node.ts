@@ -1,0 +1,94 @@
+/**
+ * Finds the failures that come from a built-in which only a later Node.js has, and gives them that reason.
+ *
+ * An error's message is not enough: the code may catch it, and `map is not a function` is said of a Set as well as of an
+ * iterator. So the failed checks run once more, in a child with traps. That run changes no verdict.
+ */
+import type { Check } from '#checkpoint';
+import type { Bundle } from './bundle.ts';
+import { type BuiltIn, ITERATORS, missingBuiltIns, TRAPPED } from './child/built-ins.ts';
+import type { CheckResult, Result, Where } from './result.ts';
+import { inputsOf } from './run.ts';
+import type { Subject } from './subject.ts';
+import { openRunner, type Seeds, type Target } from './target.ts';
+import type { Reply } from './wire.ts';
+
+/** Whether these sources may depend on a built-in. Code that tests whether it is there does not. */
+const mayNeed = ({ owner, member }: BuiltIn, sources: string, failures: string): boolean => {
+  const has = (pattern: string): boolean => new RegExp(pattern).test(sources);
+  if (failures.includes(`${member} is not a function`)) return true;
+  // Lists have methods of the same names.
+  if (owner === ITERATORS) return has(`(keys|values|entries)\\(\\)\\s*\\.${member}\\b`);
+  if (
+    has(
+      `typeof [^=;\\n]*\\b${member}\\b|\\b${member}['"] in |\\.${member}\\s*(\\?|\\|\\||&&|[!=]=)|if \\(!?[\\w.]+\\.${member}\\)`,
+    )
+  )
+    return false;
+  if (owner === 'globalThis') return has(`\\b${member}\\b(?!<)`);
+  return has(`${owner.endsWith('.prototype') ? '' : owner}\\.${member}\\b`);
+};
+
+const wordsOf = ({ owner, member, since }: BuiltIn, { file, line }: Where): string => {
+  const name = owner === 'globalThis' ? member : `${owner}.${member}`;
+  return `${file}:${line} uses ${name}, which Node.js ${Number.parseInt(process.versions.node)} lacks; Node.js ${since} has it`;
+};
+
+interface Graded {
+  readonly target: Target;
+  readonly subject: Subject;
+  readonly bundle: Bundle;
+  readonly checks: readonly Check[];
+  readonly seeds: Seeds;
+}
+
+/** The same verdicts and points, with the reason of each failure that reaches a missing built-in. */
+export const withNodeReasons = async (result: Result, graded: Graded): Promise<Result> => {
+  const { target, subject, bundle, seeds } = graded;
+  const failed = result.checks.filter(({ verdict }) => verdict === 'fail');
+  if (failed.length === 0 || target.debug) return result;
+  const [sources, failures] = [[...bundle.texts.values()].join('\n'), JSON.stringify(failed)];
+  const traps = missingBuiltIns().filter((builtIn) => mayNeed(builtIn, sources, failures));
+  if (traps.length === 0) return result;
+
+  const trappedIn = (reply: Reply) => {
+    if (reply.kind !== 'threw' || reply.name !== TRAPPED) return undefined;
+    const [builtIn, where] = [traps[Number(reply.message)], bundle.locate(reply.stack)];
+    return builtIn && where && { reason: wordsOf(builtIn, where), where };
+  };
+  const runner = await openRunner({ ...target, traps }, subject);
+  const explained = async (failure: CheckResult): Promise<CheckResult> => {
+    const check = graded.checks.find(({ id }) => id === failure.id)!;
+    const inputs = inputsOf(check, seeds, subject.base).slice(0, failure.tried);
+    for await (const reply of runner.observe(check.id, inputs, [], failure.standIns)) {
+      const trapped = trappedIn(reply);
+      if (!trapped) continue;
+      // What the check saw is only a consequence.
+      const { finding: _, events: __, ...rest } = failure;
+      return { ...rest, ...trapped };
+    }
+    return failure;
+  };
+  try {
+    const unloaded = await runner.load({ script: bundle.script, filename: bundle.filename });
+    if (unloaded) {
+      const trapped = trappedIn(unloaded);
+      const checks = result.checks.map((each) =>
+        failed.includes(each) && each.tried === 0
+          ? { ...each, ...(trapped && { reason: trapped.reason }) }
+          : each,
+      );
+      return {
+        ...result,
+        checks,
+        ...(result.problem && { problem: { ...result.problem, ...trapped } }),
+      };
+    }
+    const checks: CheckResult[] = [];
+    for (const each of result.checks)
+      checks.push(failed.includes(each) ? await explained(each) : each);
+    return { ...result, checks };
+  } finally {
+    runner.close();
+  }
+};
