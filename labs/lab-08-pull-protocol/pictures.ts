@@ -1,11 +1,5 @@
 /** The pictures of lab 08: which entries of a log are sent, in which order, and how many fit into the budget. */
-import {
-  entryGraph,
-  expectedBy,
-  ordinal,
-  SKIPPED,
-  truncated,
-} from '#labs/harness/checks/entry-graph.ts';
+import { entryGraph, expectedBy, ordinal, truncated } from '#labs/harness/checks/entry-graph.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import type { Box } from '#reference/picture/drawing.ts';
@@ -32,8 +26,6 @@ const MARKS: { readonly [diagnosis: string]: string } = {
   'sends-something-else': 'sent with other links or bytes',
 };
 
-const NO_ANSWER = { inherited: SKIPPED, endless: 'unseen() was stopped before it returned.' };
-
 const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
   const { items, earlier } = request;
   const answer = typeof seen === 'string' ? undefined : seen.result;
@@ -57,7 +49,7 @@ const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
   const marked = items.find(({ name }) => name === located?.entry);
   const result =
     typeof seen === 'string'
-      ? NO_ANSWER[seen]
+      ? 'unseen() was stopped before it returned.'
       : `unseen() returned ${counted(seen.result.length, 'entry', 'entries')}.`;
   const undetected = [...hidden].some((id) => !missing.has(id))
     ? ' A false positive whose ancestors are all in the filter cannot be found in this round.'

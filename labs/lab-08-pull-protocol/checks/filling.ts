@@ -17,7 +17,7 @@ import {
   wrongLookup,
   type Lookups,
 } from './lookups.ts';
-import { refusalOf, wrongShape } from './shapes.ts';
+import { refusalOf, SHAPE, wrongShape } from './shapes.ts';
 import {
   remembers,
   sharedMemory,
@@ -108,15 +108,6 @@ const wrongData = (filter: Filter, ids: readonly string[]): Finding | undefined 
   };
 };
 
-/** Whether `shape` gets the count 0 right, which 08.2 judges. */
-const hasEmptyShape = (parts: Parts): boolean => {
-  try {
-    return !refusalOf(functionsOf(parts).shape(0));
-  } catch {
-    return false;
-  }
-};
-
 /** The filter is too large to send to the grader, so it is judged where it is made. */
 const observeFill = (
   parts: Parts,
@@ -126,7 +117,6 @@ const observeFill = (
 ): Finding | undefined => {
   const { fill, shape } = functionsOf(parts);
   const { salt, count, earlier } = asked;
-  if (count === 0 && !hasEmptyShape(parts)) return undefined;
   const given = (): readonly string[] => (asked.isShared ? ids : [...ids]);
   const before = (list: readonly string[], its: string) =>
     named('fill, before', () => fill(list, its));
@@ -190,6 +180,12 @@ export const fillingCheck: Check = check<Ids | Lookups, Seen>({
   points: 14,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.2'],
+  uses: [SHAPE],
+  // `fill` and `shape` can share a helper that throws for an empty filter.
+  causes: ({ input, thrownAt }) =>
+    thrownAt && 'count' in input && input.count === 0
+      ? [{ check: '08.2', isSame: (theirs) => theirs.thrownAt === thrownAt }]
+      : [],
   inputs: ({ random }): readonly (Ids | Lookups)[] => [
     ...[1, 0, 10, 100, 1_000, random.integer(500), random.integer(2_000), FILLED_MAX].map(
       (count) => {

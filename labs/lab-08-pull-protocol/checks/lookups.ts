@@ -1,5 +1,5 @@
 /** A part of 08.3: `has` by itself, with filters that peers made. Each filter is built around one id. */
-import type { Finding, Parts } from '#checkpoint';
+import type { Finding, Parts, Replaceable } from '#checkpoint';
 import { idOf, places, saltOf, type Shape } from '#given/lab-08-pull-protocol';
 import { BYTE_FORMS, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -131,17 +131,18 @@ export const judgeLookups = (
     : { ...finding, ...(earlier && remembers('has')) };
 };
 
-/** Whether `has` fails 08.3, although it does not give the same answer for all ids. */
-export const isHasFlawed = (parts: Parts): boolean => {
-  const all = lookups();
-  const data = new Uint8Array(8).fill(0xff, 4);
-  const answers = [1, 2].flatMap((hashes) =>
-    all.map(({ lookup: { id, salt } }) =>
-      functionsOf(parts).has({ bits: 64, hashes, salt, data }, id),
-    ),
-  );
-  return (
-    new Set(answers).size === 2 &&
-    all.some((asked) => judgeLookups(asked, observeLookups(parts, asked)))
-  );
+/** `has` has the idea if its answer depends on the id, in a filter in which half of the bits are 1. */
+export const HAS: Replaceable = {
+  file: 'filter.ts',
+  symbols: ['has'],
+  checks: ['08.3'],
+  hasTheIdea(parts) {
+    const data = new Uint8Array(8).fill(0xff, 4);
+    const answers = [1, 2].flatMap((hashes) =>
+      lookups().map(({ lookup: { id, salt } }) =>
+        functionsOf(parts).has({ bits: 64, hashes, salt, data }, id),
+      ),
+    );
+    return new Set(answers).size === 2;
+  },
 };

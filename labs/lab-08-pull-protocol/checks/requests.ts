@@ -152,10 +152,8 @@ const afterCalls = (title: string, rows: readonly Row[]): readonly Request[] =>
   }));
 
 /** Small logs of 08.5, the same for every seed. */
-export const requestsByHand = (): readonly Request[] =>
+const requestsByHand = (): readonly Request[] =>
   Object.entries(PLAIN_LOGS).map(([title, rows]) => askedOf(title, rows));
-
-export const longAnswer = (): Request => askedOf('a long answer', firsts(1_100, 'missing'));
 
 const LONG_LOG = 5_000;
 
@@ -174,7 +172,7 @@ export const plainRequests = (random: Random): readonly Request[] => [
   ].map((items) => askedWith(random, items, LARGE, isPlain)),
   askedOf('empty', []),
   ...requestsByHand(),
-  longAnswer(),
+  askedOf('a long answer', firsts(1_100, 'missing')),
   askedOf('a long log', [...firsts(LONG_LOG, 'held'), ['ann#1', 'missing']]),
   ...afterCalls('one missing', [
     ['ann#1', 'held'],

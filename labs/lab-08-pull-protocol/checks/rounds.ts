@@ -18,7 +18,7 @@ import {
   sizeText,
   thousands,
 } from './ids.ts';
-import { BITS_MIN } from './shapes.ts';
+import { BITS_MIN, refusalOf } from './shapes.ts';
 
 /** Authors have equivocated, so your node has one branch, and the peer has the other. */
 interface Scene {
@@ -263,7 +263,10 @@ export const roundsCheck: Check = check({
     };
   },
   inputText: sceneText,
-  proves: (_, decided) => pricesText(priceOf(decided.at(-1)!)),
+  proves: (_, decided) =>
+    (decided.some(({ shapes }) => shapes.some(refusalOf))
+      ? 'with the next shapes that peers accept, because they refuse yours (08.2): '
+      : '') + pricesText(priceOf(decided.at(-1)!)),
   figure(decided) {
     const { rounds, bytes } = priceOf(decided.at(-1)!);
     return {

@@ -6,6 +6,7 @@ import { createRandom } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { has } from '../reference/filter.ts';
 import { countedIds, drawSalt, idsText, short } from './ids.ts';
+import { SHAPE } from './shapes.ts';
 
 interface Ids {
   readonly seed: string;
@@ -39,6 +40,7 @@ export const saltCheck: Check = check({
   points: 8,
   place: { file: 'filter.ts', symbol: 'fill' },
   after: ['08.3'],
+  uses: [SHAPE],
   inputs: ({ random }): readonly Ids[] =>
     [MANY, 10, 0].map((count) => ({ seed: drawSalt(random), count })),
   observe(parts, { seed, count }: Ids): Seen {
@@ -51,15 +53,8 @@ export const saltCheck: Check = check({
       salts.push([salt, filter.salt]);
       return filter;
     };
-    if (count === 0) {
-      try {
-        fillWith(FIRST_SALT);
-      } catch {
-        // Whether an empty filter can be made at all is the subject of 08.2 and 08.3.
-      }
-      return { salts, followed: 0 };
-    }
     const first = fillWith(FIRST_SALT);
+    if (count === 0) return { salts, followed: 0 };
     const all = countedIds(random, count === MANY ? CANDIDATES : 0).filter((id) => has(first, id));
     // Such a filter is too small, and no salt can help: that is the subject of 08.8.
     const followed = all.length > TOO_MANY ? [] : all.slice(0, FOLLOWED_MAX);
@@ -96,6 +91,9 @@ export const saltCheck: Check = check({
       because: `with the same salt, the id ${short(always)} keeps its positions, so you would never get this entry`,
     };
   },
+  // 08.3 asks for an empty filter too. If that call throws, it fails there, unless its cause is in `shape`.
+  causes: ({ input, finding }) =>
+    input.count === 0 && !finding ? [{ check: '08.3' }, { check: '08.2' }] : [],
   inputText,
   proves: (_, [seen]) =>
     `${seen!.followed} false positives of one filter; none of them lasted with other salts`,

@@ -4,7 +4,7 @@ import { entryOf, saltOf, type Entry } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import { functionsOf } from '../parts.ts';
 import { filterOf, short, thousands } from './ids.ts';
 import {
@@ -16,12 +16,10 @@ import {
   type Asked,
   type Item,
 } from './logs.ts';
-import { isHasFlawed } from './lookups.ts';
+import { HAS } from './lookups.ts';
 import {
   EARLIER,
-  longAnswer,
   plainRequests,
-  requestsByHand,
   requestsWithFalsePositives,
   sharedRequests,
   type Request,
@@ -31,8 +29,13 @@ import { remembers, sharedMemory, sideEffectOf, watch, type Watched } from './si
 /** An entry of the answer: its id, and whether its other fields are as in the log. */
 type Sent = readonly [id: string, isIntact: boolean];
 
-/** `endless`: the call was stopped, because it read `links` too often. `inherited`: an earlier check charges the mistake. */
-export type Seen = Watched<readonly Sent[]> | 'endless' | 'inherited';
+interface Answer extends Watched<readonly Sent[]> {
+  /** The same mistake shows without any false positive. */
+  readonly isWrongAnyway?: boolean;
+}
+
+/** `endless`: the call was stopped, because it read `links` too often. */
+export type Seen = Answer | 'endless';
 
 /** Many times what a slow way through a log of `COUNTED_MAX` entries takes. Longer logs have no such limit. */
 const LOOKS_MAX = 300_000;
@@ -234,7 +237,6 @@ export const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Located | un
 };
 
 const judge = (asked: Request, seen: Seen): Finding | undefined => {
-  if (seen === 'inherited') return undefined;
   const [input, call] = [askedText(asked), 'unseen'];
   if (seen === 'endless') {
     return {
@@ -252,55 +254,34 @@ const judge = (asked: Request, seen: Seen): Finding | undefined => {
   return finding && { ...finding, ...(asked.earlier && remembers(call)), input, call };
 };
 
-/** The request as it looks through the learner's `has`. */
-const throughHas = (parts: Parts, asked: Asked): Asked => {
-  const [{ has }, filter] = [functionsOf(parts), filterIn(asked)];
-  const others = asked.items.map(({ id }) => id).filter((id) => has(filter, id));
-  const held = new Set(others);
-  for (const { id, links } of asked.items)
-    if (!links.every((link) => held.has(link))) held.delete(id);
-  const items = asked.items.map((item) => ({ ...item, isHeld: held.has(item.id) }));
-  // So large that it adds no false positive.
-  return { ...asked, items, others, shape: { bits: 2 ** 22, hashes: 8 } };
-};
-
-/** Runs the learner's code to find the cause of a mistake. If that throws, the cause is not shown. */
-const isShown = (test: () => boolean): boolean => {
-  try {
-    return quietly(test);
-  } catch {
-    return false;
-  }
-};
-
-/** An answer that is right by what a flawed `has` says is left to 08.3. */
-const observe = (parts: Parts, asked: Request, _?: unknown, load = () => parts): Seen => {
-  const seen = answerTo(parts, asked);
-  const isOfHas =
-    judge(asked, seen) &&
-    isShown(() => isHasFlawed(load()) && !judge(throughHas(parts, asked), seen));
-  return isOfHas ? 'inherited' : seen;
-};
-
 /** Mistakes of an answer that has the right ids. */
 const OF_THE_FORM = ['sends-something-else', 'sends-twice', 'effect-before-cause'];
 
-/** Leaves to 08.5 what needs no false positive: state from an earlier call, a wrong form, a long answer that is cut. */
+/** A request with the same right answer, whose filter denies each entry of that answer. */
+const withoutFalsePositives = (asked: Request): Request => {
+  const missing = missingIn(asked);
+  const items = asked.items.map((item) => ({ ...item, isHeld: !missing.has(item.id) }));
+  return { ...asked, items, others: [], shape: { bits: 65_536, hashes: 8 } };
+};
+
+/** A wrong form, or a long answer that is cut, may need no false positive. Each call gets a new copy of the code. */
 const observeHoles = (parts: Parts, asked: Request, _?: unknown, load = () => parts): Seen => {
-  const seen = observe(load(), asked, undefined, load);
+  const seen = answerTo(load(), asked);
   const finding = judge(asked, seen);
-  if (!finding) return seen;
-  const plain = [
-    ...(OF_THE_FORM.includes(finding.diagnosis) ? requestsByHand() : []),
-    ...(asked.items.length > COUNTED_MAX ? [longAnswer()] : []),
-  ];
-  return isShown(() => plain.some((each) => judge(each, answerTo(load(), each))))
-    ? 'inherited'
-    : seen;
+  if (!finding || seen === 'endless') return seen;
+  const isWrongAnyway = passesQuietly(() => {
+    const plain = withoutFalsePositives(asked);
+    const answer = answerTo(load(), plain);
+    return OF_THE_FORM.includes(finding.diagnosis)
+      ? judge(plain, answer)?.diagnosis === finding.diagnosis
+      : asked.items.length > COUNTED_MAX && JSON.stringify(answer) === JSON.stringify(seen);
+  });
+  return { ...seen, isWrongAnyway };
 };
 
 const common = {
   place: { file: 'pull.ts', symbol: 'unseen' },
+  uses: [HAS],
   judge,
   smaller: (asked: Request) => (asked.earlier ? [] : smallerLogs(asked)),
   inputText: askedText,
@@ -313,7 +294,7 @@ const missingCheck: Check = check({
   points: 12,
   after: ['08.3'],
   inputs: ({ random }) => plainRequests(random),
-  observe,
+  observe: answerTo,
   proves: (count) => `${count} logs, and a peer with a part of each`,
 });
 
@@ -325,6 +306,8 @@ const holeCheck: Check = check({
   after: ['08.5'],
   inputs: ({ random }) => requestsWithFalsePositives(random),
   observe: observeHoles,
+  causes: ({ observation }) =>
+    observation !== 'endless' && observation?.isWrongAnyway ? [{ check: '08.5' }] : [],
   probes: [sharedMemory('unseen', sharedRequests)],
   proves: (count) => `${count} logs, with false positives among the descendants of missing entries`,
 });

@@ -1,5 +1,5 @@
 /** 08.2: sizes that peers accept, and the number of hashes that fits each size. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type Replaceable } from '#checkpoint';
 import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
 import { around } from '#labs/harness/checks/awkward.ts';
@@ -81,6 +81,14 @@ export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | 
     expected: `about ${hashes} as the number of hashes`,
     because: `the rate is lowest near k = (m/n) * ln 2, and for m = ${thousands(bits)} and n = ${thousands(count)} that is ${exact}`,
   };
+};
+
+/** `shape` has the idea if more ids get more bits. */
+export const SHAPE: Replaceable = {
+  file: 'filter.ts',
+  symbols: ['shape'],
+  checks: ['08.2'],
+  hasTheIdea: (parts) => functionsOf(parts).shape(100).bits < functionsOf(parts).shape(3_000).bits,
 };
 
 export const shapeCheck: Check = check({

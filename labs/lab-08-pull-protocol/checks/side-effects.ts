@@ -1,6 +1,6 @@
 /** What a call leaves behind. A wrong result after an earlier call fails; a changed argument or result gives a remark. */
 import type { Finding } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 
 export type SideEffect = 'changes-an-argument' | 'result-changes-later';
 

@@ -1,5 +1,5 @@
 /** Mutants of lab 08: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 
 const inClocks = inFile('clocks.ts');
 const inFilter = inFile('filter.ts');
@@ -568,4 +568,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '08.10',
     diagnosis: 'witness-no-log',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['a-set-bit-is-one', 'believes-each-yes'] },
+  { names: ['forgets-the-bytes', 'looks-one-link-back'] },
+  { names: ['one-place-is-proof', 'sends-the-whole-log'] },
 ];

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { idOf, places, saltOf, type Filter } from '#given/lab-08-pull-protocol';
 import { checkpoint } from '#labs/lab-08-pull-protocol/checkpoint.ts';
 import { drawIds, drawSalt, filterOf } from '#labs/lab-08-pull-protocol/checks/ids.ts';
+import { HAS } from '#labs/lab-08-pull-protocol/checks/lookups.ts';
 import { playOthers, PRICES_OF_OTHERS } from '#labs/lab-08-pull-protocol/checks/rounds.ts';
 import { wrongShape } from '#labs/lab-08-pull-protocol/checks/shapes.ts';
 import { fill, shape } from '#labs/lab-08-pull-protocol/reference/filter.ts';
@@ -31,15 +32,9 @@ it('names the salt if the same entries stay false positives, also where 08.8 is 
   });
 });
 
-it.each(['08.5', '08.6'])(
-  '%s does not leave an empty answer to a has that always says yes',
-  (id) => {
-    const check = checkpoint.checks.find((each) => each.id === id)!;
-    const parts = { filter: { has: () => true }, pull: { unseen: () => [] } };
-    const [first] = check.inputs({ random, own: random });
-    expect(check.judge(first, check.observe(parts, first))?.diagnosis).toBe('leaves-an-entry-out');
-  },
-);
+it.each([true, false])('does not replace a has that always says %s', (answer) => {
+  expect(HAS.hasTheIdea({ filter: { has: () => answer } })).toBe(false);
+});
 
 it('accepts the best number of hashes rounded up or down, as the stub says', () => {
   const refused = [];
