@@ -1,7 +1,13 @@
 /** 09.1: which entries conflict. */
-import { check, type Check, type Parts } from '#checkpoint';
+import {
+  check,
+  type Cause,
+  type Check,
+  type FailedInput,
+  type Parts,
+  type Replaceable,
+} from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
 import { families, signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
@@ -14,8 +20,8 @@ import {
   smallerOf,
   type History,
 } from './counting.ts';
-import { drawHistory, linesOf, namesText } from './histories.ts';
-import { FORK, LARGE, SMALL_HISTORIES, WIDE } from './small-histories.ts';
+import { drawHistory, linesOf, namesText, without } from './histories.ts';
+import { FORK, LARGE, LATE_FORK, SMALL_HISTORIES, WIDE } from './small-histories.ts';
 
 /** Each fork as a string, with the ids in order. */
 export type Forks = readonly string[];
@@ -41,31 +47,47 @@ const foundIn = (parts: Parts, history: History): Forks | null => {
   return Array.isArray(forks) ? forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [])) : null;
 };
 
-/** Kinds of forks that are easy to overlook: an example, and whether a history has such a fork. */
-const ODD_FORKS: readonly (readonly [History, (history: History) => boolean])[] = [
-  [
-    { entries: FORK },
-    ({ entries }) => families(entries).some(([, second]) => second?.previous === null),
-  ],
-  [
-    { entries: WIDE.slice(0, 3) },
-    ({ entries }) => families(entries).some(({ length }) => length > 2),
-  ],
-  [hashed({ entries: FORK }), ({ isHashed, twins }) => Boolean(isHashed ?? twins)],
+/** `forksIn` has the idea if it finds the plainest fork. */
+export const FORKS_IN: Replaceable = {
+  file: 'forks.ts',
+  symbols: ['forksIn'],
+  checks: ['09.1'],
+  hasTheIdea: (parts) => foundIn(parts, { entries: LATE_FORK })?.includes('ann#2a ann#2b') === true,
+};
+
+const afterRoots = (entries: readonly Entry[]): readonly Entry[] => [
+  ...Array.from(new Set(entries.map(({ author }) => author)), (author) => signs(`${author}#0`)),
+  ...entries.map((entry) => ({ ...entry, previous: entry.previous ?? `${entry.author}#0` })),
 ];
 
-/** Whether the history has a kind of fork for which 09.1 fails. `standing` inherits that slip, and is not charged for it. */
-export const hasOverlookedFork = (load: () => Parts, history: History): boolean => {
-  try {
-    return ODD_FORKS.some(
-      ([example, isIn]) =>
-        isIn(history) &&
-        String(quietly(() => foundIn(load(), example))) !== String(forksOf(example.entries)),
-    );
-  } catch {
-    // `standing` can be written without `forksIn`.
-    return false;
-  }
+const withTwoBranches = (entries: readonly Entry[]): readonly Entry[] => {
+  const further = new Set(families(entries).flatMap((family) => family.slice(2)));
+  return without(entries, (entry) => further.has(entry));
+};
+
+/**
+ * `standing` can inherit a slip of `forksIn` from a helper, which the grader cannot replace. That is the cause if
+ * `forksIn` overlooks a fork of an odd kind, and the same history passes without forks of this kind.
+ */
+export const overlooking = (history: History): readonly Cause<History>[] => {
+  const { entries, twins: _, ...rest } = history;
+  const cause = (
+    control: History,
+    isOdd: (fork: readonly Entry[], theirs: History) => boolean,
+  ): Cause<History> => ({
+    check: '09.1',
+    control,
+    isSame: ({ input, observation }: FailedInput<History, Forks | null>) =>
+      families(input.entries).some(
+        (family) =>
+          forksOf(family).some((fork) => !observation?.includes(fork)) && isOdd(family, input),
+      ),
+  });
+  return [
+    cause({ ...history, entries: afterRoots(entries) }, ([first]) => first!.previous === null),
+    cause({ ...history, entries: withTwoBranches(entries) }, ({ length }) => length > 2),
+    cause({ ...rest, entries, isHashed: false }, (__, { isHashed }) => isHashed === true),
+  ];
 };
 
 export const judgeForks = (history: History, found: Forks | null): Located | undefined => {
@@ -117,7 +139,8 @@ export const forkCheck: Check = check({
       WIDE,
     ),
     ...asHistories(...SMALL_HISTORIES.slice(-4)).map(hashed),
-    ...ODD_FORKS.map(([example]) => example),
+    ...asHistories(FORK, WIDE.slice(0, 3)),
+    hashed({ entries: FORK }),
     ...asHistories(...LARGE),
   ],
   observe: (parts, history: History, _, load) => foundIn(load?.() ?? parts, history),

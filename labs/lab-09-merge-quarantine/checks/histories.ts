@@ -133,7 +133,7 @@ export const withoutLetters = (entries: readonly Entry[]): readonly Entry[] => {
 };
 
 /** The history without these entries and those that follow them in their chains. */
-const without = (
+export const without = (
   entries: readonly Entry[],
   isGone: (entry: Entry) => boolean,
 ): readonly Entry[] => {

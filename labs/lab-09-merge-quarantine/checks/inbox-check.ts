@@ -3,14 +3,15 @@ import {
   check,
   TOP,
   type Check,
+  type FailedInput,
   type Finding,
-  type Parts,
   type Place,
   type Probe,
 } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import type { Random } from '#reference/sim/random.ts';
+import { isInherited, type Earlier } from './inbox-causes.ts';
 import {
   callOf,
   CHANGED,
@@ -62,6 +63,8 @@ export interface Seen {
   readonly lists: Lists;
   /** Without this, the lists are right. */
   readonly cause?: Cause | undefined;
+  /** The earlier checks whose rules are enough to show the same mistakes. */
+  readonly inherited?: readonly Earlier[];
 }
 
 /** What is wrong whatever the check is about. */
@@ -111,57 +114,48 @@ const whyBy = (cause: Cause, { diagnosis }: Why): Partial<Why> => {
     : restart;
 };
 
-const isUnfinished = (error: unknown): boolean =>
-  error instanceof Error && error.name === 'Unfinished';
-
-/** Whether a list of this play is wrong, or the inbox throws. */
-const fails = (load: () => Parts, play: Play): boolean => {
-  try {
-    return (
-      firstWrong(
-        play,
-        quietly(() => playInbox(load(), play)),
-      ) >= 0
-    );
-  } catch (error) {
-    return !isUnfinished(error);
-  }
-};
+const hasRestart = ({ input }: FailedInput<Play>): boolean =>
+  input.steps.some(({ restarts }) => restarts);
 
 interface Inboxes {
   readonly id: '09.6' | '09.7' | '09.8';
   readonly law: string;
   readonly points: number;
-  readonly after?: readonly string[];
+  readonly after?: readonly Earlier[];
   readonly inputs: (random: Random) => readonly Play[];
-  /** Plays of earlier checks. While the inbox fails one, only basic plays are judged: the others would repeat that mistake. */
-  readonly earlier?: () => readonly Play[];
-  readonly probes: readonly Probe<Play, Seen | null>[];
+  readonly probes: readonly Probe<Play, Seen>[];
   readonly why: (wrong: Wrong) => Why;
   readonly proves: string;
 }
 
-export const inboxCheck = ({ id, inputs, earlier, why, proves, ...rest }: Inboxes): Check =>
+export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check =>
   check({
     ...rest,
     id,
     place: id === '09.7' ? LIST : ADD,
     inputs: ({ random }) => inputs(random),
-    observe(parts, play: Play, _, load = () => parts): Seen | null {
-      const mayRepeat = earlier && !play.isBasic && fails(load, play);
-      if (mayRepeat && earlier().some((each) => fails(load, each))) return null;
+    observe(parts, play: Play, _, load = () => parts): Seen {
       const lists = playInbox(load(), play);
       const last = firstWrong(play, lists);
       if (last < 0) return { lists };
       const cause = (['beside', 'saves', 'restarts'] as const).find((name) => {
         const plain = WITHOUT[name]({ ...play, steps: play.steps.slice(0, last + 1) });
-        return !fails(load, plain);
+        return passesQuietly(() => firstWrong(plain, playInbox(load(), plain)) < 0);
       });
-      return { lists, cause };
+      const inherited = rest.after?.filter((earlier) => isInherited(load, play, earlier)) ?? [];
+      return { lists, cause, inherited };
     },
-    judge(play, seen) {
-      if (!seen) return undefined;
-      const { lists, cause } = seen;
+    causes({ input, observation, thrownAt }) {
+      if (input.isBasic) return [];
+      if (!thrownAt) return (observation?.inherited ?? []).map((earlier) => ({ check: earlier }));
+      const isSame = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
+      return [
+        ...(rest.after ?? []).map((earlier) => ({ check: earlier, isSame })),
+        // A state that a restart has spoiled can throw at any line.
+        { check: '09.7', isSame: hasRestart, control: WITHOUT.restarts(input) },
+      ];
+    },
+    judge(play, { lists, cause }) {
       const last = firstWrong(play, lists);
       if (last < 0) return undefined;
       const [list, right] = [lists[last] ?? [], rightAfter(play)[last]!.list];

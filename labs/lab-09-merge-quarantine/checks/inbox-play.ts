@@ -4,7 +4,7 @@ import type { Json } from '#contracts/identifiers.ts';
 import { WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { DAY_MS, itemOf, type Item } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 

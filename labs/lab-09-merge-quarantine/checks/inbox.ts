@@ -179,7 +179,6 @@ const ageCheck = inboxCheck({
   law: 'An item leaves after exactly seven days, also if the node was restarted',
   points: 12,
   after: ['09.6'],
-  earlier: () => FULL_PLAYS,
   inputs: agePlays,
   probes: [
     {
@@ -300,7 +299,6 @@ const forgeryCheck = inboxCheck({
   law: 'A forgery never replaces the true entry, and a copy changes nothing',
   points: 8,
   after: ['09.6', '09.7'],
-  earlier: () => [...FULL_PLAYS, ...agePlays()],
   inputs(random) {
     const id = `${random.pick(['ann', 'ben', 'cleo'])}#${1 + random.integer(9)}`;
     const [a, b] = [

@@ -1,7 +1,7 @@
 /** 09.2: the entries that count depend on the set of entries, and not on the order in which they came. */
 import { check, type Check, type Parts } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import {
@@ -26,7 +26,7 @@ import {
   type Counting,
   type History,
 } from './counting.ts';
-import { hasOverlookedFork } from './forks.ts';
+import { FORKS_IN, overlooking } from './forks.ts';
 import { historyText, namesText, ordersOf, rivalsIn } from './histories.ts';
 import { ALIKE_HASHES, FORK, SMALL_HISTORIES, TWINS, WIDE } from './small-histories.ts';
 
@@ -82,7 +82,7 @@ const observe = (load: () => Parts, history: History): Seen => {
     answers.push(ask(node, order, callOf(index)));
     if (String(answers.at(-1)) !== String(answers[0])) break;
   }
-  if (isAlike(answers) || hasOverlookedFork(load, history)) return { answers: answers.slice(0, 1) };
+  if (isAlike(answers)) return { answers: answers.slice(0, 1) };
   if (history.entries.length > ALL_ORDERS_MAX) return { answers };
   const alone = (some: typeof orders) => quietly(() => some.map((order) => ask(load(), order, '')));
   if (isAlike(alone([orders[0]!, orders[answers.length - 1]!]))) return { answers, needs: 'calls' };
@@ -165,6 +165,8 @@ export const orderCheck: Check = check<History | Calls, Seen | Called>({
     ),
     ...TWO_CALLS,
   ],
+  uses: [FORKS_IN],
+  causes: ({ input }) => ('symbol' in input ? [] : overlooking(input)),
   observe: (parts, input, _, load = () => parts) =>
     'symbol' in input ? observeCalls(load, input) : observe(load, input),
   judge(input, seen) {

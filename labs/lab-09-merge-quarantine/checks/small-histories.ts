@@ -12,7 +12,7 @@ const branch = (
   );
 
 export const FORK = [signs('ann#1a'), signs('ann#1b')] as const;
-const LATE_FORK = [...branch(null, 1, '2a'), ...branch('ann#1', '2b')];
+export const LATE_FORK = [...branch(null, 1, '2a'), ...branch('ann#1', '2b')];
 
 /** The smallest come first. A rule may prefer either branch, so a shape comes once with each. */
 export const SMALL_HISTORIES: readonly (readonly Entry[])[] = [

@@ -16,7 +16,7 @@ import {
   type Counting,
   type History,
 } from './counting.ts';
-import { hasOverlookedFork } from './forks.ts';
+import { FORKS_IN, overlooking } from './forks.ts';
 import { afterRival, linesOf, namesText, rivalsIn, untouched } from './histories.ts';
 import { CHANGING, drawGrowing, judgeReturn } from './returning.ts';
 import { figureOf, goalOf, nodeBy, priceOf, priceText, type Price } from './price.ts';
@@ -67,6 +67,7 @@ const costCheck: Check = check({
   law: 'A fork costs nobody else an entry',
   points: 12,
   place: PLACE,
+  uses: [FORKS_IN],
   inputs: ({ random }): readonly History[] => [
     ...asHistories(
       [signs('ann#1a'), signs('ann#1b'), signs('ben#1')],
@@ -104,8 +105,6 @@ export interface Asked extends History {
 export interface Answered {
   /** One answer about all entries; or one after each entry. */
   readonly countings: readonly Counting[];
-  /** 09.1 reports the mistake, so the answers are left out. */
-  readonly isInherited?: boolean;
   readonly price?: Price;
 }
 
@@ -137,6 +136,7 @@ const stopCheck: Check = check({
   law: 'After a fork, nothing more of its author counts',
   points: 14,
   place: PLACE,
+  uses: [FORKS_IN],
   inputs: ({ random }): readonly Asked[] => [
     ...asHistories(
       [signs('ann#1a'), signs('ann#1b'), signs('ann#2', 'ann#1a')],
@@ -150,13 +150,13 @@ const stopCheck: Check = check({
     ...asHistories(...drawGrowing()).map((each) => ({ ...each, isGrowing: true })),
     { entries: [], isPriced: true },
   ],
-  observe(parts, { isPriced, isGrowing, ...history }: Asked, _, load = () => parts): Answered {
+  observe(parts, history: Asked, _, load = () => parts): Answered {
+    const { entries, isPriced, isGrowing } = history;
     if (isPriced) {
       const own = functionsOf(parts).standing as Rule;
       const price = priceOf(() => nodeBy(own));
       return { countings: [[]], price };
     }
-    const { entries } = history;
     const lists = isGrowing ? entries.map((__, place) => entries.slice(0, place + 1)) : [entries];
     const callOf = (list: readonly Entry[]) => (isGrowing ? `after ${list.at(-1)!.id}` : undefined);
     const node = load();
@@ -168,9 +168,9 @@ const stopCheck: Check = check({
         callOf(each),
       ),
     );
-    const isInherited = judgeStop(history, { countings }) && hasOverlookedFork(load, history);
-    return isInherited ? { countings: [[]], isInherited } : { countings };
+    return { countings };
   },
+  causes: ({ input }) => overlooking(input),
   judge: (history, answered) => withoutLocation(judgeStop(history, answered)),
   probes: [
     {

@@ -1,13 +1,7 @@
 /** 09.1 to 09.4: the forks that `forksIn` finds, and the entries that count by `standing`. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '#checkpoint';
-import {
-  entryGraph,
-  expectedBy,
-  ordinal,
-  SKIPPED,
-  truncated,
-} from '#labs/harness/checks/entry-graph.ts';
+import { entryGraph, expectedBy, ordinal, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
@@ -193,8 +187,7 @@ export const costPicture: Picture<History, Counting> = {
 
 export const stopPicture: Picture<Asked, Answered> = {
   draw(asked, answered, finding) {
-    const { countings, isInherited } = answered;
-    if (isInherited) return [plainGraph(asked, SKIPPED, finding)];
+    const { countings } = answered;
     const located: Located | undefined = finding && (judgeStop(asked, answered) ?? finding);
     const step = located?.step ?? countings.length - 1;
     const history = asked.isGrowing

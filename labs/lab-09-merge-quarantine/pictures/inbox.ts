@@ -1,5 +1,4 @@
 /** 09.6 to 09.8: the items that `list` returns after each step, up to the first list that is wrong. */
-import { SKIPPED } from '#labs/harness/checks/entry-graph.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
 import type { Chip, TimelineRow } from '#reference/picture/drawing.ts';
@@ -34,9 +33,8 @@ const stateOf = (list: readonly string[], letter: string): Chip | null => {
 const expiryText = (play: Play, { day, ms = 0 }: Step): string =>
   timeText({ day: day + Math.floor(ttlOf(play) / DAY_MS), ms: ms + (ttlOf(play) % DAY_MS) });
 
-export const inboxPicture: Picture<Play, Seen | null> = {
-  draw(play, seen, finding) {
-    const lists = seen?.lists ?? [];
+export const inboxPicture: Picture<Play, Seen> = {
+  draw(play, { lists }, finding) {
     const last = finding ? firstWrong(play, lists) : play.steps.length - 1;
     const steps = play.steps.slice(0, last + 1);
     const model = rightAfter(play);
@@ -54,7 +52,7 @@ export const inboxPicture: Picture<Play, Seen | null> = {
       const result = step.isUnseen ? 'list is not called' : `list: ${listText(list)}`;
       return {
         time: timeText(step),
-        text: `${eventText(step)}${step.adds === undefined ? '' : ` (${note})`}${seen ? `; ${result}` : ''}`,
+        text: `${eventText(step)}${step.adds === undefined ? '' : ` (${note})`}; ${result}`,
         states: lanes.map((letter) => {
           const hasCome = steps.findIndex(({ adds }) => adds === letter) <= index;
           const state = list && hasCome ? stateOf(list, letter) : null;
@@ -71,9 +69,7 @@ export const inboxPicture: Picture<Play, Seen | null> = {
         title: 'The quarantine',
         caption: [
           `${limitsText(play)}.`,
-          seen
-            ? 'The rows are in the order of the calls, and a list must have the newest item first.'
-            : SKIPPED,
+          'The rows are in the order of the calls, and a list must have the newest item first.',
           ...(others > 0 ? [`There is no lane for ${counted(others, 'item')}.`] : []),
           ...(earlier > 0 ? [`The drawing leaves out ${counted(earlier, 'earlier step')}.`] : []),
         ].join(' '),

@@ -1,4 +1,5 @@
 /** The forks of the reference behind the interface of lab 09. */
+import type { RecordId } from '#contracts/identifiers.ts';
 import type { Entry } from '../given.ts';
 import { createLedger, recordsOf, TOPIC } from './ledger.ts';
 
@@ -8,10 +9,13 @@ const ledgerOf = (entries: readonly Entry[]) => {
   return ledger;
 };
 
+/** The ids keep the order of the list. Sorted ids would repair a learner's `standing` that takes the first to arrive. */
 export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])[] =>
   ledgerOf(entries)
     .conflicts(TOPIC)
-    .map(({ children }) => children);
+    .map(({ children }) =>
+      entries.map(({ id }) => id).filter((id) => children.includes(id as RecordId)),
+    );
 
 export const standing = (entries: readonly Entry[]): ReadonlySet<string> => {
   const ledger = ledgerOf(entries);

@@ -1,5 +1,5 @@
 /** Mutants of lab 09: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { forkMutants } from './forks.ts';
 import { inboxMutants } from './inbox.ts';
 
@@ -156,5 +156,15 @@ export const mutants: readonly Mutant[] = [
     ],
     killedBy: '09.10',
     diagnosis: 'witness-of-another-harm',
+  },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['a-first-entry-has-no-rival', 'longest-branch'] },
+  { names: ['neighbours-only', 'first-come'] },
+  { names: ['oldest-first', 'saves-the-list'] },
+  {
+    names: ['a-fork-has-two', 'compares-two'],
+    exception: 'forksIn drops each fork of three entries, so the rule for such a fork never runs',
   },
 ];
