@@ -2,10 +2,11 @@
 import { withHints, type Check, type Checkpoint } from '#checkpoint';
 import { restartCheck } from './checks/restarts.ts';
 import { roundCheck } from './checks/bytes.ts';
+import { withCauses } from './checks/causes.ts';
 import { damageCheck } from './checks/damage.ts';
 import { explainCheck } from './checks/explain.ts';
 import { LATE_REFUSALS, LONG_LIVES, mixedFaults } from './checks/histories.ts';
-import { withHistories } from './checks/model.ts';
+import { observeLife, withHistories } from './checks/model.ts';
 import { withRecording } from './checks/recording.ts';
 import { refusalCheck } from './checks/refusals.ts';
 import { betweenCheck, durableCheck } from './checks/saves.ts';
@@ -15,15 +16,15 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as bytes from './reference/bytes.ts';
 import * as store from './reference/store.ts';
 
-const onLoads: Check = withHistories(durableCheck, () => LONG_LIVES, { cuts: ['after'] });
-const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS, { onLoads });
-const onRestarts: Check = withHistories(restartCheck, mixedFaults, { onLoads, onRefusals });
+const onLoads: Check = withHistories(durableCheck, () => LONG_LIVES, observeLife);
+const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS);
+const onRestarts: Check = withHistories(restartCheck, mixedFaults);
 
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     roundCheck,
     damageCheck,
-    ...[onLoads, betweenCheck, onRefusals, onRestarts].map(withRecording),
+    ...[onLoads, betweenCheck, onRefusals, onRestarts].map(withCauses).map(withRecording),
     traceCheck,
     explainCheck,
   ]),

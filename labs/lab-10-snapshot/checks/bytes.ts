@@ -8,7 +8,7 @@ import {
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import {
   brief,

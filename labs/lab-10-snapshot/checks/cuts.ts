@@ -1,7 +1,7 @@
 /** Saves on the simulated disk, and what `load` finds after a power cut at any moment. */
 import type { Parts, TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { EMPTY } from '#reference/sim/power-cut.ts';
 import { createDisk, type DiskImage, type DiskOptions, type SimulatedDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
@@ -96,6 +96,9 @@ export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
   return result;
 };
 
+/** For each reader, what `isAmong` has last accepted in place of `undefined`. */
+export const tolerated = new WeakMap<Parts, string>();
+
 /** `undefined` allows whatever `load` does on an empty disk, because one input of 10.3 judges that. */
 export const isAmong = (
   allowed: readonly (string | undefined)[],
@@ -104,8 +107,11 @@ export const isAmong = (
 ): boolean => {
   if (text !== undefined && allowed.includes(text)) return true;
   if (!allowed.includes(undefined)) return false;
+  if (other === 'undefined') return true;
   const none = recoverFrom(reader, EMPTY);
-  return other === 'undefined' || (text === none.text && other === none.other);
+  if (text !== none.text || other !== none.other) return false;
+  tolerated.set(reader, other ?? shown(text!));
+  return true;
 };
 
 export const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
@@ -168,8 +174,9 @@ export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   const isWrong = (image: DiskImage): boolean =>
     !isAmong(allowed, recoverFrom(reader, image), reader);
   const end = disk.steps.length;
+  // A save without any step is cut too, at its beginning.
   const moments =
-    when === 'after' ? [end] : Array.from({ length: end - from }, (_, index) => from + index);
+    when === 'after' ? [end] : Array.from({ length: end - from || 1 }, (_, index) => from + index);
   for (const moment of moments) {
     const all = disk.cut(moment);
     const images = all.filter(isWrong);

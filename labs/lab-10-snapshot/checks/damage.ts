@@ -2,7 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { isOurs } from './cuts.ts';
 import { isUnsealedAgain } from './round-trips.ts';
@@ -76,7 +76,7 @@ interface Texts {
   readonly isNested?: true;
   /** Files of the right length come in one array, as from a reader that has one buffer. */
   readonly isOneArray?: true;
-  /** It is left out if such a string does not come back from intact bytes. */
+  /** A probe skips it if such a string does not come back from intact bytes. */
   readonly isUnusual?: true;
 }
 
@@ -108,7 +108,9 @@ export const damageCheck: Check = check({
     { text: 'ann 5, ben 12', older: 'ann 4, ben 21' },
     // A flipped bit changes the case of a letter.
     { text: 'ann', older: 'ben', only: 'bit', isEveryBit: true },
-    { text: { length: BEYOND.bits16 + 200 }, older: 'ben', only: 'bit', isUnusual: true },
+    { text: { length: BEYOND.bits16 + 200 }, older: 'ben', only: 'bit' },
+    // Long, and still tried if a length of 16 bits loses the string above.
+    { text: { length: 5_000 }, older: 'ben', only: 'bit' },
   ],
   probes: [
     {
@@ -197,6 +199,11 @@ export const damageCheck: Check = check({
       expected: 'undefined',
     };
   },
+  // Short strings come first. If only a long one is lost without any damage, its length is the cause.
+  causes: ({ input, observation }) =>
+    typeof input.text !== 'string' && (!observation || observation.unnoticed?.kind === 'none')
+      ? [{ check: '10.1', control: { ...input, text: 'ann' } }]
+      : [],
   inputText: (texts) => `damaged bytes of ${sealText(texts)}`,
   proves: (_, seen) =>
     `${seen.reduce((sum, { tried }) => sum + tried, 0)} files: cut anywhere, with zeros, with a flipped bit`,

@@ -117,6 +117,19 @@ export const mixedFaults = (): readonly History[] => {
   return [...SECOND_ATTEMPTS, ...Array.from({ length: 24 }, () => drawHistory(random, 8))];
 };
 
+export const withoutRefusals = ({ plain, saves }: History): History => ({
+  plain,
+  saves: saves.map((save) => ({ ...save, refusal: undefined })),
+});
+
+/** A crash becomes a restart after the save. */
+export const withoutFaults = ({ plain, saves }: History): History => ({
+  plain,
+  saves: saves.map(({ state, isRestarted }, index) => {
+    return { state, isLoaded: true, isRestarted: isRestarted || Boolean(saves[index - 1]?.crash) };
+  }),
+});
+
 /** Histories with fewer saves, then with plainer ones. */
 export const shorterThan = ({ plain, saves }: History): readonly History[] => {
   const plainer = (save: Save): readonly Save[] => [

@@ -5,12 +5,13 @@
  *   a save returns   only its state is left
  *   a power cut      only the state that `load` finds then is left
  */
-import type { Check, Finding, Parts } from '#checkpoint';
+import type { Check, FailedInput, Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
+import type { Explained } from './causes.ts';
 import { tailCause } from './clues.ts';
 import {
   afterCut,
@@ -29,14 +30,19 @@ import {
 import {
   historyText,
   isLoadedAfter,
+  LATE_REFUSALS,
   plainState,
   plainText,
   shorterThan,
+  withoutFaults,
+  withoutRefusals,
   type History,
   type Refusal,
 } from './histories.ts';
+import { NEXT_SAVE_THROWS } from './next-save.ts';
+import { methodOf, refusalCheck } from './refusals.ts';
 import { shown } from './states.ts';
-import { report } from './trials.ts';
+import { forgetTrials, report } from './trials.ts';
 
 /** The first result of `load` that the model does not allow. */
 interface Violation {
@@ -61,19 +67,17 @@ const CALLS_MAX = 12_000;
 const stateText = (state: unknown): string =>
   typeof state === 'string' ? shown(state) : wordsOf(state);
 
-const methodOf = (call: string): string =>
-  call === 'sync folder' ? 'syncFolder' : call.split(' ')[0]!;
-
 /** The simulator can keep a later rename of a file and lose an earlier one. The page does not speak of two names. */
 const hasOneNameEach = ({ names }: DiskImage): boolean =>
   new Set(names.values()).size === names.size;
 
-/** `reader` is a copy of the code that has saved nothing. */
+/** `reader` is a copy of the code that has saved nothing. If `isLenient`, a load need only be right after a restart. */
 const play = (
   start: Start,
   reader: Parts,
   { plain, saves }: History,
   cuts: Cuts,
+  isLenient = false,
 ): Violation | undefined => {
   let program: Parts = start();
   let allowed: readonly (string | undefined)[] = [undefined];
@@ -100,12 +104,14 @@ const play = (
   const wrongLoad = (): Violation | undefined => {
     const from = disk.calls.length;
     const found = tryLoad(() => named('load', () => functionsOf(program).load(disk)));
-    const isWrong = !isAmong(allowed, found, reader);
+    const isRightAnew = (): boolean => isAmong(allowed, loadFrom(reader, disk.image()), reader);
+    const isWrong = !isAmong(allowed, found, reader) && !(isLenient && isRightAnew());
     disk.note({ on: 'load' });
     report({ disk, load: { found, calls: disk.calls.slice(from) }, allowed, isWrong });
     if (!isWrong) return undefined;
-    const isRightAnew = isAmong(allowed, loadFrom(reader, disk.image()), reader);
-    return violation({ loaded: { words: found.other ?? stateText(found.text), isRightAnew } });
+    return violation({
+      loaded: { words: found.other ?? stateText(found.text), isRightAnew: isRightAnew() },
+    });
   };
 
   while (count < plain && disk.calls.length < CALLS_MAX) {
@@ -216,75 +222,76 @@ const findingOf = (violation: Violation): Finding => {
 
 const isHistory = (input: unknown): input is History => 'plain' in (input as object);
 
-const verdicts = new WeakMap<Parts, Map<Check, boolean>>();
+const ALL_CUTS: Cuts = ['during', 'after'];
 
-/** Whether the code fails that check. Only code that is wrong in a history is asked, and only once. */
-const fails = (check: Check, parts: Parts, start: Start): boolean => {
-  const known = verdicts.get(parts) ?? new Map<Check, boolean>();
+const verdicts = new WeakMap<Parts, Map<string, boolean>>();
+
+/** Whether the code passes 10.5 as far as the disk refuses this method. Only failing code is asked, and only once. */
+const copesWith = (method: string, parts: Parts, start: Start): boolean => {
+  const known = verdicts.get(parts) ?? new Map<string, boolean>();
   verdicts.set(parts, known);
-  const isWrong = (input: unknown): boolean => {
-    try {
-      return (
-        check.judge(
-          input,
-          quietly(() => check.observe(parts, input, {}, start)),
-        ) !== undefined
-      );
-    } catch (error) {
-      return !isOurs(error);
-    }
-  };
-  const random = createRandom(check.id);
-  if (!known.has(check)) known.set(check, check.inputs({ random, own: random }).some(isWrong));
-  return known.get(check)!;
+  const random = createRandom(method);
+  const passes = (): boolean =>
+    refusalCheck
+      .inputs({ random, own: random })
+      .map((input) => ({ ...(input as object), method }))
+      .every(
+        (input) => !refusalCheck.judge(input, refusalCheck.observe(parts, input, {}, start)),
+      ) &&
+    LATE_REFUSALS.filter(({ saves }) => saves[0]!.refusal!.method === method).every(
+      (history) => !play(start, readerOf(parts, start), history, ALL_CUTS, true),
+    );
+  if (!known.has(method)) known.set(method, passesQuietly(passes));
+  return known.get(method)!;
 };
 
-/** A history mixes the subjects of several checks. Code that fails the check on a subject is not charged again. */
-interface Terms {
-  readonly cuts?: Cuts;
-  /** The earlier check on `load` without a power cut. */
-  readonly onLoads?: Check;
-  /** The earlier check on refused calls. */
-  readonly onRefusals?: Check;
+interface Played extends Explained {
+  readonly violation?: Violation | undefined;
 }
 
-const observeHistory = (
-  parts: Parts,
-  start: Start,
-  history: History,
-  { cuts = ['during', 'after'], onLoads, onRefusals }: Terms,
-): Violation | null => {
-  const isCharged = (isLoad: boolean): boolean =>
-    [isLoad && onLoads, history.saves.some(({ refusal }) => refusal) && onRefusals].some(
-      (check) => check && fails(check, parts, start),
-    );
-  try {
-    const violation = play(start, readerOf(parts, start), history, cuts);
-    return violation && !isCharged(violation.loaded !== undefined) ? violation : null;
-  } catch (error) {
-    if (isCharged(false)) return null;
-    throw error;
+/** A history mixes the subjects of several checks, so one that fails is played again without some of its faults. */
+const observeFaults = (parts: Parts, start: Start, history: History): Played => {
+  const played = (each: History, isLenient = false): Violation | undefined =>
+    play(start, readerOf(parts, start), each, ALL_CUTS, isLenient);
+  let violation = played(history);
+  if (!violation) return {};
+  if (violation.loaded && passesQuietly(() => Boolean(played(withoutFaults(history))?.loaded))) {
+    if (passesQuietly(() => !played(history, true)?.recovery))
+      return { violation, causedBy: ['10.3'] };
+    forgetTrials();
+    violation = played(history, true) ?? violation;
   }
+  const isOfRefusals =
+    history.saves
+      .slice(0, Math.max(0, violation.saves - history.plain))
+      .some(({ refusal }) => refusal && !copesWith(refusal.method, parts, start)) &&
+    passesQuietly(() => !played(withoutRefusals(history), true));
+  return { violation, causedBy: isOfRefusals ? ['10.5'] : [] };
 };
+
+/** For histories without faults. The power is cut only after a save. */
+export const observeLife = (parts: Parts, start: Start, history: History): Played => ({
+  violation: play(start, readerOf(parts, start), history, ['after']),
+});
 
 /** The check, with histories behind its own inputs. */
 export const withHistories = (
   own: Check,
   histories: () => readonly History[],
-  terms: Terms,
+  observe: typeof observeFaults = observeFaults,
 ): Check => ({
   ...own,
   inputs: (draw) => [...own.inputs(draw), ...histories()],
   observe: (parts, input, others, start = () => parts) =>
-    isHistory(input)
-      ? observeHistory(parts, start, input, terms)
-      : own.observe(parts, input, others, start),
-  judge: (input, seen) =>
-    isHistory(input)
-      ? seen === null
-        ? undefined
-        : findingOf(seen as Violation)
-      : own.judge(input, seen),
+    isHistory(input) ? observe(parts, start, input) : own.observe(parts, input, others, start),
+  judge: (input, seen: Played) =>
+    isHistory(input) ? seen.violation && findingOf(seen.violation) : own.judge(input, seen),
+  causes({ input, thrownAt }) {
+    if (!thrownAt || !isHistory(input)) return [];
+    const isSame = (theirs: FailedInput): boolean =>
+      theirs.thrownAt === thrownAt || theirs.finding?.diagnosis === NEXT_SAVE_THROWS.diagnosis;
+    return [{ check: '10.5', isSame, control: withoutRefusals(input) }];
+  },
   smaller: (input) => (isHistory(input) ? shorterThan(input) : (own.smaller?.(input) ?? [])),
   inputText: (input) => (isHistory(input) ? historyText(input) : own.inputText!(input)),
   proves(_, seen, inputs) {

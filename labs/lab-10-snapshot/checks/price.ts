@@ -1,5 +1,5 @@
 /** The price of a way to save, counted and not timed: fsyncs, and how many states are left if the newest is damaged. */
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 import { loadFrom, settled, type Start } from './cuts.ts';

@@ -1,6 +1,6 @@
 /** Records one trial for a picture: after each event the files, what is durable, and what `load` gives after a power cut. */
 import type { Check, Parts } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk, type DiskEvent, type DiskImage, type LogEntry } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 import { afterCut, readerOf, recoverFrom, sameBytes, tryLoad, type Loaded } from './cuts.ts';
@@ -36,7 +36,7 @@ export interface Recording {
   readonly allowed: readonly string[];
 }
 
-/** The observation of a detailed input. It has no recording if the check leaves this input out. */
+/** The observation of a detailed input. It has no recording if a probe skips this input. */
 export interface Recorded {
   readonly seen: unknown;
   readonly recording: Recording | undefined;

@@ -30,7 +30,12 @@ interface States {
   readonly next?: string;
   /** So many saves in a row are refused. */
   readonly refusedMax: number;
+  /** Only refused calls of this method are judged. */
+  readonly method?: string;
 }
+
+export const methodOf = (call: string): string =>
+  call === 'sync folder' ? 'syncFolder' : call.split(' ')[0]!;
 
 /** A save in which one call was refused. */
 interface Refusal {
@@ -171,7 +176,7 @@ export const refusalCheck: Check = check({
     { state: 'ann 5, ben 12', refusedMax: 1 },
     { old: 'ann 4', state: 'ann 5', next: 'ann 4', refusedMax: 1 },
   ],
-  observe(parts, input, _others, start = () => parts): readonly Refusal[] {
+  observe(parts, input, _others, start = () => parts): { readonly refusals: readonly Refusal[] } {
     const { old, state, refusedMax } = input;
     const reader = readerOf(parts, start);
     /** A program that has saved the old state, and its disk. */
@@ -189,11 +194,12 @@ export const refusalCheck: Check = check({
       const started = input.next === undefined ? start() : afterOldSave().started;
       const hasReturned = hasSaved(started, disk, state);
       const call = disk.calls[failing];
-      if (call === undefined) return refusals;
+      if (call === undefined) return { refusals };
+      if (input.method && methodOf(call) !== input.method) continue;
       const allowed = hasReturned ? [state] : [state, old];
       const damaged = hasReturned ? undefined : halfWrittenBy(disk, call);
       const wrong = findWrongRecovery({ reader, disk, when: 'after', allowed, damaged });
-      if (wrong) return [...refusals, { call, hasReturned, wrong }];
+      if (wrong) return { refusals: [...refusals, { call, hasReturned, wrong }] };
       // Before the first step, nothing is left behind: many programs read their files then.
       const next =
         hasReturned || disk.steps.length === 0
@@ -203,10 +209,10 @@ export const refusalCheck: Check = check({
               ? saveInVain(before, failing, { ...states, started: start() })
               : undefined));
       refusals.push({ call, hasReturned, ...(next && { next }) });
-      if (next) return refusals;
+      if (next) return { refusals };
     }
   },
-  judge(states, refusals): Finding | undefined {
+  judge(states, { refusals }): Finding | undefined {
     for (const { call, hasReturned, wrong, next } of refusals) {
       if (next) return judgeNext(next, states);
       if (!wrong) continue;
@@ -241,5 +247,5 @@ export const refusalCheck: Check = check({
   },
   inputText: () => 'a save on a disk that refuses one call',
   proves: (_, seen) =>
-    `${seen.flat().length} refused calls: a full disk, a failed fsync, a failed rename`,
+    `${seen.flatMap(({ refusals }) => refusals).length} refused calls: a full disk, a failed fsync, a failed rename`,
 });

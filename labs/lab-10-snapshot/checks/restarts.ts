@@ -1,6 +1,7 @@
 /** 10.6: a power cut or SIGKILL in the middle of a save, or several in a row, then a new start, and another save. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
+import type { Explained } from './causes.ts';
 import { tailCause } from './clues.ts';
 import { afterCut, readerOf, saveAs, settled } from './cuts.ts';
 import {
@@ -10,7 +11,7 @@ import {
   shownNext,
   type NextSave,
 } from './next-save.ts';
-import { areLoadedAgain } from './round-trips.ts';
+import { lostBy } from './round-trips.ts';
 import { AWKWARD_STATE, brief, drawState, NODE_STATE } from './states.ts';
 
 interface States {
@@ -23,7 +24,9 @@ interface States {
   readonly next: string;
   /** So many saves in a row are killed. */
   readonly killedMax: number;
-  /** It is left out if one of its states does not come back without a fault. */
+  /** Other inputs try the same law with plainer states, so a mistake of an earlier check can excuse this one. */
+  readonly isAwkward?: boolean;
+  /** A probe skips it if one of its states does not come back without a fault. */
   readonly isUnusual?: boolean;
 }
 
@@ -75,7 +78,7 @@ export const restartCheck: Check = check({
       killedMax: index === 0 ? INTERRUPTED_MAX : 1,
     })),
     // The very first save is interrupted, and the rest of its file follows a much shorter state.
-    { cut: NODE_STATE, next: 'ann', killedMax: 1, isUnusual: true },
+    { cut: NODE_STATE, next: 'ann', killedMax: 1, isAwkward: true },
   ],
   probes: [
     {
@@ -92,12 +95,13 @@ export const restartCheck: Check = check({
   ],
   observe(
     parts,
-    { older, old, cut, next: state, killedMax, isUnusual },
+    { older, old, cut, next: state, killedMax, isAwkward, isUnusual },
     _others,
     start = () => parts,
-  ): { readonly tried: number; readonly bad?: Bad } {
-    if (isUnusual && ![cut, state].every((text) => areLoadedAgain(start, [text])))
-      return { tried: 0 };
+  ): Explained & { readonly tried: number; readonly bad?: Bad } {
+    const losses = (): readonly string[] => [cut, state].flatMap((text) => lostBy(start, [text]));
+    if (isUnusual && losses().length > 0) return { tried: 0 };
+    const failure = (bad: Bad) => ({ tried: 0, bad, causedBy: isAwkward ? losses() : [] });
     const reader = readerOf(parts, start);
     let first = createDisk();
     if (older !== undefined) {
@@ -117,7 +121,7 @@ export const restartCheck: Check = check({
         const left = afterCut(disk, moment, { image });
         const bad = saveNext({ started: start(), reader, disk: left, state, damaged });
         const saves = [disk.steps.slice(0, moment)];
-        if (bad) return { tried: seen.size, bad: { ...bad, saves, isKilled: false } };
+        if (bad) return failure({ ...bad, saves, isKilled: false });
       }
     }
     let tried = seen.size;
@@ -131,7 +135,7 @@ export const restartCheck: Check = check({
         tried += 1;
         const left = killed.handOver();
         const bad = saveNext({ started: start(), reader, disk: left, state, olders: [old, cut] });
-        if (bad) return { tried, bad: { ...bad, saves, isKilled: true } };
+        if (bad) return failure({ ...bad, saves, isKilled: true });
       }
     }
     return { tried };

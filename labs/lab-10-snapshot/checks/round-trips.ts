@@ -1,15 +1,11 @@
-/**
- * Whether a state comes back when no fault happens. A later check leaves out an unusual state that does not, because
- * 10.1 or 10.3 reports that mistake already.
- */
+/** Whether a state comes back when no fault happens. If it does not, the mistake is one of 10.1 or 10.3. */
 import type { Parts } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
-import { tryLoad, type Start } from './cuts.ts';
+import type { Start } from './cuts.ts';
 
-const gives = (text: string, act: () => unknown): boolean =>
-  tryLoad(() => quietly(act)).text === text;
+const gives = (text: string, act: () => unknown): boolean => passesQuietly(() => act() === text);
 
 export const isUnsealedAgain = (parts: Parts, text: string): boolean => {
   const { seal, unseal } = functionsOf(parts);
@@ -17,11 +13,7 @@ export const isUnsealedAgain = (parts: Parts, text: string): boolean => {
 };
 
 /** Saves the states on a new disk, and loads each of them in another program. */
-export const areLoadedAgain = (
-  start: Start,
-  texts: readonly string[],
-  isRestarted = false,
-): boolean => {
+const areLoadedAgain = (start: Start, texts: readonly string[], isRestarted: boolean): boolean => {
   const [program, disk] = [start(), createDisk()];
   return texts.every((text) =>
     gives(text, () => {
@@ -29,4 +21,14 @@ export const areLoadedAgain = (
       return functionsOf(start()).load(disk);
     }),
   );
+};
+
+/** The check that is about the loss of these states without a fault, if they are lost. */
+export const lostBy = (
+  start: Start,
+  texts: readonly string[],
+  isRestarted = false,
+): readonly string[] => {
+  if (!texts.every((text) => isUnsealedAgain(start(), text))) return ['10.1'];
+  return areLoadedAgain(start, texts, isRestarted) ? [] : ['10.3'];
 };

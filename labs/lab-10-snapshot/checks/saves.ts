@@ -5,6 +5,7 @@ import type { Random } from '#reference/sim/random.ts';
 import { createDisk } from '../disk.ts';
 import * as bytes from '../reference/bytes.ts';
 import * as store from '../reference/store.ts';
+import { loadsFromNothing, type Explained } from './causes.ts';
 import { causeOf, tailCause } from './clues.ts';
 import {
   findWrongRecovery,
@@ -18,7 +19,7 @@ import {
   type Start,
 } from './cuts.ts';
 import { priceOf, type Price } from './price.ts';
-import { areLoadedAgain, isUnsealedAgain } from './round-trips.ts';
+import { isUnsealedAgain, lostBy } from './round-trips.ts';
 import {
   brief,
   drawState,
@@ -38,7 +39,9 @@ interface Saves {
   readonly isSlow: boolean;
   /** The program is started again before each save. */
   readonly isRestarted?: boolean;
-  /** It is left out if its states do not come back in an earlier check. */
+  /** Other inputs try the same law with plainer states, so a mistake of an earlier check can excuse this one. */
+  readonly isAwkward?: boolean;
+  /** A probe skips it if its states do not come back in an earlier check. */
   readonly isUnusual?: boolean;
 }
 
@@ -57,7 +60,7 @@ const drawSaves = (random: Random): readonly Saves[] =>
   ].map(({ sizes, isSlow }) => ({
     states: sizes.map((size) => drawState(random, size)),
     isSlow,
-    isUnusual: sizes.length >= 10,
+    isAwkward: sizes.length >= 10,
   }));
 
 /** A state that returns, and restarts between the saves. */
@@ -66,7 +69,7 @@ const AWKWARD_SAVES: readonly Saves[] = [
   { states: ['ann', 'ben', 'ann'], isSlow: false },
   { states: ['ann', 'ben'], isSlow: true, isRestarted: true },
   { states: ['ann', 'ben', 'cleo', 'dora'], isSlow: true, isRestarted: true },
-].map((saves) => ({ ...saves, isUnusual: true }));
+].map((saves) => ({ ...saves, isAwkward: true }));
 
 const unusual = (...states: readonly State[]): Saves => ({ states, isSlow: true, isUnusual: true });
 
@@ -101,7 +104,7 @@ const play = (start: Start, { states, isSlow, isRestarted }: Saves) => {
     if (isRestarted && program) disk.note({ on: 'restart' });
     if (isRestarted || !program) program = start();
     from = disk.steps.length;
-    isAsync ||= saveAs(`save ${index + 1}`, program, disk, textOf(state)).isAsync;
+    if (saveAs(`save ${index + 1}`, program, disk, textOf(state)).isAsync) isAsync = true;
   }
   return { disk, from, isAsync };
 };
@@ -126,12 +129,15 @@ const withCall = (finding: Finding, { states }: Saves): Finding => ({
   call: finding.place ? 'load' : `save ${states.length}`,
 });
 
+const causesOf = (start: Start, { states, isAwkward, isRestarted }: Saves): readonly string[] =>
+  isAwkward ? lostBy(start, states.map(textOf), isRestarted) : [];
+
 const place = { file: 'store.ts', symbol: 'save' };
 const after = ['10.1'];
 
 // --- 10.3 -------------------------------------------------------------------------------------------
 
-interface AfterSave {
+interface AfterSave extends Explained {
   readonly isAsync: boolean;
   readonly wrong?: Recovery | undefined;
   /** `load` is wrong even if the power stays on. */
@@ -155,17 +161,7 @@ const judgeDurable = (
   }
   if (!wrong) return undefined;
   const saw = foundWords(wrong, namesOf(saves));
-  if (saves.states.length === 0) {
-    return {
-      diagnosis: 'loads-from-nothing',
-      headline: 'load does not give undefined on an empty disk',
-      input,
-      saw,
-      expected: 'load gives undefined',
-      because: 'before the first save there is no file, and no state',
-      place: { file: 'store.ts', symbol: 'load' },
-    };
-  }
+  if (saves.states.length === 0) return loadsFromNothing(saw);
   const common = { input, saw, expected: 'load gives the new state', trace: traceOf(wrong, saw) };
   if (isWrongUncut) {
     return {
@@ -203,8 +199,8 @@ export const durableCheck: Check = check({
     ...drawSaves(random),
     { states: [], isSlow: true },
     ...AWKWARD_SAVES,
-    unusual('ann', NODE_STATE),
-    unusual({ length: BEYOND.spread }),
+    { states: ['ann', NODE_STATE], isSlow: true, isAwkward: true },
+    { states: [{ length: BEYOND.spread }], isSlow: true, isAwkward: true },
   ],
   probes: [
     {
@@ -239,6 +235,7 @@ export const durableCheck: Check = check({
     return {
       isAsync,
       wrong,
+      causedBy: wrong && causesOf(start, saves),
       ...(wrong && { isWrongUncut: loadFrom(reader, disk.image()).text !== state }),
     };
   },
@@ -253,7 +250,7 @@ export const durableCheck: Check = check({
 
 // --- 10.4 -------------------------------------------------------------------------------------------
 
-interface DuringSave {
+interface DuringSave extends Explained {
   readonly wrong?: Recovery | undefined;
   readonly moments: number;
   /** Counted once, with the first input. */
@@ -317,8 +314,6 @@ export const betweenCheck: Check = check({
   inputs: ({ random }): readonly Saves[] => [...drawSaves(random), ...AWKWARD_SAVES],
   observe(parts, saves, _others, start = () => parts): DuringSave {
     const reader = readerOf(parts, start);
-    if (saves.isUnusual && !areLoadedAgain(start, saves.states.map(textOf), saves.isRestarted))
-      return { moments: 0 };
     const { disk, from } = play(start, saves);
     const wrong = findWrongRecovery({
       reader,
@@ -328,7 +323,12 @@ export const betweenCheck: Check = check({
       allowed: lastTwo(saves),
     });
     const isFirst = saves.states.length === 1 && !wrong;
-    return { wrong, moments: disk.steps.length - from, ...(isFirst && { price: priceOf(start) }) };
+    return {
+      wrong,
+      causedBy: wrong && causesOf(start, saves),
+      moments: disk.steps.length - from,
+      ...(isFirst && { price: priceOf(start) }),
+    };
   },
   judge(saves, { wrong }): Finding | undefined {
     if (!wrong) return undefined;

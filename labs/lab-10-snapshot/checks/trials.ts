@@ -15,16 +15,19 @@ export interface Trial {
   readonly isWrong: boolean;
 }
 
-let listener: ((trial: Trial) => void) | undefined;
+let listener: ((trial?: Trial) => void) | undefined;
 
 /** Does nothing outside of `watchTrials`. */
 export const report = (trial: Trial): void => listener?.(trial);
+
+/** Drops the trials so far, because the finding will be about a later one. */
+export const forgetTrials = (): void => listener?.();
 
 /** The result of `observe`, and its first wrong trial; the last one if none is wrong. */
 export const watchTrials = (observe: () => unknown): readonly [unknown, Trial | undefined] => {
   let kept: Trial | undefined;
   listener = (trial) => {
-    if (!kept?.isWrong) kept = trial;
+    if (!trial || !kept?.isWrong) kept = trial;
   };
   try {
     return [observe(), kept];

@@ -3,12 +3,16 @@ import { create as createContent } from '#reference/layers/content/content.ts';
 import { seal as sealBody, unseal as unsealBody } from '#reference/layers/snapshot/header.ts';
 
 const content = createContent();
+const LINE_BREAK = 0x0a;
 
 /** As JSON, because a snapshot is never empty, and a string may be. */
 export const seal = (text: string): Uint8Array =>
   sealBody(content, { version: 1, text: JSON.stringify(text) });
 
+/** Ignores what follows the body, because a learner's `save` may write over a longer file. */
 export const unseal = (bytes: Uint8Array): string | undefined => {
-  const body = unsealBody(content, bytes);
+  const start = bytes.indexOf(LINE_BREAK) + 1;
+  const [, length] = /"length":(\d+)/.exec(Buffer.from(bytes.subarray(0, start)).toString()) ?? [];
+  const body = unsealBody(content, bytes.subarray(0, start + Number(length ?? 0)));
   return body.ok ? (JSON.parse(body.value.text) as string) : undefined;
 };

@@ -1,6 +1,6 @@
 /** Mutants of lab 10: what people write who have misunderstood something, as edits of the solution. */
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { byteMutants } from './bytes.ts';
 
 const inStore = inFile('store.ts');
@@ -460,4 +460,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '10.8',
     diagnosis: 'explain-not-durable',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['length-in-16-bits', 'hashes-the-beginning'] },
+  { names: ['remembers-what-it-loaded', 'remembers-the-last-save'] },
+  { names: ['no-file-is-an-empty-state', 'gives-up-silently'] },
 ];

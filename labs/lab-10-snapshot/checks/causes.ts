@@ -1,0 +1,71 @@
+/** How the checks of `store.ts` tell their own failures from those of other checks. */
+import type { Cause, Check, FailedInput, Finding, Replaceable } from '#checkpoint';
+import { functionsOf } from '../parts.ts';
+import { readerOf, tolerated } from './cuts.ts';
+import { NODE_STATE } from './states.ts';
+
+/** A part of an observation. */
+export interface Explained {
+  /** The checks whose mistake an experiment has shown to be the cause of this failure. */
+  readonly causedBy?: readonly string[] | undefined;
+}
+
+/** The reference ignores the rest of a longer file. It replaces only code that does so too, because 10.6 judges that. */
+const BYTES: Replaceable = {
+  file: 'bytes.ts',
+  symbols: ['seal', 'unseal'],
+  checks: ['10.1', '10.2'],
+  hasTheIdea(parts) {
+    const { seal, unseal } = functionsOf(parts);
+    return ['ann 5', 'ben 12'].every((text) => {
+      // This slice copies a Buffer too.
+      const file = Uint8Array.prototype.slice.call(seal(NODE_STATE));
+      file.set(seal(text));
+      return unseal(file) === text;
+    });
+  },
+};
+
+export const loadsFromNothing = (saw: string): Finding => ({
+  diagnosis: 'loads-from-nothing',
+  headline: 'load does not give undefined on an empty disk',
+  input: 'load on an empty disk',
+  saw,
+  expected: 'load gives undefined',
+  because: 'before the first save there is no file, and no state',
+  place: { file: 'store.ts', symbol: 'load' },
+});
+
+interface Seen extends Explained {
+  /** What `load` gave in place of `undefined`, as it does on an empty disk. */
+  readonly forNothing?: string | undefined;
+}
+
+/** The same check, whose observations must be objects, with all that can explain a failure. */
+export const withCauses = (own: Check): Check => ({
+  ...own,
+  uses: [BYTES],
+  observe(parts, input, others, start = () => parts): Seen {
+    const reader = readerOf(parts, start);
+    tolerated.delete(reader);
+    const seen = own.observe(parts, input, others, start) as Explained;
+    const forNothing = tolerated.get(reader);
+    return forNothing === undefined || own.judge(input, seen)
+      ? seen
+      : { ...seen, forNothing, causedBy: ['10.3'] };
+  },
+  judge: (input, seen: Seen) =>
+    seen.forNothing === undefined
+      ? own.judge(input, seen)
+      : loadsFromNothing(`load gives ${seen.forNothing}`),
+  causes(failed: FailedInput<{ readonly isAwkward?: boolean }, Seen>) {
+    const { input, observation, thrownAt } = failed;
+    const isSame = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
+    const causes: readonly Cause[] = [
+      ...(observation?.causedBy ?? []).map((check) => ({ check })),
+      ...(thrownAt && input.isAwkward ? ['10.1', '10.3'] : []).map((check) => ({ check, isSame })),
+      ...(own.causes?.(failed) ?? []),
+    ];
+    return causes.filter(({ check }) => check !== own.id);
+  },
+});
